@@ -132,9 +132,8 @@ def test_whoever_moved_a_motion_does_not_rule_on_it_and_upheld_it_is_void_and_ru
 ) -> None:
     clerk, president, question = stage.secretary, company.president, "Raise the dues?"
     company.registered()
-    drafted = re.search(r"[Dd]raft (\d+)", company.chair.says(f"motion assembly “{question}”"))
-    assert drafted
-    number = int(drafted[1])
+    company.chair.says(f"motion assembly “{question}”")
+    number = find_draft(company.chair)
     assert "is open until" in clerk.says(f"open {number}")
     company.cast(number, "yes yes yes no no")
     stage.later(days=1, seconds=5)
