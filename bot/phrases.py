@@ -158,6 +158,8 @@ class Speech:
 
     def _spans(self, value: Value) -> views.Spans:
         match value:
+            case str():  # shows the name instead of the id of somebody who was mentioned
+                return (replace_ids(value),)
             case tuple():
                 return value
             case Phrase():
@@ -176,8 +178,6 @@ class Speech:
                 return (self.day(value),)
             case timedelta():
                 return (self.length(value),)
-            case str() if "<@" in value:  # shows the name instead of the id of somebody who was mentioned
-                return (replace_ids(value),)
             case _:
                 return (value,)
 

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from enum import StrEnum
 from types import MappingProxyType
 from typing import Protocol
+
+from bot.domain.immutable import immutable
 
 
 class Who(StrEnum):
@@ -170,7 +171,7 @@ class Actor(Protocol):
     def community_roles(self) -> frozenset[str]: ...
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Target:
     group_id: int | None = None
     organisation_id: int | None = None

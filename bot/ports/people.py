@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import datetime, timedelta
 from typing import Any, Protocol
 
+from bot.domain.immutable import immutable
 from bot.domain.people.people import Identity, Member, Platform
 from bot.domain.people.register import Kept
 from bot.domain.tools.webhooks import Webhook
@@ -14,7 +15,7 @@ from bot.ports.messenger import Connection
 from bot.requests import ConversationKey, Hints
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Conversation:
     id: int
     key: ConversationKey
@@ -24,7 +25,7 @@ class Conversation:
     languages: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Tenant:
     """A Slack workspace or Teams tenant, as it calls itself; admitted or waiting."""
 
@@ -36,7 +37,7 @@ class Tenant:
     organisation_id: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class KnownPerson:
     identity: Identity
     member: Member
@@ -52,7 +53,7 @@ class NotIntroduced(Exception):
     """This transaction is read-only, but the identity or conversation must first be stored."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Installation:
     """Our app in somebody's workspace."""
 
@@ -68,7 +69,7 @@ class Installation:
     """sealed; empty once the app was removed there"""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class StoredRow:
     """A stored row about a person, without data about others."""
 
@@ -77,7 +78,7 @@ class StoredRow:
     values: Mapping[str, Any]
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Erasure:
     member_id: int
     asked_at: datetime
@@ -87,7 +88,7 @@ class Erasure:
     done_at: datetime | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Mention:
     """The place in the database of a text that names somebody."""
 
@@ -96,14 +97,14 @@ class Mention:
     key: tuple[int | str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class VoteExport:
     at: datetime
     subject: str
     member_id: int
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class RecordEntry:
     """An entry of the record that may interest a webhook."""
 
@@ -115,7 +116,7 @@ class RecordEntry:
     """its hash, which no other entry has"""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Call:
     """The next entry for a webhook, leased to one process."""
 

@@ -14,6 +14,7 @@ from typing import TypeVar
 from bot.commands.access import Asker, find_actor
 from bot.commands.context import Command, Context
 from bot.commands.registry import Registry
+from bot.domain.immutable import immutable
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import replace_ids
 from bot.people.identities import identify_sender
@@ -47,7 +48,7 @@ class NotForUs(Exception):
     """People talk to each other, and there is nothing to answer."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Outcome:
     """The answer that a transaction gives."""
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import datetime, time
 from enum import Enum, StrEnum
 
+from bot.domain.immutable import immutable
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import clean_text, fold_text, is_printable
 
@@ -21,7 +21,7 @@ OFFICES = ("chair", "secretary")
 """Roles in the whole community, not in a group (RULES §2)."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class IdentityKey:
     """An account on a platform. `tenant` is the person's home, not that of the channel where they write."""
 
@@ -37,7 +37,7 @@ class Rank(StrEnum):
     ALTERNATE = "alternate"
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Organisation:
     """A member organisation. `votes` says whether it votes in the plenary."""
 
@@ -49,7 +49,7 @@ class Organisation:
     constituency: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Hours:
     """The hours in which somebody wants messages, in their own zone. The end is not included."""
 
@@ -59,7 +59,7 @@ class Hours:
     """whether messages may come on Saturdays and Sundays"""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Member:
     """A person. `organisation_id` is None until a claim is confirmed."""
 
@@ -101,7 +101,7 @@ class Unreachable(StrEnum):
     """no mail address is known"""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Identity:
     id: int
     key: IdentityKey
@@ -109,7 +109,7 @@ class Identity:
     unreachable: Unreachable | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Claim:
     """An unconfirmed claim to work for an organisation. `hints` (tenant, mail domain) prove nothing."""
 
@@ -120,7 +120,7 @@ class Claim:
     hints: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Delegation:
     """A member's mandate to vote for an organisation, in the plenary (`group_id` is None) or in one group."""
 

@@ -130,10 +130,10 @@ class Rule:
 
     def option(self, key: str) -> Option:
         """The option with this key. Raises LookupError if there is none."""
-        found = next((option for option in self.options if option.key == key), None)
-        if found is None:
-            raise LookupError(f"no option {key}")
-        return found
+        for option in self.options:
+            if option.key == key:
+                return option
+        raise LookupError(f"no option {key}")
 
     def code(self) -> str:
         """A short code from the rule's hash, shown with the ballot and with the result."""
