@@ -184,6 +184,7 @@ def _vote_awaiting() -> Select[Any]:
             votes.c.closes_at > bindparam("now", type_=votes.c.closes_at.type),
         )
         .where(rolls.c.unit == bindparam("unit"), *(~one for one in done))
+        .order_by(votes.c.closes_at.desc())  # people do the urgent ones first
         .limit(1)
     )
 

@@ -54,7 +54,7 @@ def _microseconds(value: datetime | None) -> int | None:
 
 def _instant(value: int | None) -> datetime | None:
     """Converts back without floating point, so that the time stays exact."""
-    return None if value is None else EPOCH + timedelta(microseconds=value)
+    return None if value is None else EPOCH + value * MICROSECOND
 
 
 class Flag(TypeDecorator[bool]):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import weakref
 from dataclasses import replace
 from datetime import timedelta
 
@@ -207,6 +208,29 @@ def test_a_groups_own_delegate_casts_instead_of_the_plenarys(database: Database,
 
     assert facts(database, vote, "Ann").unit is None
     assert facts(database, vote, "Gil").rank is Rank.DELEGATE
+
+
+def test_a_delegate_with_two_mandates_has_the_rank_of_the_one_for_this_group(
+    database: Database, vote: Vote
+) -> None:
+    def name_for_the_group(tx: Transaction) -> None:
+        delegate(tx, "Own", "Harbour", group=group_id(tx))
+        ann = identity(tx, "Ann").member_id
+        tx.organisations.delegate(organisation(tx, "Harbour").id, ann, Rank.ALTERNATE, group_id(tx))
+
+    database.run(name_for_the_group)
+
+    assert [facts(database, vote, name).rank for name in ("Own", "Ann")] == [Rank.DELEGATE, Rank.ALTERNATE]
+
+
+def test_a_ballots_transaction_does_not_wait_for_the_garbage_collector(
+    database: Database, vote: Vote
+) -> None:
+    def work(tx: Transaction) -> weakref.ref[Transaction]:
+        cast(tx, vote.id, "Ann")
+        return weakref.ref(tx)
+
+    assert database.run(work)() is None
 
 
 def test_whoever_has_cast_for_one_unit_has_cast_elsewhere_for_the_next(

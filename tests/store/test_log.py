@@ -15,6 +15,7 @@ from sqlalchemy import create_engine, text
 
 from bot.ports import Transaction
 from store.log import extend_edge, leaf_hash, root_hash
+from store.schema.types import canonical
 from tests.rigs.waiting import PATIENCE
 from tests.store.scene import START, Database, on_both
 
@@ -108,6 +109,14 @@ def test_an_events_canonical_form_says_all_of_it(database: Database) -> None:
     assert first.leaf == hashlib.sha256(b"\0" + first.canonical.encode()).hexdigest()
     assert "actor" not in second.canonical
     assert first.nonce != second.nonce
+
+
+def test_a_payload_is_stored_as_the_canonical_json_of_earlier_versions(database: Database) -> None:
+    payload = {"é": "".join(map(chr, range(256))) + "\u2028\U0001f69a", "Z": -(2**63), "a": ""}
+
+    database.run(lambda tx: tx.log.append("said", "vote:1", payload))
+
+    assert [event.payload for event in events(database)] == [canonical(payload)]
 
 
 @pytest.mark.parametrize("value", [1.5, True, None, ["a"], {"a": 1}])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import psycopg
@@ -58,7 +59,11 @@ def test_sqlite_walks_through_no_table(sqlite: Database) -> None:
                 build
             )
             # A ballot's key starts with its vote, so this reads the whole vote.
-            assert not [step for step in steps if "ballots" in step and "(vote_id=?)" in step], build
+            assert not [
+                step for step in steps if "ballots" in step and re.search(r"\(vote_id.\?[^u]*\)", step)
+            ], build
+            # This reads all ballots that a member has ever cast.
+            assert not [step for step in steps if "vote_id (member_id=?)" in step], build
     engine.dispose()
 
 
