@@ -8,10 +8,11 @@ import math
 import secrets
 import traceback
 from collections.abc import Awaitable, Callable, MutableMapping
-from dataclasses import dataclass
 from typing import Any
 
 import orjson
+
+from bot.domain.immutable import immutable
 
 READ_SECONDS = 10.0
 
@@ -22,7 +23,7 @@ App = Callable[[Scope, Receive, Send], Awaitable[None]]
 Headers = tuple[tuple[bytes, bytes], ...]
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Answer:
     status: int = 200
     body: bytes = b""

@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import datetime
 
 import orjson
 
 from adapters.wording import is_storable
+from bot.domain.immutable import immutable
 from bot.requests import Request
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Press:
     """Somebody pressed one of our buttons in a message, in a modal or on the Home tab.
 
@@ -28,7 +29,7 @@ class Press:
     home: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Command:
     """Somebody typed the slash command."""
 
@@ -37,7 +38,7 @@ class Command:
     response_url: str
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Submission:
     """Somebody submitted one of our forms. `lacking` contains an error for each missing input."""
 
@@ -47,14 +48,14 @@ class Submission:
     """the id of the modal with the form"""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class HomeOpened:
     """Somebody opened the Home tab."""
 
     request: Request
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Mention:
     """Somebody mentioned the bot in a channel. `thread` is the first message of the thread, if there is one.
 
@@ -66,14 +67,14 @@ class Mention:
     people: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Removal:
     """The workspace removed our app at this time. Slack may report it much later."""
 
     at: datetime
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Moved:
     """A channel has a new id, for example because it was shared with another company."""
 
@@ -81,12 +82,12 @@ class Moved:
     now: str
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Migrated:
     """The workspace has joined an enterprise, which may give its people other ids."""
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Other:
     """An event that needs no answer, or an interaction that we never offer."""
 
@@ -105,7 +106,7 @@ ACTION = "plenary"
 LONGEST_METADATA = 3000
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class FormNote:
     """Data stored in a modal: the form's command and arguments, and the channel in which it was opened.
 

@@ -26,7 +26,7 @@ from adapters.slack import SlackClient, SlackConnection
 from adapters.slack.acts import Act, Mention, News, Press
 from adapters.slack.api import make_client, quiet_logger
 from adapters.slack.fields import DEEPEST
-from adapters.slack.gate import Gate, Payload, Teams
+from adapters.slack.gate import Gate, Payload, Route, Teams
 from adapters.slack.handlers import Handlers
 from adapters.slack.messenger import SlackMessenger
 from adapters.slack.payloads import (
@@ -48,9 +48,6 @@ if TYPE_CHECKING:
 
 
 log = logging.getLogger("plenary.slack")
-
-
-Route = Callable[[Mapping[str, SlackConnection], dict[str, object]], Awaitable[Answer]]
 
 
 class SocketMode:
@@ -189,13 +186,13 @@ class SlackApp:
             raise RuntimeError("the Slack application has not been started")
         return self._session
 
-    async def route(self, teams: Teams, payload: Payload) -> Answer:
-        """Answers a verified payload for one of `teams`."""
+    def route(self, teams: Teams, payload: Payload) -> Awaitable[Answer]:
+        """Reads a verified payload for one of `teams`, and returns the work that answers it."""
         try:
             ours = find_connection(payload, teams)
         except Unconnected:
             if payload.get("type") == "event_callback":
-                return ACKNOWLEDGED  # Slack still sends events for a while after an app was removed
+                return _acknowledge()  # Slack still sends events for a while after an app was removed
             raise
         workspace, talk = self._workspaces[ours.team], is_message(payload)
         act: Act | None = private_message(payload, ours) if talk else None
@@ -204,10 +201,16 @@ class SlackApp:
         else:
             talk = False
         if act is None:
-            return ACKNOWLEDGED
+            return _acknowledge()
         self._count(act, ours)
+        kept = {} if isinstance(act, Press) else payload
+        return self._carry_out(workspace, act, kept, talk=talk, enterprise=is_enterprise(payload))
+
+    async def _carry_out(
+        self, workspace: Workspace, act: Act, payload: Payload, *, talk: bool, enterprise: bool
+    ) -> Answer:
         try:
-            if is_enterprise(payload):
+            if enterprise:
                 act = await _redirect_home(act, workspace)
             if isinstance(act, Press):
                 return await self.handlers.press(workspace, act)
@@ -236,6 +239,10 @@ class SlackApp:
         person = ours.team if identity is None else (identity.tenant, identity.user)
         if wait := self._limits.take(person, ours.team):
             raise Refused(429, "too many requests", wait)
+
+
+async def _acknowledge() -> Answer:
+    return ACKNOWLEDGED
 
 
 async def _redirect_home(act: Act, workspace: Workspace) -> Act:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import TypeVar, assert_never
 
 from adapters.slack.acts import button_value
 from adapters.wording import cut_text
+from bot.domain.immutable import immutable
 from bot.views import (
     Actions,
     Button,
@@ -40,7 +41,7 @@ A_MOMENT = len("2026-11-29 18:30 UTC")
 Item = TypeVar("Item")
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Room:
     """The space that is left in a message or view."""
 
@@ -154,8 +155,10 @@ def _blocks(element: Element) -> int:
 
 def _weight(element: Element) -> int:
     match element:
-        case Text(spans=spans):
-            return _words(spans)
+        case Text():
+            return _words(element.spans)
+        case Actions():
+            return len(element.above) + sum(map(_button, element.buttons))
         case Fields(pairs=pairs):
             return sum(map(_pair, pairs))
         case Table(header=header, rows=rows):
@@ -164,8 +167,6 @@ def _weight(element: Element) -> int:
             return len(title) + A_PART + sum(map(_bar, bars))
         case Divider():
             return 0
-        case Actions(buttons=buttons, above=above):
-            return len(above) + sum(map(_button, buttons))
         case _:
             assert_never(element)
 
@@ -174,10 +175,10 @@ def _span(span: Span) -> int:
     match span:
         case str():
             return len(span) + A_PART
-        case Strong() | Link() | Code() | Typed():
-            return len(span.text) + A_PART
         case Moment():
             return A_MOMENT + A_PART
+        case Strong() | Code() | Link() | Typed():
+            return len(span.text) + A_PART
         case Person():
             return len(span.name) + A_PART
         case _:
@@ -185,7 +186,7 @@ def _span(span: Span) -> int:
 
 
 def _words(spans: Spans) -> int:
-    return sum([_span(span) for span in spans])
+    return sum(map(_span, spans))
 
 
 def _pair(pair: tuple[str, Spans]) -> int:

@@ -7,6 +7,7 @@ import logging
 import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import datetime
+from itertools import chain
 from typing import Any
 
 from yarl import query_to_pairs
@@ -63,14 +64,18 @@ class Gate:
         if scope["method"] != "POST":
             return _certificate_check(scope)
         headers = dict(scope["headers"])
-        body = await read_body(scope, receive, MOST_BYTES)
+        answer = self._admit(headers, await read_body(scope, receive, MOST_BYTES))
+        return answer if isinstance(answer, Answer) else await answer
+
+    def _admit(self, headers: Mapping[bytes, bytes], body: bytes) -> Answer | Awaitable[Answer]:
+        """Returns before the work begins, so that hundreds of waiting requests do not keep their payloads."""
         teams = self._verify(headers, body)
         payload = decode_payload(headers.get(b"content-type", b""), body)
         if payload.get("ssl_check") == "1":
             return ACKNOWLEDGED
         if payload.get("type") == "url_verification":
             return _challenge_of(payload)
-        return await self._route(teams, payload)
+        return self._route(teams, payload)
 
     def _verify(self, headers: Mapping[bytes, bytes], body: bytes) -> Teams:
         """Returns the connections of the app that signed `body`. Headers may be any bytes, not only text."""
@@ -130,14 +135,15 @@ def decode_payload(content_type: bytes, body: bytes) -> Payload:
 def parse_form(body: bytes) -> dict[str, str]:
     """Returns the fields of a form. If a name occurs twice, the last value counts."""
     try:
-        fields = dict(query_to_pairs(body.decode("ascii"), max_fields=MOST_FIELDS))
+        pairs = query_to_pairs(body.decode("ascii"), max_fields=MOST_FIELDS)
     except ValueError:
         raise Refused(400, "not a form") from None
-    if _BROKEN_ESCAPE.search(body):
+    decoded = "".join(chain.from_iterable(pairs))
+    if "%" in decoded and _BROKEN_ESCAPE.search(body):
         raise Refused(400, "a broken escape in a form")
-    if any(_REPLACED in part for pair in fields.items() for part in pair) and not _WRITTEN.search(body):
+    if _REPLACED in decoded and not _WRITTEN.search(body):
         raise Refused(400, "not UTF-8")
-    return fields
+    return dict(pairs)
 
 
 _BROKEN_ESCAPE = re.compile(rb"%(?![0-9A-Fa-f]{2})")

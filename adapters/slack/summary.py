@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from typing import assert_never
@@ -11,6 +10,7 @@ from zoneinfo import ZoneInfo
 from adapters.slack import COMMAND
 from adapters.slack.fields import escape_text
 from adapters.wording import isolate_names, prepare_paragraph
+from bot.domain.immutable import immutable
 from bot.phrases import Speeches
 from bot.views import (
     Actions,
@@ -33,7 +33,7 @@ from bot.views import (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Place:
     """The workspace in which a card appears, and the time zone for plain text."""
 
@@ -69,6 +69,8 @@ def _summarise(element: Element, place: Place) -> list[str]:
     match element:
         case Text():
             return [_plain(element.spans, place)]
+        case Actions():
+            return [element.above]
         case Fields(pairs=pairs, language=language):
             colon = place.colon(language)
             return [_plain((label, colon, *value), place) for label, value in pairs]
@@ -77,8 +79,6 @@ def _summarise(element: Element, place: Place) -> list[str]:
         case Chart(title=title, bars=bars, language=language):
             colon = place.colon(language)
             return [title, *(_plain((label, f"{colon}{count}"), place) for label, count in bars)]
-        case Actions(above=above):
-            return [above]
         case Divider():
             return []
         case _:

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from datetime import datetime
 
 import orjson
-from aiohttp import ClientError, ClientSession
+from aiohttp import BytesPayload, ClientError, ClientSession
 from slack_sdk.web.async_client import AsyncWebClient
 from yarl import URL
 
@@ -175,9 +175,9 @@ class Workspace:
         """Tries once. Returns the seconds to wait before the next attempt, or None to stop."""
         if self._session is None:
             raise RuntimeError("the Slack application has not been started")
-        body, headers = orjson.dumps(content), {"content-type": "application/json"}
+        body = BytesPayload(orjson.dumps(content), content_type="application/json")
         try:
-            async with self._session.post(url, data=body, headers=headers, allow_redirects=False) as answer:
+            async with self._session.post(url, data=body, allow_redirects=False) as answer:
                 if answer.status == 429:
                     return retry_after(answer.headers)
                 if answer.status >= 500:

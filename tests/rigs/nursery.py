@@ -151,7 +151,7 @@ def main() -> None:
     _preload()
     _warm_up()
     gc.freeze()
-    gc.set_threshold(10_000)  # like the product
+    gc.set_threshold(50_000)  # like the product
     gc.enable()
     children: set[int] = set()
 
