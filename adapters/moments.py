@@ -30,19 +30,14 @@ _ALMOST = 0.02
 """Part of a unit that may be missing. “10 days” are some minutes shorter when somebody reads it."""
 
 
+@lru_cache(maxsize=2048)
 def format_moment(at: datetime, zone: str, language: Language, *, own: bool = False, year: int = 0) -> str:
     """Formats an instant with its UTC offset: "Thu, 26 Nov 2026, 10:00 (UTC−05:00)".
 
     A reader who is alone with it knows their `own` zone, and sees no offset unless it is UTC. The current
     `year` is left out.
     """
-    # Without seconds the cache helps more: many ballots have the same minute.
     skeleton = "MMMEd" if at.year == year else "yMMMEd"
-    return _format_minute(at.replace(second=0, microsecond=0), zone, language, own, skeleton)
-
-
-@lru_cache(maxsize=2048)
-def _format_minute(at: datetime, zone: str, language: Language, own: bool, skeleton: str) -> str:
     local = at.astimezone(_find_zone(zone))
     said = f"{format_skeleton(skeleton, local, locale=_find_locale(language))}, {local:%H:%M}"
     offset = f"{local:%z}"

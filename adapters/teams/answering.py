@@ -88,9 +88,10 @@ class Answering:
         """Returns the reply to a button, a form or a refresh. Only a refresh may raise `NotForUs`."""
         command, args = parse_button(data)
         clicked_at = None if args.fields else arrival.clicked_at(self._now())
-        request = arrival.request(command, args, clicked_at=clicked_at)
         form = as_text(as_object(data).get(ONCE)) if args.fields else ""
-        reply = await self._dispatch(replace(request, form=form, unasked=arrival.is_refresh))
+        reply = await self._dispatch(arrival.request(command, args, clicked_at=clicked_at, form=form))
+        if not reply.refused:
+            return reply
         return quote_written(reply, list_written(data), self.speech(arrival))  # it replaces the form
 
     async def answer_typed(self, arrival: Arrival) -> Reply | None:

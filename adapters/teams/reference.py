@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, fields
+from dataclasses import fields
 
 import orjson
 
+from bot.domain.immutable import immutable
 from bot.ports import Missing
 
 PERSONAL, CHANNEL = "personal", "channel"
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Reference:
     """A conversation on a service URL. `conversation` may include a thread, but never in stored references.
 
@@ -48,7 +49,7 @@ class Reference:
             raise ValueError("a reference to a Teams conversation is incomplete") from error
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Posted:
     """A posted message. Its id is only unique within its conversation."""
 
@@ -69,7 +70,7 @@ class Posted:
             raise Missing("this is no reference to a Teams message") from error
 
 
-@dataclass(frozen=True, slots=True)
+@immutable
 class Cloud:
     """The addresses of a cloud."""
 

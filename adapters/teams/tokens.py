@@ -200,7 +200,7 @@ class Tokens:
         """Returns the claims of the token in an Authorization header; raises `Unauthorised`."""
         if len(header) > LONGEST_HEADER:
             raise Unauthorised("the Authorization header is too long")
-        digest = hashlib.sha256(header.encode("utf-8", "replace")).digest()
+        digest = hashlib.blake2b(header.encode("utf-8", "replace")).digest()
         verified = self._verified.get(digest)
         if verified is None or verified.expires <= self._now().timestamp():
             verified = await self._verify(_bearer(header))
