@@ -91,7 +91,7 @@ NUMBERS = frozenset(
 WEIGHTS = frozenset(
     split_texts("""
     weight weights count votes ballots quantity seats shares number poids nombre nb nbre voix bulletins sieges
-    peso cantidad escanos votos""")
+    peso cantidad escanos votos frequency frequence frecuencia ponderation ponderacion""")
 )  # fmt: skip
 """Words in the heading of a column that says how many ballots are equal."""
 TEXTS = frozenset(
@@ -110,7 +110,11 @@ _VOTERS = frozenset(
 """Words in the heading of a column that names the voters."""
 _NOBODY = frozenset({"anonymous", "anonyme", "anonimo"})
 """What forms write if they do not ask who answers."""
-_SMALL = frozenset({"no", "n", "s", "of", "de", "du"})
+_SMALL = frozenset(
+    split_texts("""
+    no n s of de du del vote voting voto additional any optional other your autres facultatif adicionales
+    opcional otros""")
+)  # fmt: skip
 """Other words in such a heading. A candidate can be called “N” or “No”."""
 _SIGNS = frozenset({"no.", "nº", "n°", "№", "#", "s/n"})
 _YES = frozenset({"yes", "for", "oui", "pour", "si", "a favor"})
