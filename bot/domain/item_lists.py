@@ -8,10 +8,12 @@ from collections.abc import Iterable, Sequence
 from itertools import count, islice
 from string import ascii_lowercase
 
-_BULLET = re.compile(r"([-–—−*+·•‣⁃∙◦○●▪▫■□◆◇►▸▶→>✓✔☐☑o\ue000-\uf8ff]|->|\[[ xX]?\])\s+(?=\S)")
+_BULLET = re.compile(
+    r"([-–—−*+·•‣⁃∙◦○●▪▫■□◆◇►▸▶→>✓✔☐☑o\ue000-\uf8ff]|->|\[[ xX]?\])(?:\s+(?=\S)|(?<=[-–•])(?=[^\W\d]))"
+)
 """What editors and mail programs put before the items. Word's own symbols are in the private use area."""
 _NUMBER = re.compile(
-    r"\(?(\d{1,2}|[a-z]|[ivx]{1,5})(?:[.):]\s+|\)|\.(?=[^\W\d])|\s+[-–—]\s+(?=\D))(?=\S)", re.IGNORECASE
+    r"\(?(\d{1,2}|[a-z]|[ivx]{1,5})°?(?:[.):/]\s+|\)|\.(?=[^\W\d])|\.?\s*[-–—]\s+(?=\D))(?=\S)", re.IGNORECASE
 )
 """“1. Dakar”, “(b) Dakar”, “3 - Dakar”, but not “2 - 3 days”"""
 _IN_A_SIGN = re.compile(r"(\d)\ufe0f?\u20e3\s*|([①-⑳❶-❿➀-➓])\s*")

@@ -20,6 +20,11 @@ TOWNS = ("Dakar", "New York", "Rome")
         ("1. ", "2. ", "3. "),
         ("1.", "2.", "3."),
         ("1)", "2)", "3)"),
+        ("-", "-", "-"),
+        ("1- ", "2- ", "3- "),
+        ("1.- ", "2.- ", "3.- "),
+        ("1°) ", "2°) ", "3°) "),
+        ("1/ ", "2/ ", "3/ "),
         ("(a) ", "(b) ", "(c) "),
         ("A: ", "B: ", "C: "),
         ("i. ", "ii. ", "iii. "),
@@ -49,6 +54,7 @@ def test_marks_and_commas_are_no_part_of_an_item(marks: tuple[str, ...], end: st
         ("A. Reyes", "B. Lee", "Somebody else"),
         ("- Dakar", "Rome"),
         ("- 5",),
+        ("-5 °C", "-10 °C"),
     ],
 )
 def test_what_only_looks_like_a_mark_stays(items: tuple[str, ...]) -> None:
