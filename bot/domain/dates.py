@@ -10,7 +10,7 @@ from itertools import chain, pairwise
 
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.when import END_OF_DAY, add_months, instant, wall
-from bot.domain.words import Word, split_words
+from bot.domain.words import Word, split_texts, split_words
 from bot.domain.zones import OFFSET, ZonesOf, clocks, is_known, offset, zones_abbreviated, zones_beside
 
 _ZONE = re.compile(
@@ -33,6 +33,8 @@ _SPOKEN = re.compile(r"(\d{1,2})\s?(?:[:h.]\s?(\d\d)?|h\w*)?", re.IGNORECASE)
 _MOST_WORDS = 4
 """Of a place next to an hour."""
 _UNKNOWN_ZONE = re.compile(r"\W*[A-Z]{2,4}T\b")
+_CAPITALS = re.compile(r"\W*(?!OOO|PTO|WFH|TB[CD]|FYI|ASAP|OK)[A-Z]\w{0,2}[A-Z]\W*")
+"""“NYC” or “AoE”, which may name a zone after an hour."""
 _REMARK = re.compile(r"[,;.]\s|\s[-–—]\s|\s\(")
 _LAST_OF_NIGHT = 4
 _MORNING = 7
@@ -65,7 +67,17 @@ def find_dates(
         return found if is_same else tuple(dict.fromkeys(every)) if all(others) else ()
     if found or remark is None or not _is_aside(words[remark.end() :], vocabulary):
         return found
-    return _meanings(words[: remark.start()], now, zone, vocabulary, zones_of)
+    found = _meanings(words[: remark.start()], now, zone, vocabulary, zones_of)
+    is_local_hour = any(one[-3:-2] == ":" for one in found)
+    return () if is_local_hour and _may_name_zone(words[remark.end() :], vocabulary) else found
+
+
+def _may_name_zone(remark: str, vocabulary: Vocabulary) -> bool:
+    """Whether a remark looks like a time zone: “Bonn time”, “hora del Este”, “NYC”."""
+    said = split_texts(remark) or ("",)
+    clock = vocabulary.words("clock") - vocabulary.words("small")
+    is_time = said[-1] in clock or vocabulary.find_number("units", said[0]) == _HOUR
+    return (is_time and len(said) <= _MOST_WORDS) or bool(_CAPITALS.fullmatch(remark))
 
 
 def _without_thanks(words: str, vocabulary: Vocabulary) -> str:
@@ -123,11 +135,14 @@ def _apart_from_zone(
             while rest < len(words) and texts[rest] in around:
                 rest += 1
             is_own = texts[start:end] == [texts[start]] and texts[start] in vocabulary.words("own clock")
-            if rest < len(words) and called.islower() and zones_abbreviated(called):
-                continue  # French “et” is “and” where something follows
+            if rest < len(words) and called == "et" and vocabulary.find_number("units", texts[after - 1]):
+                continue  # French “2 heures et 30 minutes”
             places = () if is_own else zones_beside(called, zone, zones_of, now)
             if places or is_own:
                 return f"{line[: words[after - 1].end]} {line[words[rest - 1].end :].lstrip(')')}", places
+    last = line[words[-1].start : words[-1].end] if len(words) > 1 else ""
+    if last.isupper() and not line.isupper() and (places := zones_abbreviated(last, zone)):  # “Friday EOD ET”
+        return line[: words[-2].end], places
     return line, ()
 
 
@@ -225,6 +240,8 @@ class _Reading:
     """a number of units of time"""
     moves: bool = False
     """whether something is moved by this length"""
+    part: int = 0
+    """1 in the afternoon, 2 in the evening or at night"""
     at: int = 0
     words: tuple[Word, ...] = ()
     texts: list[str] = field(default_factory=list)
@@ -247,11 +264,12 @@ class _Reading:
                 if not taken or is_later or (weekdays and weekdays != self.weekdays):
                     return ()  # “from Monday to Friday”, but not “from today to 9 October”
                 self.at += taken
+                self._apply_part_of_day((named, weekdays) != (self.days, self.weekdays))
         except ValueError:  # no such day or hour
             return ()
         if self.lasts:
             number, unit = self.lasts
-            if self._has_day or (self.clocks and unit < _DAY):
+            if self._has_day or (self.clocks and (self.moves or not _HOUR < unit < _MONTH)):
                 return ()
             if not self.clocks:
                 return (f"{'by' if self.moves else 'in'} {number}{_LETTERS[unit]}",)
@@ -265,6 +283,20 @@ class _Reading:
         left = [at for at in found if at > self.there or at.date() < self.there.date()]
         said = [f"{at:{form}}" for at in left or found]
         return [*map(str, self.numbered), *said]
+
+    def _apply_part_of_day(self, is_new_day: bool) -> None:
+        """Reads “Friday evening at 8” as 20:00, but not “tonight until Friday at 8”."""
+        parts = self.vocabulary.values.get("parts", {})
+        said = (parts.get(tuple(self.texts[: self.at][-length:])) for length in (2, 1))
+        self.part = next(filter(None, said), 0 if is_new_day and not self.clocks else self.part)
+        if (
+            self.part
+            and self.clocks
+            and not any((t,) in self.vocabulary.values["halves"] for t in self.texts)
+        ):
+            hour, rest = divmod(self.clocks[-1], timedelta(hours=1))
+            if 0 < hour < (later := _hour_of(hour, self.part)):
+                self.clocks = [timedelta(hours=later) + rest]
 
     @property
     def _has_day(self) -> bool:
@@ -384,7 +416,10 @@ class _Reading:
             if not self._has_day and (WITHIN & {self._text(-1), self._text(-2)} or self._moves(taken)):
                 return self._lasts(60 * number + minutes, _MINUTE, taken)
             taken += self.vocabulary.find_number("units", self._text(taken)) == _HOUR  # 17:00h
-            return self._clock(number, minutes, taken)
+            self._clock(number, minutes, taken)
+            if taken == 2 and len(self._text(0)) == 1 and 0 < number < _MORNING:  # “5:30”, but not “05:30”
+                self.clocks.insert(0, self.clocks[0] + _END / 2)
+            return taken
         is_clock = self._has_day or self.has_place or self._text(-1) in self.vocabulary.words("at")
         hour, minute = divmod(number, 100) if len(self._text(0)) == _LONG_HOUR else (number, 0)  # 1700 hrs
         return self._clock(hour, minute, 2) if is_clock else 0
@@ -424,9 +459,10 @@ class _Reading:
 
     def _lasts(self, number: int, unit: int, taken: int) -> int:
         """Reads a length of time, perhaps the next part of one: “1 hour 30 minutes”."""
-        if self.line[: self.words[self.at].start].endswith(("-", "−")):
+        is_negative = self.line[: self.words[self.at].start].endswith(("-", "−"))
+        if is_negative or self.texts[self.at + taken :] in ([w] for w in self.vocabulary.words("earlier")):
             return 0
-        if unit == _MONTH and not self._moves(taken):
+        if unit == _MONTH and not self._moves(taken) and len(self.texts) > 2:
             self.days = [add_months(self.now.date(), number)]
             return taken
         if self.lasts:
@@ -440,10 +476,8 @@ class _Reading:
     def _moves(self, taken: int) -> bool:
         """Whether something is moved by this length: “by 2 days”, “2 days later”."""
         moving, single = self.vocabulary.words("moving"), self.vocabulary.words("single")
-        before = [text for text in self.texts[: self.at] if text not in single]
-        return (len(before) == 1 and before[0] in moving) or not moving.isdisjoint(
-            self.texts[self.at + taken :]
-        )
+        before = {*self.texts[: self.at]} - single
+        return (bool(before) and before <= moving) or not moving.isdisjoint(self.texts[self.at + taken :])
 
     def _end_of(self, months: int) -> None:
         """The last day of this month, or of a later one."""
@@ -471,7 +505,7 @@ class _Reading:
             taken += 1
         year = self._text(taken)
         named = int(year) if year.isdecimal() and len(year) == 4 else 0
-        named = named if named >= self.now.year else 0  # 1700 is an hour
+        named = named if named >= self.now.year - 1 else 0  # 1700 is an hour
         self.days = [self._coming(day, month, named)]
         return taken + bool(named)
 

@@ -74,7 +74,7 @@ _LONG = {
     "eastern": "ET", "central european": "CET", "pacific": "PT", "east africa": "EAT", "west africa": "WAT",
     "central africa": "CAT", "eastern european": "EET", "greenwich": "GMT", "greenwich mean": "GMT",
     "us eastern": "ET", "us central": "CT", "us pacific": "PT", "gulf": "GST", "d'europe centrale": "CET",
-    "zulu": "UTC",
+    "zulu": "UTC", "l'est": "ET", "del este": "ET",
 }  # fmt: skip
 """Words before “time”."""
 

@@ -81,7 +81,8 @@ def ask_to_move(line: Line, sense: Sense) -> None:
     number = numbers[0].value if numbers else str(meeting.id) if meeting else ""
     if number and others <= {None} and sense.is_date(when) and ctx.is_allowed(Action.ADMINISTER):
         later = sense.find_dates(f"by {when}")  # “postpone it a week” counts from its date
-        said = (number, "date", f"by {when}" if later and is_by(later[0]) else when)
+        needs_by = later and is_by(later[0]) and later != sense.find_dates(when)
+        said = (number, "date", f"by {when}" if needs_by else when)
         label = phrase("{name}", name=" ".join((ctx.speech.name("verb", "meeting"), *said)))
         asked = Refusal("Shall I move the meeting?").offer(label, "meeting", *said)
         raise asked.offer("See the meeting", "meeting", number)

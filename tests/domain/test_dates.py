@@ -8,6 +8,7 @@ import pytest
 
 from adapters.catalogues import load_speeches
 from bot.domain.dates import describe_date, find_dates, read_hours, shorten_units
+from bot.domain.when import is_exact
 
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)  # a Tuesday
 WORDS = load_speeches()
@@ -33,6 +34,8 @@ def meanings(language: str, words: str) -> tuple[str, ...]:
         ("for 3 days", "in 3d"),
         ("two weeks", "in 2w"),
         ("a week", "in 1w"),
+        ("a month", "in 1mo"),
+        ("4 Sep 2025", "2025-09-04"),
         ("two more days", "in 2d"),
         ("on 2099-02-01", "2099-02-01"),
         ("12:15", "2026-09-01 12:15"),
@@ -48,6 +51,9 @@ def meanings(language: str, words: str) -> tuple[str, ...]:
         ("28 August", "2026-08-28"),
         ("friday 17:00h", "2026-09-04 17:00"),
         ("friday 1700 hrs", "2026-09-04 17:00"),
+        ("tomorrow 3pm, Ana steps in", "2026-09-02 15:00"),
+        ("tonight until tomorrow 9:00", "2026-09-02 09:00"),
+        ("tomorrow 3pm (OOO)", "2026-09-02 15:00"),
         ("tomorrow 3pm - a flight", "2026-09-02 15:00"),
     ],
 )
@@ -69,6 +75,7 @@ def test_english_dates(words: str, meant: str) -> None:
         ("15h", "in 15h"),
         ("fin du mois", "2026-09-30"),
         ("dans 1h30", "in 90min"),
+        ("dans 2 heures et 30 minutes", "in 150min"),
         ("dans 2 jours et 3 heures", "in 51h"),
     ],
 )
@@ -102,6 +109,9 @@ def test_spanish_dates(words: str, meant: str) -> None:
         ("en", "Friday 5pm ET", "2026-09-04 17:00 America/New_York"),
         ("en", "5 p.m. ET on Friday", "2026-09-04 17:00 America/New_York"),
         ("en", "friday 5pm et", "2026-09-04 17:00 America/New_York"),
+        ("en", "5pm et friday", "2026-09-04 17:00 America/New_York"),
+        ("en", "5pm pt on friday", "2026-09-04 17:00 America/Los_Angeles"),
+        ("en", "Friday EOD ET", "2026-09-04 America/New_York"),
         ("en", "Friday 5pm, Eastern Time", "2026-09-04 17:00 America/New_York"),
         ("en", "Friday 5pm UTC", "2026-09-04 17:00 UTC"),
         ("en", "17:00 CEST", "2026-09-01 17:00 Europe/Paris"),
@@ -117,6 +127,8 @@ def test_spanish_dates(words: str, meant: str) -> None:
         ("fr", "vendredi 17h CEST / 18h EAT", "2026-09-04 17:00 Europe/Paris"),
         ("fr", "vendredi 17h, heure de Dakar", "2026-09-04 17:00 Africa/Dakar"),
         ("fr", "vendredi à 17h GMT", "2026-09-04 17:00 UTC"),
+        ("fr", "vendredi 17h, heure de l’Est", "2026-09-04 17:00 America/New_York"),
+        ("es", "viernes 17:00, hora del Este", "2026-09-04 17:00 America/New_York"),
         ("es", "viernes 5 de la tarde hora de Colombia", "2026-09-04 17:00 America/Bogota"),
     ],
 )
@@ -142,11 +154,27 @@ def test_a_time_zone_of_several_places_is_asked_about_and_an_unknown_one_refused
     assert meanings("en", "Friday 5pm XYZT") == meanings("en", "Friday 5pm, XYZT") == ()
 
 
+@pytest.mark.parametrize("remark", [", Bonn time", " (NYC)", " (AoE)", ", hora CDMX"])
+def test_a_remark_that_may_be_a_time_zone_is_not_dropped_after_an_hour(remark: str) -> None:
+    assert meanings("en", f"Friday 5pm{remark}") == ()
+    assert meanings("en", f"Friday{remark}") == ("2026-09-04",)
+
+
+@pytest.mark.parametrize("words", ["by two weeks", "two weeks later", "back by 2 weeks", "de 2 semaines"])
+def test_a_length_may_say_that_it_moves_a_date(words: str) -> None:
+    assert meanings("en", words) == meanings("fr", words) == ("by 2w",)
+
+
 @pytest.mark.parametrize(
-    ("language", "words"), [("en", "by two weeks"), ("en", "two weeks later"), ("fr", "de 2 semaines")]
+    "words", ["by 2 days at 3pm", "by 1 month at 3pm", "1 day before", "2 jours avant", "una semana antes"]
 )
-def test_a_length_may_say_that_it_moves_a_date(language: str, words: str) -> None:
-    assert meanings(language, words) == ("by 2w",)
+def test_a_length_that_moves_a_date_never_counts_from_today(words: str) -> None:
+    assert meanings("en", words) == ()
+
+
+def test_pm_after_an_exact_date_is_no_time_zone() -> None:
+    assert not is_exact("2026-09-04 5:30 PM")
+    assert meanings("en", "2026-09-04 5:30 PM") == ("2026-09-04 17:30",)
 
 
 def test_two_different_hours_are_no_date() -> None:
@@ -166,6 +194,11 @@ def test_two_days_are_no_date_unless_the_first_is_today() -> None:
         ("es", "8:30 de la tarde", "20:30"),
         ("es", "11 de la noche", "23:00"),
         ("es", "9 a. m.", "09:00"),
+        ("es", "por la tarde a las 5:30", "17:30"),
+        ("en", "evening at 8", "20:00"),
+        ("en", "at 3 in the afternoon", "15:00"),
+        ("en", "night 11:30", "23:30"),
+        ("fr", "soir 8h", "20:00"),
         ("es", "5 p. m.", "17:00"),
         ("fr", "8h du soir", "20:00"),
         ("fr", "3 heures de l’après-midi", "15:00"),
@@ -173,7 +206,7 @@ def test_two_days_are_no_date_unless_the_first_is_today() -> None:
     ],
 )
 def test_an_hour_may_have_its_part_of_the_day_in_words(language: str, words: str, hour: str) -> None:
-    day = {"es": "el viernes", "fr": "vendredi"}[language]
+    day = {"en": "Friday", "es": "el viernes", "fr": "vendredi"}[language]
 
     assert meanings(language, f"{day} {words}") == (f"2026-09-04 {hour}",)
 
@@ -198,6 +231,7 @@ def test_lengths_of_time_are_said_in_letters(language: str, words: str, meant: s
     [
         ("3/4", {"2027-04-03", "2027-03-04"}),
         ("tomorrow at 3", {"2026-09-02 15:00", "2026-09-02 03:00"}),
+        ("tomorrow 5:30", {"2026-09-02 17:30", "2026-09-02 05:30"}),
         ("next friday", {"2026-09-04", "2026-09-11"}),
         ("tuesday", {"2026-09-01", "2026-09-08"}),
     ],
@@ -226,6 +260,8 @@ def test_a_weekday_that_does_not_fit_and_other_doubts_are_asked_about(
     ("language", "words", "meant"),
     [
         ("en", "friday 5:30pm", "2026-09-04 17:30"),
+        ("en", "friday 05:30", "2026-09-04 05:30"),
+        ("fr", "vendredi 6h30", "2026-09-04 06:30"),
         ("en", "friday 12.30", "2026-09-04 12:30"),
         ("en", "friday 1700", "2026-09-04 17:00"),
         ("en", "friday 24:00", "2026-09-05 00:00"),
