@@ -33,8 +33,8 @@ _SPOKEN = re.compile(r"(\d{1,2})\s?(?:[:h.]\s?(\d\d)?|h\w*)?", re.IGNORECASE)
 _MOST_WORDS = 4
 """Of a place next to an hour."""
 _UNKNOWN_ZONE = re.compile(r"\W*[A-Z]{2,4}T\b")
-_CAPITALS = re.compile(r"\W*(?!OOO|PTO|WFH|TB[CD]|FYI|ASAP|OK)[A-Z]\w{0,2}[A-Z]\W*")
-"""“NYC” or “AoE”, which may name a zone after an hour."""
+_WORD_AS_ZONE = re.compile(r"((?:\dh|[:h]\d\d|(?i:[ap]\.? ?m\.?)|noon|.(?=\W+\w\w\W*$))[\s,(]+)(AT|LA)\b")
+"""In capitals after an hour, these small words are Atlantic Time and Los Angeles."""
 _REMARK = re.compile(r"[,;.]\s|\s[-–—]\s|\s\(")
 _LAST_OF_NIGHT = 4
 _MORNING = 7
@@ -67,17 +67,38 @@ def find_dates(
         return found if is_same else tuple(dict.fromkeys(every)) if all(others) else ()
     if found or remark is None or not _is_aside(words[remark.end() :], vocabulary):
         return found
-    found = _meanings(words[: remark.start()], now, zone, vocabulary, zones_of)
-    is_local_hour = any(one[-3:-2] == ":" for one in found)
-    return () if is_local_hour and _may_name_zone(words[remark.end() :], vocabulary) else found
+    words, aside = words[: remark.start()], words[remark.end() :]
+    found, name = _meanings(words, now, zone, vocabulary, zones_of), _find_clock_name(aside, vocabulary)
+    has_hour = any(one[-3:-2] == ":" for one in found)
+    if name and (has_hour or any(map(_ISO.fullmatch, found))):
+        places = zones_beside(name, zone, zones_of, now)
+        if places or all(word[0].isupper() for word in name.split()):  # “Bonn time”, but not “study time”
+            return _read_at(words, places, now, zone, vocabulary)
+    is_reason = not vocabulary.words("no place").isdisjoint(split_texts(aside)[:2])
+    places = _find_places(aside, now, zone, zones_of) if has_hour and not is_reason else ()
+    return (*_read_at(words, [one for one in places if one != zone], now, zone, vocabulary), *found)
 
 
-def _may_name_zone(remark: str, vocabulary: Vocabulary) -> bool:
-    """Whether a remark looks like a time zone: “Bonn time”, “hora del Este”, “NYC”."""
-    said = split_texts(remark) or ("",)
-    clock = vocabulary.words("clock") - vocabulary.words("small")
-    is_time = said[-1] in clock or vocabulary.find_number("units", said[0]) == _HOUR
-    return (is_time and len(said) <= _MOST_WORDS) or bool(_CAPITALS.fullmatch(remark))
+def _find_clock_name(remark: str, vocabulary: Vocabulary) -> str:
+    """The name in “Bonn time” or “hora de Cusco”; "" for other remarks."""
+    words, around = split_words(remark), vocabulary.words("clock")
+    name = [word for word in words if word.text not in around]
+    if not name or not vocabulary.words("no place").isdisjoint(word.text for word in name):
+        return ""
+    is_last = words[-1].text in around - vocabulary.words("small")
+    is_first = vocabulary.find_number("units", words[0].text) == _HOUR
+    return remark[name[0].start : name[-1].end] if is_last or is_first else ""
+
+
+def _find_places(remark: str, now: datetime, zone: str, zones_of: ZonesOf) -> tuple[str, ...]:
+    """The zones of the first place in a remark. An abbreviation needs capitals: “art” is no zone."""
+    words = split_words(remark)
+    ends = ((word, last) for at, word in enumerate(words) for last in reversed(words[at : at + _MOST_WORDS]))
+    names = (remark[word.start : last.end] for word, last in ends)
+    known = (
+        name for name in names if name.isupper() or not zones_abbreviated(name) or len(name) > len("CEST")
+    )
+    return next(filter(None, (zones_beside(name, zone, zones_of, now) for name in known)), ())
 
 
 def _without_thanks(words: str, vocabulary: Vocabulary) -> str:
@@ -104,8 +125,15 @@ def _meanings(
     words: str, now: datetime, zone: str, vocabulary: Vocabulary, zones_of: ZonesOf
 ) -> tuple[str, ...]:
     line, places = _apart_from_zone(words, now, zone, vocabulary, zones_of)
+    return _read_at(line, places or ("",), now, zone, vocabulary)
+
+
+def _read_at(
+    line: str, places: Sequence[str], now: datetime, zone: str, vocabulary: Vocabulary
+) -> tuple[str, ...]:
+    """The dates that a line means by the clocks of each place. "" is the speaker's own."""
     line, found = _in_24_hours(line, vocabulary), []
-    for place in places or ("",):
+    for place in places:
         named = place and (is_known(place) or offset(place) is not None)
         there = now.astimezone(clocks(place if named else zone)).replace(tzinfo=None)
         reading = _Reading(line, wall(now, zone), there, vocabulary, bool(place))
@@ -123,6 +151,7 @@ def _apart_from_zone(
     if named := _ZONE.search(line):
         called = "".join(named[1].split())
         return line[: named.start()], zones_beside(called, zone, zones_of, now) or (called,)
+    line = _WORD_AS_ZONE.sub(lambda word: word[1] + {"AT": "ADT", "LA": "PT"}[word[2]], line)
     words, around = split_words(line), vocabulary.words("clock")
     texts = [word.text for word in words]
     for after in (at for at in range(1, len(words)) if _ends_hour(texts[:at], vocabulary)):
@@ -137,7 +166,8 @@ def _apart_from_zone(
             is_own = texts[start:end] == [texts[start]] and texts[start] in vocabulary.words("own clock")
             if rest < len(words) and called == "et" and vocabulary.find_number("units", texts[after - 1]):
                 continue  # French “2 heures et 30 minutes”
-            places = () if is_own else zones_beside(called, zone, zones_of, now)
+            is_other = end == start + 1 and texts[start] in vocabulary.words("no place")
+            places = () if is_own or is_other else zones_beside(called, zone, zones_of, now)
             if places or is_own:
                 return f"{line[: words[after - 1].end]} {line[words[rest - 1].end :].lstrip(')')}", places
     last = line[words[-1].start : words[-1].end] if len(words) > 1 else ""
@@ -240,8 +270,8 @@ class _Reading:
     """a number of units of time"""
     moves: bool = False
     """whether something is moved by this length"""
-    part: int = 0
-    """1 in the afternoon, 2 in the evening or at night"""
+    part: int | None = None
+    """0 in the morning, 1 in the afternoon, 2 in the evening or at night"""
     at: int = 0
     words: tuple[Word, ...] = ()
     texts: list[str] = field(default_factory=list)
@@ -288,14 +318,16 @@ class _Reading:
         """Reads “Friday evening at 8” as 20:00, but not “tonight until Friday at 8”."""
         parts = self.vocabulary.values.get("parts", {})
         said = (parts.get(tuple(self.texts[: self.at][-length:])) for length in (2, 1))
-        self.part = next(filter(None, said), 0 if is_new_day and not self.clocks else self.part)
+        before = None if is_new_day and not self.clocks else self.part
+        self.part = next((part for part in said if part is not None), before)
         if (
-            self.part
+            self.part is not None
             and self.clocks
             and not any((t,) in self.vocabulary.values["halves"] for t in self.texts)
         ):
             hour, rest = divmod(self.clocks[-1], timedelta(hours=1))
-            if 0 < hour < (later := _hour_of(hour, self.part)):
+            later = _hour_of(hour, self.part)
+            if 0 < hour < later or (self.part == 0 and hour <= _MORNING):
                 self.clocks = [timedelta(hours=later) + rest]
 
     @property
@@ -477,7 +509,8 @@ class _Reading:
         """Whether something is moved by this length: “by 2 days”, “2 days later”."""
         moving, single = self.vocabulary.words("moving"), self.vocabulary.words("single")
         before = {*self.texts[: self.at]} - single
-        return (bool(before) and before <= moving) or not moving.isdisjoint(self.texts[self.at + taken :])
+        is_later = WITHIN.isdisjoint(before) and not moving.isdisjoint(self.texts[self.at + taken :])
+        return (bool(before) and before <= moving) or is_later
 
     def _end_of(self, months: int) -> None:
         """The last day of this month, or of a later one."""

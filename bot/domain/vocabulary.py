@@ -18,7 +18,7 @@ Wish = tuple[frozenset[str], ...]
 """Words that a line must all contain, in any order. Each is a set of alternatives."""
 
 
-_BESIDE_DATES = ("moving", "earlier", "clock", "own clock")
+_BESIDE_DATES = ("moving", "earlier", "clock", "own clock", "no place")
 
 
 @dataclass(frozen=True, eq=False)

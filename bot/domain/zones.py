@@ -53,20 +53,20 @@ _ABBREVIATED = _list_words(
         "ICT": "Asia/Bangkok", "WIB": "Asia/Jakarta", "WITA": "Asia/Makassar", "SGT": "Asia/Singapore",
         "HKT": "Asia/Hong_Kong", "PHT": "Asia/Manila", "JST": "Asia/Tokyo", "KST": "Asia/Seoul",
         "AWST": "Australia/Perth", "ACST ACDT": "Australia/Adelaide", "AEST AEDT": "Australia/Sydney",
-        "NZT NZST NZDT": "Pacific/Auckland",
+        "NZT NZST NZDT": "Pacific/Auckland", "AOE": "Etc/GMT+12",
     }
 )  # fmt: skip
 """The places that people mean. IANA's own EST and MST have no summer time."""
 _CITIES = _list_words(
     {
         "geneva geneve ginebra bern": "Europe/Zurich", "barcelona": "Europe/Madrid",
-        "washington washington_dc boston atlanta": "America/New_York",
-        "san_francisco": "America/Los_Angeles", "ottawa": "America/Toronto", "quito": "America/Guayaquil",
+        "washington washington_dc dc nyc boston atlanta": "America/New_York",
+        "san_francisco sf": "America/Los_Angeles", "ottawa": "America/Toronto", "quito": "America/Guayaquil",
         "abuja": "Africa/Lagos", "addis": "Africa/Addis_Ababa", "goma": "Africa/Lubumbashi",
         "pretoria cape_town": "Africa/Johannesburg", "ankara gaziantep": "Europe/Istanbul",
         "aleppo": "Asia/Damascus", "erbil": "Asia/Baghdad", "sanaa": "Asia/Aden",
         "islamabad": "Asia/Karachi", "delhi new_delhi mumbai": "Asia/Kolkata", "cox's_bazar": "Asia/Dhaka",
-        "hanoi": "Asia/Ho_Chi_Minh", "beijing": "Asia/Shanghai",
+        "cdmx": "America/Mexico_City", "hanoi": "Asia/Ho_Chi_Minh", "beijing": "Asia/Shanghai",
     }
 )  # fmt: skip
 """Seats of organisations after which IANA names no zone."""

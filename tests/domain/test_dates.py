@@ -55,6 +55,8 @@ def meanings(language: str, words: str) -> tuple[str, ...]:
         ("tonight until tomorrow 9:00", "2026-09-02 09:00"),
         ("tomorrow 3pm (OOO)", "2026-09-02 15:00"),
         ("tomorrow 3pm - a flight", "2026-09-02 15:00"),
+        ("tomorrow morning at 6:30", "2026-09-02 06:30"),
+        ("September 4 AT 5pm", "2026-09-04 17:00"),
     ],
 )
 def test_english_dates(words: str, meant: str) -> None:
@@ -75,6 +77,7 @@ def test_english_dates(words: str, meant: str) -> None:
         ("15h", "in 15h"),
         ("fin du mois", "2026-09-30"),
         ("dans 1h30", "in 90min"),
+        ("dans 2 jours au plus tard", "in 2d"),
         ("dans 2 heures et 30 minutes", "in 150min"),
         ("dans 2 jours et 3 heures", "in 51h"),
     ],
@@ -113,6 +116,13 @@ def test_spanish_dates(words: str, meant: str) -> None:
         ("en", "5pm pt on friday", "2026-09-04 17:00 America/Los_Angeles"),
         ("en", "Friday EOD ET", "2026-09-04 America/New_York"),
         ("en", "Friday 5pm, Eastern Time", "2026-09-04 17:00 America/New_York"),
+        ("en", "Friday 5pm AT", "2026-09-04 17:00 America/Halifax"),
+        ("en", "5pm AT on Friday", "2026-09-04 17:00 America/Halifax"),
+        ("en", "Friday 17:00 LA", "2026-09-04 17:00 America/Los_Angeles"),
+        ("en", "Friday 5pm (NYC)", "2026-09-04 17:00 America/New_York"),
+        ("en", "Friday 5pm (AoE)", "2026-09-04 17:00 Etc/GMT+12"),
+        ("en", "Friday, New York time", "2026-09-04 America/New_York"),
+        ("en", "Friday (Eastern time)", "2026-09-04 America/New_York"),
         ("en", "Friday 5pm UTC", "2026-09-04 17:00 UTC"),
         ("en", "17:00 CEST", "2026-09-01 17:00 Europe/Paris"),
         ("en", "Friday noon (Nairobi time)", "2026-09-04 12:00 Africa/Nairobi"),
@@ -154,10 +164,30 @@ def test_a_time_zone_of_several_places_is_asked_about_and_an_unknown_one_refused
     assert meanings("en", "Friday 5pm XYZT") == meanings("en", "Friday 5pm, XYZT") == ()
 
 
-@pytest.mark.parametrize("remark", [", Bonn time", " (NYC)", " (AoE)", ", hora CDMX"])
-def test_a_remark_that_may_be_a_time_zone_is_not_dropped_after_an_hour(remark: str) -> None:
-    assert meanings("en", f"Friday 5pm{remark}") == ()
+@pytest.mark.parametrize(
+    "words", ["Friday 5pm, Bonn time", "Friday (Bonn time)", "Friday 5pm, hora de Cusco"]
+)
+def test_the_time_of_an_unknown_place_is_no_date(words: str) -> None:
+    assert meanings("en", words) == ()
+
+
+@pytest.mark.parametrize(
+    "remark", [" (Denver office)", ", our denver team", " (oficina de Denver)", ", Denver time for the trip"]
+)
+def test_a_place_in_a_remark_after_an_hour_is_asked_about(remark: str) -> None:
+    assert meanings("en", f"Friday 5pm{remark}") == ("2026-09-04 17:00 America/Denver", "2026-09-04 17:00")
     assert meanings("en", f"Friday{remark}") == ("2026-09-04",)
+
+
+@pytest.mark.parametrize(
+    "remark",
+    [
+        ", family time", " (Family time)", ", study time", " (WFP)", ", art class", ", Sofia steps in",
+        ", Christmas", ", Time off", ", Ana has time", " (réunion)", " (Paris office)",
+    ],
+)  # fmt: skip
+def test_other_remarks_leave_the_hour_in_the_own_zone(remark: str) -> None:
+    assert meanings("en", f"Friday 3pm{remark}") == ("2026-09-04 15:00",)
 
 
 @pytest.mark.parametrize("words", ["by two weeks", "two weeks later", "back by 2 weeks", "de 2 semaines"])
@@ -194,6 +224,7 @@ def test_two_days_are_no_date_unless_the_first_is_today() -> None:
         ("es", "8:30 de la tarde", "20:30"),
         ("es", "11 de la noche", "23:00"),
         ("es", "9 a. m.", "09:00"),
+        ("es", "por la mañana a las 6:30", "06:30"),
         ("es", "por la tarde a las 5:30", "17:30"),
         ("en", "evening at 8", "20:00"),
         ("en", "at 3 in the afternoon", "15:00"),
