@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.commands.context import Command, Param, Takes
-from bot.domain.item_lists import drop_marks
+from bot.domain.item_lists import announces_items, drop_marks
 from bot.domain.spelling import fold_text
 from bot.domain.when import begins
 from bot.requests import Args
@@ -89,7 +89,9 @@ def quote_items(command: Command, args: Args, keywords: Mapping[str, str], start
         return args
     passages = {row.start: args.join(row) for row in lines[first:] if not _has_passages(args, row)}
     if first:
-        passages[question.start] = " ".join(args.join(row) for row in (question, *lines[:first]))
+        above = [args.join(row) for row in (question, *lines[:first])]
+        is_heading = announces_items(above[-1]) and len(above[-1].split()) < 3  # a longer one may ask
+        passages[question.start] = " ".join(above[:-1] if is_heading and above[0] else above)
         question = question[:1]
     items = (at for row in lines[first:] for at in (row[:1] if row.start in passages else row))
     after = (

@@ -8,6 +8,9 @@ from collections.abc import Iterable, Sequence
 from itertools import count, islice
 from string import ascii_lowercase
 
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.words import split_texts
+
 _BULLET = re.compile(
     r"([-–—−*+·•‣⁃∙◦○●▪▫■□◆◇►▸▶→>✓✔☐☑o\ue000-\uf8ff]|->|\[[ xX]?\])(?:\s+(?=\S)|(?<=[-–•])(?=[^\W\d]))"
 )
@@ -20,14 +23,38 @@ _IN_A_SIGN = re.compile(r"(\d)\ufe0f?\u20e3\s*|([①-⑳❶-❿➀-➓])\s*")
 """“1️⃣ Dakar”, “① Dakar”"""
 _ROMAN = ("i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x", "xi", "xii", "xiii", "xiv", "xv")
 _QUOTED = re.compile(r"“([^“”]+)”|\"([^\"]+)\"|«\s*([^«»]+?)\s*»|„([^„“”]+)[“”]")
+_HEADING = re.compile(r".*[:：][*_]*")
+_ANNOUNCING = frozenset(
+    split_texts("""options choices alternatives answers candidates choose pick choix réponses candidats
+    choisissez opciones alternativas respuestas candidatos elija elige""")
+)
+"""Words of a heading that only announces the list."""
 
 
+@name_parameter("options")
 def split_items(text: str) -> tuple[str, ...]:
-    """The items of a text with one per line, without the marks before them."""
+    """The items of a text with one per line, without the marks before them and without “Options:”.
+
+    Refuses other headings, because the items may mean something else without them: “Monday:”.
+    """
     items = tuple(filter(None, map(_strip_ends, text.splitlines())))
+    if items and announces_items(items[0]):
+        items = items[1:]
+    headings = [*filter(_HEADING.fullmatch, items)]
+    if 0 < len(headings) < len(items):
+        raise Refusal(
+            "“{line}” looks like a heading, not like an option.",
+            line=headings[0],
+            remedy="Remove this line, or add its words to the question or to the options.",
+        )
     while bare := drop_marks(items):
         items = bare
     return items
+
+
+def announces_items(line: str) -> bool:
+    """Whether a line is a heading such as “Options:”."""
+    return bool(_HEADING.fullmatch(line)) and not _ANNOUNCING.isdisjoint(split_texts(line))
 
 
 def drop_marks(lines: Sequence[str]) -> tuple[str, ...] | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.item_lists import split_items
+from bot.domain.refusal import Refusal
 
 TOWNS = ("Dakar", "New York", "Rome")
 
@@ -59,6 +60,17 @@ def test_marks_and_commas_are_no_part_of_an_item(marks: tuple[str, ...], end: st
 )
 def test_what_only_looks_like_a_mark_stays(items: tuple[str, ...]) -> None:
     assert split_items("\n".join(items)) == items
+
+
+@pytest.mark.parametrize("heading", ["Options:", "*Choices:*", "Les réponses :", "Elija una:"])
+def test_a_heading_that_announces_the_list_is_no_item(heading: str) -> None:
+    assert split_items(f"{heading}\n- Dakar\n- New York\n- Rome") == TOWNS
+
+
+@pytest.mark.parametrize("text", ["Monday:\n10:00\n14:00", "Options:\nSunday\nMonday:\n10:00"])
+def test_another_heading_is_refused(text: str) -> None:
+    with pytest.raises(Refusal, match="looks like a heading"):
+        split_items(text)
 
 
 def test_an_item_in_quotation_marks_is_what_they_hold() -> None:
