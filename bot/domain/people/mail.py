@@ -26,8 +26,8 @@ def is_address(text: str) -> bool:
 
 
 _WRITTEN = re.compile(rf"(?:mailto:)?({_ADDRESS.pattern})(?:\?\S*)?", re.IGNORECASE)
-_SET_OFF = re.compile(r"[<(\[:]\s*[^\s@]+@")
-"""An address after a name, as mail programs write it."""
+_SET_OFF = re.compile(r"[<(\[:]\s*[^\s@]+@|^\s*[^\s@]+@\S+\s*[(\[<][^@]*[)\]>]\W*$")
+"""An address after a name, or before a name in brackets, as mail programs write it."""
 _AROUND = re.compile(r"[<>()\[\]\"“”„«»‹›;*|!/]+")
 
 
@@ -42,7 +42,7 @@ def split_address(words: str) -> tuple[str, str]:
 
 
 def read_address(words: str) -> str:
-    """The address that somebody typed or copied with the name before it; "" for anything else."""
+    """The address that somebody typed or copied with the name next to it; "" for anything else."""
     name, address = split_address(words)
     return "" if name and not _SET_OFF.search(unicodedata.normalize("NFKC", words)) else address
 

@@ -40,6 +40,8 @@ def test_what_could_name_anybody_else_or_break_a_line_is_none(text: str) -> None
         "Ana Reyes [mailto:ana@example.org]",
         "Ana Reyes <mailto:ana@example.org>",
         "<ana@example.org> (Ana Reyes)",
+        "ana@example.org (Ana Reyes)",
+        "ana@example.org [Ana Reyes];",
         "Ana Reyes: ana@example.org.",
         "Ana Reyes – <Ana@example.org|ana@example.org>",
         "Ana Reyes ＜ana＠example.org＞",
@@ -68,7 +70,15 @@ def test_what_stands_around_an_address_is_no_part_of_it(written: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "written", ["ana reyes@example.org", "ana@example.org, bo@example.org", "Ana Reyes", "ana@", ""]
+    "written",
+    [
+        "ana reyes@example.org",
+        "ana reyes@example.org (Ana)",
+        "ana@example.org, bo@example.org",
+        "Ana Reyes",
+        "ana@",
+        "",
+    ],
 )
 def test_what_may_be_another_address_is_refused(written: str) -> None:
     with pytest.raises(Refusal, match="is not a mail address"):
