@@ -10,7 +10,7 @@ from itertools import chain, pairwise
 
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.when import END_OF_DAY, add_months, instant, wall
-from bot.domain.words import Word, split_words
+from bot.domain.words import Word, split_texts, split_words
 from bot.domain.zones import OFFSET, ZonesOf, clocks, is_known, offset, zones_abbreviated, zones_beside
 
 _ZONE = re.compile(
@@ -33,6 +33,8 @@ _SPOKEN = re.compile(r"(\d{1,2})\s?(?:[:h.]\s?(\d\d)?|h\w*)?", re.IGNORECASE)
 _MOST_WORDS = 4
 """Of a place next to an hour."""
 _UNKNOWN_ZONE = re.compile(r"\W*[A-Z]{2,4}T\b")
+_WORD_AS_ZONE = re.compile(r"((?:\dh|[:h]\d\d|(?i:[ap]\.? ?m\.?)|noon|.(?=\W+\w\w\W*$))[\s,(]+)(AT|LA)\b")
+"""In capitals after an hour, these small words are Atlantic Time and Los Angeles."""
 _REMARK = re.compile(r"[,;.]\s|\s[-–—]\s|\s\(")
 _LAST_OF_NIGHT = 4
 _MORNING = 7
@@ -65,7 +67,38 @@ def find_dates(
         return found if is_same else tuple(dict.fromkeys(every)) if all(others) else ()
     if found or remark is None or not _is_aside(words[remark.end() :], vocabulary):
         return found
-    return _meanings(words[: remark.start()], now, zone, vocabulary, zones_of)
+    words, aside = words[: remark.start()], words[remark.end() :]
+    found, name = _meanings(words, now, zone, vocabulary, zones_of), _find_clock_name(aside, vocabulary)
+    has_hour = any(one[-3:-2] == ":" for one in found)
+    if name and (has_hour or any(map(_ISO.fullmatch, found))):
+        places = zones_beside(name, zone, zones_of, now)
+        if places or all(word[0].isupper() for word in name.split()):  # “Bonn time”, but not “study time”
+            return _read_at(words, places, now, zone, vocabulary)
+    is_reason = not vocabulary.words("no place").isdisjoint(split_texts(aside)[:2])
+    places = _find_places(aside, now, zone, zones_of) if has_hour and not is_reason else ()
+    return (*_read_at(words, [one for one in places if one != zone], now, zone, vocabulary), *found)
+
+
+def _find_clock_name(remark: str, vocabulary: Vocabulary) -> str:
+    """The name in “Bonn time” or “hora de Cusco”; "" for other remarks."""
+    words, around = split_words(remark), vocabulary.words("clock")
+    name = [word for word in words if word.text not in around]
+    if not name or not vocabulary.words("no place").isdisjoint(word.text for word in name):
+        return ""
+    is_last = words[-1].text in around - vocabulary.words("small")
+    is_first = vocabulary.find_number("units", words[0].text) == _HOUR
+    return remark[name[0].start : name[-1].end] if is_last or is_first else ""
+
+
+def _find_places(remark: str, now: datetime, zone: str, zones_of: ZonesOf) -> tuple[str, ...]:
+    """The zones of the first place in a remark. An abbreviation needs capitals: “art” is no zone."""
+    words = split_words(remark)
+    ends = ((word, last) for at, word in enumerate(words) for last in reversed(words[at : at + _MOST_WORDS]))
+    names = (remark[word.start : last.end] for word, last in ends)
+    known = (
+        name for name in names if name.isupper() or not zones_abbreviated(name) or len(name) > len("CEST")
+    )
+    return next(filter(None, (zones_beside(name, zone, zones_of, now) for name in known)), ())
 
 
 def _without_thanks(words: str, vocabulary: Vocabulary) -> str:
@@ -92,8 +125,15 @@ def _meanings(
     words: str, now: datetime, zone: str, vocabulary: Vocabulary, zones_of: ZonesOf
 ) -> tuple[str, ...]:
     line, places = _apart_from_zone(words, now, zone, vocabulary, zones_of)
+    return _read_at(line, places or ("",), now, zone, vocabulary)
+
+
+def _read_at(
+    line: str, places: Sequence[str], now: datetime, zone: str, vocabulary: Vocabulary
+) -> tuple[str, ...]:
+    """The dates that a line means by the clocks of each place. "" is the speaker's own."""
     line, found = _in_24_hours(line, vocabulary), []
-    for place in places or ("",):
+    for place in places:
         named = place and (is_known(place) or offset(place) is not None)
         there = now.astimezone(clocks(place if named else zone)).replace(tzinfo=None)
         reading = _Reading(line, wall(now, zone), there, vocabulary, bool(place))
@@ -111,6 +151,7 @@ def _apart_from_zone(
     if named := _ZONE.search(line):
         called = "".join(named[1].split())
         return line[: named.start()], zones_beside(called, zone, zones_of, now) or (called,)
+    line = _WORD_AS_ZONE.sub(lambda word: word[1] + {"AT": "ADT", "LA": "PT"}[word[2]], line)
     words, around = split_words(line), vocabulary.words("clock")
     texts = [word.text for word in words]
     for after in (at for at in range(1, len(words)) if _ends_hour(texts[:at], vocabulary)):
@@ -123,11 +164,15 @@ def _apart_from_zone(
             while rest < len(words) and texts[rest] in around:
                 rest += 1
             is_own = texts[start:end] == [texts[start]] and texts[start] in vocabulary.words("own clock")
-            if rest < len(words) and called.islower() and zones_abbreviated(called):
-                continue  # French “et” is “and” where something follows
-            places = () if is_own else zones_beside(called, zone, zones_of, now)
+            if rest < len(words) and called == "et" and vocabulary.find_number("units", texts[after - 1]):
+                continue  # French “2 heures et 30 minutes”
+            is_other = end == start + 1 and texts[start] in vocabulary.words("no place")
+            places = () if is_own or is_other else zones_beside(called, zone, zones_of, now)
             if places or is_own:
                 return f"{line[: words[after - 1].end]} {line[words[rest - 1].end :].lstrip(')')}", places
+    last = line[words[-1].start : words[-1].end] if len(words) > 1 else ""
+    if last.isupper() and not line.isupper() and (places := zones_abbreviated(last, zone)):  # “Friday EOD ET”
+        return line[: words[-2].end], places
     return line, ()
 
 
@@ -225,6 +270,8 @@ class _Reading:
     """a number of units of time"""
     moves: bool = False
     """whether something is moved by this length"""
+    part: int | None = None
+    """0 in the morning, 1 in the afternoon, 2 in the evening or at night"""
     at: int = 0
     words: tuple[Word, ...] = ()
     texts: list[str] = field(default_factory=list)
@@ -247,11 +294,12 @@ class _Reading:
                 if not taken or is_later or (weekdays and weekdays != self.weekdays):
                     return ()  # “from Monday to Friday”, but not “from today to 9 October”
                 self.at += taken
+                self._apply_part_of_day((named, weekdays) != (self.days, self.weekdays))
         except ValueError:  # no such day or hour
             return ()
         if self.lasts:
             number, unit = self.lasts
-            if self._has_day or (self.clocks and unit < _DAY):
+            if self._has_day or (self.clocks and (self.moves or not _HOUR < unit < _MONTH)):
                 return ()
             if not self.clocks:
                 return (f"{'by' if self.moves else 'in'} {number}{_LETTERS[unit]}",)
@@ -265,6 +313,22 @@ class _Reading:
         left = [at for at in found if at > self.there or at.date() < self.there.date()]
         said = [f"{at:{form}}" for at in left or found]
         return [*map(str, self.numbered), *said]
+
+    def _apply_part_of_day(self, is_new_day: bool) -> None:
+        """Reads “Friday evening at 8” as 20:00, but not “tonight until Friday at 8”."""
+        parts = self.vocabulary.values.get("parts", {})
+        said = (parts.get(tuple(self.texts[: self.at][-length:])) for length in (2, 1))
+        before = None if is_new_day and not self.clocks else self.part
+        self.part = next((part for part in said if part is not None), before)
+        if (
+            self.part is not None
+            and self.clocks
+            and not any((t,) in self.vocabulary.values["halves"] for t in self.texts)
+        ):
+            hour, rest = divmod(self.clocks[-1], timedelta(hours=1))
+            later = _hour_of(hour, self.part)
+            if 0 < hour < later or (self.part == 0 and hour <= _MORNING):
+                self.clocks = [timedelta(hours=later) + rest]
 
     @property
     def _has_day(self) -> bool:
@@ -384,7 +448,10 @@ class _Reading:
             if not self._has_day and (WITHIN & {self._text(-1), self._text(-2)} or self._moves(taken)):
                 return self._lasts(60 * number + minutes, _MINUTE, taken)
             taken += self.vocabulary.find_number("units", self._text(taken)) == _HOUR  # 17:00h
-            return self._clock(number, minutes, taken)
+            self._clock(number, minutes, taken)
+            if taken == 2 and len(self._text(0)) == 1 and 0 < number < _MORNING:  # “5:30”, but not “05:30”
+                self.clocks.insert(0, self.clocks[0] + _END / 2)
+            return taken
         is_clock = self._has_day or self.has_place or self._text(-1) in self.vocabulary.words("at")
         hour, minute = divmod(number, 100) if len(self._text(0)) == _LONG_HOUR else (number, 0)  # 1700 hrs
         return self._clock(hour, minute, 2) if is_clock else 0
@@ -424,9 +491,10 @@ class _Reading:
 
     def _lasts(self, number: int, unit: int, taken: int) -> int:
         """Reads a length of time, perhaps the next part of one: “1 hour 30 minutes”."""
-        if self.line[: self.words[self.at].start].endswith(("-", "−")):
+        is_negative = self.line[: self.words[self.at].start].endswith(("-", "−"))
+        if is_negative or self.texts[self.at + taken :] in ([w] for w in self.vocabulary.words("earlier")):
             return 0
-        if unit == _MONTH and not self._moves(taken):
+        if unit == _MONTH and not self._moves(taken) and len(self.texts) > 2:
             self.days = [add_months(self.now.date(), number)]
             return taken
         if self.lasts:
@@ -440,10 +508,9 @@ class _Reading:
     def _moves(self, taken: int) -> bool:
         """Whether something is moved by this length: “by 2 days”, “2 days later”."""
         moving, single = self.vocabulary.words("moving"), self.vocabulary.words("single")
-        before = [text for text in self.texts[: self.at] if text not in single]
-        return (len(before) == 1 and before[0] in moving) or not moving.isdisjoint(
-            self.texts[self.at + taken :]
-        )
+        before = {*self.texts[: self.at]} - single
+        is_later = WITHIN.isdisjoint(before) and not moving.isdisjoint(self.texts[self.at + taken :])
+        return (bool(before) and before <= moving) or is_later
 
     def _end_of(self, months: int) -> None:
         """The last day of this month, or of a later one."""
@@ -471,7 +538,7 @@ class _Reading:
             taken += 1
         year = self._text(taken)
         named = int(year) if year.isdecimal() and len(year) == 4 else 0
-        named = named if named >= self.now.year else 0  # 1700 is an hour
+        named = named if named >= self.now.year - 1 else 0  # 1700 is an hour
         self.days = [self._coming(day, month, named)]
         return taken + bool(named)
 
