@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.policy import ANYTHING, Action, Target, Who, is_allowed, list_allowed
+from bot.domain.policy import ANYTHING, Action, Target, Who, can_be_allowed, is_allowed, list_allowed
 
 GROUP, ORGANISATION, MEMBER = 1, 10, 100
 
@@ -173,6 +173,15 @@ def test_rights_over_one_object_are_none_over_another(action: Action) -> None:
     assert is_allowed(actor, action, own) is (action not in for_offices)
     assert is_allowed(actor, action, foreign) is (action in general | of_any)
     assert is_allowed(actor, action, ANYTHING) is (action in general | of_any)
+
+
+def test_a_vote_of_a_group_needs_a_lead_and_a_ballot_needs_an_organisation() -> None:
+    member = Actor(admitted=True, member_id=MEMBER, organisation_id=ORGANISATION)
+
+    assert can_be_allowed(replace(member, leads=frozenset({GROUP})), Action.OPEN_GROUP_VOTE)
+    assert not can_be_allowed(member, Action.OPEN_GROUP_VOTE)
+    assert can_be_allowed(member, Action.CAST)
+    assert not can_be_allowed(replace(member, organisation_id=None), Action.CAST)
 
 
 def test_a_related_delegate_names_one_only_while_the_unit_has_none() -> None:

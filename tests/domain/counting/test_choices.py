@@ -144,6 +144,10 @@ def test_an_order_has_one_text() -> None:
     assert len("f>e>d>c>b>a") < max_choice_bytes(RULE) <= len("f>e>d>c>b>a?") == 2 * len(KEYS)
 
 
+def test_an_arrow_separates_places() -> None:
+    assert parse_choice(BallotForm.ORDER, "b -> a", meant) == "b>a"
+
+
 @pytest.mark.parametrize("says", [BallotForm.ANY, BallotForm.ORDER])
 def test_a_name_may_hold_any_letter(says: BallotForm) -> None:
     assert parse_choice(says, "XXL", str.lower) == "xxl"

@@ -34,6 +34,14 @@ def said(says: BallotForm, line: str, options: dict[str, list[str]] = COLOURS, *
         ("red because blue is taken", ""),
         ("red, it is cheaper", ""),
         ("the second option", ""),
+        ("c please", "c"),
+        ("c a", ""),
+        ("all of them", ""),
+        ("red is our choice", "a"),
+        ("red gets our vote", ""),
+        ("green for now", ""),
+        ("we would like to vote green, many thanks", "b"),
+        ("we want to voet green", "b"),
     ],
 )
 def test_one_option_is_heard_where_every_word_has_its_place(line: str, choice: str) -> None:
@@ -56,6 +64,12 @@ def test_a_slip_of_the_keyboard_counts_only_where_somebody_certainly_votes() -> 
         ("red, abstain", ""),
         ("both red and green", ""),
         ("all but red", ""),
+        ("we vote for all", "a=b=c"),
+        ("a and c", "a=c"),
+        ("1 and 3 please", "a=c"),
+        ("a but c", ""),
+        ("a and a", ""),
+        ("for c", ""),
     ],
 )
 def test_several_are_heard_where_several_may_be_chosen(line: str, choice: str) -> None:
@@ -81,6 +95,14 @@ def test_several_are_heard_where_several_may_be_chosen(line: str, choice: str) -
         ("green > red and blue", ""),
         ("green, red = blue", ""),
         ("green/red, blue", ""),
+        ("green = red", ""),
+        ("green/red", ""),
+        ("green, maybe red", ""),
+        ("b, then a", "b>a"),
+        ("2, then 1", ""),
+        ("we abstain", "abstain"),
+        ("maybe abstain", ""),
+        ("red, abstain", ""),
     ],
 )
 def test_an_order_is_heard_from_left_to_right(line: str, choice: str) -> None:
@@ -92,6 +114,7 @@ def test_an_order_is_heard_from_left_to_right(line: str, choice: str) -> None:
     [
         ("y", "yes"),
         ("si", "yes"),
+        ("si por favor", "yes"),
         ("si a la votacion", "yes"),
         ("votamos que sí, a favor", "yes"),
         ("no y gracias", "no"),
@@ -119,9 +142,55 @@ def test_a_number_that_is_a_place_and_an_options_name_is_not_decided() -> None:
     assert said(BallotForm.ONE, "5", days) == "c"
 
 
+@pytest.mark.parametrize(("number", "unsure"), [("1", True), ("2", False), ("3", True)])
+def test_a_number_is_clear_if_the_option_with_this_name_has_this_place(number: str, unsure: bool) -> None:
+    days = {"a": ["3 days"], "b": ["2 days"], "c": ["1 day"]}
+
+    assert BallotReader(BallotForm.ONE, days, WORDS, ABSTAIN).read(f"we vote {number}").unsure is unsure
+
+
 def test_a_small_word_is_an_option_only_where_it_stands_alone() -> None:
     switch = {"a": ["On"], "b": ["Off"]}
 
     assert said(BallotForm.ONE, "on", switch) == "a"
     assert said(BallotForm.ONE, "we vote on", switch, alone=False) == ""
     assert said(BallotForm.ONE, "off on this", switch, alone=False) == "b"
+
+
+def test_letters_name_options_only_directly_after_the_number_of_the_vote() -> None:
+    assert said(BallotForm.ANY, "b and c", alone=False) == ""
+
+
+@pytest.mark.parametrize(
+    ("line", "choice", "plain_choice"),
+    [
+        ("we vote yes, thanks", "yes", "yes"),
+        ("yes, adopt", "yes", "yes"),
+        ("yes to adopting", "yes", ""),
+        ("yes the", "yes", ""),
+        ("yes it is", "yes", ""),
+        ("yes or", "", ""),
+        ("no vote", "", ""),
+        ("no, we vote", "no", "no"),
+        ("yes to the budget", "", ""),
+    ],
+)
+def test_a_yes_or_no_may_repeat_the_question_but_a_plain_one_has_no_small_words(
+    line: str, choice: str, plain_choice: str
+) -> None:
+    question = ["Adopt the list or not?"]
+    reader = BallotReader(BallotForm.ONE, {}, WORDS, {key: [key] for key in CHOICES}, question)
+
+    assert (reader.read(line).choice, reader.read(line, plain=True).choice) == (choice, plain_choice)
+
+
+@pytest.mark.parametrize("name", ["To", "It", "Record"])
+def test_an_option_named_like_an_ordinary_word_gives_way_to_another(name: str) -> None:
+    assert said(BallotForm.ONE, f"{name} green", {"a": [name], "b": ["Green"]}) == "b"
+
+
+@pytest.mark.parametrize("line", ["red for now", "red / green", "red maybe"])
+def test_an_unclear_ballot_still_says_which_options_it_names(line: str) -> None:
+    heard = BallotReader(BallotForm.ORDER, COLOURS, WORDS, ABSTAIN).read(line)
+
+    assert (heard.choice, heard.named[0]) == ("", "a")

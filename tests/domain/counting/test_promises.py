@@ -188,6 +188,7 @@ def test_a_ballot_that_names_a_stranger_or_somebody_twice_is_refused(ranking: Ra
 
 
 def test_equal_numbers_share_a_place_and_gaps_do_not_matter() -> None:
+    assert build_ranking({"A": 7, "B": 2}, ["D"]) == Ranking((("B",), ("A",)), frozenset("D"))
     assert build_ranking({"A": 7, "B": 2, "C": 7}, ["D"]) == Ranking((("B",), ("A", "C")), frozenset("D"))
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from hypothesis import assume, given
+from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from bot.domain.meetings.meetings import Meeting, Move
@@ -89,6 +89,7 @@ def test_a_vote_that_has_opened_or_opens_by_hand_keeps_its_instants(
 
 
 @given(STATES, st.timedeltas(-DAY, DAY))
+@example(VoteState.OPEN, timedelta(0))
 def test_only_an_open_vote_can_end_too_early_and_only_before_the_meeting_begins(
     state: VoteState, after: timedelta
 ) -> None:

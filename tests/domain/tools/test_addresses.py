@@ -88,6 +88,7 @@ def test_an_address_that_is_understood_has_one_host_and_nothing_before_it(text: 
 
 def test_a_port_is_what_the_address_says_or_its_scheme_means() -> None:
     assert parse_address("https://tools.example.org") == Destination("tools.example.org", 443, secure=True)
+    assert parse_address("http://localhost/x") == Destination("localhost", 80, secure=False)
     assert parse_address("http://[::1]:8000/x") == Destination("::1", 8000, secure=False)
 
 

@@ -117,6 +117,13 @@ def test_a_typed_ballot_counts_when_it_is_committed() -> None:
     assert unit.press(ballot("yes", cast=2 * SECOND)) is CastOutcome.COUNTED
 
 
+def test_the_first_press_replaces_a_typed_ballot() -> None:
+    unit = Unit(Platform.SLACK)
+    unit.press(ballot("no", cast=SECOND))
+
+    assert unit.press(ballot("yes", cast=2 * SECOND, clicked=2 * SECOND)) is CastOutcome.COUNTED
+
+
 def test_teams_sends_an_earlier_choice_again_and_the_newer_one_stays() -> None:
     """Yes, No, and then the repeated Yes with a new id and time: No is valid."""
     unit = Unit(Platform.TEAMS)

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.domain.votes.drafts import close_from
+from bot.domain.votes.drafts import close_from, has_chosen_close
 from bot.domain.votes.votes import Vote, VoteState
 from tests.store.scene import PROFILE, RULE
 
@@ -47,8 +47,16 @@ def test_a_draft_of_0_1_0_is_told_by_its_length(length: timedelta, closes_at: da
     assert close_from(draft(length, chose_close=None), PROFILE, OPENED) == closes_at
 
 
+def test_the_length_of_a_vote_of_0_1_0_counts_from_its_opening() -> None:
+    planned = draft(PROFILE.window, chose_close=None, opens_at=OPENED)
+
+    assert not has_chosen_close(planned, PROFILE)
+    assert not has_chosen_close(replace(planned, opens_at=None, opened_at=OPENED), PROFILE)
+
+
 def test_a_vote_that_waits_for_its_meeting_keeps_its_close_until_then() -> None:
     waits = draft(PROFILE.window, chose_close=False, opens_at=DRAFTED + 3 * DAY)
 
     assert close_from(waits, PROFILE, OPENED) == waits.closes_at
+    assert close_from(waits, replace(PROFILE, window=DAY), DRAFTED + 3 * DAY) == DRAFTED + 4 * DAY
     assert close_from(waits, PROFILE, DRAFTED + 4 * DAY) == DRAFTED + 9 * DAY

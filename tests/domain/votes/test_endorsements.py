@@ -17,6 +17,7 @@ from bot.domain.votes.endorsements import (
     Subject,
     SubjectKind,
     current_endorsement,
+    gives_endorsement,
     is_under_way,
 )
 from bot.domain.votes.rule import Rule
@@ -146,6 +147,21 @@ def test_votes_count_in_the_order_of_their_opening_whatever_their_numbers() -> N
     first = vote(3, opened=NOW - 4 * DAY)
 
     assert found(later, earlier, first) == Endorsement(DECLINED, later)
+    assert found(replace(later, drafted_at=NOW - 9 * DAY), earlier, first).state is DECLINED
+
+
+@pytest.mark.parametrize(
+    ("one", "gives"),
+    [
+        (vote(1), True),
+        (vote(1, VoteState.CLOSED), False),
+        (vote(1, result=Result.NOT_PASSED), False),
+        (vote(1, rule=WITHDRAWAL), False),
+        (vote(1, rule=replace(RULE, endorses=False)), False),
+    ],
+)
+def test_only_a_certified_passed_motion_gives_an_endorsement(one: Vote, gives: bool) -> None:
+    assert gives_endorsement(one) is gives
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,8 @@ from hypothesis import strategies as st
 
 from bot.domain.votes.ballots import new_nonce, nonce_start, receipt_code
 
-NONCES = st.integers(0, 16**32 - 1).map(lambda number: f"{number:032x}")
+# A code uses only the beginning of a nonce. Random integers are mostly small and would begin with zeros.
+NONCES = st.binary(min_size=16, max_size=16).map(bytes.hex)
 
 
 @given(NONCES)
@@ -34,6 +35,11 @@ def test_one_wrong_sign_or_two_that_are_swapped_are_noticed(nonce: str, data: st
 def test_what_is_no_code_leads_nowhere() -> None:
     for text in ("", "12", "yes", "3NP5-P4NY", "3NP5-P4NY-E5MJ-2", "١٢٣٤٥٦٧٨٩٠١٢", "ÀÀÀÀ-ÀÀÀÀ-ÀÀÀÀ"):
         assert nonce_start(text) is None
+
+
+def test_a_code_that_a_member_has_kept_stays_valid() -> None:
+    assert receipt_code("4c1f0a9d3b7e2".ljust(32, "f")) == "3NP5-P4NY-E5MJ"
+    assert nonce_start("3NP5-P4NY-E5MJ") == "4c1f0a9d3b7e2"
 
 
 def test_no_two_nonces_are_alike() -> None:

@@ -13,8 +13,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.profiles import Base, Body, Kind, Profile, Quorum, QuorumOf, Secrecy, Share, Threshold
+from bot.domain.votes.drafts import Door, usual_profile
+from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.rule import Option, Rule, draft_rule, read_rule
 from bot.domain.votes.votes import may_close_after
+from tests.store.scene import PROFILE
 
 NOW = datetime(2026, 4, 21, 12, tzinfo=UTC)
 SECOND = timedelta(seconds=1)
@@ -167,6 +170,7 @@ def test_of_a_person_only_a_salted_digest_is_hashed_and_name_and_salt_can_go() -
     assert "Ana" not in gone.to_json()
     assert "5a17" not in gone.to_json()
     assert gone.options == (Option("a", (("en", "Somebody"),)), ben)
+    assert [veil.salt for veil in gone.veils] == ["", "9b02"]
     assert read_rule(gone.to_json()).code() == rule.code()
 
 
@@ -176,7 +180,8 @@ def test_the_question_can_be_under_a_veil_too() -> None:
     assert "Adopt" not in rule.canonical()
     assert rule.question == PINNED.question
     assert rule.without_name("question", ()).code() == rule.code()
-    assert replace(rule.for_new_draft(), units=PINNED.units) == PINNED
+    assert rule.without_name("question", ()).question == ()
+    assert rule.for_new_draft() == replace(PINNED, units=())
 
 
 def test_a_threshold_without_a_share_does_not_thaw() -> None:
@@ -237,3 +242,17 @@ def test_while_a_vote_is_open_only_an_open_straw_poll_shows_its_tally(secrecy: S
 @pytest.mark.parametrize("body", Body)
 def test_people_vote_for_themselves_only_where_the_persons_are_the_body(body: Body) -> None:
     assert replace(PINNED, body=body.value).personal is (body is Body.PERSONS)
+
+
+@pytest.mark.parametrize("secrecy", Secrecy)
+def test_only_an_open_ballot_may_have_a_reason(secrecy: Secrecy) -> None:
+    assert takes_reasons(replace(PINNED, secrecy=secrecy)) is (secrecy is Secrecy.OPEN)
+    assert not takes_reasons(replace(PINNED, secrecy=secrecy, kind=Kind.CONSENSUS))
+
+
+def test_a_decision_is_by_yes_or_no_if_the_group_has_such_rules() -> None:
+    consensus = replace(PROFILE, kind=Kind.CONSENSUS)
+
+    assert usual_profile((consensus, PROFILE), Door.DECIDE) == PROFILE
+    assert usual_profile((consensus,), Door.DECIDE) == consensus
+    assert usual_profile((consensus, PROFILE), Door.CHOOSE) is None
