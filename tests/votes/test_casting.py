@@ -7,12 +7,17 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.people.people import Rank
-from bot.domain.profiles import Secrecy
-from bot.domain.votes.ballots import receipt_code
+from bot.domain.people.people import IdentityKey, Platform, Rank
+from bot.domain.profiles import Kind, Secrecy
+from bot.domain.votes.ballots import RESEND_WINDOW, number_with_stamp, receipt_code
+from bot.domain.votes.rule import Option
 from bot.ports import Transaction
+from bot.requests import Args, ConversationKey, Hints, Reply, Request
+from bot.views import Card
 from tests.rigs.office import Office
+from tests.rigs.room import buttons
 from tests.store import scene
+from tests.votes.voters import PLACES, add_voters, list_choices, start_vote
 
 INSTANT = timedelta(microseconds=1)
 
@@ -89,3 +94,117 @@ def test_the_next_vote_is_offered_while_one_waits(office: Office) -> None:
 
     assert "Next vote" in office.says("delegate", f"vote {first} yes")
     assert "Next vote" not in office.says("delegate", f"vote {second} yes")
+
+
+@pytest.mark.parametrize(
+    ("platform", "secrecy", "written"),
+    [
+        (Platform.TEAMS, Secrecy.OPEN, 2),
+        (Platform.TEAMS, Secrecy.SEALED, 2),
+        (Platform.SLACK, Secrecy.OPEN, 3),
+    ],
+)
+def test_only_on_teams_a_quick_return_to_an_earlier_choice_is_taken_for_a_resend(
+    office: Office, platform: Platform, secrecy: Secrecy, written: int
+) -> None:
+    add_voters(office)
+    vote = start_vote(office, secrecy=secrecy)
+    account, chat = IdentityKey(platform, "T1", "ana"), ConversationKey(platform, "T1", "D1", personal=True)
+    office.do(lambda tx: tx.tenants.admit(platform, "T1", None))
+    office.do(lambda tx: tx.people.introduce(account, vote.mover_id, Hints()))
+
+    def press(choice: str, after: timedelta = timedelta(seconds=1)) -> int:
+        office.now += after
+        args = Args.from_button(number_with_stamp(vote), choice)
+        office.gets(Request(office.now.isoformat(), account, chat, "vote", args, clicked_at=office.now))
+        return office.do(lambda tx: tx.ballots.count_written(vote.id))
+
+    assert [press("yes"), press("no"), press("yes")] == [1, 2, written]
+    assert press("yes", RESEND_WINDOW) == written + 1
+
+
+def test_nobody_votes_for_two_organisations(office: Office) -> None:
+    add_voters(office)
+    vote = start_vote(office, "yes")
+
+    def move(tx: Transaction) -> None:
+        other = scene.organisation(tx, "Team ben")
+        tx.organisations.end_delegations(vote.mover_id)
+        tx.people.set(vote.mover_id, organisation_id=other.id)
+        tx.organisations.delegate(other.id, vote.mover_id, Rank.DELEGATE, scene.group_id(tx))
+
+    office.do(move)
+
+    assert "You already voted for another organisation" in office.says("ana", "vote 1 no")
+    assert list_choices(office) == ["yes"]
+
+
+def test_an_organisation_that_stays_out_cannot_vote(office: Office) -> None:
+    add_voters(office)
+    start_vote(office)
+    office.fills("ana", "recuse", {"vote": "1"})
+
+    assert "chose to stay out of this vote" in office.says("ana", "vote 1 yes")
+    assert list_choices(office) == []
+
+
+def type_ballot(office: Office, words: str) -> Reply:
+    """Ana types these words after the number of vote 1."""
+    return office.asks("ana", "vote", Args.from_text(f"1 {words}", line=f"vote 1 {words}"))
+
+
+CROSSED = (Option("a", (("en", "Plan B"),)), Option("b", (("en", "Plan C"),)))
+
+
+@pytest.mark.parametrize(
+    ("kind", "options", "words", "choices"),
+    [
+        (Kind.MOTION, scene.OPTIONS, "yes for Team ana", ["yes"]),
+        (Kind.MOTION, scene.OPTIONS, "yes, adopt the list", ["yes"]),
+        (Kind.MOTION, scene.OPTIONS, "yes, adopt the budget", []),
+        (Kind.IRV, PLACES, "Oslo, then Lima", ["b>a"]),
+        (Kind.IRV, PLACES, "we prefer Oslo > Lima", []),
+        (Kind.PLURALITY, CROSSED, "Plan B", ["a"]),
+        (Kind.PLURALITY, CROSSED, "B", []),
+    ],
+)
+def test_a_typed_sentence_counts_only_if_it_has_one_meaning(
+    office: Office, kind: Kind, options: tuple[Option, ...], words: str, choices: list[str]
+) -> None:
+    add_voters(office)
+    start_vote(office, kind=kind, options=options, question=(("en", "Adopt the list?"),))
+
+    type_ballot(office, words)
+
+    assert list_choices(office) == choices
+
+
+def test_a_choice_in_another_language_counts(office: Office) -> None:
+    add_voters(office)
+    start_vote(office)
+
+    office.fills("ana", "vote", {"vote": "1", "choice": "oui"})
+
+    assert list_choices(office) == ["yes"]
+
+
+def test_a_question_is_no_ballot_but_its_answer_offers_the_choices(office: Office) -> None:
+    add_voters(office)
+    start_vote(office)
+
+    asked = type_ballot(office, "yes?").view
+    assert isinstance(asked, Card)
+    assert list_choices(office) == []
+
+    office.chats("ana", next(button for button in buttons(asked.body) if button.label == "No"))
+    assert list_choices(office) == ["no"]
+
+
+def test_a_veto_counts_only_with_a_reason(office: Office) -> None:
+    add_voters(office)
+    start_vote(office, "no", threshold=replace(scene.RULE.threshold, veto=True))
+    assert list_choices(office) == []
+
+    office.says("ana", "vote 1 no because we have no trucks")
+
+    assert list_choices(office) == ["no"]

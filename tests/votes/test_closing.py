@@ -1,0 +1,132 @@
+"""What the timers of a vote do: the opening, the count, and the deadlines after it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from bot.domain.counting.stv import commitment
+from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy
+from bot.domain.spelling import hash_json
+from bot.domain.votes.votes import Result, VoteState
+from bot.ports import Transaction
+from bot.votes.opening import schedule_vote
+from tests.rigs.timely import Timely
+from tests.store import scene
+from tests.votes.voters import PLACES, WINDOW, add_voters, draft_vote, get_vote, read_entry, start_vote
+
+
+@pytest.fixture
+def timely(timely: Timely) -> Timely:
+    """The training group has five voters. The community has a chair and a secretary."""
+    add_voters(timely)
+    timely.member("chair", "chair")
+    timely.member("clerk", "secretary")
+    return timely
+
+
+def test_a_scheduled_vote_opens_at_its_time_and_gets_its_key(timely: Timely) -> None:
+    def schedule(tx: Transaction) -> None:
+        draft = draft_vote(tx, secrecy=Secrecy.SEALED)
+        schedule_vote(tx, replace(draft, opens_at=tx.now + scene.DAY), None)
+
+    timely.do(schedule)
+    timely.later(days=1, microseconds=-1)
+    assert get_vote(timely).state is VoteState.SCHEDULED
+
+    timely.later(microseconds=1)
+
+    assert (get_vote(timely).state, len(get_vote(timely).rule.units)) == (VoteState.OPEN, 5)
+    assert timely.seals.list_votes() == {1}
+
+
+def test_the_record_has_the_rule_the_roll_and_the_close_from_the_opening_on(timely: Timely) -> None:
+    vote = start_vote(timely)
+    roll = {unit.id: unit.name for unit in timely.do(lambda tx: tx.ballots.roll(1))}
+
+    assert read_entry(timely, "vote-opened") == {
+        "rule": vote.rule.canonical(),
+        "code": vote.rule.code(),
+        "closes": (timely.now + WINDOW).isoformat(),
+        "roll": hash_json(roll),
+    }
+
+
+@pytest.mark.parametrize(
+    ("choices", "result", "stored"),
+    [
+        (("yes", "yes"), Result.VOID, {}),
+        (("yes", "yes", "no"), Result.PASSED, {}),
+        (("yes", "yes", "no", "no", "no"), Result.NOT_PASSED, {"yes": 2, "no": 3}),
+    ],
+)
+def test_a_sealed_vote_needs_three_ballots_for_a_result_and_five_for_figures(
+    timely: Timely, choices: tuple[str, ...], result: Result, stored: dict[str, int]
+) -> None:
+    start_vote(timely, *choices, secrecy=Secrecy.SEALED, quorum=Quorum(QuorumOf.NONE))
+
+    timely.later(days=WINDOW.days)
+
+    assert get_vote(timely).result is result
+    assert timely.do(lambda tx: tx.ballots.unnamed_counts(1)) == stored
+    counted = {"result": result.value, "ballots": len(choices), "cast": len(choices), "present": 0}
+    assert read_entry(timely, "vote-closed") == counted | ({"choices": hash_json(stored)} if stored else {})
+
+
+def test_a_sealed_vote_without_its_key_takes_no_ballot_and_is_cancelled_at_its_close(timely: Timely) -> None:
+    start_vote(timely, "yes", "yes", "yes", secrecy=Secrecy.SEALED)
+    timely.seals.destroy(1)
+    assert "The key of vote 1 is missing" in timely.reads("dan", "vote 1 yes")
+
+    timely.later(days=WINDOW.days)
+
+    assert (get_vote(timely).state, get_vote(timely).result) == (VoteState.VOID, Result.VOID)
+    assert "key" in read_entry(timely, "vote-voided")["reason"]
+    assert "Ask the operator" in timely.told("clerk")
+
+
+def test_a_tie_is_rejected_if_the_chair_is_silent_for_72_hours(timely: Timely) -> None:
+    start_vote(timely, "yes", "no", "abstain", tie_break=True)
+    timely.later(days=WINDOW.days)
+    timely.later(hours=72, microseconds=-1)
+    assert get_vote(timely).result is Result.TIED
+
+    timely.later(microseconds=1)
+
+    assert get_vote(timely).result is Result.NOT_PASSED
+    assert read_entry(timely, "vote-tie-broken") == read_entry(timely, "vote-final")
+    assert read_entry(timely, "vote-final") == {"result": "not-passed"}
+
+
+@pytest.mark.parametrize("entered", [{}, {"number": "42"}])
+def test_a_lot_waits_72_hours_for_the_number_of_the_chair(timely: Timely, entered: dict[str, str]) -> None:
+    vote = start_vote(timely, "Lima", "Oslo", "abstain", kind=Kind.IRV, options=PLACES)
+    timely.later(days=WINDOW.days)
+    assert "[lot 1]" in timely.told("chair")
+    timely.later(hours=72, microseconds=-1)
+    assert get_vote(timely).result is Result.TIED
+
+    if entered:
+        timely.fills("chair", "lot", {"vote": "1", **entered})
+        assert timely.do(lambda tx: tx.timers.get_due_time("vote:1:lot")) is None
+    timely.later(microseconds=1)
+
+    assert get_vote(timely).result is Result.DECIDED
+    assert read_entry(timely, "vote-lot-drawn") == {"result": "decided", **entered}
+    lot = timely.do(lambda tx: tx.lives.lot(1))
+    assert lot
+    assert lot.entered == (42 if entered else None)
+    assert read_entry(timely, "vote-opened")["lot"] == commitment(vote.rule.code(), lot.committed)
+
+
+def test_the_secretary_is_asked_to_certify_when_the_time_for_challenges_ends(timely: Timely) -> None:
+    start_vote(timely, "yes", "yes", "no", certified=True, challenge=timedelta(days=2))
+    timely.later(days=WINDOW.days)
+    timely.later(days=2, microseconds=-1)
+    assert "[certify 1]" not in timely.told("clerk")
+
+    timely.later(microseconds=1)
+
+    assert "[certify 1]" in timely.told("clerk")
