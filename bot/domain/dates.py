@@ -329,6 +329,8 @@ class _Reading:
             later = _hour_of(hour, self.part)
             if 0 < hour < later or (self.part == 0 and hour <= _MORNING):
                 self.clocks = [timedelta(hours=later) + rest]
+            elif self.part > 1 and 0 < hour <= _LAST_OF_NIGHT and len(self.clocks) > 1:  # “tonight at 1”
+                self.clocks = [timedelta(hours=hour + half) + rest for half in (12, 24)]
 
     @property
     def _has_day(self) -> bool:

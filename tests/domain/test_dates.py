@@ -227,6 +227,8 @@ def test_two_days_are_no_date_unless_the_first_is_today() -> None:
         ("es", "por la mañana a las 6:30", "06:30"),
         ("es", "por la tarde a las 5:30", "17:30"),
         ("en", "evening at 8", "20:00"),
+        ("en", "afternoon at 12", "12:00"),
+        ("es", "a las 12 de la tarde", "12:00"),
         ("en", "at 3 in the afternoon", "15:00"),
         ("en", "night 11:30", "23:30"),
         ("fr", "soir 8h", "20:00"),
@@ -349,3 +351,7 @@ def test_a_date_is_shown_in_words_that_cannot_be_mistaken() -> None:
     assert describe_date("2027-04-03", WORDS("en").vocabulary) == "Saturday 3 April 2027"
     assert describe_date("2027-04-03 15:00", WORDS("fr").vocabulary) == "samedi 3 avril 2027, 15:00"
     assert describe_date("2027-04-03", WORDS("es").vocabulary) == "sábado 3 de abril de 2027"
+
+
+def test_a_small_hour_tonight_may_be_after_midnight() -> None:
+    assert meanings("en", "tonight at 1") == ("2026-09-01 13:00", "2026-09-02 01:00")
