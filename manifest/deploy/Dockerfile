@@ -5,7 +5,7 @@ WORKDIR /src
 COPY requirements requirements
 RUN python -m venv /opt/plenary \
     && /opt/plenary/bin/pip install --no-cache-dir --require-hashes -r requirements/runtime.txt
-COPY pyproject.toml README.md LICENSE .
+COPY pyproject.toml README.md LICENSE ./
 COPY adapters adapters
 COPY bot bot
 COPY manifest manifest

@@ -98,6 +98,13 @@ def test_systemd_understands_the_units(tmp_path: Path) -> None:
     assert [line for line in done.stderr.splitlines() if str(tmp_path) in line or "plenary" in line] == []
 
 
+def test_several_files_are_copied_into_a_folder_that_ends_with_a_slash() -> None:
+    """Docker's classic builder refuses any other target."""
+    lines = re.findall(r"^COPY (?:--\S+ )*(.*)", (DEPLOY / "Dockerfile").read_text("utf-8"), re.MULTILINE)
+
+    assert [line for line in lines if len(line.split()) > 2 and not line.endswith("/")] == []
+
+
 def test_what_could_not_be_run_here_says_so_first() -> None:
     assert (DEPLOY / "kubernetes.yaml").read_text("utf-8").startswith("# UNTESTED")
     compose = yaml.safe_load((DEPLOY / "compose.yaml").read_text("utf-8"))
