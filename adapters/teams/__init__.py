@@ -70,7 +70,7 @@ class TeamsConnection:
     @property
     def token_url(self) -> str:
         """The address that issues our token for the Bot Connector."""
-        authority = self.tenant if self.app_type == "SingleTenant" else "botframework.com"
+        authority = self.tenant if self.app_type == "SingleTenant" else self.place.tenant
         return f"{self.login_url.rstrip('/')}/{authority}/oauth2/v2.0/token"
 
     def serves(self, url: str) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, fields
+from functools import partial
 
 import orjson
 
@@ -79,6 +80,8 @@ class Cloud:
     """issuer of the tokens that we receive, and scope of our own"""
     service: str
     """the Bot Connector, until a message names another address"""
+    tenant: str = "botframework.com"
+    """the tenant in which a multi-tenant bot gets its token"""
 
     @property
     def host(self) -> str:
@@ -93,6 +96,9 @@ _US_LOGIN, _US_OPENID = (
 )
 _CONFIGURATION = "openidconfiguration"
 _ISSUER, _US_ISSUER = "https://api.botframework.com", "https://api.botframework.us"
+_US = partial(
+    Cloud, _US_LOGIN, _US_OPENID + _CONFIGURATION, _US_ISSUER, tenant="MicrosoftServices.onmicrosoft.us"
+)
 
 
 CLOUDS: Mapping[str, Cloud] = {
@@ -100,11 +106,7 @@ CLOUDS: Mapping[str, Cloud] = {
     "gcc": Cloud(
         _LOGIN, _OPENID + _CONFIGURATION, _ISSUER, "https://smba.infra.gcc.teams.microsoft.com/teams/"
     ),
-    "gcc-high": Cloud(
-        _US_LOGIN, _US_OPENID + _CONFIGURATION, _US_ISSUER, "https://smba.infra.gov.teams.microsoft.us/teams/"
-    ),
-    "dod": Cloud(
-        _US_LOGIN, _US_OPENID + _CONFIGURATION, _US_ISSUER, "https://smba.infra.dod.teams.microsoft.us/teams/"
-    ),
+    "gcc-high": _US("https://smba.infra.gov.teams.microsoft.us/teams/"),
+    "dod": _US("https://smba.infra.dod.teams.microsoft.us/teams/"),
 }
 PUBLIC, GCC = CLOUDS["public"], CLOUDS["gcc"]

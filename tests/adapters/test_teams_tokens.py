@@ -7,6 +7,7 @@ import http.client
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
+from typing import Any
 from urllib.parse import urlsplit
 
 import aiohttp
@@ -265,3 +266,17 @@ def test_a_connection_does_not_print_its_secret() -> None:
 def test_our_token_goes_to_known_hosts_only(url: str, served: bool) -> None:
     ours = TeamsConnection("an id", "a secret", "a tenant", service_hosts=("gov.example", "127.0.0.1:3999"))
     assert ours.serves(url) is served
+
+
+@pytest.mark.parametrize(
+    ("cloud", "login"),
+    [
+        ("gcc", "com/botframework.com"),
+        ("gcc-high", "us/MicrosoftServices.onmicrosoft.us"),
+        ("dod", "us/MicrosoftServices.onmicrosoft.us"),
+    ],
+)
+def test_a_multi_tenant_bot_signs_in_at_the_tenant_of_its_cloud(cloud: Any, login: str) -> None:
+    bot = TeamsConnection("app", "secret", app_type="MultiTenant", cloud=cloud)
+
+    assert bot.token_url == f"https://login.microsoftonline.{login}/oauth2/v2.0/token"
