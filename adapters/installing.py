@@ -36,6 +36,8 @@ class Failure(Enum):
     WHOLE_ORGANISATION = "whole organisation"
     UNREACHABLE = "unreachable"
     MISCONFIGURED = "misconfigured"
+    FORBIDDEN = "forbidden"
+    ACCOUNT = "account"
 
 
 class NotInstalled(Exception):

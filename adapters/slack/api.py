@@ -23,7 +23,8 @@ UNABLE = frozenset(
 """Our app may not call this method, but perhaps others."""
 SEVERED = UNABLE | {
     "accesslimited", "account_inactive", "invalid_auth", "messages_tab_disabled", "not_authed",
-    "org_login_required", "team_added_to_org", "token_expired", "token_revoked", "two_factor_setup_required",
+    "org_login_required", "team_access_not_granted", "team_added_to_org", "token_expired", "token_revoked",
+    "two_factor_setup_required",
 }  # fmt: skip
 """The workspace blocks our app until somebody repairs that. All messages wait."""
 GONE = frozenset(

@@ -11,14 +11,28 @@ from yarl import URL
 
 from adapters.installing import Failure, Grant, NotInstalled
 from adapters.slack import SlackClient
-from adapters.slack.api import call_slack, make_client
+from adapters.slack.api import call_slack, log, make_client
 from adapters.slack.app import SlackApp
 from adapters.slack.fields import value_at
 from adapters.slack.handlers import Removed
-from bot.ports import Messenger, Throttled, Uncertain, Undelivered
+from bot.ports import Deferred, Messenger, Throttled, Uncertain, Undelivered
 
-OPERATORS = frozenset({"bad_client_secret", "bad_redirect_uri", "invalid_client_id"})
-"""Slack's errors that only the operator can fix."""
+_REFUSALS = {
+    Failure.EXPIRED: "code_already_used invalid_code",
+    Failure.WHOLE_ORGANISATION: "cannot_install_an_org_installed_app enterprise_is_restricted",
+    Failure.UNREACHABLE: "org_login_required team_added_to_org",
+    Failure.FORBIDDEN: "access_denied accesslimited account_inactive ekm_access_denied no_permission "
+    "preview_feature_not_available team_access_not_granted",
+    Failure.ACCOUNT: "two_factor_setup_required user_email_unverified",
+}
+"""The errors of oauth.v2.access. Only the operator can fix the others."""
+
+
+def explain_refusal(error: Undelivered) -> Failure:
+    if isinstance(error, Deferred | Throttled | Uncertain):
+        return Failure.UNREACHABLE
+    found = (why for why, words in _REFUSALS.items() if str(error) in words.split())
+    return next(found, Failure.MISCONFIGURED)
 
 
 class SlackInstaller:
@@ -43,11 +57,9 @@ class SlackInstaller:
                     client_id=ours.client_id, client_secret=ours.client_secret, code=code, redirect_uri=back
                 )
             )
-        except (Throttled, Uncertain) as error:
-            raise NotInstalled(Failure.UNREACHABLE, str(error)) from error
         except Undelivered as error:
-            why = Failure.MISCONFIGURED if str(error) in OPERATORS else Failure.EXPIRED
-            raise NotInstalled(why, str(error)) from error
+            log.warning("the app was not installed", extra={"reason": str(error)})
+            raise NotInstalled(explain_refusal(error), str(error)) from error
         if value_at(answer.data, "is_enterprise_install") or not value_at(answer.data, "team", "id"):
             raise NotInstalled(Failure.WHOLE_ORGANISATION)
         return Grant(

@@ -23,8 +23,12 @@ _WHY = {
     Failure.WHOLE_ORGANISATION: marked(
         "I cannot be installed for a whole organisation. Choose one workspace."
     ),
-    Failure.UNREACHABLE: marked("Slack does not answer."),
-    Failure.MISCONFIGURED: marked("Slack does not know this app. Its operator must check the settings."),
+    Failure.UNREACHABLE: marked("Slack cannot install me right now. Try again later."),
+    Failure.MISCONFIGURED: marked("Slack does not accept this app. Its operator must check the settings."),
+    Failure.FORBIDDEN: marked("Your workspace does not allow this. Ask one of its administrators."),
+    Failure.ACCOUNT: marked(
+        "Your Slack account needs a confirmed mail address or two-factor authentication first."
+    ),
 }
 
 

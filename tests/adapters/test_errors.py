@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from adapters.installing import Failure
 from adapters.slack import api as slack
+from adapters.slack.installation import explain_refusal
 from adapters.teams import errors as teams
 from bot.domain.people.people import Unreachable
 from bot.ports import Barred, Deferred, Gone, Missing, Severed, Spoilt, Throttled, Uncertain
@@ -13,7 +15,7 @@ SLACK = {
     Severed: "account_inactive token_revoked invalid_auth not_authed token_expired accesslimited "
     "two_factor_setup_required missing_scope not_allowed_token_type is_bot enterprise_is_restricted "
     "deprecated_endpoint method_deprecated unknown_method team_added_to_org org_login_required "
-    "messages_tab_disabled",
+    "messages_tab_disabled team_access_not_granted",
     Throttled: "message_limit_exceeded",
     Deferred: "rate_limited",
     Gone: "channel_not_found is_archived not_in_channel user_not_in_channel is_inactive restricted_action "
@@ -60,6 +62,29 @@ TEAMS = [
 )
 def test_a_word_of_slacks_says_how_far_it_reaches(word: str, kind: type[Exception]) -> None:
     assert type(slack.explain_error_code(word)) is kind
+
+
+@pytest.mark.parametrize(
+    ("words", "why"),
+    [
+        ("invalid_code code_already_used", Failure.EXPIRED),
+        (
+            "bad_client_secret bad_redirect_uri invalid_client_id no_scopes nobody_knows",
+            Failure.MISCONFIGURED,
+        ),
+        ("cannot_install_an_org_installed_app", Failure.WHOLE_ORGANISATION),
+        ("access_denied accesslimited team_access_not_granted no_permission", Failure.FORBIDDEN),
+        ("user_email_unverified two_factor_setup_required", Failure.ACCOUNT),
+        ("ratelimited internal_error team_added_to_org org_login_required", Failure.UNREACHABLE),
+    ],
+)
+def test_a_refused_installation_says_who_can_help(words: str, why: Failure) -> None:
+    errors = (
+        Deferred(1, "oauth.v2.access") if word == "ratelimited" else slack.explain_error_code(word)
+        for word in words.split()
+    )
+
+    assert set(map(explain_refusal, errors)) == {why}
 
 
 @pytest.mark.parametrize(("status", "code", "kind"), TEAMS)
