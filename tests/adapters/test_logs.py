@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 import logging
+import sqlite3
 import sys
+from contextlib import closing
 
 import pytest
 
-from adapters.metrics import JsonLines
+from adapters.metrics import DiskTrouble, JsonLines
 from tests.rigs.canaries import CANARIES
 
 
@@ -40,6 +42,26 @@ def test_secrets_are_taken_out_wherever_they_stand(words: str) -> None:
 
     assert not [secret for secret in CANARIES.values() for text in shown if secret in text]
     assert all("[redacted]" in text for text in shown)
+
+
+def test_a_full_disk_gets_one_line_per_minute_and_one_per_request() -> None:
+    with closing(sqlite3.connect(":memory:")) as full, pytest.raises(sqlite3.OperationalError) as raised:
+        full.executescript("PRAGMA max_page_count = 1; CREATE TABLE votes (id)")
+    failed, trouble = RuntimeError(), DiskTrouble()
+    failed.__cause__ = raised.value
+
+    def log(second: int, **given: object) -> str:
+        record = logging.makeLogRecord({"created": second, "msg": "failed", **given})
+        return JsonLines().format(record) if trouble.filter(record) else ""
+
+    first = log(0, exc_info=(RuntimeError, failed, None))
+    assert "disk is full" in first
+    assert "traceback" not in first
+    assert log(1, msg="lost (%s)", args=(raised.value,)) == ""
+    assert log(1, name="store.engine.sqlite", levelno=logging.INFO) == ""
+    assert "ab12" in log(2, exc_info=(RuntimeError, failed, None), reference="ab12")
+    assert "traceback" in log(3, exc_info=(ValueError, ValueError(), None))
+    assert "disk is full" in log(60, exc_info=(RuntimeError, failed, None))
 
 
 def test_only_fields_that_are_named_get_in_and_no_line_forges_another() -> None:
