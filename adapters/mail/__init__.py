@@ -4,12 +4,18 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from email.utils import parseaddr
-from urllib.parse import unquote, urlsplit
+from urllib.parse import parse_qsl, unquote, urlsplit
 
 from bot.domain.people.mail import is_address
 
 PORTS = {"smtp": 25, "smtp+starttls": 587, "smtps": 465}
 """Ports by scheme: unencrypted, encrypted after STARTTLS, encrypted from the first byte."""
+MICROSOFT = {
+    "smtp.office365.com": ("https://login.microsoftonline.com", "https://outlook.office365.com/.default"),
+    "smtp.office365.us": ("https://login.microsoftonline.us", "https://outlook.office365.us/.default"),
+}
+"""The mail servers of Microsoft 365, each with the login and the scope for its tokens."""
+OAUTH_URL = "smtp+starttls://MAILBOX:SECRET@smtp.office365.com?tenant=TENANT&app=APP"
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +27,9 @@ class MailServer:
     password: str = field(repr=False)
     sender: str
     """a mail address, with or without a name"""
+    tenant: str = ""
+    app: str = ""
+    """the app in Microsoft's `tenant` that signs in with OAuth; `password` is then its client secret"""
 
     @property
     def address(self) -> str:
@@ -30,13 +39,12 @@ class MailServer:
 def parse_server(url: str, sender: str) -> MailServer:
     """Parses the settings for mail; raises ValueError with the reason."""
     parts = urlsplit(url)
-    if (
-        parts.scheme not in PORTS
-        or not parts.hostname
-        or parts.path.strip("/")
-        or parts.query
-        or parts.fragment
-    ):
+    oauth = dict(parse_qsl(parts.query))
+    is_oauth = parts.hostname in MICROSOFT and bool(parts.query)
+    if is_oauth and not (oauth.keys() == {"tenant", "app"} and parts.username and parts.password):
+        raise ValueError(f"write {OAUTH_URL}")
+    has_more = parts.path.strip("/") or parts.fragment or (parts.query and not is_oauth)
+    if parts.scheme not in PORTS or not parts.hostname or has_more:
         raise ValueError(
             "write smtps://USER:PASSWORD@HOST, smtp+starttls://USER:PASSWORD@HOST or smtp://HOST"
         )
@@ -51,4 +59,5 @@ def parse_server(url: str, sender: str) -> MailServer:
         unquote(parts.username or ""),
         unquote(parts.password or ""),
         sender,
+        **oauth,
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import socket
 import ssl
+from base64 import b64decode
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from email import message_from_bytes, policy
@@ -39,6 +40,8 @@ class MailHost:
     received: list[EmailMessage] = field(default_factory=list)
     recipients: list[str] = field(default_factory=list)
     logins: list[str] = field(default_factory=list)
+    tokens: list[str] = field(default_factory=list)
+    """the tokens with which a client can sign in"""
 
     async def handle_MAIL(  # noqa: N802 - the library's name
         self, server: SMTP, session: Session, envelope: Envelope, address: str, options: list[str]
@@ -71,6 +74,11 @@ class MailHost:
         if self.hang_up and server.transport is not None:
             server.transport.abort()  # type: ignore[attr-defined]
         return "250 taken"
+
+    async def auth_XOAUTH2(self, server: SMTP, args: list[str]) -> AuthResult:  # noqa: N802
+        user, bearer, *_ = b64decode(args[1]).decode().split("\x01")
+        self.logins.append(user.removeprefix("user="))
+        return AuthResult(success=bearer.removeprefix("auth=Bearer ") in self.tokens, handled=False)
 
     def authenticate(
         self, server: SMTP, session: Session, envelope: Envelope, mechanism: str, data: Any
