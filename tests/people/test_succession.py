@@ -6,8 +6,11 @@ import re
 
 import pytest
 
+from bot.domain.community import OrganisationRow
 from bot.domain.people.people import Member, Rank
 from bot.people.commands.accounts import sign_in
+from bot.people.founding import load_organisations
+from bot.people.prompts import SAME_PERSON
 from bot.ports import Transaction
 from bot.requests import Hints
 from tests.rigs.office import HOME, Office
@@ -93,3 +96,27 @@ def test_whoever_left_and_is_invited_again_is_the_same_person(held: Office) -> N
     refused = held.says("clerk", "invite “Harbour Aid” Ben Okoro ben@example.org")
     assert "One person, one organisation at a time" in refused
     assert len(held.do(find)) == 1
+
+
+def test_the_secretary_is_asked_if_a_corrected_address_belongs_to_somebody_else(held: Office) -> None:
+    invite(held, "Ben Okoro ben@example.org")
+
+    assert "Is this one person?" not in held.says("clerk", "person ana mail ana@example.org")
+    answer = held.says("clerk", "person ana mail Ben@example.org")
+
+    assert "Is this one person?" in answer
+    assert "Ben Okoro" in answer
+
+
+def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(held: Office) -> None:
+    enter(held, invite(held, "Ben Okoro ben@example.org"))
+    held.says("clerk", "left ben@example.org yes")
+    row = OrganisationRow("Harbour Aid", "ngo", True, "", "Ben Okoro", "", "ben@example.org", "")
+    held.do(lambda tx: load_organisations(tx, [row]))
+
+    asked = held.do(lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SAME_PERSON.name])
+    assert len(asked) == 1
+    held.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].unit} yes")
+
+    (ben,) = held.do(lambda tx: tx.people.find_by_address("ben@example.org"))
+    assert held.do(lambda tx: tx.organisations.delegations_of(ben.id))

@@ -53,6 +53,9 @@ def person(ctx: Context) -> Reply:
         ctx.tx.people.correct(found.id, **changes)
         ctx.log("entry-corrected", f"member:{found.id}", changed=", ".join(sorted(changes)))
         found = ctx.tx.people.member(found.id)
+    for other in ctx.tx.people.find_by_address(found.mail) if "mail" in changes else ():
+        if other.id != found.id:  # neither of them would get a link to sign in
+            return ctx.done("Is this one person?", *notice.render_pair(ctx.tx, found, other, ctx.speech))
     return ctx.done("The register", notice.render_entry(ctx.tx, found, ctx.speech))
 
 
