@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.community import GroupKind, Objective
@@ -45,7 +45,7 @@ def list_reporting_groups(tx: Transaction) -> list[Group]:
 def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
     """The vacant roles of a group. Only communities with an advisory group have focal points."""
     advised = any(one.kind is GroupKind.ADVISORY for one in tx.groups.all())
-    vacant = vacant_roles(group, tx.groups.memberships(group.id))
+    vacant = vacant_roles(group, tx.groups.list_officers(group.id))
     return [role for role in vacant if advised or role is not Role.FOCAL_POINT]
 
 
@@ -118,12 +118,17 @@ def find_objectives(tx: Transaction, group: Group, at: datetime) -> Mapping[int,
     return {one.number: one for one in mandate.charter.objectives} if mandate else {}
 
 
-def find_group_life(tx: Transaction, group: Group) -> GroupLife:
+def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
+    """The life of a group without its activity and its lead, which take long to find in a large one."""
     mandate = tx.mandates.get_current(group.id)
     over_at = ends_at(mandate.charter, tx.community.zone) if mandate else None
+    return GroupLife(group, tx.groups.steps(group.id), over_at, None, None, mandate)
+
+
+def find_group_life(tx: Transaction, group: Group) -> GroupLife:
     acted = [at for at in (tx.groups.last_active_at(group.id), *_list_attended(tx, group)) if at is not None]
-    steps, acted_at = tx.groups.steps(group.id), max(acted, default=None)
-    return GroupLife(group, steps, over_at, acted_at, _find_end_of_lead(tx, group), mandate)
+    life = find_mandate_life(tx, group)
+    return replace(life, acted_at=max(acted, default=None), led_until=_find_end_of_lead(tx, group))
 
 
 def _list_attended(tx: Transaction, group: Group) -> list[datetime]:
@@ -134,7 +139,7 @@ def _list_attended(tx: Transaction, group: Group) -> list[datetime]:
 
 
 def _find_end_of_lead(tx: Transaction, group: Group) -> datetime | None:
-    if any(m.role in LEADING for m in tx.groups.memberships(group.id)):
+    if any(m.role in LEADING for m in tx.groups.list_officers(group.id)):
         return None
     ended = (m.until for m in tx.groups.ended_memberships(group.id, group.founded_at) if m.role in LEADING)
     return max((at for at in ended if at is not None), default=group.founded_at)

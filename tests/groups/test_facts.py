@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
 from bot.domain.groups.groups import Group, GroupState, GroupStep
 from bot.facts import groups as facts
+from bot.groups.cards.overview import render_last_step
 from bot.ports import Transaction
+from tests.commands.test_examples import WORDS
 from tests.rigs.room import DAY, Room
 
 
@@ -26,6 +30,17 @@ def test_an_organisation_is_in_a_group_for_four_weeks_after_its_last_representat
     assert groups() == ["procurement", "training"]
     room.office.now += timedelta(seconds=1)
     assert groups() == ["training"]
+
+
+def test_news_about_a_group_does_not_read_all_its_people(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
+    """It is written once for each of them."""
+    monkeypatch.delattr("store.groups.Groups.memberships")
+    training = room.office.do(lambda tx: called(tx, "training"))
+
+    said = room.office.do(lambda tx: repr(render_last_step(tx, training, WORDS("en"))))
+
+    assert said.count("It has ") == 1, "it has a lead, but no focal point"
+    assert room.office.do(lambda tx: tx.groups.count_represented(training.id)) == 1
 
 
 def test_a_group_that_has_ended_is_asked_for_no_update_and_keeps_those_it_posted(room: Room) -> None:

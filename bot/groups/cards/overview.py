@@ -15,7 +15,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.endorsements import Subject
 from bot.domain.when import wall
 from bot.facts.groups import (
-    find_group_life,
+    find_mandate_life,
     find_objectives,
     list_last_representatives,
     list_vacant_roles,
@@ -127,7 +127,7 @@ def _list_gaps(tx: Transaction, group: rules.Group, speech: Speech) -> Iterator[
         yield speech.say(_MEANS[group.state])
     if group.state is rules.GroupState.PROPOSED:
         return
-    yield from _mandate_gaps(tx, find_group_life(tx, group), speech)
+    yield from _mandate_gaps(tx, find_mandate_life(tx, group), speech)
     for role in list_vacant_roles(tx, group):
         yield speech.say("It has no {role}.", role=speech.name("role", role.value))
 
@@ -146,7 +146,7 @@ def _mandate_gaps(tx: Transaction, life: GroupLife, speech: Speech) -> Iterator[
         yield speech.say("Its review is late, since {at}.", at=since)
     if late := len(deliverable_progress(life.mandate, tx.now, tx.community.zone).overdue):
         yield speech.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
-    units = len(rules.represented_organisations(tx.groups.memberships(life.group.id)))
+    units = tx.groups.count_represented(life.group.id)
     if units < charter.minimum_units:
         yield speech.count(
             "{count} organisation is represented; its mandate asks for {least}.",
