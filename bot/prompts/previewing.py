@@ -91,7 +91,7 @@ def offer_sending(
     notes: Iterable[Element] = (),
 ) -> Reply:
     """Asks whether to send messages, and to whom. `ways` says how each person gets theirs."""
-    ticks = _build_ticks(ctx, ways) if len(ways) <= MOST_TICKS else ()
+    ticks = _build_ticks(ctx, ways) if 0 < len(ways) <= MOST_TICKS else ()
     return build_question(
         ctx, title, submit, args, (*notes, *describe_messages(ctx, told, named=not ticks)), *ticks
     )
