@@ -43,6 +43,13 @@ def test_news_about_a_group_does_not_read_all_its_people(room: Room, monkeypatch
     assert room.office.do(lambda tx: tx.groups.count_represented(training.id)) == 1
 
 
+def test_votes_do_not_wait_for_a_look_at_who_takes_part(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
+    room.says("clerk", "home")
+    monkeypatch.setattr(room.office.store, "run", None)
+
+    assert "Taking part: Training" in room.says("clerk", "standing training")
+
+
 def test_a_group_that_has_ended_is_asked_for_no_update_and_keeps_those_it_posted(room: Room) -> None:
     def shared() -> dict[str, int]:
         return room.office.do(
