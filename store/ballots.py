@@ -92,6 +92,10 @@ class Ballots:
         rows = self._sql.rows(_current, vote=vote_id)
         return sorted(map(casting.ballot_of, rows), key=lambda ballot: (ballot.unit, ballot.rank))
 
+    def count_choices(self, vote_id: int) -> Mapping[str, int]:
+        """How many units made each choice. An alternate's ballot counts only without the delegate's."""
+        return dict(sorted(self._sql.rows(_choices, vote=vote_id)))
+
     def list_changed(self, vote_id: int, since: datetime) -> Mapping[str, str]:
         """The nonces of ballots cast since then, by unit. If there are two, the delegate's counts."""
         return {row.unit: row.nonce or "" for row in self._sql.rows(_changes, vote=vote_id, since=since)}
@@ -159,6 +163,21 @@ def _ballots_of() -> Select[Any]:
 
 def _current() -> Select[Any]:
     return select(ballots).where(ballots.c.vote_id == bindparam("vote"))
+
+
+def _choices() -> Select[Any]:
+    first = ballots.alias("delegates")
+    is_outranked = exists().where(
+        first.c.vote_id == ballots.c.vote_id,
+        first.c.unit == ballots.c.unit,
+        first.c.rank == Rank.DELEGATE.value,
+    )
+    return (
+        select(ballots.c.choice, func.count().label("number"))
+        .where(ballots.c.vote_id == bindparam("vote"))
+        .where((ballots.c.rank == Rank.DELEGATE.value) | ~is_outranked)
+        .group_by(ballots.c.choice)
+    )
 
 
 def _recused_units() -> Select[Any]:

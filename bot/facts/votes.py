@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
+from functools import lru_cache
 
 from bot.domain.counting import figures as counting
 from bot.domain.counting.figures import Choices, Circumstances, Figures
@@ -20,6 +20,7 @@ from bot.domain.votes.ballots import ballots_that_count
 from bot.domain.votes.endorsements import Endorsement, Subject, current_endorsement
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.rolls import Gathering, as_unit, ballots_missing, plenary_roll, quorum_needed, unit_of
+from bot.domain.votes.rule import Rule
 from bot.domain.votes.steps import ConsensusCall, Step, StepKind, awaits_lot, replay_call
 from bot.domain.votes.votes import Ballot, Disclosure, Unit, Vote, VoteState, disclosure
 from bot.facts.groups import list_groups_of
@@ -184,12 +185,18 @@ def choices(tx: Transaction, vote: Vote) -> Choices:
     """How often each choice was made. For a sealed vote this is empty before the close."""
     if vote.rule.secrecy is Secrecy.SEALED:
         return tx.ballots.unnamed_counts(vote.id)
-    return Counter(ballot.choice for ballot in find_counted_ballots(tx, vote).values())
+    return tx.ballots.count_choices(vote.id)
 
 
 def calculate_figures(tx: Transaction, vote: Vote) -> Figures:
-    """The figures of a vote, counted from its ballots each time."""
-    return counting.count_figures(vote.rule, choices(tx, vote), find_circumstances(tx, vote))
+    """The figures of a vote, from the ballots that are stored now."""
+    return _count_figures(vote.rule, tuple(choices(tx, vote).items()), find_circumstances(tx, vote))
+
+
+@lru_cache(16)
+def _count_figures(rule: Rule, made: tuple[tuple[str, int], ...], around: Circumstances) -> Figures:
+    """Every voter's message shows the same count. The key is all that it depends on, so it is never stale."""
+    return counting.count_figures(rule, dict(made), around)
 
 
 def find_disclosure(tx: Transaction, vote: Vote) -> Disclosure:

@@ -88,7 +88,9 @@ def test_a_ballot_stands_until_the_next_supersedes_it(database: Database, vote: 
 
 def test_delegate_and_alternate_each_have_a_ballot(database: Database, vote: Vote) -> None:
     database.run(lambda tx: cast(tx, vote.id, "Alt", "no"))
+    assert database.read(lambda tx: tx.ballots.count_choices(vote.id)) == {"no": 1}
     database.run(lambda tx: cast(tx, vote.id, "Ann", "yes"))
+    assert database.read(lambda tx: tx.ballots.count_choices(vote.id)) == {"yes": 1}
 
     found = facts(database, vote, "Alt")
 

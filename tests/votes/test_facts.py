@@ -6,9 +6,11 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TypeVar
+from unittest.mock import Mock
 
 import pytest
 
+from bot.domain.counting.figures import count_figures
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Member, Rank
 from bot.domain.profiles import Kind
@@ -18,8 +20,13 @@ from bot.domain.votes.steps import SETTLING, StepKind
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts import votes as facts
 from bot.ports import Transaction
+from bot.views import plain
+from bot.votes.cards.results import outcome_line
+from tests.commands.test_examples import WORDS
 from tests.rigs.office import Office
+from tests.rigs.timely import Timely
 from tests.store import scene
+from tests.votes import running
 
 T = TypeVar("T")
 CALL = replace(scene.RULE, kind=Kind.CONSENSUS)
@@ -152,3 +159,23 @@ def test_of_an_output_the_latest_version_is_shown_and_earlier_ones_that_are_endo
         return [(subject.version, one.is_endorsed) for subject, one in found.items()]
 
     assert office.do(shown) == [(4, False), (3, True), (1, True)]
+
+
+def test_the_messages_about_a_result_share_one_count_and_read_no_single_ballots(
+    timely: Timely, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    running.begin(timely)
+    timely.says("ana", "vote 1 no")
+    assert timely.do(lambda tx: facts.calculate_figures(tx, facts.read_vote(tx, 1))).cast == 1
+    timely.says("ana", "vote 1 yes")
+    timely.later(days=6)
+    spy = Mock(wraps=count_figures)
+    monkeypatch.setattr("bot.domain.counting.figures.count_figures", spy)
+    for slow in ("ballots.Ballots.current_ballots", "meetings.Sessions.attendance"):
+        monkeypatch.delattr(f"store.{slow}")
+    vote = replace(timely.do(lambda tx: facts.read_vote(tx, 1)), meeting_id=1)
+
+    lines = {timely.do(lambda tx: plain(outcome_line(tx, vote, WORDS("en")))) for _ in range(3)}
+
+    assert lines == {"Passed. 1 for, 0 against, 0 abstained."}
+    assert spy.call_count <= 1
