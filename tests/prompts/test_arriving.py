@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import time, timedelta
+from unittest.mock import Mock
 
 import pytest
 
@@ -13,6 +14,7 @@ from bot.facts.prompts import tell
 from bot.people.prompts import MAIL_INVITATION
 from bot.people.workspaces import find_obstacle, list_unreached
 from bot.ports import Transaction
+from bot.ports.outgoing import PlannedPrompt
 from bot.requests import Hints
 from bot.service.diagnosis import find_problems
 from tests.rigs.outgoing import HERE, claimed
@@ -53,6 +55,19 @@ def test_a_reminder_is_on_its_way_and_then_delivered(desk: Timely) -> None:
 
     assert "Reminders: 1 of 1 sent" in desk.reads("clerk", "desk")
     assert "Sent " in desk.reads("lead", "why message")
+
+
+def test_the_desk_does_not_read_reminders_of_earlier_days(
+    desk: Timely, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    desk.says("clerk", "nudge yes")
+    desk.told("lead")
+    desk.now += timedelta(hours=25)
+    spy = Mock(wraps=PlannedPrompt)
+    monkeypatch.setattr("store.deliveries.PlannedPrompt", spy)
+
+    assert "Reminders:" not in desk.reads("clerk", "desk")
+    assert spy.call_count == 0
 
 
 def test_a_reminder_at_night_waits_for_its_readers_day(desk: Timely) -> None:
