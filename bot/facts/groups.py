@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from typing import TypeVar
 
 from bot.domain.community import GroupKind, Objective
 from bot.domain.groups import standing as rules
@@ -24,17 +25,20 @@ from bot.domain.groups.groups import (
 )
 from bot.domain.groups.mandates import ends_at, version_at
 from bot.domain.groups.publications import Update
-from bot.domain.meetings.attendance import list_present
+from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import represent_self
 from bot.domain.people.people import Member, Organisation
 from bot.domain.profiles import Body, Secrecy
-from bot.domain.votes.rolls import as_unit, unit_of
+from bot.domain.votes.rolls import unit_of
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts.prompts import list_secretary_ids
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Style, Text
+
+K = TypeVar("K")
+T = TypeVar("T")
 
 
 def list_reporting_groups(tx: Transaction) -> list[Group]:
@@ -165,64 +169,83 @@ class Period:
 
 def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, rules.Engagement]:
     organisations = tx.organisations.by_id()
-    people = _group_representatives(tx, group_id)
+    representatives = (m for m in tx.groups.memberships(group_id) if m.role is Role.REPRESENTATIVE)
     since = tx.now - LOOKED_BACK * tx.community.standing.within
-    done = _group_by_unit((*tx.standing.list_acts(group_id, since), *_list_attendances(tx, since)))
-    steps, absences = tx.standing.steps(group_id), tx.standing.absences(group_id)
+    acts = (*tx.standing.list_acts(group_id, since), *_list_attendances(tx, since, tx.meetings.attendance))
+    done = _group_by(acts, lambda act: act.unit)
+    steps = _group_by(tx.standing.steps(group_id), lambda step: step.organisation_id)
+    absences = tx.standing.absences(group_id)
     return {
-        one: rules.Engagement(
-            one,
-            min(m.since for m in members),
-            _list_acts(one, members, organisations, done),
-            tuple(s for s in steps if s.organisation_id == one),
-            rules.common_absences(absences, {m.member_id for m in members}),
-        )
-        for one, members in people.items()
+        one: _build_engagement(members, _list_units(members, organisations), done, steps[one], absences)
+        for one, members in _group_by(representatives, lambda m: m.organisation_id).items()
     }
+
+
+def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> rules.Engagement | None:
+    """The same for one organisation, without reading the others. None if it is not represented."""
+    members = tx.groups.list_representatives(group_id, organisation_id)
+    if not members:
+        return None
+    ancestors: dict[int, Organisation] = {}
+    above: int | None = organisation_id
+    while above is not None and above not in ancestors:
+        ancestors[above] = tx.organisations.get(above)
+        above = ancestors[above].parent_id
+    units = _list_units(members, ancestors)
+    since = tx.now - LOOKED_BACK * tx.community.standing.within
+    attended = _list_attendances(tx, since, lambda one: tx.meetings.list_marks_of(one, organisation_id))
+    done = _group_by((*tx.standing.list_acts(group_id, since, units), *attended), lambda act: act.unit)
+    steps = tx.standing.steps(group_id, organisation_id)
+    return _build_engagement(members, units, done, steps, tx.standing.absences(group_id))
 
 
 def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Group, rules.Engagement]:
     groups = filter(rules.has_standing, tx.groups.all())
-    found = ((group, find_group_engagements(tx, group.id).get(organisation.id)) for group in groups)
+    found = ((group, find_engagement(tx, group.id, organisation.id)) for group in groups)
     return {group: engagement for group, engagement in found if engagement}
 
 
-def _group_representatives(tx: Transaction, group_id: int) -> Mapping[int, Sequence[Membership]]:
+def _group_by(values: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[T]]:
     found = defaultdict(list)
-    for membership in tx.groups.memberships(group_id):
-        if membership.role is Role.REPRESENTATIVE:
-            found[membership.organisation_id].append(membership)
+    for value in values:
+        found[key(value)].append(value)
     return found
 
 
-def _list_attendances(tx: Transaction, since: datetime) -> Iterator[rules.Act]:
+def _list_attendances(
+    tx: Transaction, since: datetime, read_marks: Callable[[int], Iterable[Mark]]
+) -> Iterator[rules.Act]:
     """The organisations at each meeting that has begun. An attendance is dated by the meeting's start."""
     coming = tx.meetings.next()
     under_way = (coming,) if coming and coming.starts_at <= tx.now else ()
     for meeting in (*tx.meetings.list_ended(since), *under_way):
-        for organisation in list_present(tx.meetings.attendance(meeting.id)):
+        for organisation in list_present(read_marks(meeting.id)):
             yield rules.Act(f"o{organisation}", rules.Deed.ATTENDANCE, meeting.starts_at)
 
 
-def _group_by_unit(acts: Sequence[rules.Act]) -> Mapping[str, Sequence[rules.Act]]:
-    found = defaultdict(list)
-    for act in acts:
-        found[act.unit].append(act)
-    return found
+def _list_units(members: Sequence[Membership], organisations: Mapping[int, Organisation]) -> set[str]:
+    """The units whose ballots count for an organisation: itself, its voting unit and its representatives."""
+    own = members[0].organisation_id
+    top = unit_of(own, organisations).id
+    return {f"o{own}", f"o{top}", *(represent_self(m.member_id).unit for m in members)}
 
 
-def _list_acts(
-    organisation_id: int,
+def _build_engagement(
     members: Sequence[Membership],
-    organisations: Mapping[int, Organisation],
+    units: Iterable[str],
     done: Mapping[str, Sequence[rules.Act]],
-) -> tuple[rules.Act, ...]:
-    """The acts of an organisation, including the ballots of its voting unit and representatives."""
-    own = as_unit(organisations[organisation_id]).id
-    voting = {as_unit(unit_of(organisation_id, organisations)).id, own}
-    voting |= {represent_self(m.member_id).unit for m in members}
-    found = [a for unit in voting for a in done.get(unit, ()) if unit == own or a.deed is rules.Deed.BALLOT]
-    return tuple(sorted(found, key=lambda act: act.at))
+    steps: Iterable[rules.StandingStep],
+    absences: Sequence[rules.Absence],
+) -> rules.Engagement:
+    own = members[0].organisation_id
+    acts = (a for u in units for a in done.get(u, ()) if a.deed is rules.Deed.BALLOT or u == f"o{own}")
+    return rules.Engagement(
+        own,
+        min(m.since for m in members),
+        tuple(sorted(acts, key=lambda act: act.at)),
+        tuple(steps),
+        rules.common_absences(absences, {m.member_id for m in members}) if absences else (),
+    )
 
 
 def find_standing(tx: Transaction, engagement: rules.Engagement) -> rules.Standing:

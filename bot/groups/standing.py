@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
-from bot.domain.groups.groups import LEADING, Group, Role
+from bot.domain.groups.groups import LEADING, Group
 from bot.domain.groups.standing import (
     Engagement,
     Standing,
@@ -67,7 +67,7 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
             step = StandingStep(engagement.organisation_id, Standing.INACTIVE, tx.now, meeting.id)
             _take(tx, group, step)
             key = f"standing-inactive:{group.id}:{step.organisation_id}:{meeting.id}"
-            leads = {m.member_id for m in tx.groups.memberships(group.id) if m.role in LEADING}
+            leads = {m.member_id for m in tx.groups.list_officers(group.id) if m.role in LEADING}
             told = leads | _representatives(tx, group, step.organisation_id)
             until = tx.now + TOLD_WITHIN
             tell(tx, key, STANDING_INACTIVE, group.id, told, f"o{step.organisation_id}", until)
@@ -86,8 +86,4 @@ def _take(tx: Transaction, group: Group, step: StandingStep) -> None:
 
 
 def _representatives(tx: Transaction, group: Group, organisation_id: int) -> set[int]:
-    return {
-        m.member_id
-        for m in tx.groups.memberships(group.id)
-        if m.role is Role.REPRESENTATIVE and m.organisation_id == organisation_id
-    }
+    return {m.member_id for m in tx.groups.list_representatives(group.id, organisation_id)}
