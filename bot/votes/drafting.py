@@ -27,7 +27,7 @@ from bot.views import Form, Input, Line, Style
 from bot.votes.cards import drafts
 from bot.votes.cards.votes import question_title
 from bot.votes.endorsements import add_endorsement, list_endorsable
-from bot.votes.lookup import can_be_handed_in, may_change
+from bot.votes.lookup import can_be_handed_in, is_private, may_change
 from bot.votes.opening import current_roll, units_without_voter
 
 
@@ -132,6 +132,12 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile) -> Reply:
 def name_draft(tx: Transaction, vote: Vote, speech: Speech) -> str:
     if was_on_agenda(tx, vote):
         return speech.words("Draft {number}, on the agenda", number=vote.id)
+    if not is_private(tx, vote):
+        return speech.words("Draft {number}", number=vote.id)
+    if can_be_handed_in(tx, vote):
+        return speech.words(
+            "Draft {number}, only you see it, but the chair or the secretariat can open it", number=vote.id
+        )
     return speech.words("Draft {number}, only you see it", number=vote.id)
 
 
