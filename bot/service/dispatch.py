@@ -165,18 +165,19 @@ class Dispatcher:
         )  # fmt: skip
 
     async def _answer(self, request: Request, command: Command | None) -> Reply:
+        looked: object = None
         if command is None or command.reads or command.writes_if:
             try:
                 async with asyncio.timeout(PATIENCE):
                     looked = await self._look_up(request, command)
             except TimeoutError as error:
                 raise Busy from error
-            if looked:
+            if isinstance(looked, Outcome):
                 return looked.reply
         try:
             async with asyncio.timeout(PATIENCE):
                 outcome = await self._write(
-                    lambda tx: self._carry_out(tx, request, command),
+                    lambda tx: self._carry_out(tx, request, command, looked),
                     batched=command is not None and command.casts,
                 )
         except TimeoutError as error:
@@ -185,8 +186,8 @@ class Dispatcher:
             self.wake()
         return outcome.reply
 
-    async def _look_up(self, request: Request, command: Command | None) -> Outcome | None:
-        """The answer from a snapshot; None if something must be written for it.
+    async def _look_up(self, request: Request, command: Command | None) -> object:
+        """The `Outcome` from a snapshot. If something must be written, what the command has prepared for it.
 
         New people are stored first, in a separate transaction, because preparing an answer may take a second
         and others want to vote.
@@ -220,20 +221,25 @@ class Dispatcher:
         except _Undone as undone:
             return undone.outcome
 
-    def _look(self, tx: Transaction, request: Request, command: Command | None) -> Outcome | None:
+    def _look(self, tx: Transaction, request: Request, command: Command | None) -> object:
         context = self._context(tx, request, command or self.registry.commands["home"], snapshot=True)
         if command is None:
             return Outcome(self._unknown(request, context.speech))
         if found := self._fill(context):
             return found
-        return None if command.writes_if and command.writes_if(context) else self._handle(context)
+        try:
+            return (command.writes_if and command.writes_if(context)) or self._handle(context)
+        except Refusal as refusal:
+            return Outcome(refusal_reply(refusal, context.speech), stands=False)
 
-    def _carry_out(self, tx: Transaction, request: Request, command: Command | None) -> Outcome:
+    def _carry_out(
+        self, tx: Transaction, request: Request, command: Command | None, prepared: object
+    ) -> Outcome:
         """Carries out a command and stores the answer, so that a repeated request gets the same one."""
         context = self._context(tx, request, command or self.registry.commands["home"], snapshot=False)
         if command is None:
             return Outcome(self._unknown(request, context.speech))
-        key = _answer_key(context)
+        context.prepared, key = prepared, _answer_key(context)
         if not command.repeatable and (answer := tx.requests.get_answer(key)):
             return Outcome(decode_reply(answer))
         outcome = self._fill(context) or self._handle(context)
