@@ -9,7 +9,6 @@ import pytest
 
 LIGHT = {"adapters", "bot", "manifest", "typer", "annotated_doc", "shellingham"}
 """Packages that a small command may import in addition to the standard library. typer needs the last two."""
-HELP = {"attr", "linkify_it", "markdown_it", "mdurl", "pygments", "rich"}
 SHOW = """
 import sys
 from bot.__main__ import main
@@ -28,14 +27,12 @@ def load(*words: str) -> tuple[str, set[str]]:
 
 
 @pytest.mark.parametrize(
-    ("words", "says", "also"), [(("--version",), "plenary ", set()), (("--help",), "serve", HELP)]
+    ("word", "says"), [("--version", "plenary "), ("--help", "Teams, mail and reminders.")]
 )
-def test_a_small_command_imports_only_the_command_line(
-    words: tuple[str, ...], says: str, also: set[str]
-) -> None:
-    said, loaded = load(*words)
+def test_a_small_command_imports_only_the_command_line(word: str, says: str) -> None:
+    said, loaded = load(word)
 
-    assert says in said
+    assert says in " ".join(said.split())
     assert "bot.assembly.serving" not in loaded
     packages = {name.partition(".")[0] for name in loaded if not name.startswith("_")}
-    assert packages - set(sys.stdlib_module_names) - LIGHT - also == set()
+    assert packages - set(sys.stdlib_module_names) - LIGHT == set()
