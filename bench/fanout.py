@@ -13,7 +13,7 @@ from bench import load
 from bench.ballots import TEAM, Press, SlackBallots
 from bench.bench import Bench
 from bench.bulk import grow
-from bench.figures import Figure, Target
+from bench.figures import ANSWER, Figure, Target
 from bench.load import Run
 from bench.processes import Server
 from bench.product import settings
@@ -24,7 +24,7 @@ from bot.domain.people.people import Platform
 from bot.ports import Transaction
 
 MEMBERS, CONNECTIONS, PRESSES = 10_000, 16, 3
-MINUTE, PER_MINUTE = 60.0, Target(50)  # Slack's limit for messages and edits in a workspace
+MINUTE, PER_MINUTE = 60.0, Target(300)  # Slack allows several hundred new messages in a workspace
 DELAY = Target(1.5)
 LONGEST_PLANNING = 500.0  # seconds
 LOADING = 5  # seconds for loading SDKs, which the quiet server has already done
@@ -142,6 +142,9 @@ def _figures(row: str, quiet: Watch, asking: Watch) -> list[Figure]:
     busiest = max(_within(asking.posted, at) for at in asking.posted)
     return [
         Figure(row, "p99 of a ballot, of the quiet server's", delays, DELAY, problems=wrong),
+        Figure(
+            row, "p99 of a ballot's answer", [1e3 * run.quantile(0.99) for run in asking.runs], ANSWER, "ms"
+        ),
         Figure(row, "prompts in the busiest minute", [busiest], PER_MINUTE),
         Figure(row, "resident at most", [asking.peak], unit="MB"),
         Figure(row, "  of the quiet server", [quiet.peak], unit="MB"),

@@ -26,6 +26,10 @@ class Target:
         return f"{'≥' if self.at_least else '≤'} {self.bound:g}"
 
 
+ANSWER = Target(1000)
+"""Milliseconds until a ballot is answered. Slack shows an error after three seconds."""
+
+
 @dataclass(frozen=True, slots=True)
 class Figure:
     """A line of the table with a value for each round of one run.

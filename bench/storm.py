@@ -11,7 +11,7 @@ from adapters.limits import TENANT
 from bench import load
 from bench.ballots import CHANNEL, TEAM, Press, SlackBallots
 from bench.bench import Bench
-from bench.figures import Figure, Target
+from bench.figures import ANSWER, Figure, Target
 from bench.product import serving
 from bench.sink import Sink
 from bot.domain.people.people import Platform
@@ -25,6 +25,7 @@ SHOWN = re.compile(r'(\d+) of \d+ have voted.*?\[\\"vote\\",\\"(\d+)', re.DOTALL
 """The turnout in a message, and the number of its vote on the first button."""
 CALLS = {1: Target(0.003), 10: Target(0.02)}
 SECONDS = {1: Target(2), 10: None}
+PER_SECOND = Target(200, at_least=True)  # a full hall that presses at the same moment
 
 
 async def measured(bench: Bench) -> list[Figure]:
@@ -61,8 +62,8 @@ async def _storm(bench: Bench, votes: int) -> list[Figure]:
     return [
         Figure(row, "posts and edits a ballot", [calls / len(run.answers)], CALLS[votes], problems=problems),
         Figure(row, "until the true last turnout is shown", [wait], SECONDS[votes], "s", problems=problems),
-        Figure(row, "  ballots a second", [len(run.answers) / run.seconds]),
-        Figure(row, "  p99 of a ballot's answer", [1e3 * run.quantile(0.99)], unit="ms"),
+        Figure(row, "ballots a second", [len(run.answers) / run.seconds], PER_SECOND),
+        Figure(row, "p99 of a ballot's answer", [1e3 * run.quantile(0.99)], ANSWER, "ms"),
     ]
 
 
