@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import logging
 import math
 import secrets
@@ -13,6 +12,7 @@ from typing import Any
 import orjson
 
 from bot.domain.immutable import immutable
+from bot.service.timing import TimeLimit
 
 READ_SECONDS = 10.0
 
@@ -75,7 +75,7 @@ async def read_body(scope: Scope, receive: Receive, most: int) -> bytes:
     if length.isdigit() and int(length[:16]) > most:
         raise Refused(413, "too large")
     try:
-        async with asyncio.timeout(READ_SECONDS):
+        with TimeLimit(READ_SECONDS):
             return await _read_chunks(receive, most)
     except TimeoutError:
         raise Refused(408, "too slow") from None

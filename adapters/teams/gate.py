@@ -68,7 +68,7 @@ class Gate:
         arrival = _arrival(verified, await read_body(scope, receive, MOST_BYTES))
         # Automatic requests of a client must not use up the limit of its person.
         by_itself = arrival.is_refresh or arrival.name == extension.QUERY
-        who = (arrival.identity, "refresh") if by_itself else arrival.identity
+        who = (arrival.identity.tenant, arrival.identity.user, by_itself)
         wait = self._limits.take(who, arrival.thread.tenant)
         if wait:
             raise Refused(429, "too many requests", wait)

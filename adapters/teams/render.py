@@ -9,7 +9,8 @@ from __future__ import annotations
 
 import secrets
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from functools import lru_cache
 from typing import assert_never
 
 import orjson
@@ -49,6 +50,8 @@ from bot.views import (
     ranking_field,
 )
 
+SAME = 32
+"""Titles and rows of buttons to keep, because all voters get the same. Nobody may change these blocks."""
 MANY_CHOICES = 12  # with more choices, people can search by typing
 MOST_PLACES = 200  # in all ranking lists of a form; each takes 30 bytes of the card
 
@@ -181,7 +184,8 @@ def _marks(elements: Sequence[Element]) -> Mapping[str, str]:
     return {plain(value): label for label, value in pairs if 0 < len(label) <= 2}
 
 
-def rows(buttons: Sequence[Button], titles: Sequence[str], *, dialog: bool) -> Iterator[Block]:
+@lru_cache(SAME)
+def rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog: bool) -> tuple[Block, ...]:
     """Renders the buttons in rows that fit on a phone.
 
     Teams shows a menu in each row that has secondary buttons, so that all of these are in one row.
@@ -200,7 +204,7 @@ def rows(buttons: Sequence[Button], titles: Sequence[str], *, dialog: bool) -> I
             width = len(title) + EDGES
         made[-1].append(action)
     made[-1] += folded
-    yield from ({"type": "ActionSet", "actions": row} for row in made if row)
+    return tuple({"type": "ActionSet", "actions": row} for row in made if row)
 
 
 def submit(form: Form, *, dialog: bool) -> Block:
@@ -281,6 +285,12 @@ def summarise_view(view: View) -> str:
     return cut_text(isolate_names(" ".join(view.title.split())), LONGEST_SUMMARY)
 
 
+@lru_cache(SAME)
+def _title(text: str) -> Block:
+    """A title is plain text, so it is the same for all readers."""
+    return Writing(Reader("UTC", "")).heading((text,), "", {"size": "Large"})
+
+
 class _Page:
     """Renders one card."""
 
@@ -292,9 +302,7 @@ class _Page:
         self._menus = 0
 
     def card(self, view: View, *, shortened: bool = False) -> Block:
-        title = self._writing.heading(
-            (cut_text(view.title, LONGEST_TITLE),), view.language, {"size": "Large"}
-        )
+        title = _title(cut_text(view.title, LONGEST_TITLE))
         body = [title, *self._elements(view.body if isinstance(view, Card) else view.intro, view.language)]
         if isinstance(view, Form):
             body += inputs(view, self._writing, self._speeches(view.language))
@@ -304,7 +312,7 @@ class _Page:
             body += self._text(speech.text("Too long for Teams: the end is missing.", Style.MUTED))
         own = view.own if isinstance(view, Card) and self._reader.voters is not None else None
         if own and self._reader.crowded:
-            _mark_refreshed(body, self._reader.voters or ())
+            body = _mark_refreshed(body, self._reader.voters or ())
         return {
             "$schema": "http://adaptivecards.io/schemas/adaptive-card.json",
             "type": "AdaptiveCard",
@@ -337,7 +345,7 @@ class _Page:
             return self._menu(actions, self._speeches(language))
         titles, lines = labels(actions.buttons, among)
         above = [block for line in lines for block in self._text(Text((line,), language))]
-        return [*above, *rows(actions.buttons, titles, dialog=self._dialog)]
+        return [*above, *rows(actions.buttons, tuple(titles), dialog=self._dialog)]
 
     def _menu(self, actions: Actions, speech: Speech) -> list[Block]:
         """One menu of buttons that differ in their last argument, and a button that sends the choice."""
@@ -405,12 +413,15 @@ def _refresh(own: Own, voters: Sequence[str]) -> Block:
     return {"action": action, "userIds": list(voters)}
 
 
-def _mark_refreshed(body: Iterable[Block], voters: Sequence[str]) -> None:
+def _mark_refreshed(body: Iterable[Block], voters: Sequence[str]) -> list[Block]:
     """Notes in each button for whom the message is refreshed: the others get their answer in private too."""
     marks = "".join(map(mark_person, voters))
-    for action in (action for block in body for action in block.get("actions", ())):
-        if action["type"] == "Action.Execute":
-            action["data"] = {**action["data"], REFRESHED: marks}
+
+    def mark(action: Block) -> Block:
+        is_ours = action["type"] == "Action.Execute"
+        return action | {"data": action["data"] | {REFRESHED: marks}} if is_ours else action
+
+    return [one | {"actions": [*map(mark, one["actions"])]} if "actions" in one else one for one in body]
 
 
 def _container(blocks: list[Block], style: str) -> Block:

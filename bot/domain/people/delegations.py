@@ -67,11 +67,11 @@ def find_voters(
     `delegations` are in force, for one or more organisations. An organisation without a delegate for the
     group uses its delegates for the plenary. `away` are the members who are away now.
     """
-    named = [*_list_delegated(unit, group_id, delegations), *_list_seated(unit, seats)]
+    named = _list_delegated(unit, group_id, delegations) or _list_seated(unit, seats)
     named.sort(key=lambda pair: (pair[1] in away, pair[0] is not Rank.DELEGATE))
-    delegate_is_away = any(rank is Rank.DELEGATE and member in away for rank, member in named)
+    delegate_is_away = away and any(rank is Rank.DELEGATE and member in away for rank, member in named)
     return tuple(
-        Voter(unit, member, Rank.DELEGATE if delegate_is_away else rank, rank) for rank, member in named
+        [Voter(unit, member, Rank.DELEGATE if delegate_is_away else rank, rank) for rank, member in named]
     )
 
 
