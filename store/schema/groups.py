@@ -161,6 +161,35 @@ output_versions = table(
 )
 
 
+calls = table(
+    "calls",
+    number(),
+    Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
+    instant("starts_at"),
+    instant("ends_at"),
+    words("zone"),
+    words("link"),
+    words("topic"),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    instant("planned_at"),
+    instant("changed_at"),
+    Column("revision", Integer, nullable=False),
+    instant_if_any("cancelled_at"),
+    Column("update_id", Id, ForeignKey("updates.id")),
+    Index(None, "group_id", "ends_at"),
+    told=True,
+)
+
+call_presences = table(
+    "call_presences",
+    number(),
+    Column("call_id", Id, ForeignKey("calls.id"), nullable=False, index=True),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False),
+    instant("at"),
+)
+"""Who was in a call. Merged members can have two rows."""
+
 standing_steps = table(
     "standing_steps",
     number(),

@@ -76,6 +76,8 @@ HOLDINGS: Mapping[str, Holding] = {
     "update_versions": Holding(Kept.WORDINGS, words="text"),
     "outputs": Holding(words="title"),
     "output_versions": Holding(Kept.WORK, words="url"),
+    "calls": Holding(Kept.WORK, words="topic link", codes="zone"),
+    "call_presences": Holding(Kept.WORK),
     # meetings
     "meetings": Holding(words="title link", codes="key zone"),
     "meeting_moves": Holding(Kept.WORK),

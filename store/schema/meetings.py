@@ -195,6 +195,7 @@ actions = table(
     instant("given_at"),
     instant_if_any("done_at"),
     Column("done_by", Id, ForeignKey("members.id")),
+    Column("group_id", Id),
     told=True,
 )
 

@@ -1,0 +1,70 @@
+"""Calls of groups, and who was there."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from functools import partial
+
+from sqlalchemy import ColumnElement, select
+
+from bot.domain.groups.calls import Call
+from store.engine.queries import read_row
+from store.engine.subject import Subject
+from store.schema.groups import call_presences, calls
+
+_TAKES_PLACE = calls.c.cancelled_at.is_(None)
+
+
+class Calls(Subject):
+    def add(
+        self,
+        group_id: int,
+        member_id: int,
+        *,
+        starts_at: datetime,
+        ends_at: datetime,
+        zone: str,
+        link: str = "",
+        topic: str = "",
+    ) -> Call:
+        now = self._sql.now
+        row = self._sql.add(
+            calls,
+            group_id=group_id,
+            starts_at=starts_at,
+            ends_at=ends_at,
+            zone=zone,
+            link=link,
+            topic=topic,
+            member_id=member_id,
+            planned_at=now,
+            changed_at=now,
+            revision=0,
+        )
+        return read_row(Call, row)
+
+    def get(self, call_id: int) -> Call | None:
+        return next(iter(self._read(calls.c.id == call_id)), None)
+
+    def get_next(self, group_id: int) -> Call | None:
+        """The call of a group that is under way or comes next, without cancelled ones."""
+        return next(iter(self.list_coming([group_id])), None)
+
+    def list_coming(self, group_ids: Collection[int]) -> Sequence[Call]:
+        """The calls of these groups that are neither over nor cancelled, the earliest first."""
+        return self._read(calls.c.group_id.in_(group_ids), calls.c.ends_at > self._sql.now, _TAKES_PLACE)
+
+    def list_held(self, group_id: int, since: datetime) -> Sequence[Call]:
+        """The calls of a group that have taken place since an instant, the earliest first."""
+        ended = calls.c.ends_at > since, calls.c.ends_at <= self._sql.now
+        return self._read(calls.c.group_id == group_id, *ended, _TAKES_PLACE)
+
+    def list_present(self, call_id: int) -> Sequence[int]:
+        """The members who have said that they are there."""
+        present = select(call_presences.c.member_id).where(call_presences.c.call_id == call_id)
+        return self._sql.execute(present.distinct().order_by(call_presences.c.member_id)).scalars().all()
+
+    def _read(self, *conditions: ColumnElement[bool]) -> list[Call]:
+        query = select(calls).where(*conditions).order_by(calls.c.starts_at, calls.c.id)
+        return self._list(partial(read_row, Call), query)
