@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import timedelta
 from functools import cache
 from importlib.resources import files
+from itertools import chain, count
 from typing import Any
 
 from adapters.community import words
@@ -47,6 +48,11 @@ from bot.prompts.kinds import PLANNED
 _CHALLENGE = timedelta(days=5)
 _SHORTEST = timedelta(hours=48)
 _TERM = timedelta(days=2 * 365)
+_FIRST_PROMPTS = frozenset({
+    "vote", "update", "registration", "missing", "forecast", "action-due", "review-due", "mandate-expiring",
+    "role-vacant",
+})  # fmt: skip
+"""The kinds that a file switches off by leaving them out. A file may be older than all the others."""
 
 
 def build_community(shape: CommunityShape) -> Community:
@@ -64,7 +70,9 @@ def build_community(shape: CommunityShape) -> Community:
         seats=tuple(seat for slug, entry in shape.seats.items() for seat in _seats(slug, entry)),
         profiles=tuple(_profile(slug, entry, shape) for slug, entry in shape.profiles.items()),
         calendar=_calendar(shape.calendar, shape.zone, meeting) if shape.calendar else None,
-        prompts=tuple(_prompts(slug, entry) for slug, entry in shape.prompts.items()),
+        prompts=tuple(
+            _prompts(slug, entry) for slug, entry in _add_later_prompts(shape.prompts) if entry.sent
+        ),
         pillar=_names(shape.strategy),
         standing=StandingRule(**dict(shape.standing)),
         record=RecordRule(_names(shape.record.name), shape.record.series) if shape.record else None,
@@ -130,6 +138,20 @@ def _calendar(calendar: CalendarShape, zone: str, meeting: Names) -> CalendarRul
         lasts=calendar.lasts,
         phases=PhasePlan(**dict(calendar.phases)),
     )
+
+
+def list_later_prompts(known: Mapping[str, str]) -> Iterator[tuple[str, dict[str, Any]]]:
+    """The default rules that a file gets without naming them. `known` has the `about` of its own rules."""
+    for slug, rule in _read_defaults()["prompts"].items():
+        if rule["about"] not in {*_FIRST_PROMPTS, *known.values()}:
+            names = chain([slug], (f"{slug}-{number}" for number in count(2)))
+            yield next(name for name in names if name not in known), rule
+
+
+def _add_later_prompts(own: Mapping[str, PromptShape]) -> Iterator[tuple[str, PromptShape]]:
+    yield from own.items()
+    for slug, rule in list_later_prompts({slug: entry.about for slug, entry in own.items()}):
+        yield slug, PromptShape.model_validate(rule)
 
 
 def _prompts(slug: str, entry: PromptShape) -> PromptRule:

@@ -170,6 +170,7 @@ class PromptShape(Entry):
     apart: Duration = timedelta(hours=24)
     whom: Annotated[str | None, _list_words(kind.whom for kind in PLANNED.values())] = None
     then: tuple[Literal["co-lead", "focal-point", "secretary"], ...] | None = None
+    sent: bool = True
 
     def faults(self) -> Iterator[Fault]:
         kind = PLANNED[self.about]
@@ -180,13 +181,13 @@ class PromptShape(Entry):
             yield Fault("the same prompt twice", "keep each once", ("before",))
         if not all(self.before):
             yield Fault("a prompt at the last instant", "write when before it, such as `3h`", ("before",))
-        if not self.at and not self.before:
+        if self.sent and not self.at and not self.before:
             yield Fault(
                 "a prompt that never comes", "write when before the end, such as `[24h, 3h]`", ("before",)
             )
         if self.at and not kind.begins:
             yield Fault(f"no {self.about} has a beginning to count from", "write `before`", ("at",))
-        if Milestone.OPENING in self.at and not kind.opening:
+        if Milestone.OPENING in self.at and not (kind.opening or kind.news):
             yield Fault(f"a {self.about} tells of no opening", "write `at: [half-way]`", ("at",))
         if self.then and asked != _LEADS:
             yield Fault(f"prompts about a {self.about} go to {asked} only", "remove it", ("then",))

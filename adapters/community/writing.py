@@ -9,6 +9,7 @@ from typing import Any
 
 import yaml
 
+from adapters.community.build import list_later_prompts
 from adapters.community.words import write_duration, write_limit, write_share
 from bot.domain import community as domain
 from bot.domain.profiles import Profile
@@ -24,6 +25,7 @@ class _Dumper(yaml.SafeDumper):
 def write_community(community: domain.Community) -> str:
     """Writes a file from which `read_community` gets the same community. Durations must be whole minutes."""
     record = community.record
+    unsent = list_later_prompts({prompt.slug: prompt.about for prompt in community.prompts})
     tree = {
         "community": community.slug,
         "name": _text(community.names),
@@ -39,7 +41,8 @@ def write_community(community: domain.Community) -> str:
         "profiles": {profile.slug: _profile(profile) for profile in community.profiles},
         "calendar": _calendar(community.calendar) if community.calendar else None,
         "record": {"name": _text(record.names), "series": record.series} if record else None,
-        "prompts": {prompt.slug: _prompt(prompt) for prompt in community.prompts},
+        "prompts": {prompt.slug: _prompt(prompt) for prompt in community.prompts}
+        | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
         "standing": asdict(community.standing),
         "keep": {kept.value: period for kept, period in community.keep.items()},
     }

@@ -57,7 +57,7 @@ class Recipient:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Planned(PromptKind):
-    """Something about which reminders are sent until it is done, by the community's rules `about: NAME`."""
+    """Reminders or news that are sent at the times of the community's rules `about: NAME`."""
 
     matters: Callable[[Transaction], Iterable[Matter]]
     """finds everything that has to be done"""
@@ -73,6 +73,10 @@ class Planned(PromptKind):
     """the notice that it has begun, which a pause does not stop"""
     nudged: Callable[[Transaction, Matter], bool] = lambda _, __: False
     """whether the secretariat can send reminders about it at any time"""
+    news: bool = False
+    """whether it asks nothing, so that it is on nobody's list of things to do"""
+    punctual: bool = False
+    """whether it is sent at its exact time, also outside the reader's hours; it should not `wait` then"""
 
     @property
     def names(self) -> tuple[str, ...]:

@@ -64,7 +64,8 @@ _DECIDED = (
     votes.CERTIFY, votes.SUSPENDED, votes.SUGGESTED,
 )  # fmt: skip
 """Questions that are asked only once and wait for an answer."""
-QUESTIONS = {*PLANNED, *(kind.name for kind in _DECIDED)} - {votes.VOTE.name}
+_REMINDERS = [kind for kind in PLANNED.values() if not kind.news]
+QUESTIONS = {kind.name for kind in (*_REMINDERS, *_DECIDED)} - {votes.VOTE.name}
 
 
 OF_OFFICE = frozenset(

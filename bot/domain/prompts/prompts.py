@@ -211,11 +211,19 @@ def build_key(rule: PromptRule, occasion: Occasion, matter: Matter) -> str:
 
 
 def schedule_reader(
-    among: Sequence[Occasion], matter: Matter, zone: str, hours: Hours, apart: timedelta, since: datetime
+    among: Sequence[Occasion],
+    matter: Matter,
+    zone: str,
+    hours: Hours | None,
+    apart: timedelta,
+    since: datetime,
 ) -> tuple[Due, ...]:
-    """When one reader gets reminders, from `since` on. All but the last keep a distance of `apart`."""
+    """When one reader gets reminders, from `since` on. All but the last keep a distance of `apart`.
+
+    Without `hours`, any time of the day suits.
+    """
     moved = sorted(
-        ((one, _find_decent(one.at, matter, zone, hours)) for one in among),
+        ((one, _find_decent(one.at, matter, zone, hours) if hours else one.at) for one in among),
         key=lambda pair: (pair[1], pair[0].at),
     )
     kept: list[Due] = []
