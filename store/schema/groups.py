@@ -87,6 +87,23 @@ partial_index(
     where=IN_FORCE,
 )
 
+wishes = table(
+    "wishes",
+    number(),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
+    Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
+    words("role", Role),
+)
+"""Groups that people will join once they are confirmed for an organisation."""
+
+group_links = table(
+    "group_links",
+    number(),
+    Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
+    words("title"),
+    words("url"),
+)
+
 mandates = table(
     "mandates",
     number(),

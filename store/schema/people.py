@@ -4,8 +4,19 @@ from __future__ import annotations
 
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, text
 
-from bot.domain.people.people import Platform, Rank
-from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, partial_index, table, words
+from bot.domain.people.people import Platform, Rank, Unlisted
+from store.schema.types import (
+    Choice,
+    Flag,
+    Id,
+    Json,
+    instant,
+    instant_if_any,
+    number,
+    partial_index,
+    table,
+    words,
+)
 
 organisations = table(
     "organisations",
@@ -16,10 +27,13 @@ organisations = table(
     Column("votes", Flag, nullable=False),
     Column("parent_id", Id, ForeignKey("organisations.id"), index=True),
     words("constituency"),
+    Column("unlisted", Choice(Unlisted)),
+    Column("former_names", Text),
     UniqueConstraint("folded"),
     CheckConstraint("votes IN (0, 1)", name="votes"),
     told=True,
 )
+"""`unlisted` is NULL for members of the community. `former_names` has one name per line."""
 
 members = table(
     "members",

@@ -137,6 +137,15 @@ class Membership:
         return None if self.until is None else self.until + UNREPRESENTED
 
 
+@dataclass(frozen=True, slots=True)
+class GroupLink:
+    """A link that the leads keep for their group, such as its shared folder."""
+
+    title: str
+    url: str
+
+
+MOST_LINKS = 5
 LONGEST_NAME = 20
 """Maximum number of words in a group's name."""
 UNREPRESENTED = timedelta(weeks=4)

@@ -37,9 +37,17 @@ class Rank(StrEnum):
     ALTERNATE = "alternate"
 
 
+class Unlisted(StrEnum):
+    """Why an organisation is not a member of the community."""
+
+    NAMED = "named"
+    """a newcomer has named it, and the secretariat has not added it"""
+    ENDED = "ended"
+
+
 @immutable
 class Organisation:
-    """A member organisation. `votes` says whether it votes in the plenary."""
+    """An organisation. `votes` says whether it votes in the plenary."""
 
     id: int
     name: str
@@ -47,6 +55,8 @@ class Organisation:
     votes: bool
     parent_id: int | None = None
     constituency: str = ""
+    unlisted: Unlisted | None = None
+    former_names: tuple[str, ...] = ()
 
 
 @immutable

@@ -15,7 +15,30 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 def upgrade() -> None:
     """Each subject has its own step."""
+    _add_joining()
     _add_calls()
+
+
+def _add_joining() -> None:
+    op.add_column("organisations", sa.Column("unlisted", sa.Text, nullable=True))
+    op.add_column("organisations", sa.Column("former_names", sa.Text, nullable=True))
+    op.create_table(
+        "wishes",
+        sa.Column("id", big, primary_key=True),
+        sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
+        sa.Column("group_id", big, sa.ForeignKey("groups.id"), nullable=False),
+        sa.Column("role", sa.Text, nullable=False),
+        sqlite_strict=True,
+    )
+    op.create_index("ix_wishes_member_id", "wishes", ["member_id"])
+    op.create_table(
+        "group_links",
+        sa.Column("id", big, primary_key=True),
+        sa.Column("group_id", big, sa.ForeignKey("groups.id"), nullable=False),
+        sa.Column("title", sa.Text, nullable=False),
+        sa.Column("url", sa.Text, nullable=False),
+        sqlite_strict=True,
+    )
 
 
 def _add_calls() -> None:
