@@ -1,4 +1,4 @@
-"""Outputs of groups, in versions, which can be endorsed."""
+"""What groups publish: updates, reports, and outputs in versions, which can be endorsed."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
+from enum import StrEnum
 from urllib.parse import urlsplit
 
 from bot.domain.refusal import Refusal
@@ -78,9 +79,25 @@ def is_public(link: str) -> bool:
         return False
 
 
+class UpdateKind(StrEnum):
+    NEWS = "news"
+    REPORT = "report"
+    """the group's one statement for a meeting"""
+    ENTERED = "entered"
+    """a report that a secretary has entered for the group"""
+    EARLIER = "earlier"
+    """an update for a meeting that began before there were reports; the meeting shows it in their place"""
+
+
+class ReportState(StrEnum):
+    ON_TRACK = "on-track"
+    NEEDS_HELP = "needs-help"
+    STALLED = "stalled"
+
+
 @dataclass(frozen=True, slots=True)
 class Update:
-    """An update of a group, with its author's organisation at that time."""
+    """An update or a report of a group, with its author's organisation at that time."""
 
     id: int
     group_id: int
@@ -95,6 +112,47 @@ class Update:
     withdrawn_at: datetime | None = None
     version: int = 1
     """greater than 1 after an edit"""
+    kind: UpdateKind = UpdateKind.NEWS
+    state: ReportState | None = None
+    request: str = ""
+    """what a report asks of the meeting"""
+    links: tuple[str, ...] = ()
+    """the slides and papers of a report"""
+    hidden: str = ""
+    """why a lead has hidden it; it then counts as withdrawn"""
+    markdown_from: int | None = 1
+    """its first version that is Markdown; earlier ones, or all if None, are plain text"""
+
+    @property
+    def is_report(self) -> bool:
+        return self.kind in (UpdateKind.REPORT, UpdateKind.ENTERED)
+
+    @property
+    def is_markdown(self) -> bool:
+        return self.markdown_from is not None
+
+
+@dataclass(frozen=True, slots=True)
+class Statement:
+    """What a report says. Without a text there is nothing to report."""
+
+    text: str = ""
+    state: ReportState | None = None
+    request: str = ""
+    links: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateDraft:
+    """An update that its author has not confirmed yet."""
+
+    id: int
+    member_id: int
+    text: str
+    message: str | None = None
+    """the chat message in which it was typed"""
+    update_id: int | None = None
+    """the update that it has become"""
 
 
 def checked_objective(number: str, objectives: Collection[int]) -> int | None:
