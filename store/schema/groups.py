@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint
+from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, text
 
 from bot.domain.groups.groups import GroupState, Role
 from bot.domain.groups.standing import Standing
@@ -145,8 +145,44 @@ updates = table(
     Column("meeting_id", Id, ForeignKey("meetings.id"), index=True),
     instant_if_any("withdrawn_at"),
     Column("objective", Integer),
+    Column("kind", Text, nullable=False, server_default="news"),
+    Column("state", Text),
+    Column("request", Text),
+    Column("links", Text),
+    Column("hidden", Text),
+    Column("markdown_from", Integer),
+    Column("origin", Text, index=True),
     Index(None, "group_id", "id"),
+    Index(None, "group_id", "posted_at"),
     told=True,
+)
+"""Updates and reports. `origin` is the chat message in which an update was typed."""
+
+IS_REPORT = text("kind <> 'news'")
+partial_index("ix_updates_reports", updates.c.meeting_id, updates.c.group_id, where=IS_REPORT)
+
+update_drafts = table(
+    "update_drafts",
+    number(),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
+    words("text"),
+    instant("at"),
+    Column("origin", Text, index=True),
+    Column("update_id", Id, ForeignKey("updates.id")),
+    told=True,
+)
+"""Texts that wait for their author's “Post it”. A button is too small to hold them."""
+
+report_drafts = table(
+    "report_drafts",
+    Column("group_id", Id, ForeignKey("groups.id"), primary_key=True),
+    Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    words("text"),
+    Column("state", Text),
+    words("request"),
+    words("links"),
+    instant("at"),
 )
 
 update_versions = table(

@@ -149,7 +149,7 @@ class UpdateDraft:
     id: int
     member_id: int
     text: str
-    message: str | None = None
+    origin: str | None = None
     """the chat message in which it was typed"""
     update_id: int | None = None
     """the update that it has become"""

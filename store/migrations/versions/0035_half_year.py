@@ -17,6 +17,8 @@ def upgrade() -> None:
     """Each subject has its own step."""
     _add_joining()
     _add_calls()
+    _add_reports()
+    _count_updates_as_reports()
 
 
 def _add_joining() -> None:
@@ -72,3 +74,76 @@ def _add_calls() -> None:
     )
     op.create_index("ix_call_presences_call_id", "call_presences", ["call_id"])
     op.add_column("actions", sa.Column("group_id", big, nullable=True))
+
+
+def _add_reports() -> None:
+    op.add_column("updates", sa.Column("kind", sa.Text, nullable=False, server_default="news"))
+    for name in ("state", "request", "links", "hidden"):
+        op.add_column("updates", sa.Column(name, sa.Text, nullable=True))
+    op.add_column("updates", sa.Column("markdown_from", sa.Integer, nullable=True))
+    op.add_column("updates", sa.Column("origin", sa.Text, nullable=True))
+    op.create_table(
+        "update_drafts",
+        sa.Column("id", big, primary_key=True),
+        sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
+        sa.Column("text", sa.Text, nullable=False),
+        sa.Column("at", big, nullable=False),
+        sa.Column("origin", sa.Text),
+        sa.Column("update_id", big, sa.ForeignKey("updates.id")),
+        sqlite_strict=True,
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "report_drafts",
+        sa.Column("group_id", big, sa.ForeignKey("groups.id"), primary_key=True),
+        sa.Column("meeting_id", big, sa.ForeignKey("meetings.id"), primary_key=True),
+        sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
+        sa.Column("text", sa.Text, nullable=False),
+        sa.Column("state", sa.Text),
+        sa.Column("request", sa.Text, nullable=False),
+        sa.Column("links", sa.Text, nullable=False),
+        sa.Column("at", big, nullable=False),
+        sqlite_strict=True,
+    )
+    for table, *columns in (
+        ("updates", "origin"),
+        ("updates", "group_id", "posted_at"),
+        ("update_drafts", "member_id"),
+        ("update_drafts", "origin"),
+    ):
+        op.create_index("_".join(("ix", table, *columns)), table, columns)
+    is_report = sa.text("kind <> 'news'")
+    op.create_index(
+        "ix_updates_reports",
+        "updates",
+        ["meeting_id", "group_id"],
+        sqlite_where=is_report,
+        postgresql_where=is_report,
+    )
+
+
+EIGHT_WEEKS = 8 * 7 * 24 * 3600 * 10**6
+LAST_RUN = "SELECT max(fired_at) FROM timers UNION ALL SELECT max(at) FROM events"
+FOR_PAST_MEETINGS = """
+    UPDATE updates SET kind = 'earlier' WHERE meeting_id IN (SELECT id FROM meetings WHERE starts_at <= :now)
+"""
+BY_LEADS = """
+    UPDATE updates SET kind = 'report' WHERE id IN (
+        SELECT max(u.id) FROM updates u
+        JOIN memberships m ON m.group_id = u.group_id AND m.member_id = u.member_id
+        WHERE m.role IN ('lead', 'co-lead', 'focal-point') AND (m.until IS NULL OR m.until > u.posted_at)
+        AND u.kind = 'news' AND u.withdrawn_at IS NULL AND u.meeting_id IS NOT NULL AND u.posted_at >= :since
+        GROUP BY u.group_id, u.meeting_id
+    )
+"""
+
+
+def _count_updates_as_reports() -> None:
+    """Past meetings keep all their updates. For a coming one, a lead's latest recent update is the report.
+
+    A migration has no clock, so it takes the time at which the previous version last did something.
+    """
+    database = op.get_bind()
+    now = max(at or 0 for at in database.execute(sa.text(LAST_RUN)).scalars())
+    database.execute(sa.text(FOR_PAST_MEETINGS), {"now": now})
+    database.execute(sa.text(BY_LEADS), {"since": now - EIGHT_WEEKS})
