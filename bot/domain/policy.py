@@ -69,6 +69,7 @@ class Action(StrEnum):
     """make it dormant, which the bot proposes to both"""
     DRAFT_GROUP_VOTE = "draft-group-vote"
     OPEN_GROUP_VOTE = "open-group-vote"
+    SIGN_OFF = "sign-off"
     CONFIRM_CLAIM = "confirm-claim"
     NAME_DELEGATE = "name-delegate"
     SEE_DELEGATES = "see-delegates"
@@ -115,6 +116,7 @@ _TABLE: Mapping[Action, tuple[Who, ...]] = MappingProxyType(
         Action.REST_GROUP: (Who.FOCAL_POINT, Who.SECRETARY),
         Action.DRAFT_GROUP_VOTE: (Who.LEAD, Who.SECRETARY),
         Action.OPEN_GROUP_VOTE: (Who.LEAD, Who.SECRETARY),
+        Action.SIGN_OFF: (Who.VOTER, Who.SECRETARY),
         Action.CONFIRM_CLAIM: (Who.OWN_DELEGATE, Who.SECRETARY),
         Action.NAME_DELEGATE: (Who.OWN_DELEGATE, Who.RELATED_DELEGATE, Who.SECRETARY),
         Action.SEE_DELEGATES: (Who.RELATED, Who.SECRETARY),

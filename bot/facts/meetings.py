@@ -76,10 +76,31 @@ def list_unregistered(tx: Transaction, meeting: Meeting) -> list[Organisation]:
     return [o for o in tx.organisations.all() if o.id not in said]
 
 
+def list_attendees(
+    tx: Transaction, meeting: Meeting, organisation_id: int | None = None
+) -> Mapping[int, Attendance]:
+    """The members who come, in the room or online; of all organisations by default."""
+    answers = tx.meetings.answers(meeting.id, organisation_id)
+    return {member: how for member, how in answers.items() if how is not Attendance.NO}
+
+
+def find_own_answer(tx: Transaction, meeting: Meeting, member: Member) -> Attendance | None:
+    if member.organisation_id is None:
+        return None
+    return tx.meetings.answers(meeting.id, member.organisation_id).get(member.id)
+
+
+def is_signed_up(tx: Transaction, meeting: Meeting, organisation_id: int) -> bool:
+    registration = tx.meetings.registration(meeting.id, organisation_id)
+    return registration is not None and registration.attendance is not Attendance.NO
+
+
 def has_declined(tx: Transaction, meeting: Meeting, member: Member) -> bool:
-    organisation = member.organisation_id
-    said = tx.meetings.registration(meeting.id, organisation) if organisation is not None else None
-    return said is not None and said.attendance is Attendance.NO
+    """Whether a member does not come. If they have not answered, their organisation's answer counts."""
+    if own := find_own_answer(tx, meeting, member):
+        return own is Attendance.NO
+    registration = tx.meetings.registration(meeting.id, member.organisation_id or 0)
+    return registration is not None and registration.attendance is Attendance.NO
 
 
 def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:

@@ -18,8 +18,10 @@ def _list_matters(tx: Transaction) -> Iterator[Matter]:
 
 def _list_unregistered(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     meeting = tx.meetings.get(matter.subject_id)
+    answers = tx.meetings.answers(matter.subject_id)
     for organisation in facts.list_unregistered(tx, meeting) if meeting else ():
-        yield from map(Recipient, tx.people.list_confirmed(organisation.id))
+        people = tx.people.list_confirmed(organisation.id)
+        yield from (Recipient(member) for member in people if member.id not in answers)
 
 
 REGISTRATION = Planned(
@@ -71,6 +73,7 @@ ACTION_DUE = Planned(
 
 MEETING_MOVED = PromptKind("meeting-moved", meetings.render_moved, waits=True)
 MEETING_DROPPED = PromptKind("meeting-dropped", meetings.render_dropped, waits=True)
+SIGNED_OFF = PromptKind("signed-off", meetings.render_signed_off)
 OPEN_AT_MOVE = PromptKind("open-at-move", meetings.render_open_at_move)
 
 NOTE = PromptKind("note", notes.render_next_step)
@@ -78,5 +81,5 @@ NOTE_CORRECTED = PromptKind("note-corrected", linked=notes.render_corrected)
 
 KINDS: tuple[PromptKind, ...] = (
     REGISTRATION, MISSING, ACTION_GIVEN, ACTION_DUE, MEETING_MOVED, MEETING_DROPPED, OPEN_AT_MOVE, NOTE,
-    NOTE_CORRECTED,
+    NOTE_CORRECTED, SIGNED_OFF,
 )  # fmt: skip

@@ -89,6 +89,8 @@ HOLDINGS: Mapping[str, Holding] = {
     "sessions": Holding(words="title", codes="zone sites uid"),
     "phases": Holding(codes="phase"),
     "registrations": Holding(Kept.WORK, codes="attendance"),
+    "sign_ups": _erased_with_member(Kept.WORK, codes="attendance"),
+    "backgrounds": Holding(Kept.WORK, words="text papers", codes="about"),
     "marks": Holding(Kept.WORK, codes="presence"),
     "agenda_items": Holding(Kept.WORK, words="title", codes="kind state source"),
     "agenda_freezes": Holding(Kept.WORK),

@@ -44,6 +44,29 @@ registrations = table(
     keyed=True,
 )
 
+sign_ups = table(
+    "sign_ups",
+    number(),
+    Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False),
+    Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False),
+    words("attendance", Attendance),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    instant("at"),
+    Index(None, "member_id", "meeting_id"),
+)
+"""Each person's own answer. Merged members have several rows, and the latest counts."""
+
+backgrounds = table(
+    "backgrounds",
+    Column("about", Text, primary_key=True),
+    Column("subject_id", Id, primary_key=True),
+    words("text"),
+    words("papers"),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    instant("at"),
+)
+"""What to read about an agenda item, a vote or a meeting. `papers` has an address and a title per line."""
+
 meeting_sites = table(
     "meeting_sites",
     number(),

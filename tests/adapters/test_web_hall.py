@@ -72,7 +72,7 @@ def test_before_it_the_page_says_what_the_reader_owes_the_meeting(site: Website)
 
     page = mamadou.get(PAGE)
 
-    assert "Is your organisation coming?" in page.text
+    assert "Are you coming?" in page.text
     assert "No update of Partnerships yet." in page.text
     assert "Update of Service Provision" in page.text
 

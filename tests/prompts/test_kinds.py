@@ -15,7 +15,7 @@ from adapters.catalogues import languages
 from bot.domain.elections.elections import Consent, ElectionState
 from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.standing import Standing, StandingStep
-from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member, Organisation, Platform, Rank
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import Prompt
@@ -131,6 +131,10 @@ class World:
     def move(self) -> int:
         return self.tx.meetings.move(self.meeting.id, self.meeting.starts_at + DAY, self.ben.id).id
 
+    def sign_off(self) -> int:
+        self.tx.meetings.register(self.meeting.id, self.home.id, Attendance.NO, self.ben.id)
+        return self.meeting.id
+
     def dropped(self) -> int:
         self.tx.meetings.drop(self.meeting.id)
         return self.meeting.id
@@ -225,6 +229,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "term-ending": lambda w: w.seat(days=1),
     "registration": lambda w: w.meeting.id,
     "missing": lambda w: w.meeting.id,
+    "signed-off": World.sign_off,
     "meeting-moved": World.move,
     "meeting-dropped": World.dropped,
     "open-at-move": lambda w: (w.vote(VoteState.OPEN), w.move())[1],

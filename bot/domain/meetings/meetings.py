@@ -68,6 +68,8 @@ class Move:
 
 @dataclass(frozen=True, slots=True)
 class Registration:
+    """An answer to “Are you coming?”: that of an organisation, or the own answer of `member_id`."""
+
     meeting_id: int
     organisation_id: int
     attendance: Attendance

@@ -17,6 +17,7 @@ def upgrade() -> None:
     """Each subject has its own step."""
     _add_joining()
     _add_calls()
+    _add_meetings()
     _add_reports()
     _count_updates_as_reports()
 
@@ -74,6 +75,30 @@ def _add_calls() -> None:
     )
     op.create_index("ix_call_presences_call_id", "call_presences", ["call_id"])
     op.add_column("actions", sa.Column("group_id", big, nullable=True))
+
+
+def _add_meetings() -> None:
+    op.create_table(
+        "sign_ups",
+        sa.Column("id", big, primary_key=True),
+        sa.Column("meeting_id", big, sa.ForeignKey("meetings.id"), nullable=False),
+        sa.Column("organisation_id", big, sa.ForeignKey("organisations.id"), nullable=False),
+        sa.Column("attendance", sa.Text, nullable=False),
+        sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
+        sa.Column("at", big, nullable=False),
+        sqlite_strict=True,
+    )
+    op.create_index("ix_sign_ups_member_id_meeting_id", "sign_ups", ["member_id", "meeting_id"])
+    op.create_table(
+        "backgrounds",
+        sa.Column("about", sa.Text, primary_key=True),
+        sa.Column("subject_id", big, primary_key=True),
+        sa.Column("text", sa.Text, nullable=False),
+        sa.Column("papers", sa.Text, nullable=False),
+        sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
+        sa.Column("at", big, nullable=False),
+        sqlite_strict=True,
+    )
 
 
 def _add_reports() -> None:

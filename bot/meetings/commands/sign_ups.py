@@ -1,0 +1,276 @@
+"""People sign up for a meeting, which signs up their organisation, and check in (RULES §3)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.params import list_organisations, offer_names
+from bot.commands.registry import Router
+from bot.domain.meetings.attendance import PRESENCES
+from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.sessions import Session
+from bot.domain.people.people import Organisation, Rank
+from bot.domain.policy import Action, Target
+from bot.domain.refusal import NotAllowed, Refusal, phrase
+from bot.domain.spelling import read_number
+from bot.facts.meetings import find_session_number, is_signed_up, list_attendees
+from bot.facts.people import list_related
+from bot.facts.prompts import renew_requests
+from bot.meetings.cards import meetings
+from bot.meetings.cards.sessions import name_session
+from bot.meetings.meeting_choice import (
+    MEETING,
+    SESSION,
+    choose_session,
+    find_coming_meeting,
+)
+from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
+from bot.people.commands.delegates import can_name_delegate, name_delegate
+from bot.requests import Reply
+from bot.views import Button, Element, Strong, Style, Text
+
+router = Router()
+
+
+def _own_people(ctx: Context) -> list[tuple[str, str]]:
+    """The people of the reader's organisation. Its current delegate is marked."""
+    if ctx.member.organisation_id is None:
+        return []
+    voting = set(_list_voters(ctx, ctx.own_organisation()))
+    offered = []
+    for member in ctx.tx.people.list_confirmed(ctx.member.organisation_id):
+        name = ctx.speech.words("{name} (votes for you now)", name=member.name)
+        offered.append((f"#{member.id}", name if member.id in voting else member.name))
+    return offered
+
+
+def _find_answer(ctx: Context) -> str:
+    """What the reader has answered for the meeting in the form."""
+    coming = ctx.tx.meetings.upcoming()
+    number = read_number(ctx.said.get("meeting", "")) or (coming[0].id if len(coming) == 1 else 0)
+    return ctx.tx.meetings.answers(number, ctx.member.organisation_id or 0).get(ctx.member.id, "")
+
+
+@router.command(
+    "attend",
+    Action.TAKE_PART,
+    Action.NAME_DELEGATE,
+    summary="Say if you are coming. During the meeting: check in",
+    example="attend 1 online",
+    params=(
+        MEETING,
+        Param("how", Takes.LINE, "How", options=offer_names("attendance", Attendance), stored=_find_answer),
+        Param(
+            "person",
+            Takes.PERSON,
+            "Who votes for you?",
+            optional=True,
+            after="delegate",
+            hint="If you leave it out, it stays as it is. Your delegate or the secretariat can name another.",
+            options=_own_people,
+        ),
+        replace(SESSION, rare=True),
+    ),
+    title="Sign up",
+)
+def attend(ctx: Context) -> Reply:
+    """During a session it checks the reader in, and registers too: only those organisations can vote."""
+    ctx.authorise(Action.TAKE_PART)
+    meeting, how, organisation = find_coming_meeting(ctx), _read_attendance(ctx), ctx.own_organisation()
+    if "person" in ctx.values:
+        _name_delegate(ctx, organisation)
+    on = [session for session in ctx.tx.meetings.sessions(meeting.id) if session.admits(ctx.now)]
+    if on and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
+        return _check_in(ctx, meeting, choose_session(ctx, meeting, on), how)
+    _answer(ctx, meeting, organisation, how)
+    return ctx.show(
+        meetings.ask_whether_coming(ctx.speech),
+        *meetings.render_answers(ctx.tx, ctx.member, meeting, ctx.speech),
+        meetings.render_line(meeting, ctx.speech),
+        *(_offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else ()),
+        *_who_votes(ctx, organisation),
+        ctx.button("See the meeting", "meeting", str(meeting.id)),
+    )
+
+
+def _answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
+    """Stores the reader's own answer, and what follows from it for their organisation."""
+    store = ctx.tx.meetings
+    registration, answers = store.registration(meeting.id, organisation.id), _read_answers(ctx, meeting)
+    if registration and registration.member_id in answers:  # earlier versions stored it nowhere else
+        store.answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
+    store.answer(meeting.id, organisation.id, how, ctx.member.id)
+    answers[ctx.member.id] = how
+    together = min(answers.values(), key=list(Attendance).index)
+    if together is not Attendance.NO:
+        is_changed = registration is None or registration.attendance is not together
+    else:
+        is_changed = registration is None and _has_everybody_declined(ctx, organisation, set(answers))
+    if is_changed:
+        _register(ctx, meeting, organisation, together)
+    else:
+        renew_requests(ctx.tx, REGISTRATION, meeting.id, {ctx.member.id})
+
+
+def _read_answers(ctx: Context, meeting: Meeting) -> dict[int, Attendance]:
+    return dict(ctx.tx.meetings.answers(meeting.id, ctx.own_organisation().id))
+
+
+def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: set[int]) -> bool:
+    """Whether nobody is left to ask: of the people who vote for it, or of all if none of its own does."""
+    people = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
+    return (people.intersection(_list_voters(ctx, organisation)) or people) <= declined
+
+
+def _register(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
+    ctx.tx.meetings.register(meeting.id, organisation.id, how, ctx.member.id)
+    ctx.log("registered", f"meeting:{meeting.id}", organisation=organisation.id, how=how.value)
+    asked = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
+    renew_requests(ctx.tx, REGISTRATION, meeting.id, asked)
+
+
+def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisation) -> list[Text | Button]:
+    """Tells somebody who does not come that their organisation stays signed up."""
+    if not is_signed_up(ctx.tx, meeting, organisation.id):
+        return []
+    stays = ctx.speech.text(
+        "{organisation} stays signed up, so it can vote. Its delegate or alternate can take that back.",
+        organisation=organisation.name,
+    )
+    if not ctx.is_allowed(Action.SIGN_OFF, _build_target(ctx, organisation)):
+        return [stays]
+    return [stays, ctx.button("Take back sign-up", "signoff", str(meeting.id), organisation.name)]
+
+
+def _build_target(ctx: Context, organisation: Organisation) -> Target:
+    own = (d.member_id for d in ctx.tx.organisations.delegations(organisation.id) if d.group_id is None)
+    return Target(voters=frozenset((*own, *_list_voters(ctx, organisation))))
+
+
+def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
+    if ctx.member.organisation_id is None:
+        return refusal
+    only = NotAllowed("Only its delegate, its alternate or the secretariat can sign an organisation off.")
+    return only.offer("Answer for myself", "attend")
+
+
+@router.command(
+    "signoff",
+    Action.SIGN_OFF,
+    summary="Take back an organisation’s sign-up for a meeting",
+    example="signoff 1 “Blue Ridge Relief”",
+    params=(MEETING, Param("organisation", Takes.ORGANISATION, "Organisation", options=list_organisations)),
+    title="Take back sign-up",
+    tells=True,
+    helps=_explain_signing_off,
+)
+def sign_off(ctx: Context) -> Reply:
+    organisation = ctx.organisation()
+    assert organisation is not None  # noqa: S101 - the parameter is required
+    ctx.authorise(Action.SIGN_OFF, _build_target(ctx, organisation))
+    meeting = find_coming_meeting(ctx)
+    was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
+    attendees = list_attendees(ctx.tx, meeting, organisation.id)
+    for member_id in attendees:
+        ctx.tx.meetings.answer(meeting.id, organisation.id, Attendance.NO, member_id)
+    _register(ctx, meeting, organisation, Attendance.NO)
+    if was_signed_up:
+        readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
+        ctx.tell(f"signed-off:{ctx.request_key}", SIGNED_OFF, meeting.id, map(ctx.tx.people.member, readers))
+        ctx.final = True
+        ctx.loses = ctx.speech.text(
+            "{organisation} then has no vote at {meeting}, and none of its people is expected.",
+            Style.NOTICE,
+            organisation=Strong(organisation.name),
+            meeting=meeting,
+        )
+    return ctx.show(
+        ctx.speech.words("{organisation} is no longer signed up", organisation=organisation.name),
+        ctx.muted("It is signed up again as soon as one of its people says that they come."),
+        ctx.button("See the meeting", "meeting", str(meeting.id)),
+    )
+
+
+def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
+    return any(mark.member_id == ctx.member.id for mark in ctx.tx.meetings.attendance(meeting.id))
+
+
+def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
+    organisation, there = ctx.own_organisation(), PRESENCES[how]
+    is_new = how is not Attendance.NO and not is_signed_up(ctx.tx, meeting, organisation.id)
+    if is_new or (
+        how is not Attendance.NO and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)
+    ):
+        _answer(ctx, meeting, organisation, how)
+    ctx.tx.meetings.mark(session.id, organisation.id, there, ctx.member.id, member_id=ctx.member.id)
+    ctx.log(
+        "checked-in",
+        f"meeting:{meeting.id}",
+        organisation=organisation.id,
+        session=session.id,
+        how=there.value,
+    )
+    said: list[Element] = [
+        ctx.speech.text(
+            "You are checked in: {session}, {meeting}, {how}.",
+            session=Strong(name_session(session, find_session_number(ctx.tx, session), ctx.speech)),
+            meeting=meeting,
+            how=ctx.speech.name("presence", there.value),
+        ),
+        ctx.muted("Your organisation counts once, however many of you are there."),
+    ]
+    if is_new:
+        said.append(
+            ctx.speech.text(
+                "{organisation} is signed up now, and will be in the votes that open from here on.",
+                organisation=Strong(organisation.name),
+            )
+        )
+    return ctx.done(
+        "Noted",
+        *said,
+        *_who_votes(ctx, organisation),
+        ctx.button("See the meeting", "meeting", str(meeting.id)),
+    )
+
+
+def _list_voters(ctx: Context, organisation: Organisation) -> list[int]:
+    """The people who vote for an organisation at the global meeting, the delegate first."""
+    unit = list_related(ctx.tx, organisation)[0]
+    held = [d for d in ctx.tx.organisations.delegations(unit.id) if d.group_id is None]
+    return [d.member_id for d in sorted(held, key=lambda d: d.rank is not Rank.DELEGATE)]
+
+
+def _name_delegate(ctx: Context, organisation: Organisation) -> None:
+    """Names the delegate given with the registration. Keeping the current one needs no permission."""
+    person = ctx.person()
+    if person.id not in _list_voters(ctx, organisation):
+        name_delegate(ctx, organisation, Rank.DELEGATE)
+
+
+def _who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
+    names = [ctx.tx.people.member(member).name for member in _list_voters(ctx, organisation)]
+    rename = ctx.button("Name a delegate", "delegate", organisation.name)
+    able = [rename] if can_name_delegate(ctx, organisation) else []
+    if names:
+        return [ctx.muted("Who votes for you: {names}.", names=", ".join(names)), *able]
+    nobody = (
+        ctx.speech.text("Who votes for your organisation? Nobody yet.", Style.NOTICE)
+        if able
+        else ctx.speech.text(
+            "Nobody votes for your organisation yet. Ask the secretariat to name somebody.", Style.NOTICE
+        )
+    )
+    return [nobody, *able]
+
+
+def _read_attendance(ctx: Context) -> Attendance:
+    if how := ctx.find_spelled("attendance", Attendance, ctx.text("how")):
+        return how
+    refusal = Refusal("“{word}” is not a way to attend.", word=ctx.text("how"), remedy="Choose one:")
+    for how in Attendance:
+        refusal.offer(
+            phrase("{name}", name=ctx.speech.name("attendance", how)), "attend", ctx.text("meeting"), how
+        )
+    raise refusal
