@@ -64,7 +64,7 @@ lock: .venv/.made
 
 # uv does not compile packages. To import the program compiles what a start needs, a quarter of them. Two processes share
 # the work, and a third installs the command `plenary`.
-COMPILE := export PYTHONDONTWRITEBYTECODE=; $(BIN)/python -c "import adapters.cli, adapters.web.app, adapters.server" & \
+COMPILE := export PYTHONDONTWRITEBYTECODE=; $(BIN)/python -c "import adapters.program.cli, adapters.web.app, adapters.program.server" & \
 	$(BIN)/python -c "import store, adapters.clock" &
 
 # Stamps: an interrupted or outdated installation is done again, a finished one costs nothing.

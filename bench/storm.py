@@ -7,7 +7,7 @@ import re
 import time
 from collections.abc import Sequence
 
-from adapters.limits import TENANT
+from adapters.chat.limits import TENANT
 from bench import load
 from bench.ballots import CHANNEL, TEAM, Press, SlackBallots
 from bench.bench import Bench

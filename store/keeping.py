@@ -30,7 +30,7 @@ from store import forgetting
 from store.engine.queries import read_row
 from store.engine.sql import Sql
 from store.engine.subject import Subject
-from store.epochs import KEEP_ANSWERS
+from store.requests import KEEP_ANSWERS
 from store.schema import metadata
 from store.schema.groups import absences, memberships, seats, update_versions
 from store.schema.inventory import HOLDINGS, member_columns

@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from adapters import community
-from adapters.settings import Settings
-from bot.assembly.serving import load_named_community
-from bot.assembly.upkeep import find_replaced_setting
+from adapters.program.serving import load_named_community
+from adapters.program.settings import Settings
+from adapters.program.upkeep import find_replaced_setting
 from bot.domain.people.people import Member
 from bot.facts.prompts import tell
 from bot.groups.prompts import UPDATE

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 from babel.messages.catalog import Catalog
 
-from adapters.catalogues import languages, load_speeches
-from bot.assembly.commands import all_commands
+from adapters.text.catalogues import languages, load_speeches
+from bot.service.all_commands import all_commands
 from tests import texts
 
 AVOIDED = {

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from pydantic import ValidationError
 
-from adapters import catalogues, files
+from adapters import files
 from adapters.community.build import build_community, fill_in_defaults, find_languages
 from adapters.community.checks import check_entries
 from adapters.community.document import LARGEST, CommunityErrors, parse_document
@@ -15,6 +15,7 @@ from adapters.community.explain import explain
 from adapters.community.shape import CommunityShape
 from adapters.community.writing import write_community
 from adapters.files import Problem
+from adapters.text import catalogues
 from bot.domain.community import Community
 from bot.domain.spelling import find_nearest, quote_text
 from manifest import list_communities

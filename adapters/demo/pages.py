@@ -13,7 +13,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.asgi import Refused
+from adapters.chat.asgi import Refused
 from adapters.demo.cast import ANSWER, CAST, FORM, PARTS, Persona
 from adapters.demo.stage import Chat, Stage, Step
 from adapters.demo.story import list_channels

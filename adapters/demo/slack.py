@@ -9,7 +9,7 @@ from typing import Any
 
 import orjson
 
-from adapters.asgi import Refused
+from adapters.chat.asgi import Refused
 from adapters.demo.cast import ANSWER, ChatPerson, Persona
 from adapters.slack import COMMAND, SlackConnection
 from adapters.slack.handlers import Handlers

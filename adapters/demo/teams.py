@@ -10,8 +10,8 @@ from typing import Any, cast
 
 import orjson
 
+from adapters.chat.limits import Profiles
 from adapters.demo.cast import ChatPerson
-from adapters.limits import Profiles
 from adapters.teams import NAME, TeamsConnection
 from adapters.teams.activity import Arrival, read_activity
 from adapters.teams.answering import Answering, answer

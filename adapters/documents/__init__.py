@@ -9,7 +9,7 @@ from datetime import datetime
 from functools import lru_cache
 from types import MappingProxyType
 
-from adapters.moments import format_moment
+from adapters.text.moments import format_moment
 from bot.views import Card, Code, Language, Link, Moment, Person, Span, Spans, Strong, Typed
 
 # Characters that XML forbids or that no page can show.

@@ -17,7 +17,7 @@ from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
 from adapters.documents import Document, make_printable, web_address
-from adapters.wording import is_right_to_left
+from adapters.text.wording import is_right_to_left
 from bot import views
 
 MUTED = RGBColor(0x5B, 0x6B, 0x78)

@@ -12,7 +12,7 @@ from typing import assert_never
 import typst
 
 from adapters.documents import Document, make_printable, web_address
-from adapters.wording import is_right_to_left
+from adapters.text.wording import is_right_to_left
 from bot import views
 
 _STYLES = (files("adapters.documents") / "styles.typ").read_text("utf-8")

@@ -22,7 +22,7 @@ from aiosmtplib import SMTPAuthenticationError, SMTPException, SMTPResponseExcep
 
 from adapters.mail import MICROSOFT, MailServer
 from adapters.mail.render import Writer
-from adapters.wording import mark_repeated
+from adapters.text.wording import mark_repeated
 from bot.domain.people.people import Unreachable
 from bot.phrases import Speeches
 from bot.ports import Address, Barred, Deferred, Gone, Severed, Throttled, Uncertain, Undelivered

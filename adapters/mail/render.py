@@ -13,8 +13,8 @@ from urllib.parse import quote
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
-from adapters.moments import format_moment
-from adapters.wording import cut_text, isolate_names, prepare_paragraph
+from adapters.text.moments import format_moment
+from adapters.text.wording import cut_text, isolate_names, prepare_paragraph
 from bot import views
 from bot.phrases import Speeches
 

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import datetime
 
 import orjson
 
-from adapters.wording import is_storable
-from bot.domain.immutable import immutable
+from adapters.text.wording import is_storable
 from bot.requests import Request
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Press:
     """Somebody pressed one of our buttons in a message, in a modal or on the Home tab.
 
@@ -29,7 +28,7 @@ class Press:
     home: bool = False
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Command:
     """Somebody typed the slash command."""
 
@@ -38,7 +37,7 @@ class Command:
     response_url: str
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Submission:
     """Somebody submitted one of our forms. `lacking` contains an error for each missing input."""
 
@@ -48,14 +47,14 @@ class Submission:
     """the id of the modal with the form"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class HomeOpened:
     """Somebody opened the Home tab."""
 
     request: Request
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Mention:
     """Somebody mentioned the bot in a channel. `thread` is the first message of the thread, if there is one.
 
@@ -67,14 +66,14 @@ class Mention:
     people: tuple[str, ...] = ()
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Removal:
     """The workspace removed our app at this time. Slack may report it much later."""
 
     at: datetime
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Moved:
     """A channel has a new id, for example because it was shared with another company."""
 
@@ -82,12 +81,12 @@ class Moved:
     now: str
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Migrated:
     """The workspace has joined an enterprise, which may give its people other ids."""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Other:
     """An event that needs no answer, or an interaction that we never offer."""
 
@@ -106,7 +105,7 @@ ACTION = "plenary"
 LONGEST_METADATA = 3000
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class FormNote:
     """Data stored in a modal: the form's command and arguments, and the channel in which it was opened.
 

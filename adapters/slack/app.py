@@ -18,10 +18,10 @@ from slack_sdk.socket_mode.request import SocketModeRequest
 from slack_sdk.socket_mode.response import SocketModeResponse
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.asgi import ACKNOWLEDGED, Answer, App, Refused, internal_error, is_deeper_than
-from adapters.chat import Changes, new_session
-from adapters.installing import Installer
-from adapters.limits import Limits
+from adapters.chat.asgi import ACKNOWLEDGED, Answer, App, Refused, internal_error, is_deeper_than
+from adapters.chat.installing import Installer
+from adapters.chat.limits import Limits
+from adapters.chat.platform import Changes, new_session
 from adapters.slack import SlackClient, SlackConnection
 from adapters.slack.acts import Act, Mention, News, Press
 from adapters.slack.api import make_client, quiet_logger

@@ -6,8 +6,8 @@ import re
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 
-from adapters.asgi import Refused
-from adapters.wording import cut_text, join_name, replace_emoji_names
+from adapters.chat.asgi import Refused
+from adapters.text.wording import cut_text, join_name, replace_emoji_names
 
 DEEPEST = 40
 """Levels of objects and lists. Slack's own payloads have fewer."""

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TypeVar, assert_never
 
 from adapters.slack.acts import button_value
-from adapters.wording import cut_text
-from bot.domain.immutable import immutable
+from adapters.text.wording import cut_text
 from bot.views import (
     Actions,
     Button,
@@ -41,7 +40,7 @@ A_MOMENT = len("2026-11-29 18:30 UTC")
 Item = TypeVar("Item")
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Room:
     """The space that is left in a message or view."""
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from yarl import query_to_pairs
 
-from adapters.asgi import (
+from adapters.chat.asgi import (
     ACKNOWLEDGED,
     Answer,
     Receive,

@@ -10,9 +10,9 @@ from dataclasses import replace
 from datetime import datetime
 from typing import assert_never
 
-from adapters.asgi import ACKNOWLEDGED, Answer
-from adapters.chat import Changes
-from adapters.errands import Errands, finish, is_late
+from adapters.chat.asgi import ACKNOWLEDGED, Answer
+from adapters.chat.errands import Errands, finish, is_late
+from adapters.chat.platform import Changes
 from adapters.slack.acts import (
     Act,
     Command,

@@ -9,7 +9,7 @@ from importlib.resources import files
 import yaml
 from yarl import URL
 
-from adapters.installing import Failure, Grant, NotInstalled
+from adapters.chat.installing import Failure, Grant, NotInstalled
 from adapters.slack import SlackClient
 from adapters.slack.api import call_slack, log, make_client
 from adapters.slack.app import SlackApp
@@ -36,7 +36,7 @@ def explain_refusal(error: Undelivered) -> Failure:
 
 
 class SlackInstaller:
-    """Implements `adapters.installing.Installer`."""
+    """Implements `adapters.chat.installing.Installer`."""
 
     def __init__(self, app: SlackApp, client: SlackClient) -> None:
         self._app = app

@@ -12,7 +12,7 @@ from adapters.slack import SlackConnection
 from adapters.slack.api import UNABLE, call_slack
 from adapters.slack.render import Json, render_message
 from adapters.slack.summary import Place
-from adapters.wording import mark_repeated
+from adapters.text.wording import mark_repeated
 from bot.domain.people.people import Unreachable
 from bot.phrases import Speeches
 from bot.ports import Address, Gone, Severed, Spoilt

@@ -6,13 +6,13 @@ import json
 from collections.abc import Iterable
 from typing import assert_never
 
-from adapters import ranking
+from adapters.chat import ranking
 from adapters.slack.acts import ACTION, FormNote, write_note
 from adapters.slack.fit import LONGEST_LABEL, VIEW, Room
 from adapters.slack.pickers import missing_messages, pickers, typed_line
 from adapters.slack.render import LONGEST_OPTION_VALUE, Json, bold, context, plain_text, render_blocks
 from adapters.slack.summary import NOTHING, Place
-from adapters.wording import cut_text
+from adapters.text.wording import cut_text
 from bot.phrases import Speech
 from bot.views import (
     NO_OPINION,

@@ -9,7 +9,7 @@ from datetime import datetime
 from slack_sdk.errors import SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.limits import MOST, PATIENCE, Latest, Profiles
+from adapters.chat.limits import MOST, PATIENCE, Latest, Profiles
 from adapters.slack.api import call_slack
 from adapters.slack.fields import value_at
 from bot.ports import Gone, Uncertain, Undelivered

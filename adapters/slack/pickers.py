@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
-from adapters.asgi import Refused
+from adapters.chat.asgi import Refused
 from adapters.slack.fields import identifier_at, value_at
 from bot.phrases import Speech
 from bot.views import Holds, Line

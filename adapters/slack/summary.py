@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from typing import assert_never
@@ -9,8 +10,7 @@ from zoneinfo import ZoneInfo
 
 from adapters.slack import COMMAND
 from adapters.slack.fields import escape_text
-from adapters.wording import isolate_names, prepare_paragraph
-from bot.domain.immutable import immutable
+from adapters.text.wording import isolate_names, prepare_paragraph
 from bot.phrases import Speeches
 from bot.views import (
     Actions,
@@ -33,7 +33,7 @@ from bot.views import (
 )
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Place:
     """The workspace in which a card appears, and the time zone for plain text."""
 

@@ -12,8 +12,8 @@ from aiohttp import BytesPayload, ClientError, ClientSession
 from slack_sdk.web.async_client import AsyncWebClient
 from yarl import URL
 
-from adapters.errands import send
-from adapters.limits import Latest
+from adapters.chat.errands import send
+from adapters.chat.limits import Latest
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
 from adapters.slack.api import call_slack, make_client, retry_after

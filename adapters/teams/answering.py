@@ -10,10 +10,10 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from adapters.asgi import Answer, Refused
-from adapters.chat import Changes
-from adapters.errands import PASSING, Errands, finish, is_late, send
-from adapters.limits import Latest, Profiles
+from adapters.chat.asgi import Answer, Refused
+from adapters.chat.errands import PASSING, Errands, finish, is_late, send
+from adapters.chat.limits import Latest, Profiles
+from adapters.chat.platform import Changes
 from adapters.teams import said
 from adapters.teams.activity import (
     LONGEST_ID,

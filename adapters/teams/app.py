@@ -11,8 +11,8 @@ from datetime import datetime
 import aiohttp
 from aiohttp import ClientSession
 
-from adapters.chat import Changes, ChatPlatform, new_session, real_now
-from adapters.limits import Limits, Profiles
+from adapters.chat.limits import Limits, Profiles
+from adapters.chat.platform import Changes, ChatPlatform, new_session, real_now
 from adapters.teams import TeamsConnection
 from adapters.teams.answering import Answering
 from adapters.teams.gate import Gate, Turns

@@ -12,8 +12,8 @@ import logging
 from botbuilder.core import ActivityHandler, BotAdapter, TurnContext
 from botbuilder.schema import Activity, ActivityTypes, ConversationReference, ResourceResponse
 
-from adapters.asgi import Answer
-from adapters.errands import PASSING
+from adapters.chat.asgi import Answer
+from adapters.chat.errands import PASSING
 from adapters.teams.activity import Arrival, as_text
 from adapters.teams.answering import Answering
 from adapters.teams.reference import Reference

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from adapters.asgi import Answer, Refused
+from adapters.chat.asgi import Answer, Refused
 from adapters.teams.activity import LONGEST_ID, Arrival, Json, as_list, as_object, as_text
 from adapters.teams.answering import Answering, answer_dialog, write_dialog
 from adapters.teams.reference import PERSONAL

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Awaitable, Callable
 from typing import Any, Protocol
 
-from adapters.asgi import (
+from adapters.chat.asgi import (
     Answer,
     Receive,
     Refused,
@@ -17,7 +17,7 @@ from adapters.asgi import (
     read_body,
     send_answer,
 )
-from adapters.limits import Limits
+from adapters.chat.limits import Limits
 from adapters.teams import activity, extension
 from adapters.teams import answering as invokes
 from adapters.teams.activity import Arrival

@@ -10,7 +10,7 @@ from typing import Any
 from urllib.parse import urlsplit
 from uuid import UUID
 
-from adapters.catalogues import SOURCE, languages, load_speeches
+from adapters.text.catalogues import SOURCE, languages, load_speeches
 from bot.phrases import Speech, marked
 
 FILES = ("manifest.json", "color.png", "outline.png")

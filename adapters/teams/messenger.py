@@ -13,7 +13,7 @@ import aiohttp
 import orjson
 from yarl import URL
 
-from adapters.limits import AnswerCache, Latest
+from adapters.chat.limits import AnswerCache, Latest
 from adapters.teams import TeamsConnection
 from adapters.teams.activity import BOT, LONGEST_ID, THREAD, as_list, as_text
 from adapters.teams.errors import ELSEWHERE, LOST_CHAT, Pace, explain_status
@@ -21,7 +21,7 @@ from adapters.teams.login import PAUSE, Login
 from adapters.teams.reference import CHANNEL, GCC, PERSONAL, Posted, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
 from adapters.teams.writing import Reader
-from adapters.wording import mark_repeated
+from adapters.text.wording import mark_repeated
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
 from bot.ports import Address, Deferred, Gone, Spoilt, Throttled, Uncertain, Undelivered

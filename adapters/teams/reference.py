@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import fields
+from dataclasses import dataclass, fields
 from functools import partial
 
 import orjson
 
-from bot.domain.immutable import immutable
 from bot.ports import Missing
 
 PERSONAL, CHANNEL = "personal", "channel"
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Reference:
     """A conversation on a service URL. `conversation` may include a thread, but never in stored references.
 
@@ -50,7 +49,7 @@ class Reference:
             raise ValueError("a reference to a Teams conversation is incomplete") from error
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Posted:
     """A posted message. Its id is only unique within its conversation."""
 
@@ -71,7 +70,7 @@ class Posted:
             raise Missing("this is no reference to a Teams message") from error
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Cloud:
     """The addresses of a cloud."""
 

@@ -15,12 +15,12 @@ from typing import assert_never
 
 import orjson
 
-from adapters import ranking
+from adapters.chat import ranking
 from adapters.teams import writing
 from adapters.teams.activity import INPUT, MENU, ONCE, REFRESHED, VERB, mark_person
 from adapters.teams.shortening import shorten_view
 from adapters.teams.writing import Block, Reader, Writing, is_followable
-from adapters.wording import cut_text, isolate_names
+from adapters.text.wording import cut_text, isolate_names
 from bot.phrases import Speech, Speeches
 from bot.views import (
     NO_OPINION,

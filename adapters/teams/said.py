@@ -10,7 +10,7 @@ from html.parser import HTMLParser
 
 from adapters.teams.activity import BOT, THREAD, Arrival, Json, as_list, as_object, as_text, list_mentions
 from adapters.teams.reference import Posted
-from adapters.wording import join_name, replace_emoji_names
+from adapters.text.wording import join_name, replace_emoji_names
 
 LONGEST_TEXT = 100_000
 LONGEST_QUOTE = 2_000  # characters; the quote comes first

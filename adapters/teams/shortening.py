@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TypeVar, assert_never
 
-from adapters import ranking
+from adapters.chat import ranking
 from bot.views import (
     Actions,
     Card,

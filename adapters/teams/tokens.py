@@ -17,8 +17,8 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPublicKey
 from jwt.algorithms import RSAAlgorithm
 from jwt.types import Options
 
-from adapters.asgi import Refused
-from adapters.limits import Latest
+from adapters.chat.asgi import Refused
+from adapters.chat.limits import Latest
 from adapters.teams import TeamsConnection
 from adapters.teams.reference import CLOUDS
 

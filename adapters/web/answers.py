@@ -19,7 +19,7 @@ from cryptography.fernet import Fernet, InvalidToken
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 
-from adapters.asgi import Refused
+from adapters.chat.asgi import Refused
 from adapters.web import forms as intake
 from adapters.web import session
 from adapters.web.site import Site, Visit

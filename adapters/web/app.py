@@ -16,9 +16,9 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 from starlette.routing import BaseRoute, Route
 
-from adapters.asgi import App, Disconnected, Refused
-from adapters.installing import Installing
-from adapters.limits import Limits
+from adapters.chat.asgi import App, Disconnected, Refused
+from adapters.chat.installing import Installing
+from adapters.chat.limits import Limits
 from adapters.seals import Signer
 from adapters.web import (
     chat,

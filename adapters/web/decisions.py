@@ -13,7 +13,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.moments import format_day_of, format_near
+from adapters.text.moments import format_day_of, format_near
 from adapters.web.ballots import list_panels
 from adapters.web.site import HERE, Content, Site, Visit
 from adapters.web.votes import is_for_all

@@ -13,7 +13,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response, StreamingResponse
 from starlette.routing import Route
 
-from adapters.asgi import Refused
+from adapters.chat.asgi import Refused
 from adapters.web import meetings, session
 from adapters.web.ballots import format_turnout, page_fingerprint
 from adapters.web.home import newest_message

@@ -11,9 +11,9 @@ from urllib.parse import parse_qsl
 
 from starlette.requests import Request as HttpRequest
 
-from adapters.asgi import Refused, read_body
+from adapters.chat.asgi import Refused, read_body
+from adapters.text.wording import replace_emoji_names
 from adapters.web.render import Reader
-from adapters.wording import replace_emoji_names
 from bot import views
 from bot.requests import Args, Reply, split_command
 

@@ -11,7 +11,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.moments import format_distance
+from adapters.text.moments import format_distance
 from adapters.web.ballots import list_panels, page_fingerprint
 from adapters.web.site import HERE, Content, Site, Visit
 from adapters.web.starting import asker_of

@@ -8,7 +8,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.installing import WAITS, Failure, Installing, NotInstalled
+from adapters.chat.installing import WAITS, Failure, Installing, NotInstalled
 from adapters.web import session
 from adapters.web.site import Site, Visit
 from bot.domain.people.people import Platform

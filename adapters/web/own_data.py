@@ -11,7 +11,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.asgi import Refused
+from adapters.chat.asgi import Refused
 from adapters.web.site import Content, Site, Visit, attach_file
 from bot.domain.community import GroupKind
 from bot.facts.people import collect_own_data

@@ -9,7 +9,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from adapters.asgi import Refused
+from adapters.chat.asgi import Refused
 from adapters.record import files
 from adapters.record.votes import prove_receipt
 from adapters.web.site import Content, Site, Visit, attach_file

@@ -15,9 +15,9 @@ from typing import Any, assert_never
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
-from adapters import ranking
-from adapters.moments import format_near
-from adapters.wording import isolate_spans, prepare_paragraph
+from adapters.chat import ranking
+from adapters.text.moments import format_near
+from adapters.text.wording import isolate_spans, prepare_paragraph
 from bot import views
 from bot.phrases import Speech
 

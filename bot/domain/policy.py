@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from enum import StrEnum
 from types import MappingProxyType
 from typing import Protocol
-
-from bot.domain.immutable import immutable
 
 
 class Who(StrEnum):
@@ -173,7 +172,7 @@ class Actor(Protocol):
     def community_roles(self) -> frozenset[str]: ...
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Target:
     group_id: int | None = None
     organisation_id: int | None = None

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Protocol
 
-from bot.domain.immutable import immutable
 from bot.domain.people.people import Identity, Member, Platform
 from bot.domain.people.register import Kept
 from bot.domain.tools.webhooks import Webhook
@@ -15,7 +14,7 @@ from bot.ports.messenger import Connection
 from bot.requests import ConversationKey, Hints
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Conversation:
     id: int
     key: ConversationKey
@@ -25,7 +24,7 @@ class Conversation:
     languages: tuple[str, ...] = ()
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Tenant:
     """A Slack workspace or Teams tenant, as it calls itself; admitted or waiting."""
 
@@ -37,7 +36,7 @@ class Tenant:
     organisation_id: int | None = None
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class KnownPerson:
     identity: Identity
     member: Member
@@ -53,7 +52,7 @@ class NotIntroduced(Exception):
     """This transaction is read-only, but the identity or conversation must first be stored."""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Installation:
     """Our app in somebody's workspace."""
 
@@ -69,7 +68,7 @@ class Installation:
     """sealed; empty once the app was removed there"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class StoredRow:
     """A stored row about a person, without data about others."""
 
@@ -78,7 +77,7 @@ class StoredRow:
     values: Mapping[str, Any]
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Erasure:
     member_id: int
     asked_at: datetime
@@ -88,7 +87,7 @@ class Erasure:
     done_at: datetime | None = None
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Mention:
     """The place in the database of a text that names somebody."""
 
@@ -97,14 +96,14 @@ class Mention:
     key: tuple[int | str, ...]
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class VoteExport:
     at: datetime
     subject: str
     member_id: int
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class RecordEntry:
     """An entry of the record that may interest a webhook."""
 
@@ -116,7 +115,7 @@ class RecordEntry:
     """its hash, which no other entry has"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Call:
     """The next entry for a webhook, leased to one process."""
 

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
 
-from bot.domain.immutable import immutable
 from bot.domain.people.people import Rank
 from bot.domain.votes.votes import Ballot, Unit, Vote
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Turnout:
     """How many units have voted, including ballots in reserve."""
 
@@ -20,7 +20,7 @@ class Turnout:
     recused: int = 0
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class CastingFacts:
     """Everything needed to accept or refuse a ballot, read under the vote's lock."""
 
@@ -39,7 +39,7 @@ class CastingFacts:
     """whether the unit has recused itself"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class CommittedLot:
     """The numbers a lot is drawn with: the one committed to at the opening, and the one entered since."""
 
@@ -80,7 +80,7 @@ class Seals(Protocol):
         """Destroys the vote's key, if there is one."""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class ElectionVote:
     """A vote of an election. `candidate_id` is the unopposed candidate whom it is to confirm, if any."""
 

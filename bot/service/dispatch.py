@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import hashlib
 import json
 import logging
@@ -13,7 +14,6 @@ from typing import TypeVar
 from bot.commands.access import Asker, find_actor
 from bot.commands.context import Command, Context
 from bot.commands.registry import Registry
-from bot.domain.immutable import immutable
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import replace_ids
 from bot.people.identities import identify_sender
@@ -26,7 +26,6 @@ from bot.reading.reader import read_line, read_overheard
 from bot.requests import Reply, Request, decode_reply, encode_reply
 from bot.service.answers import answer_failure, answer_unsure, fill_values, refusal_reply
 from bot.service.duties import AFTER_VOTE
-from bot.service.timing import TimeLimit
 
 PATIENCE = 20.0
 """Seconds to wait for the database. After that the reader gets an answer, and the work may still be done.
@@ -48,7 +47,7 @@ class NotForUs(Exception):
     """People talk to each other, and there is nothing to answer."""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Outcome:
     """The answer that a transaction gives."""
 
@@ -121,7 +120,7 @@ class Dispatcher:
     async def _understand(self, request: Request) -> Request | Outcome:
         """The command that somebody typed in plain words, or the answer that asks what they mean."""
         try:
-            with TimeLimit(PATIENCE):
+            async with asyncio.timeout(PATIENCE):
                 if request.unasked:
                     return await self.store.read(lambda tx: self._overhear(tx, request))
                 return await self.store.read(lambda tx: self._interpret(tx, request, snapshot=True))
@@ -168,14 +167,14 @@ class Dispatcher:
         looked: object = None
         if command is None or command.reads or command.writes_if:
             try:
-                with TimeLimit(PATIENCE):
+                async with asyncio.timeout(PATIENCE):
                     looked = await self._look_up(request, command)
             except TimeoutError as error:
                 raise Busy from error
             if isinstance(looked, Outcome):
                 return looked.reply
         try:
-            with TimeLimit(PATIENCE):
+            async with asyncio.timeout(PATIENCE):
                 outcome = await self._write(
                     lambda tx: self._carry_out(tx, request, command, looked),
                     batched=command is not None and command.casts,

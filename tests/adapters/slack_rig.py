@@ -19,7 +19,7 @@ from urllib.parse import urlencode
 import pytest
 import uvicorn
 
-from adapters.limits import Limits
+from adapters.chat.limits import Limits
 from adapters.slack import COMMAND, SlackConnection, handlers
 from adapters.slack.app import SlackApp
 from adapters.slack.gate import Gate

@@ -14,8 +14,8 @@ from typing import Any, TypeVar
 import aiohttp
 import uvicorn
 
-from adapters.chat import Changes
-from adapters.limits import Limits
+from adapters.chat.limits import Limits
+from adapters.chat.platform import Changes
 from adapters.teams import TeamsConnection, answering
 from adapters.teams.app import TeamsApp
 from bot.phrases import Speech

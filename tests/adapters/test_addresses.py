@@ -6,13 +6,13 @@ import json
 
 import pytest
 
-from adapters.catalogues import load_speeches
 from adapters.mail.render import Writer
 from adapters.slack.render import render_message
 from adapters.slack.summary import Place
 from adapters.teams.render import render_view
 from adapters.teams.writing import Reader
-from adapters.wording import link_addresses
+from adapters.text.catalogues import load_speeches
+from adapters.text.wording import link_addresses
 from bot.views import Card, Link, Spans, Strong, Style, Text
 from tests.adapters.test_web_render import of
 

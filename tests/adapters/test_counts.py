@@ -10,7 +10,7 @@ import pytest
 from click.testing import Result
 from typer.testing import CliRunner
 
-from adapters import cli
+from adapters.program import cli
 
 RULES = (
     "5 3\n4 1 0\n2 2 1 0\n8 3 4 0\n4 3 5 0\n1 4 0\n1 5 0\n0\n" + '"O"\n"P"\n"C"\n"S"\n"B"\n"Twenty ballots"\n'

@@ -15,8 +15,8 @@ import pytest
 import yaml
 from typer.main import get_command
 
-from adapters import cli, metrics
-from adapters.settings import VARIABLES
+from adapters.program import cli, metrics
+from adapters.program.settings import VARIABLES
 from tests.rigs.waiting import PATIENCE
 
 ROOT = Path(__file__).parents[2]

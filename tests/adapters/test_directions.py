@@ -6,13 +6,13 @@ import json
 
 import pytest
 
-from adapters.catalogues import load_speeches
 from adapters.mail.render import Writer
 from adapters.slack.render import render_message
 from adapters.slack.summary import Place
 from adapters.teams.render import render_view
 from adapters.teams.writing import Reader
-from adapters.wording import isolate_names, isolate_spans
+from adapters.text.catalogues import load_speeches
+from adapters.text.wording import isolate_names, isolate_spans
 from bot.views import Card, Chart, Element, Fields, Person, Strong, Table, Text
 from tests.adapters.test_web_render import of
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.installing import Failure
+from adapters.chat.installing import Failure
 from adapters.slack import api as slack
 from adapters.slack.installation import explain_refusal
 from adapters.teams import errors as teams

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.limits import Limiter, Limits, Rate
+from adapters.chat.limits import Limiter, Limits, Rate
 
 
 class Hand:

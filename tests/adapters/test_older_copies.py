@@ -13,11 +13,11 @@ from typing import TypeVar
 import pytest
 
 from adapters import community
-from adapters.catalogues import load_speeches
 from adapters.clock import Clock
-from adapters.settings import Settings
-from bot.assembly import upkeep
-from bot.assembly.doctor import diagnose
+from adapters.program import upkeep
+from adapters.program.doctor import diagnose
+from adapters.program.settings import Settings
+from adapters.text.catalogues import load_speeches
 from bot.people import leaving
 from bot.ports import Transaction
 from store.epochs import SKIPPED_NUMBERS
@@ -115,7 +115,7 @@ def test_the_newest_database_put_back_again_is_as_it_was(bot: Installation, tmp_
 def test_a_restored_backup_is_no_older_copy(
     bot: Installation, tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.assembly.upkeep.read_settings", lambda: bot.settings)
+    monkeypatch.setattr("adapters.program.upkeep.read_settings", lambda: bot.settings)
     bot.drafts()
     upkeep.Upkeep().backup(tmp_path / "backup", lambda *_: None)
     bot.does(lambda tx: tx.epochs.skip_numbers({"votes": 5 * SKIPPED_NUMBERS}))
@@ -155,7 +155,7 @@ def test_without_marks_it_starts_and_says_what_cannot_be_told(
 ) -> None:
     bot.drafts()
     (mark,) = bot.keys.iterdir()
-    monkeypatch.setattr("bot.assembly.doctor.JUST_BEGUN", timedelta(0))
+    monkeypatch.setattr("adapters.program.doctor.JUST_BEGUN", timedelta(0))
 
     mark.write_text("{")
     assert bot.problems() == ["numbers"]
@@ -174,7 +174,7 @@ def test_marks_that_cannot_be_written_keep_nobody_from_anything(
     def full(folder: Path, reached: object) -> None:
         raise OSError("no space left")
 
-    monkeypatch.setattr("adapters.highwater.raise_mark", full)
+    monkeypatch.setattr("adapters.program.mark_files.raise_mark", full)
 
     assert [bot.drafts(), bot.drafts()] == [1, 2]
     assert "no space left" in caplog.messages[0]
@@ -202,7 +202,7 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
         async with upkeep.open_checked_store(bot.settings, Clock()) as store:
             before, number = mark.read_text(), await store.run(drafted)
             await asyncio.to_thread(until, lambda: mark.read_text() != before)
-            monkeypatch.setattr("adapters.highwater.raise_mark", lambda *_: None)
+            monkeypatch.setattr("adapters.program.mark_files.raise_mark", lambda *_: None)
         return number
 
     number = asyncio.run(killed())
@@ -215,7 +215,7 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
 def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
     bot: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.assembly.upkeep.read_settings", lambda: bot.settings)
+    monkeypatch.setattr("adapters.program.upkeep.read_settings", lambda: bot.settings)
     bot.drafts()
     ana = bot.does(lambda tx: tx.people.add("Ana Reyes", "en", "UTC").id)
     upkeep.Upkeep().backup(tmp_path / "backup", lambda *_: None)

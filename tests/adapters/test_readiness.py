@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 from prometheus_client import REGISTRY
 
-from adapters import metrics, server
-from adapters.metrics import WatchedDuties, count_messages
-from adapters.server import LATE, SILENT, Readiness, require_free
-from adapters.settings import SettingsErrors
+from adapters.program import metrics, server
+from adapters.program.metrics import WatchedDuties, count_messages
+from adapters.program.server import LATE, SILENT, Readiness, require_free
+from adapters.program.settings import SettingsErrors
 from bot.domain.people.people import Platform
 from bot.ports import Gone, Throttled, Uncertain
 from tests.rigs.migrated import migrated

@@ -18,7 +18,7 @@ from typing import Any
 
 import pytest
 
-from adapters.settings import read_settings
+from adapters.program.settings import read_settings
 from tests.rigs.nursery import Nursery
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import PATIENCE

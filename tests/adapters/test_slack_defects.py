@@ -14,7 +14,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.limits import Limits, Rate
+from adapters.chat.limits import Limits, Rate
 from adapters.slack import SlackConnection
 from bot.requests import Reply
 from bot.views import Actions, Button, Form, Line

@@ -14,7 +14,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from adapters.asgi import ACKNOWLEDGED, Answer, Refused, is_deeper_than
+from adapters.chat.asgi import ACKNOWLEDGED, Answer, Refused, is_deeper_than
 from adapters.slack import SlackConnection
 from adapters.slack.fields import DEEPEST
 from adapters.slack.gate import MOST_BYTES, Gate, answer_challenges, parse_form
@@ -213,7 +213,7 @@ def test_a_certificate_check_is_answered(gate: Gate, routed: Routed) -> None:
 def test_a_body_that_never_ends_is_given_up(
     gate: Gate, routed: Routed, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("adapters.asgi.READ_SECONDS", 0.05)
+    monkeypatch.setattr("adapters.chat.asgi.READ_SECONDS", 0.05)
 
     async def never() -> Any:
         await asyncio.sleep(3600)

@@ -10,12 +10,12 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters import catalogues
 from adapters.slack.acts import parse_button, read_note
 from adapters.slack.fields import decode_text, drop_mention, escape_text
 from adapters.slack.modals import home_view, modal_view, opener_card
 from adapters.slack.render import render_message
 from adapters.slack.summary import Place, format_instant
+from adapters.text import catalogues
 from bot.views import (
     Actions,
     Button,

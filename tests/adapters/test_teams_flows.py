@@ -7,8 +7,8 @@ from dataclasses import replace
 
 import pytest
 
-from adapters.chat import Changes
-from adapters.limits import PERSON
+from adapters.chat.limits import PERSON
+from adapters.chat.platform import Changes
 from adapters.teams.reference import Posted, Reference
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address

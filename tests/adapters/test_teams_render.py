@@ -12,9 +12,9 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.moments import format_moment
 from adapters.teams.render import LARGEST_CARD, LONGEST_LABEL, LONGEST_SUMMARY, render_view, summarise_view
 from adapters.teams.writing import LINE, Reader, escape_markdown
+from adapters.text.moments import format_moment
 from bot.views import (
     Actions,
     Button,

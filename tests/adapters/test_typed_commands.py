@@ -8,10 +8,10 @@ from importlib.resources import files
 import pytest
 import yaml
 
-from adapters.catalogues import load_speeches
 from adapters.mail.render import Writer
 from adapters.slack import COMMAND
 from adapters.teams import NAME
+from adapters.text.catalogues import load_speeches
 from bot.domain.refusal import phrase, to_type
 from bot.requests import Reply
 from bot.views import Card, Typed

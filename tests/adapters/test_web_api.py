@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from adapters.limits import Rate
+from adapters.chat.limits import Rate
 from adapters.web.api import serving
 from bot.domain.meetings.agenda import EntryKind
 from bot.domain.tools.webhooks import TokenScope

@@ -11,7 +11,7 @@ from urllib.parse import urlencode
 
 import pytest
 
-from adapters.limits import Limits, Rate
+from adapters.chat.limits import Limits, Rate
 from adapters.web import home
 from bot.ports import Overloaded
 from bot.requests import Reply, Request

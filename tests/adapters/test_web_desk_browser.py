@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page
 
-from adapters.limits import Limits, Rate
+from adapters.chat.limits import Limits, Rate
 from adapters.web.events import WebMessenger
 from bot.domain.people.people import Rank
 from bot.ports import Transaction

@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from adapters.asgi import Refused
+from adapters.chat.asgi import Refused
 from adapters.web.events import MOST_EACH, Hub
 from tests.adapters.web_rig import Browser, Website
 from tests.rigs.waiting import PATIENCE, until

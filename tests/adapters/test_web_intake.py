@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.asgi import Refused
-from adapters.catalogues import load_speeches
+from adapters.chat.asgi import Refused
+from adapters.text.catalogues import load_speeches
 from adapters.web.forms import parse_form
 from adapters.web.render import Keys, Reader, Renderer, make_environment
 from bot.requests import Args

@@ -10,8 +10,8 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.catalogues import load_speeches
-from adapters.moments import format_near
+from adapters.text.catalogues import load_speeches
+from adapters.text.moments import format_near
 from adapters.web.render import Keys, Reader, Renderer, make_environment
 from bot.views import (
     Actions,

@@ -11,8 +11,8 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page
 
-from adapters.catalogues import languages
 from adapters.seals import KeyFolder
+from adapters.text.catalogues import languages
 from bot.domain.people.people import Rank
 from bot.ports import Transaction
 from tests.adapters.browser_rig import context, signed_in

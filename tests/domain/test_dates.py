@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from adapters.catalogues import load_speeches
+from adapters.text.catalogues import load_speeches
 from bot.domain.dates import describe_date, find_dates, read_hours, shorten_units
 from bot.domain.when import is_exact
 

@@ -7,7 +7,7 @@ from zoneinfo import available_timezones
 
 import pytest
 
-from adapters.catalogues import load_speeches
+from adapters.text.catalogues import load_speeches
 from bot.domain.when import instant, zone_called
 from bot.domain.zones import is_known, offset, zones_called
 

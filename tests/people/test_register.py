@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from adapters.catalogues import load_speeches
+from adapters.text.catalogues import load_speeches
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people.commands.accounts import sign_in
 from bot.people.founding import name_secretaries

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from sqlalchemy import insert
 
-from adapters.catalogues import languages
+from adapters.text.catalogues import languages
 from bot.domain.elections.elections import Consent, ElectionState
 from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.standing import Standing, StandingStep

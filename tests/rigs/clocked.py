@@ -8,12 +8,12 @@ import os
 from datetime import datetime, timedelta
 from pathlib import Path
 
-from adapters import metrics
 from adapters.clock import Clock
-from adapters.metrics import serve_metrics
-from adapters.server import run
-from adapters.settings import read_settings
-from bot.assembly.serving import serve
+from adapters.program import metrics
+from adapters.program.metrics import serve_metrics
+from adapters.program.server import run
+from adapters.program.serving import serve
+from adapters.program.settings import read_settings
 
 
 class FileClock(Clock):

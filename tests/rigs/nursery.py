@@ -31,7 +31,7 @@ from tests.rigs.waiting import PATIENCE
 
 PRELOADED = (
     "bot.__main__",
-    "bot.assembly.serving",
+    "adapters.program.serving",
     "adapters.slack.bolt",
     "adapters.teams.botframework",
     "alembic.command",
@@ -181,7 +181,7 @@ def _preload() -> None:
     """Also reads the catalogues and templates, which the product needs once per process."""
     for name in PRELOADED:
         importlib.import_module(name)
-    catalogues = importlib.import_module("adapters.catalogues")
+    catalogues = importlib.import_module("adapters.text.catalogues")
     for language in catalogues.languages():
         _ = catalogues.load_speeches()(language).vocabulary.slips  # for typed words
     templates = importlib.import_module("adapters.web.render").make_environment()

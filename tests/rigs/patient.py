@@ -7,13 +7,13 @@ from aiohttp import ClientTimeout
 
 SECONDS = 60.0
 LIMITS: dict[str, object] = {
-    "adapters.asgi.READ_SECONDS": SECONDS,
-    "adapters.chat.CONNECT_SECONDS": SECONDS,
-    "adapters.chat.TOTAL_SECONDS": SECONDS,
+    "adapters.chat.asgi.READ_SECONDS": SECONDS,
+    "adapters.chat.platform.CONNECT_SECONDS": SECONDS,
+    "adapters.chat.platform.TOTAL_SECONDS": SECONDS,
     "adapters.mail.messenger.LONGEST_CALL": SECONDS,
     "adapters.mail.messenger.PATIENCE": SECONDS,
-    "adapters.limits.PATIENCE": SECONDS,
-    "adapters.server.PATIENCE": SECONDS,
+    "adapters.chat.limits.PATIENCE": SECONDS,
+    "adapters.program.server.PATIENCE": SECONDS,
     "adapters.slack.app.DRAIN_SECONDS": SECONDS,
     "adapters.slack.handlers.WAITS": SECONDS,
     "adapters.slack.people.PATIENCE": SECONDS,

@@ -2,9 +2,9 @@
 
 import sys
 
-from adapters.server import serve
+from adapters.program import serving
+from adapters.program.server import serve
 from bot.__main__ import main
-from bot.assembly import serving
 
 
 async def unwarmed(app, host, port, started, *rest) -> None:  # type: ignore[no-untyped-def]

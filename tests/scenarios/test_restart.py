@@ -100,7 +100,7 @@ def test_a_request_that_has_begun_is_answered_before_the_end(tmp_path: Path) -> 
 
 IMPATIENT = """
 import asyncio, os, signal, sys
-from adapters.server import run, serve
+from adapters.program.server import run, serve
 
 async def app(scope, receive, send): ...
 async def started(): os.kill(os.getpid(), signal.SIGTERM)

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import create_engine, event, insert, text
 
-from adapters.catalogues import load_speeches
+from adapters.text.catalogues import load_speeches
 from adapters.web.api.content import Reader
 from adapters.web.api.resources import RESOURCES, Found, Narrowing
 from bot.domain.tools.webhooks import KINDS, News, TokenScope, Webhook

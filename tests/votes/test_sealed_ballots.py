@@ -15,16 +15,16 @@ from pathlib import Path
 import pytest
 
 from adapters import community
-from adapters.catalogues import languages, load_speeches
 from adapters.clock import list_occurrences
 from adapters.seals import KeyFolder
-from bot.assembly.commands import all_commands
+from adapters.text.catalogues import languages, load_speeches
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform, Rank
 from bot.domain.votes.votes import VoteState
 from bot.ports import Store, Transaction
 from bot.requests import Args, ConversationKey, Hints, Reply, Request, encode_reply
 from bot.sending import PatientStore, Sender
+from bot.service.all_commands import all_commands
 from bot.service.diagnosis import Problem, find_problems
 from bot.service.dispatch import Dispatcher
 from bot.service.duties import Duties

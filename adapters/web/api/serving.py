@@ -25,8 +25,8 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Mount, Route
 
-from adapters.asgi import Refused
-from adapters.limits import Limits, Rate
+from adapters.chat.asgi import Refused
+from adapters.chat.limits import Limits, Rate
 from adapters.web.api.content import Reader
 from adapters.web.api.resources import RESOURCES, Resource, Wrong
 from adapters.web.api.shapes import Problem

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from dataclasses import dataclass
 from datetime import datetime
 
-from bot.domain.immutable import immutable
 from bot.domain.people.people import Delegation, Organisation, Rank
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Seat:
     id: int
     slug: str
@@ -20,7 +20,7 @@ class Seat:
     """when the term of its current or last holder ends"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Voter:
     """Somebody who can vote for a unit, and the rank of their ballot."""
 
@@ -31,7 +31,7 @@ class Voter:
     """as it was given; an alternate ranks as delegate while the delegate is away"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Place:
     """Something in which somebody votes as delegate or seat holder, and who replaces them."""
 
@@ -134,7 +134,7 @@ def find_present_holders(
     return tuple(d.member_id for d in (own or held) if d.rank is rank and d.group_id in (group_id, None))
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Vacancy:
     """A voting unit without a delegate for the plenary."""
 

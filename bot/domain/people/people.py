@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import datetime, time
 from enum import Enum, StrEnum
 
-from bot.domain.immutable import immutable
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import clean_text, fold_text, is_printable
 
@@ -21,7 +21,7 @@ OFFICES = ("chair", "secretary")
 """Roles in the whole community, not in a group (RULES §2)."""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class IdentityKey:
     """An account on a platform. `tenant` is the person's home, not that of the channel where they write."""
 
@@ -45,7 +45,7 @@ class Unlisted(StrEnum):
     ENDED = "ended"
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Organisation:
     """An organisation. `votes` says whether it votes in the plenary."""
 
@@ -59,7 +59,7 @@ class Organisation:
     former_names: tuple[str, ...] = ()
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Hours:
     """The hours in which somebody wants messages, in their own zone. The end is not included."""
 
@@ -69,7 +69,7 @@ class Hours:
     """whether messages may come on Saturdays and Sundays"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Member:
     """A person. `organisation_id` is None until a claim is confirmed."""
 
@@ -111,7 +111,7 @@ class Unreachable(StrEnum):
     """no mail address is known"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Identity:
     id: int
     key: IdentityKey
@@ -119,7 +119,7 @@ class Identity:
     unreachable: Unreachable | None = None
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Claim:
     """An unconfirmed claim to work for an organisation. `hints` (tenant, mail domain) prove nothing."""
 
@@ -130,7 +130,7 @@ class Claim:
     hints: str = ""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Delegation:
     """A member's mandate to vote for an organisation, in the plenary (`group_id` is None) or in one group."""
 

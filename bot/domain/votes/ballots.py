@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import Enum, StrEnum, auto
 from operator import mul
 
-from bot.domain.immutable import immutable
 from bot.domain.people.people import Platform, Rank
 from bot.domain.spelling import read_number
 from bot.domain.votes.votes import Ballot, Vote
@@ -30,7 +30,7 @@ class CastOutcome(StrEnum):
     """looks like a resend of a superseded ballot"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Press:
     """An arriving ballot with what is needed to decide about it."""
 

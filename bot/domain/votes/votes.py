@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from bot.domain.immutable import immutable
 from bot.domain.people.people import Rank
 from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.votes.rule import Rule
@@ -49,7 +49,7 @@ class Result(StrEnum):
     """a secret vote with too few ballots to show a result"""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Unit:
     """A voting unit on a roll. `id` never changes: "o12" is an organisation, "s3" a seat."""
 
@@ -61,7 +61,7 @@ OUTAGE = timedelta(minutes=5)
 """If a vote is counted later than this after its close, there was an outage."""
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Vote:
     """A vote as stored. `rule` has no units before the opening; after it, roll and rule never change."""
 
@@ -98,7 +98,7 @@ class Vote:
         return self.closed_at is not None and self.closed_at - self.ended_at > OUTAGE
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Ballot:
     """A current or superseded ballot. Each unit has at most one current ballot per rank."""
 

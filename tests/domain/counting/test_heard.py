@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.catalogues import languages, load_speeches
+from adapters.text.catalogues import languages, load_speeches
 from bot.domain.counting.ballot_reader import BallotReader
 from bot.domain.counting.motion import CHOICES
 from bot.domain.profiles import BallotForm

@@ -9,8 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters import files
-from adapters.catalogues import load_speeches
 from adapters.community import find, read_community
+from adapters.text.catalogues import load_speeches
 from bot.domain import spelling
 from bot.domain.community import OrganisationRow
 from bot.domain.people import organisation_import

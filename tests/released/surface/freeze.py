@@ -87,7 +87,7 @@ def main(commit: str) -> None:
 
 def write(surface: ModuleType, folder: Path, data: Path) -> None:
     """Asks the version that `surface` has imported, and stores its answers."""
-    from adapters.settings import VARIABLES
+    from adapters.program.settings import VARIABLES
 
     communities = folder / "communities"
     communities.mkdir(parents=True, exist_ok=True)

@@ -32,8 +32,8 @@ from typer.testing import CliRunner
 
 import bot.__main__ as root
 from adapters.community.shape import CommunityShape
-from adapters.settings import SettingsErrors, read_settings
-from bot.assembly import serving
+from adapters.program import serving
+from adapters.program.settings import SettingsErrors, read_settings
 from bot.domain.refusal import Refusal
 from bot.domain.when import instant
 from bot.requests import ConversationKey, IdentityKey, Platform, Request, split_command

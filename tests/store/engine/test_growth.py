@@ -10,7 +10,18 @@ from sqlalchemy import create_engine
 from sqlalchemy.dialects import registry
 
 from store import accounts as usage
-from store import ballots, casting, elections, epochs, groups, organisations, people, voters, votes
+from store import (
+    ballots,
+    casting,
+    groups,
+    organisations,
+    people,
+    requests,
+    seats,
+    tenants,
+    voters,
+    votes,
+)
 from store.engine.prepared import Build, Prepared
 from store.schema.record import NEWS
 from tests.rigs.databases import libpq_url
@@ -27,13 +38,13 @@ HOT: list[Build] = [
     casting._place,
     casting._place_first,
     groups._groups_of,
-    elections._seats_held_by,
+    seats._seats_held_by,
     organisations._delegations_of,
     people._identity,
     people._member,
     people._conversation,
-    epochs._answer,
-    organisations._tenant,
+    requests._answer,
+    tenants._tenant,
     usage.known_person,
     voters._delegations_around,
     voters._delegations_around_locked,

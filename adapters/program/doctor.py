@@ -8,10 +8,11 @@ from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from adapters import community, highwater
-from adapters.metrics import check_connections
+from adapters import community
+from adapters.program import mark_files
+from adapters.program.metrics import check_connections
+from adapters.program.settings import Settings
 from adapters.seals import KeyFolder, KeysFolderUnusable
-from adapters.settings import Settings
 from bot.domain.people.register import HighWater, is_older
 from bot.ports import Store, Transaction
 from bot.service.diagnosis import Diagnosis, Problem, find_problems
@@ -132,7 +133,7 @@ async def _check_database(settings: Settings, seals: KeyFolder | None) -> tuple[
 
 
 async def _check_stored_state(store: Store, seals: KeyFolder | None, keys: Path) -> tuple[int, list[Problem]]:
-    marks = highwater.read_marks(keys)  # read before the database, which may grow in the meantime
+    marks = mark_files.read_marks(keys)  # read before the database, which may grow in the meantime
     before = datetime.now(UTC)
     epoch, waiting, now = await store.read(_read_epoch)
     found = await store.read(lambda tx: find_problems(tx, seals))
@@ -201,7 +202,7 @@ def _check_fonts(letters: Mapping[str, str]) -> Iterator[Problem]:
 
 
 def _check_numbers(
-    keys: Path, marks: highwater.Marks, reached: HighWater, now: datetime
+    keys: Path, marks: mark_files.Marks, reached: HighWater, now: datetime
 ) -> Iterator[Problem]:
     for file in marks.unreadable:
         yield Problem("numbers", str(file), f"{file} cannot be read.", NOTED_AT_THE_START)

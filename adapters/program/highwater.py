@@ -11,8 +11,8 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 
-from adapters import highwater
-from adapters.catalogues import load_speeches
+from adapters.program import mark_files
+from adapters.text.catalogues import load_speeches
 from bot.domain.people.register import find_highest, is_older, list_forgotten
 from bot.people import leaving
 from bot.ports import Store
@@ -35,7 +35,7 @@ async def continue_numbering(store: Store, folder: Path) -> Restored | None:
     Without a note, an older copy cannot be recognised. That is logged, but the bot starts.
     """
     # The notes first, because they may grow while the database is read.
-    marks = await asyncio.to_thread(highwater.read_marks, folder)
+    marks = await asyncio.to_thread(mark_files.read_marks, folder)
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     for file in marks.unreadable:
         log.warning("%s cannot be read. %s", file, NOT_KNOWN)
@@ -54,7 +54,7 @@ async def continue_numbering(store: Store, folder: Path) -> Restored | None:
 
 async def forget_again(store: Store, folder: Path) -> None:
     """Erases people again who are still in a copy or backup."""
-    marks = await asyncio.to_thread(highwater.read_marks, folder)
+    marks = await asyncio.to_thread(mark_files.read_marks, folder)
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     gone = list_forgotten(marks.known.values(), reached.birth)
     if await store.run(lambda tx: leaving.reschedule_erased(tx, gone)):
@@ -81,7 +81,7 @@ async def _keep_noting(store: Store, folder: Path, over: asyncio.Event) -> None:
             async with asyncio.timeout(PATIENCE):
                 reached = await store.read(lambda tx: tx.epochs.read_progress())
                 if reached.entries:
-                    await asyncio.to_thread(highwater.raise_mark, folder, reached)
+                    await asyncio.to_thread(mark_files.raise_mark, folder, reached)
             failed = False
         except Exception as error:  # noqa: BLE001 - whatever it is, the next note comes in a second
             if not failed:

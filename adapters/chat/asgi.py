@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
+import asyncio
 import logging
 import math
 import secrets
 import traceback
 from collections.abc import Awaitable, Callable, MutableMapping
+from dataclasses import dataclass
 from typing import Any
 
 import orjson
-
-from bot.domain.immutable import immutable
-from bot.service.timing import TimeLimit
 
 READ_SECONDS = 10.0
 
@@ -23,7 +22,7 @@ App = Callable[[Scope, Receive, Send], Awaitable[None]]
 Headers = tuple[tuple[bytes, bytes], ...]
 
 
-@immutable
+@dataclass(frozen=True, slots=True)
 class Answer:
     status: int = 200
     body: bytes = b""
@@ -75,7 +74,7 @@ async def read_body(scope: Scope, receive: Receive, most: int) -> bytes:
     if length.isdigit() and int(length[:16]) > most:
         raise Refused(413, "too large")
     try:
-        with TimeLimit(READ_SECONDS):
+        async with asyncio.timeout(READ_SECONDS):
             return await _read_chunks(receive, most)
     except TimeoutError:
         raise Refused(408, "too slow") from None

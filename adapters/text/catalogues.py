@@ -12,8 +12,8 @@ from importlib.resources.abc import Traversable
 from babel.messages.catalog import Catalog
 from babel.messages.pofile import read_po
 
-from adapters import moments
-from adapters.moments import format_day, format_length
+from adapters.text import moments
+from adapters.text.moments import format_day, format_length
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
 from bot.phrases import Speech, Speeches
 from bot.views import Language

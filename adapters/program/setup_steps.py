@@ -12,8 +12,7 @@ from urllib.parse import urlsplit
 import typer
 
 from adapters.community import CommunityErrors, find, read_community, require_spoken
-from adapters.setting_up import QUESTIONS, Question, SetUp
-from adapters.settings import (
+from adapters.program.settings import (
     VARIABLES,
     SettingsErrors,
     hide_secrets,
@@ -22,6 +21,7 @@ from adapters.settings import (
     strip_quotes,
     write_settings_file,
 )
+from adapters.program.setup_questions import QUESTIONS, Question, SetUp
 from bot.service.diagnosis import Diagnosis
 from manifest import list_communities
 

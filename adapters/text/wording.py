@@ -144,7 +144,7 @@ def replace_emoji_names(text: str) -> str:
 @lru_cache(1)
 def _pictures() -> Mapping[str, str]:
     """Emoji by name. Each line of the file contains an emoji and its names."""
-    lines = (files("adapters") / "emoji.txt").read_text("utf-8").splitlines()
+    lines = (files("adapters.text") / "emoji.txt").read_text("utf-8").splitlines()
     said = (line.split() for line in lines if not line.startswith("#"))
     return {name: picture for picture, *names in said for name in names}
 

@@ -8,15 +8,15 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 
-from adapters.asgi import App
-from adapters.chat import Changes, Connections, real_now
+from adapters.chat.asgi import App
+from adapters.chat.installing import Installing
+from adapters.chat.limits import Limits
+from adapters.chat.platform import Changes, Connections, real_now
 from adapters.clock import repeating
-from adapters.installing import Installing
-from adapters.limits import Limits
 from adapters.mail.messenger import MailMessenger
-from adapters.platforms import PLATFORMS
+from adapters.program.chat_platforms import PLATFORMS
+from adapters.program.settings import Settings
 from adapters.seals import Vault
-from adapters.settings import Settings
 from adapters.web.events import WebMessenger
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches

@@ -1,4 +1,4 @@
-"""What a chat platform provides to the rest of the program. `adapters.platforms` lists all platforms."""
+"""What a chat platform provides to the rest of the program."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from typing import Generic, Protocol, TypeVar
 
 from aiohttp import ClientSession, ClientTimeout, DummyCookieJar, TraceConfig, TraceRequestEndParams
 
-from adapters.asgi import App
-from adapters.installing import Installer
-from adapters.limits import Limits
+from adapters.chat.asgi import App
+from adapters.chat.installing import Installer
+from adapters.chat.limits import Limits
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import identities
 from bot.people import workspaces as installing

@@ -22,10 +22,10 @@ from pydantic import (
     field_validator,
 )
 
-from adapters.chat import ChatPlatform
+from adapters.chat.platform import ChatPlatform
 from adapters.files import decode_text, line_of, write_private
 from adapters.mail import MailServer, parse_server
-from adapters.platforms import PLATFORMS
+from adapters.program.chat_platforms import PLATFORMS
 from bot.domain.people.people import IdentityKey, Platform
 
 C = TypeVar("C")

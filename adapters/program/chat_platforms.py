@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from adapters.chat import ChatPlatform
+from adapters.chat.platform import ChatPlatform
 from adapters.slack.platform import SLACK
 from adapters.teams.app import TEAMS
 

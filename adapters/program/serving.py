@@ -11,20 +11,20 @@ from functools import partial
 from pathlib import Path
 
 from adapters import clock as calendar
-from adapters import community, demo, metrics
-from adapters.catalogues import languages, load_speeches
+from adapters import community, demo
 from adapters.clock import Clock, Ticker, repeating
 from adapters.community import CommunityErrors
-from adapters.metrics import WatchedDuties, count_messages, measure_dispatch, serve_metrics
+from adapters.program import metrics
+from adapters.program.metrics import WatchedDuties, count_messages, measure_dispatch, serve_metrics
+from adapters.program.platforms import open_platforms
+from adapters.program.server import Front, Readiness, count_inherited, require_free, run
+from adapters.program.server import serve as serve_http
+from adapters.program.settings import Settings, SettingsErrors, read_settings
+from adapters.program.upkeep import NotRestored, Upkeep, open_checked_store
 from adapters.seals import KeyFolder, KeysFolderUnusable, Vault
-from adapters.server import Front, Readiness, count_inherited, require_free, run
-from adapters.server import serve as serve_http
-from adapters.settings import Settings, SettingsErrors, read_settings
+from adapters.text.catalogues import languages, load_speeches
 from adapters.web.app import WebApp
 from adapters.webhooks import Webhooks
-from bot.assembly.commands import all_commands
-from bot.assembly.platforms import open_platforms
-from bot.assembly.upkeep import NotRestored, Upkeep, open_checked_store
 from bot.domain.community import FileRefused
 from bot.facts.prompts import replan_prompts
 from bot.meetings.calendar import plan_calendar
@@ -33,6 +33,7 @@ from bot.people import identities as introducing
 from bot.phrases import Speeches
 from bot.ports import Transaction
 from bot.sending import PatientStore, Sender
+from bot.service.all_commands import all_commands
 from bot.service.dispatch import Dispatcher
 from bot.service.duties import Duties
 from bot.service.erasure import forget_due
@@ -66,7 +67,7 @@ ANTICIPATED = (
 
 
 class Operation(Upkeep):
-    """Everything that the command line can ask for (`adapters.cli.Root`); here, running the bot."""
+    """Everything that the command line can ask for (`adapters.program.cli.Root`); here, running the bot."""
 
     def serve(self, host: str, port: int) -> None:
         metrics.configure_logging()

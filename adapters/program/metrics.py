@@ -14,12 +14,12 @@ from typing import TypeVar
 
 from prometheus_client import Counter, Gauge, Histogram, start_http_server
 
-from adapters.catalogues import load_speeches
-from adapters.chat import new_session, real_now, trace_clocks
+from adapters.chat.platform import new_session, real_now, trace_clocks
 from adapters.mail import MICROSOFT, OAUTH_URL
 from adapters.mail.messenger import MailMessenger
-from adapters.platforms import PLATFORMS
-from adapters.settings import Settings, SettingsErrors
+from adapters.program.chat_platforms import PLATFORMS
+from adapters.program.settings import Settings, SettingsErrors
+from adapters.text.catalogues import load_speeches
 from bot.domain.people.people import Platform
 from bot.ports import Address, Messenger, Overloaded, Store, Undelivered
 from bot.ports.messenger import Connection

@@ -16,9 +16,9 @@ from typing import Any, TypeVar
 import uvicorn
 import uvloop
 
-from adapters.asgi import Answer, App, Receive, Scope, Send
-from adapters.metrics import READY
-from adapters.settings import SettingsErrors
+from adapters.chat.asgi import Answer, App, Receive, Scope, Send
+from adapters.program.metrics import READY
+from adapters.program.settings import SettingsErrors
 from bot.ports import Store
 from bot.service.diagnosis import LATE
 

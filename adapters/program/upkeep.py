@@ -10,15 +10,15 @@ from pathlib import Path
 from typing import TypeVar
 
 from adapters import community, files
-from adapters.catalogues import load_speeches
-from adapters.cli import Progress
 from adapters.clock import Clock
+from adapters.program import highwater
+from adapters.program.cli import Progress
+from adapters.program.doctor import diagnose
+from adapters.program.server import run
+from adapters.program.settings import Settings, SettingsErrors, read_settings
 from adapters.record import files as record
 from adapters.seals import KeyFolder
-from adapters.server import run
-from adapters.settings import Settings, SettingsErrors, read_settings
-from bot.assembly import highwater
-from bot.assembly.doctor import diagnose
+from adapters.text.catalogues import load_speeches
 from bot.domain.community import Succession
 from bot.domain.people.organisation_import import LARGEST, TOO_LARGE, OrganisationList
 from bot.domain.spelling import quote_text

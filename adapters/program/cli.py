@@ -1,4 +1,4 @@
-"""The command line for operators. `bot.assembly` carries out most commands."""
+"""The command line for operators. `serving` carries out most commands."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from adapters import setting_up
+from adapters.program import setup_questions
 from bot.domain.counting import stv
 from bot.domain.counting.methods import Method
 from manifest import verify as verifier
 
 if TYPE_CHECKING:
-    from bot.assembly import serving
+    from adapters.program import serving
 
     Root = serving.Operation
 
@@ -66,7 +66,7 @@ def build(root: Root) -> typer.Typer:
                       rich_markup_mode=None,  # loading Rich takes longer than everything else in --help
                       help="Working groups and formal votes across Slack, Teams and the web.")  # fmt: skip
     _about(app)
-    setting_up.add_command(app, lambda file: root.set_up(file))  # noqa: PLW0108 - loads the bot only when the command runs
+    setup_questions.add_command(app, lambda file: root.set_up(file))  # noqa: PLW0108 - loads the bot only when the command runs
     _running(app, root)
     _data(app, root)
     _people(app, root)
@@ -110,7 +110,7 @@ def _running(app: typer.Typer, root: Root) -> None:
     @app.command()
     def report(weeks: WeeksOption = 4, json: LinesOption = False) -> None:
         """List the coming reminders, and what will be erased; changes nothing."""
-        from adapters import reports as foreseen
+        from adapters.program import previews as foreseen
 
         found = root.report(weeks)
         typer.echo(foreseen.write_json(found) if json else foreseen.describe_prompts(found))
@@ -182,7 +182,7 @@ def _people(app: typer.Typer, root: Root) -> None:
     def sample() -> None:
         """Print a list to fill in. It has a line for each class of your community."""
         from adapters.community import find, read_community
-        from adapters.settings import read_settings
+        from adapters.program.settings import read_settings
         from bot.domain.people import organisation_import
 
         typer.echo(
@@ -251,7 +251,7 @@ def _platforms(app: typer.Typer) -> None:
     @manifest.command("slack")
     def slack(socket_mode: SocketModeOption = False) -> None:
         """Print the manifest of the Slack app for PLENARY_URL."""
-        from adapters.settings import read_settings
+        from adapters.program.settings import read_settings
         from adapters.slack.installation import write_manifest
 
         typer.echo(write_manifest(read_settings().address(), socket_mode=socket_mode), nl=False)
@@ -259,7 +259,7 @@ def _platforms(app: typer.Typer) -> None:
     @manifest.command("teams")
     def teams(file: Path = Path("plenary-teams.zip")) -> None:
         """Write the app package for Teams, one for each bot in the settings."""
-        from adapters.settings import SettingsErrors, read_settings
+        from adapters.program.settings import SettingsErrors, read_settings
         from adapters.teams.app import TEAMS
         from adapters.teams.manifest import write_package
 

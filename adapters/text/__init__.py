@@ -1,0 +1,1 @@
+"""Translations, times and users' text, as every platform shows them."""

@@ -1,0 +1,36 @@
+"""Workspaces that have installed our app, with their encrypted tokens."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import asdict
+from typing import Any
+
+from sqlalchemy import select
+
+from bot.domain.people.people import Platform
+from bot.ports.messenger import Connection
+from bot.ports.people import Installation
+from store.engine.queries import read_row
+from store.engine.subject import Subject
+from store.schema.people import installations
+
+
+class Installations(Subject):
+    def all(self) -> Sequence[Installation]:
+        every = select(installations).order_by(installations.c.platform, installations.c.tenant)
+        return self._list(_installation, every)
+
+    def get(self, connection: Connection) -> Installation | None:
+        return next((one for one in self.all() if one.connection == connection), None)
+
+    def save(self, installation: Installation) -> None:
+        """Adds an installation, or replaces the earlier one of the same workspace."""
+        platform, tenant = installation.connection
+        values = asdict(installation) | {"platform": platform.value, "tenant": tenant}
+        del values["connection"]
+        self._sql.upsert(installations, ["platform", "tenant"], **values)
+
+
+def _installation(row: Any) -> Installation:  # noqa: ANN401 - a row
+    return read_row(Installation, row, connection=(Platform(row.platform), row.tenant))

@@ -1,0 +1,45 @@
+"""The addresses at which people get mail."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from sqlalchemy import delete, select
+
+from bot.domain.people.mail import Mailbox
+from store.engine.queries import insert_or, read_row
+from store.engine.subject import Subject
+from store.people import People
+from store.schema.people import (
+    mailboxes,
+)
+
+
+class Mailboxes(Subject):
+    def get(self, member_id: int) -> Mailbox:
+        own = select(mailboxes).where(mailboxes.c.member_id == member_id)
+        return self._first(partial(read_row, Mailbox), own) or Mailbox()
+
+    def request(self, member_id: int, address: str) -> None:
+        """Stores a requested address. The earlier one stays valid until this one is confirmed."""
+        waits = {"asked": address, "asked_at": self._sql.now}
+        self._sql.execute(
+            insert_or(mailboxes)
+            .values(member_id=member_id, address="", **waits)
+            .on_conflict_do_update(index_elements=["member_id"], set_=waits)
+        )
+
+    def confirm(self, member_id: int, address: str) -> None:
+        """Confirms an address and puts it in the register, even if the member had not requested it."""
+        holds = {"address": address, "asked": ""}
+        self._sql.execute(
+            insert_or(mailboxes)
+            .values(member_id=member_id, asked_at=self._sql.now, **holds)
+            .on_conflict_do_update(index_elements=["member_id"], set_=holds)
+        )
+        People(self._sql).correct(member_id, mail=address)
+
+    def forget(self, member_id: int) -> None:
+        """Deletes a member's addresses, also from the register."""
+        self._sql.execute(delete(mailboxes).where(mailboxes.c.member_id == member_id))
+        People(self._sql).set(member_id, mail="")
