@@ -8,7 +8,7 @@ organisations:
     votes: yes
   observer:
     name: {en: Observer, fr: Observateur, es: Organización observadora}
-    votes: no
+    votes: nowhere
 
 # Of these, a community has those whose body it has: `seats` where a group has seats, `plenary` where the
 # plenary has none (its organisations vote), `group` where another group has none (its units vote); the

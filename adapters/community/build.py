@@ -65,7 +65,10 @@ def build_community(shape: CommunityShape) -> Community:
         languages=shape.languages,
         zone=shape.zone,
         operator=_names(shape.operator) or name,
-        kinds=tuple(OrganisationKind(s, _names(o.name), o.votes) for s, o in shape.organisations.items()),
+        kinds=tuple(
+            OrganisationKind(slug, _names(kind.name), kind.votes is True, kind.votes != "nowhere")
+            for slug, kind in shape.organisations.items()
+        ),
         groups=groups,
         seats=tuple(seat for slug, entry in shape.seats.items() for seat in _seats(slug, entry)),
         profiles=tuple(_profile(slug, entry, shape) for slug, entry in shape.profiles.items()),

@@ -31,7 +31,7 @@ class OrganisationsShape(Entry):
     """A class of organisations."""
 
     name: Name
-    votes: bool = True
+    votes: Annotated[bool | Literal["nowhere"], PlainValidator(words.parse_votes)] = True
 
 
 class SourceShape(Entry):

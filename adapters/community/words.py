@@ -176,6 +176,15 @@ def parse_time(value: object) -> time:
         raise single_error(f"{quote_text(text)} is not a time", "write it as 09:00") from None
 
 
+def parse_votes(value: object) -> bool | str:
+    """Parses where a class of organisations votes."""
+    if isinstance(value, bool):
+        return value
+    if (text := _require_text(value)) != "nowhere":
+        raise single_error(f"{quote_text(text)} is neither yes nor no", "write `yes`, `no` or `nowhere`")
+    return text
+
+
 def parse_zone(value: object) -> str:
     """Parses an IANA zone such as `Europe/Rome`."""
     text = _require_text(value)

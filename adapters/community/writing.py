@@ -34,7 +34,8 @@ def write_community(community: domain.Community) -> str:
         "operator": _text(community.operator),
         "strategy": _text(community.pillar) if community.pillar else None,
         "organisations": {
-            kind.slug: {"name": _text(kind.names), "votes": kind.votes} for kind in community.kinds
+            kind.slug: {"name": _text(kind.names), "votes": kind.votes if kind.votes_in_groups else "nowhere"}
+            for kind in community.kinds
         },
         "groups": {group.slug: _group(group) for group in community.groups},
         "seats": {seat.slug: _seat(seat) for seat in community.seats},

@@ -21,6 +21,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
 from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import is_asked_for
 from bot.facts.votes import find_own_ballot
+from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
 from bot.views import Person
@@ -34,12 +35,41 @@ def find_claim(tx: Transaction, member: rules.Member) -> rules.Claim | None:
     return next((claim for claim in tx.organisations.claims() if claim.member_id == member.id), None)
 
 
+def list_confirmers(tx: Transaction, organisation_id: int) -> list[rules.Member]:
+    """Who is asked about a claim: the delegate, and the secretariat unless the delegate can answer now."""
+    delegates = [
+        tx.people.member(held.member_id)
+        for held in tx.organisations.delegations(organisation_id)
+        if held.group_id is None and held.rank is rules.Rank.DELEGATE
+    ]
+    if any(one.find_absence_end(tx.now) is None and tx.people.identities(one.id) for one in delegates):
+        return delegates
+    return [*delegates, *(one for one in tx.people.list_with_role("secretary") if one not in delegates)]
+
+
+def name_voting_rights(
+    tx: Transaction, organisation: rules.Organisation | OrganisationRow, speech: Speech
+) -> str:
+    """Where an organisation votes."""
+    if organisation.votes:
+        return speech.words("votes in groups and at the meeting")
+    if tx.community.has_group_vote(organisation):
+        return speech.words("votes in groups only")
+    return speech.words("has no vote")
+
+
+def is_voter(tx: Transaction, member: rules.Member) -> bool:
+    """Whether somebody is the delegate or alternate of an organisation that has a vote anywhere."""
+    mandates = tx.organisations.delegations_of(member.id)
+    return any(tx.community.has_group_vote(tx.organisations.get(held.organisation_id)) for held in mandates)
+
+
 def list_related(tx: Transaction, organisation: rules.Organisation) -> tuple[rules.Organisation, ...]:
     """The organisations of its voting unit. The first is the topmost, whose delegate votes for all."""
     known = tx.organisations.by_id()
     top = unit_of(organisation.id, known)
     others = rules.find_subtree(top.id, known) - {top.id}
-    return (top, *(o for o in known.values() if o.id in others))
+    return (top, *(o for o in tx.organisations.all() if o.id in others))
 
 
 def list_people_of(tx: Transaction, organisation: rules.Organisation) -> list[rules.Member]:
@@ -59,7 +89,8 @@ def find_unit_vacancy(tx: Transaction, organisation: rules.Organisation) -> Vaca
 
 def has_a_vote(tx: Transaction, member: rules.Member, organisation: rules.Organisation) -> bool:
     """Whether a member's organisation votes at the global meeting, or the member represents it in a group."""
-    return organisation.votes or any(m.role is Role.REPRESENTATIVE for m in tx.groups.of_member(member.id))
+    is_in_group = any(m.role is Role.REPRESENTATIVE for m in tx.groups.of_member(member.id))
+    return organisation.votes or (is_in_group and tx.community.has_group_vote(organisation))
 
 
 def list_places(tx: Transaction, member_id: int) -> tuple[Place, ...]:
@@ -109,7 +140,7 @@ def mention(tx: Transaction, member_id: int) -> Person:
 
 def select_new_rows(tx: Transaction, rows: Iterable[OrganisationRow]) -> list[OrganisationRow]:
     """The rows of a list whose organisations are not registered yet."""
-    known = {fold_text(organisation.name) for organisation in tx.organisations.all()}
+    known = {fold_text(name) for one in tx.organisations.all() for name in (one.name, *one.former_names)}
     return [row for row in rows if fold_text(row.name) not in known]
 
 

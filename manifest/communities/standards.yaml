@@ -23,7 +23,7 @@ organisations:
     name: {en: University, fr: Université}
   liaison:                            # other standards bodies: they are heard everywhere and vote nowhere
     name: {en: Liaison, fr: Liaison}
-    votes: no
+    votes: nowhere
 
 groups:
   members-meeting:

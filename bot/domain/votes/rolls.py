@@ -30,7 +30,8 @@ def plenary_roll(
     registrations: Iterable[Registration], organisations: Mapping[int, Organisation]
 ) -> tuple[Unit, ...]:
     """The organisations that are registered for the meeting and whose class may vote."""
-    tops = {unit_of(o, organisations).id for o in list_coming(registrations) if organisations[o].votes}
+    coming = (organisations[number] for number in list_coming(registrations))
+    tops = {unit_of(o.id, organisations).id for o in coming if o.votes and not o.unlisted}
     return _sort_units(organisations[top] for top in tops)
 
 
