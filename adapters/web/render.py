@@ -5,13 +5,15 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Iterable, Mapping
+import zlib
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import cache
 from importlib.resources import files
 from itertools import count, takewhile
 from typing import Any, assert_never
+from urllib.parse import urlsplit
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
@@ -28,6 +30,8 @@ MOST_RANKS = 7
 """Number of ranks that fit next to each other. With more options, each gets a list."""
 BESIDE = 20
 """Characters of a label that fit next to a bar. Longer labels are placed above it."""
+HUES = 5
+"""Number of colours for initials in style.css."""
 DEEPEST = 6
 """The deepest heading in HTML."""
 
@@ -50,6 +54,8 @@ class Keys:
     once: str
     at: str = ""
     """the page's path, if it can show the form again"""
+    back: str = ""
+    """the page to which a button leads back"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,6 +82,8 @@ class Renderer:
         self.keys = keys
         self._root = root
         self._numbers = count(1)
+        self.unsent: tuple[str, Mapping[str, str]] = ("", {})
+        """the command and the fields of a form on this page that was refused"""
 
     def view(self, view: views.View, level: int = 2) -> str:
         """Renders a card or form as an article with a heading of `level`."""
@@ -153,6 +161,28 @@ class Renderer:
             more=self._reader.speech.words("More"), keys=self.keys, root=self._root, kind=kind,
             labelled_by=labelled_by, reason=reason,
         )  # fmt: skip
+
+    def button(self, label: str, command: str, *args: object, style: str = "", described_by: str = "") -> str:
+        """Renders one button that sends a command. `style` is primary, quiet, danger or empty."""
+        if self.keys is None:
+            return ""
+        press = json.dumps((command, *map(str, args)))
+        return self._call(
+            "button", label=label, press=press, style=style, described_by=described_by, keys=self.keys,
+            root=self._root,
+        )  # fmt: skip
+
+    def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:
+        """Wraps a template's own inputs in a form: `{% call(typed) html.send("update", group=slug) %}`.
+
+        Inputs are called field-NAME. If the form was refused, `typed` contains their values by NAME.
+        """
+        if self.keys is None:
+            return ""
+        refused, fields = self.unsent
+        is_refused = refused == command and all(fields.get(name) == str(arg) for name, arg in args.items())
+        inputs = caller(fields if is_refused else {})
+        return self._call("send", command=command, args=args, inputs=inputs, keys=self.keys, root=self._root)
 
     def _table(self, table: views.Table) -> str:
         rows = [[self.linking(cell) for cell in row] for row in table.rows]
@@ -298,7 +328,28 @@ def load_assets() -> Mapping[str, Asset]:
 @cache
 def make_environment() -> Environment:
     """Templates that escape all values and fail on undefined names."""
-    return Environment(
+    environment = Environment(
         loader=PackageLoader("adapters.web"), autoescape=True, undefined=StrictUndefined,
         trim_blocks=True, lstrip_blocks=True,
     )  # fmt: skip
+    environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host)
+    environment.globals["ui"] = environment.get_template("ui.html").module
+    return environment
+
+
+def _write_initials(name: str) -> str:
+    """The first characters of the first and the last word: “WT” for Wei Lin Tan."""
+    initials = re.findall(r"(?<!\S)[^\w\s]*(\w)", name) or ["?"]
+    return "".join(initials[:1] + initials[1:][-1:]).upper()
+
+
+def _choose_hue(name: str) -> int:
+    return zlib.crc32(name.encode(errors="replace")) % HUES
+
+
+def _find_host(url: str) -> str:
+    """The host of a web address; empty for everything that must not become a link."""
+    try:
+        return (urlsplit(url).hostname or "") if _ADDRESS.fullmatch(url) else ""
+    except ValueError:
+        return ""
