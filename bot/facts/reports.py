@@ -1,0 +1,99 @@
+"""Questions about reports: those of a meeting, who still owes one, and what a group has done."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from bot.domain.community import Deliverable
+from bot.domain.groups.groups import Group, Role
+from bot.domain.groups.mandates import deliverable_progress, version_at
+from bot.domain.groups.publications import Output, Update
+from bot.domain.groups.reports import sort_by_need
+from bot.domain.meetings.archive import PieceKind, Wanted
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
+from bot.facts.groups import list_reporting_groups
+from bot.ports import Transaction
+
+MOST_VOTES = 100
+"""How many of a group's latest votes are searched for decisions."""
+DECISIVE = (Result.PASSED, Result.DECIDED, Result.AGREED)
+
+
+def list_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
+    """The reports for a meeting: groups in trouble first, “nothing to report” last, otherwise by group.
+
+    A meeting from before there were reports has all its updates instead, so a group can have several.
+    """
+    places = {group.id: place for place, group in enumerate(tx.groups.all())}
+    shown = (report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at is None)
+    return sort_by_need(sorted(shown, key=lambda report: places[report.group_id]))
+
+
+def list_groups_without_report(tx: Transaction, meeting: Meeting) -> list[Group]:
+    return [group for group in list_reporting_groups(tx) if not tx.updates.find_report(group.id, meeting.id)]
+
+
+def find_previous_meeting(tx: Transaction, meeting: Meeting) -> Meeting | None:
+    earlier = [m for m in tx.meetings.all() if m.starts_at < meeting.starts_at and m.dropped_at is None]
+    return earlier[-1] if earlier else None
+
+
+def find_period_start(tx: Transaction, group: Group, meeting: Meeting) -> datetime:
+    """When the time begins that a report covers: with the previous meeting, or with the group."""
+    previous = find_previous_meeting(tx, meeting)
+    return previous.starts_at if previous else group.founded_at
+
+
+@dataclass(frozen=True, slots=True)
+class GroupFacts:
+    """What a group has done between two meetings."""
+
+    since: datetime
+    outputs: Sequence[Output]
+    decisions: Sequence[Vote]
+    joined: int
+    """how many organisations have joined"""
+    taking_part: int
+    calls: int
+    late: Sequence[Deliverable]
+
+
+def collect_facts(tx: Transaction, group: Group, meeting: Meeting) -> GroupFacts:
+    """The facts for a group's report. They no longer change once the meeting has begun."""
+    since, until = find_period_start(tx, group, meeting), min(tx.now, meeting.starts_at)
+    before, present = (_list_represented(tx, group, at) for at in (since, until))
+    outputs = reversed(tx.outputs.list_latest(group.id))
+    return GroupFacts(
+        since=since,
+        outputs=[output for output in outputs if any(since <= v.at <= until for v in output.versions)],
+        decisions=[vote for vote in _list_decisions(tx, group, since) if vote.ended_at <= until],
+        joined=len(present - before),
+        taking_part=len(present),
+        calls=sum(call.ends_at <= until for call in tx.calls.list_held(group.id, since)),
+        late=_list_late(tx, group, until),
+    )
+
+
+def _list_represented(tx: Transaction, group: Group, at: datetime) -> set[int]:
+    return {
+        held.organisation_id
+        for held in (*tx.groups.memberships(group.id), *tx.groups.ended_memberships(group.id, at))
+        if held.role is Role.REPRESENTATIVE and held.since <= at and held.until != at
+    }
+
+
+def _list_decisions(tx: Transaction, group: Group, since: datetime) -> list[Vote]:
+    pieces = tx.archive.find(Wanted(kinds=(PieceKind.VOTE,), groups=(group.id,), since=since), MOST_VOTES)
+    votes = (tx.votes.get(piece.number) for piece in reversed(pieces))
+    return [vote for vote in votes if vote and vote.state in COUNTED_STATES and vote.result in DECISIVE]
+
+
+def _list_late(tx: Transaction, group: Group, at: datetime) -> Sequence[Deliverable]:
+    mandate = version_at(tx.mandates.versions(group.id), at)
+    if mandate is None:
+        return ()
+    delivered = {number: done_at for number, done_at in mandate.delivered.items() if done_at <= at}
+    return deliverable_progress(replace(mandate, delivered=delivered), at, tx.community.zone).overdue
