@@ -35,7 +35,7 @@ from store.schema import metadata
 from store.schema.groups import absences, memberships, seats, update_versions
 from store.schema.inventory import HOLDINGS, member_columns
 from store.schema.meetings import minute_versions
-from store.schema.outgoing import deliveries, timers
+from store.schema.outgoing import deliveries, enquiries, questions, timers
 from store.schema.people import (
     community_roles,
     conversations,
@@ -63,6 +63,8 @@ def _expired_rows(periods: Periods, at: datetime) -> Iterator[tuple[Table, Colum
         deliveries,
         (deliveries.c.state != "new") & (deliveries.c.due_at < sent) & (deliveries.c.deadline < sent),
     )
+    yield questions, questions.c.at < sent
+    yield enquiries, enquiries.c.at < sent
     yield timers, timers.c.fired_at < sent
     yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < sent))
     dated = (remarks.c.at, update_versions.c.at, minute_versions.c.at, absences.c.until, reads.c.at)

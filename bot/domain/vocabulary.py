@@ -18,7 +18,7 @@ Wish = tuple[frozenset[str], ...]
 """Words that a line must all contain, in any order. Each is a set of alternatives."""
 
 
-_BESIDE_DATES = ("moving", "earlier", "clock", "own clock", "no place")
+_BESIDE_DATES = ("acknowledging", "nothing", "moving", "earlier", "clock", "own clock", "no place")
 
 
 @dataclass(frozen=True, eq=False)
@@ -86,6 +86,10 @@ class Vocabulary:
             left[at : at + length] = [None] * length
             at += length or 1
         return left
+
+    def is_phrase(self, name: str, words: Sequence[str]) -> bool:
+        """Whether the words consist only of phrases of a class."""
+        return bool(words) and not any(self.blank_phrases(name, words))
 
     def find_number(self, kind: str, word: str) -> int | None:
         return self.values.get(kind, {}).get((word,))

@@ -6,10 +6,11 @@ import re
 from collections.abc import Iterable, Sequence
 
 from bot.commands.context import Context
+from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.votes.ballots import number_with_stamp
+from bot.domain.votes.ballots import number_with_stamp, parse_vote_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.domain.words import cache_names
 from bot.facts.votes import find_open_vote, find_silent_unit
@@ -19,6 +20,7 @@ from bot.requests import Args
 from bot.views import plain
 from bot.votes.cards.ballots import choice_words
 from bot.votes.cards.votes import question_words
+from bot.votes.changing import ask_before_changing
 from bot.votes.options import ballot_reader, motion_reader
 from bot.votes.remarks import find_discussed_vote
 
@@ -50,7 +52,7 @@ def ask_to_confirm(line: Line, sense: Sense) -> Meant | None:
     """Asks if a line contains a choice, but does not say enough about the vote."""
     if not line.numbers and not line.is_unclear:
         opened = sense.ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
-        _ask_in_which(_find_matching(opened, line, sense), sense)
+        _ask_in_which(_find_matching(opened, line.ballot, sense), sense)
     return None
 
 
@@ -107,33 +109,50 @@ def _find_by_question(line: Line, sense: Sense) -> Vote | None:
 
 
 def _read_unnumbered(line: Line, sense: Sense) -> Meant | None:
-    """Without a number, the only open vote with this choice. The name of an option alone is not enough."""
-    tx = sense.ctx.tx
-    answered = find_answered_vote(sense.ctx)
-    every = [answered] if answered else tx.votes.list_in_state(states=(VoteState.OPEN,))
-    mine = [vote for vote in every if tx.ballots.find_unit_of(vote, sense.ctx.member.id)] or every
+    """The only open vote with this choice, if the line says that it votes or replies to that vote."""
+    ctx = sense.ctx
+    answered = find_answered_vote(ctx)
+    every = [answered] if answered else ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
+    mine = [vote for vote in every if ctx.tx.ballots.find_unit_of(vote, ctx.member.id)] or every
     likely = [vote for vote in mine if vote.rule.kind is Kind.MOTION or line.votes]
     is_named = answered or _find_by_question(line, sense)
-    found = _find_matching(likely, line, sense, plain=not is_named, mended=False)
-    if len(found) > 1:
-        _ask_in_which(found, sense)
-    return next((("vote", Args.from_button(number_with_stamp(vote), choice)) for vote, choice in found), None)
+    words = line.answer if ctx.request.conversation.personal else line.ballot
+    found = _find_matching(likely, words, sense, plain=not is_named, mended=False)
+    if len(found) == 1 and (is_named or line.votes or found[0][1] == ABSTAIN):
+        return _cast_unless_changed(*found[0], ctx)
+    return None
+
+
+def read_asked_ballot(line: Line, asked: str, ctx: Context) -> Meant | None:
+    """A choice in the vote that the conversation has just asked about."""
+    vote = find_open_vote(ctx.tx, parse_vote_number(asked)) if asked else None
+    if vote is None or line.is_unclear or "?" in line.text or asked != number_with_stamp(vote):
+        return None
+    if line.numbers and (line.votes or vote.rule.kind is Kind.MOTION):
+        return None
+    choice = _read_choice(line.answer.strip(" ,"), vote, ctx)
+    return _cast_unless_changed(vote, choice, ctx) if choice else None
+
+
+def _cast_unless_changed(vote: Vote, choice: str, ctx: Context) -> Meant:
+    ask_before_changing(ctx, vote, choice)
+    return "vote", Args.from_button(number_with_stamp(vote), choice)
 
 
 def _find_matching(
-    votes: Iterable[Vote], line: Line, sense: Sense, *, plain: bool = False, mended: bool = True
+    votes: Iterable[Vote], words: str, sense: Sense, *, plain: bool = False, mended: bool = True
 ) -> list[tuple[Vote, str]]:
     """The votes in which the line is a choice, with that choice."""
     readers = ((vote, ballot_reader(sense.ctx, vote.rule)) for vote in votes)
-    read = (
-        (vote, of.read(line.ballot, alone=False, plain=plain, mended=mended).choice) for vote, of in readers
-    )
+    read = ((vote, of.read(words, alone=False, plain=plain, mended=mended).choice) for vote, of in readers)
     return [(vote, choice) for vote, choice in read if choice]
 
 
 def _ask_in_which(found: Sequence[tuple[Vote, str]], sense: Sense) -> None:
     if not found:
         return
+    if len(found) == 1:
+        ask_before_changing(sense.ctx, *found[0])
     speech, refusal = sense.ctx.speech, Refusal("Is this your vote?", remedy=phrase("Then choose in which."))
     for vote, choice in found:
         said, question = choice_words(vote.rule, choice, speech), plain(question_words(vote.rule, speech))
@@ -167,17 +186,28 @@ def _read_ballot(words: str, vote_id: int, ctx: Context) -> Meant | None:
     vote = find_open_vote(ctx.tx, vote_id)
     if vote is None or not is_awaited(vote, ctx):
         return None
+    choice = _read_choice(words, vote, ctx)
+    return ("vote", Args.from_button(number_with_stamp(vote), choice)) if choice else None
+
+
+def _read_choice(words: str, vote: Vote, ctx: Context) -> str:
     reader = ballot_reader(ctx, vote.rule)
     if marked := _MARKED.fullmatch(words):
         letter, choice = (reader.read(part, mended=False).choice for part in marked.groups())
-        choice = choice if letter in (choice, "") else ""
-    elif _GOES_ON.search(words):  # “Yes, that is what Ana told me too” is said to the others
-        return None
-    else:
-        choice = reader.read(words, mended=False).choice
-    if not choice and vote.rule.kind is not Kind.MOTION and vote.rule.kind.ballot_form is BallotForm.ONE:
-        choice = _pick(words, [option.key for option in vote.rule.options])
-    return ("vote", Args.from_button(number_with_stamp(vote), choice)) if choice else None
+        return choice if letter in (choice, "") else ""
+    if _GOES_ON.search(words) and not ctx.request.conversation.personal:
+        return ""  # “Yes, that is what Ana told me too” is said to the others
+    read = reader.read(
+        words, mended=False, plain=ctx.request.conversation.personal and vote.rule.kind is Kind.MOTION
+    )
+    if (
+        read.choice
+        or read.unsure
+        or vote.rule.kind is Kind.MOTION
+        or vote.rule.kind.ballot_form is not BallotForm.ONE
+    ):
+        return read.choice
+    return _pick(words, [option.key for option in vote.rule.options])
 
 
 def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Meant | None:

@@ -131,6 +131,14 @@ class Line(Words):
         return text
 
     @cached_property
+    def answer(self) -> str:
+        """The same without words that only acknowledge a message, such as “ok”."""
+        text, left = self.ballot, self.vocabulary.blank_phrases("acknowledging", self.said)
+        for word in (word for word, kept in zip(self.words, left, strict=True) if kept is None):
+            text = f"{text[: word.start]}{' ' * (word.end - word.start)}{text[word.end :]}"
+        return text
+
+    @cached_property
     def groups(self) -> Sequence[Named]:
         """The groups that it names."""
         return self.find_named(self.group_names)

@@ -16,12 +16,15 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes.ballots import number_with_stamp
 from bot.domain.votes.remarks import is_discussed, shorten_comment
+from bot.facts.questions import Question
+from bot.reading.answers import read_answer, read_text_answer, recall_question
 from bot.reading.ballots import (
     ask_to_confirm,
     find_answered_vote,
     guess_choice,
     is_awaited,
     is_choice_in,
+    read_asked_ballot,
     read_ballot,
     read_comment,
     read_thread_answer,
@@ -195,9 +198,9 @@ def read_line(said: str, ctx: Context, registry: Registry) -> Meant:
     """The command and its arguments. Raises a refusal if several are equally likely."""
     sense = Sense(ctx, registry)
     line = put_deadline_last(Line(said, ctx), sense)
-    if not any(line.plain):  # only polite words
-        greets = None in line.vocabulary.blank_phrases("greeting", line.said)
-        return ("thanks" if _SAYS_SOMETHING.search(said) and not greets else "home"), Args()
+    question = recall_question(ctx)
+    if found := _read_courtesy(line, question):
+        return found
     if said.lstrip().startswith(">"):  # a quotation, as in mails
         return show_named_vote(line, sense) or ask_what_is_meant(line, sense)
     if found := read_thread_answer(said, ctx):
@@ -205,19 +208,46 @@ def read_line(said: str, ctx: Context, registry: Registry) -> Meant:
     for command, pattern in (("link", _CODE), ("receipt", _RECEIPT)):
         if code := pattern.fullmatch(said):
             return command, Args.from_button(re.sub(r"[–—]", "-", code[1]).upper())
+    return _read_sentence(said, line, question, sense)
+
+
+def _read_courtesy(line: Line, question: Question) -> Meant | None:
+    """The answer to words that are only polite, or only acknowledge a message."""
+    known, words = line.vocabulary, [*filter(None, line.plain)]
+    is_noted = line.ctx.request.conversation.personal or not line.ctx.request.answers
+    if words and not (is_noted and known.is_phrase("acknowledging", words)):
+        return None
+    if known.is_phrase("declining", line.said) and (found := read_answer(Line("no", line.ctx), question)):
+        return found
+    greets = None in known.blank_phrases("greeting", line.said)
+    return ("thanks" if _SAYS_SOMETHING.search(line.text) and not greets else "home"), Args()
+
+
+def _read_sentence(said: str, line: Line, question: Question, sense: Sense) -> Meant:
+    ctx, registry = sense.ctx, sense.registry
     ask_to_move(line, sense)
     exact = read_command(line, sense)
+    if exact and question.text and _reads_as_prose(line, exact, sense):
+        exact = None
     if len(said) > LONGEST_READ:
-        return exact or read_text(line, sense) or read_comment(line, sense) or split_command(said)
+        found = exact or read_text(line, sense) or read_text_answer(said, line, question)
+        return found or read_comment(line, sense) or split_command(said)
+    is_complete = exact and (exact[1].tokens or not registry.commands[exact[0]].params)
+    if not is_complete and (
+        found := read_answer(line, question) or read_asked_ballot(line, question.vote, ctx)
+    ):
+        return found
     if exact and not (line.is_unclear and may_be_a_question(exact, sense)):
         told = read_text(line, sense) if not any(map(line.is_quoted, range(len(line.words)))) else None
         return told if told and told[0] == exact[0] else exact  # “poll in Training: …”
-    if found := (read_attendance(line, sense) or read_wrong_value(line, sense) or read_question(line, sense)):
-        return found
+    mistaken = read_attendance(line, sense) or read_wrong_value(line, sense) or read_question(line, sense)
+    if mistaken and not question.text:
+        return mistaken
     # Spelling mistakes are corrected only if the words make no sense as they are.
     lines = (line, Line(line.text, ctx, mended=True))
     ways = [(way, one) for one in lines for way in SURELY]
     found = next((meant for way, one in ways if (meant := way(one, sense))), None)
+    found = found or read_text_answer(said, line, question) or mistaken
     if found := found or read_comment(Line(said, ctx), sense) or exact:
         return found
     if refused := read_refusable(line, sense):
@@ -228,6 +258,13 @@ def read_line(said: str, ctx: Context, registry: Registry) -> Meant:
     return next((meant for way, one in unsure if (meant := way(one, sense))), None) or ask_what_is_meant(
         line, sense
     )
+
+
+def _reads_as_prose(line: Line, meant: Meant, sense: Sense) -> bool:
+    """Whether a sentence only begins like a command with a text: “Note that the course is full”."""
+    is_quoted = any(map(meant[1].is_quoted, range(len(meant[1].tokens))))
+    is_sentence = line.text[:1].isupper() and len(meant[1].tokens) > 2 and not is_quoted
+    return is_sentence and meant[0] != "update" and _has_text(sense.registry.commands[meant[0]])
 
 
 def ask_what_is_meant(line: Line, sense: Sense) -> Meant:

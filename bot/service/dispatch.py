@@ -14,8 +14,10 @@ from typing import TypeVar
 from bot.commands.access import Asker, find_actor
 from bot.commands.context import Command, Context
 from bot.commands.registry import Registry
+from bot.domain.people.people import Identity, Platform
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import replace_ids
+from bot.facts.questions import Question, find_question
 from bot.people.identities import identify_sender
 from bot.phrases import Speech, Speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
@@ -31,6 +33,9 @@ PATIENCE = 20.0
 """Seconds to wait for the database. After that the reader gets an answer, and the work may still be done.
 
 The store refuses work that could not begin in eight, so that what began has at least twelve."""
+
+NOTING = 1.0
+"""Seconds that an answer waits until its question is stored."""
 
 T = TypeVar("T")
 
@@ -82,9 +87,11 @@ class Dispatcher:
     async def __call__(self, request: Request) -> Reply:
         """The answer; raises `Busy`, and `NotForUs` if nobody asked. A refusal changes nothing."""
         try:
+            is_typed = bool(request.args.line) and request.conversation.personal
             if not self._is_plain(request):
                 understood = await self._understand(request)
                 if isinstance(understood, Outcome):
+                    await self._note_question(request, understood.reply)
                     return _to_whom_asked(request, understood.reply)
                 request = understood
             command, args = self.registry.resolve(request.command or "home", request.args)
@@ -92,7 +99,9 @@ class Dispatcher:
                 request = replace(request, args=args)
             if command and command.lists and not (args.pressed or args.tokens or args.fields):
                 command = self.registry.commands[command.lists]
-            return _to_whom_asked(request, await self._answer(request, command))
+            reply = await self._answer(request, command)
+            # Typed words may press a button, but have no message that its answer could replace.
+            return _to_whom_asked(request, replace(reply, replaces=False) if is_typed else reply)
         except Overloaded as error:
             raise Busy from error
         except NotForUs:
@@ -135,6 +144,8 @@ class Dispatcher:
 
     def _interpret(self, tx: Transaction, request: Request, *, snapshot: bool) -> Request | Outcome:
         context = self._context(tx, request, self.registry.commands["home"], snapshot=snapshot)
+        if request.args.line and (answer := tx.requests.get_answer(context.request_key)):
+            return Outcome(decode_reply(answer))  # sent again, the same words would answer the next question
         try:
             line = request.args.line or " ".join((request.command, *request.args.tokens))
             command, args = read_line(line, context, self.registry)
@@ -172,6 +183,8 @@ class Dispatcher:
             except TimeoutError as error:
                 raise Busy from error
             if isinstance(looked, Outcome):
+                if command is None or command.name != "thanks":  # the question before it stays open
+                    await self._note_question(request, looked.reply)
                 return looked.reply
         try:
             async with asyncio.timeout(PATIENCE):
@@ -183,7 +196,26 @@ class Dispatcher:
             raise CommitUnknown("the database took too long") from error
         if outcome.stands:
             self.wake()
+        else:
+            await self._note_question(request, outcome.reply)
         return outcome.reply
+
+    async def _note_question(self, request: Request, reply: Reply) -> None:
+        """Stores the question of an answer that has written nothing else."""
+        if not _is_private_message(request):
+            return
+        question = find_question(reply).dump()
+
+        def find_outdated(tx: Transaction) -> Identity | None:
+            identity = tx.people.get_identity(request.identity)
+            return identity if identity and tx.questions.get(identity) != question else None
+
+        try:
+            async with asyncio.timeout(NOTING):
+                if identity := await self.store.read(find_outdated):
+                    await self.store.run(lambda tx: tx.questions.put(identity, question))
+        except Exception:  # the reader gets the answer anyway
+            log.warning("the last question was not stored", exc_info=True)
 
     async def _look_up(self, request: Request, command: Command | None) -> object:
         """The `Outcome` from a snapshot. If something must be written, what the command has prepared for it.
@@ -246,6 +278,9 @@ class Dispatcher:
             return Outcome(question, stands=False)
         if outcome.stands and not command.repeatable and not context.secret:
             tx.requests.store_answer(key, encode_reply(outcome.reply))
+        if outcome.stands and _is_private_message(request):
+            asked = Question() if context.secret else find_question(outcome.reply)
+            tx.questions.put(context.identity, asked.dump())
         return outcome
 
     def _fill(self, ctx: Context) -> Outcome | None:
@@ -284,6 +319,12 @@ def _answer_key(ctx: Context) -> str:
         return ctx.request_key
     said = json.dumps((request.command, sorted(request.args.fields.items())))
     return f"{ctx.identity.id}:{request.form}:{hashlib.sha256(said.encode()).hexdigest()[:24]}"
+
+
+def _is_private_message(request: Request) -> bool:
+    """Whether the answer continues a private conversation. Looking at a page does not."""
+    is_page = request.identity.platform is Platform.WEB and not request.args.line and not request.args.pressed
+    return request.conversation.personal and not (request.unasked or is_page or request.in_chat is False)
 
 
 def _name_for_log(request: Request) -> str:

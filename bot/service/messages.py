@@ -11,6 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.prompts import REWRITTEN, build_mail_address, find_private_address, replan_prompts
+from bot.facts.questions import find_question
 from bot.people.commands import mail
 from bot.phrases import Speeches
 from bot.ports import Address, Gone, Spoilt, Transaction
@@ -19,6 +20,7 @@ from bot.ports.outgoing import Delivery, Slot
 from bot.prompts import kinds
 from bot.prompts.cards import reminders as gathering
 from bot.prompts.planning import find_delivery_time
+from bot.requests import Reply
 from bot.sending import Parcel
 from bot.service import erasure
 from bot.service import notices as showing
@@ -238,6 +240,9 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
             tx.deliveries.mark_sent(delivery, member_id, reference, address.connection)
             if delivery.prompt.kind in REQUESTS:
                 check_sent_request(tx, delivery.prompt)
+        is_new = sent[0].prompt.kind != REWRITTEN.name and address.connection != BY_MAIL
+        if identity := tx.people.get_identity(address.person) if is_new and address.person else None:
+            tx.questions.put(identity, find_question(Reply(card)).dump())
 
     def again(tx: Transaction, at: datetime, tried: bool) -> None:
         for delivery in sent:

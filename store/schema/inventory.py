@@ -128,6 +128,8 @@ HOLDINGS: Mapping[str, Holding] = {
     "deliveries": _erased_with_member(
         Kept.MESSAGES, codes="key kind unit state reference reason platform tenant"
     ),
+    "questions": _erased_with_member(Kept.MESSAGES, words="question"),
+    "enquiries": Holding(Kept.MESSAGES, own="text reply"),
     "slots": Holding(codes="key reference parked"),
     "timers": Holding(codes="key kind"),
     "senders": Holding(codes="platform tenant owner trouble"),

@@ -101,3 +101,24 @@ senders = table(
 
 `cut_since` is set if the platform accepts no messages until somebody repairs the connection.
 """
+
+questions = table(
+    "questions",
+    Column("identity_id", Id, ForeignKey("identities.id"), primary_key=True, autoincrement=False),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
+    words("question"),
+    instant("at"),
+)
+"""What the latest private message to an account asks; see `bot.facts.questions`."""
+
+enquiries = table(
+    "enquiries",
+    number(),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
+    words("text"),
+    instant("at"),
+    words("reply"),
+    Column("replied_by", Id, ForeignKey("members.id"), index=True),
+    told=True,
+)
+"""What people write to the secretariat, and its reply."""

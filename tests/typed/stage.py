@@ -86,41 +86,47 @@ class Remembering(Dispatcher):
         return self.answers[key]
 
 
+def prepare_office(folder: Path) -> Office:
+    """A community with five open votes and a meeting."""
+    office = Office(folder)
+    for name in PEOPLE[:3]:
+        office.member(name, *(["secretary"] if name == "secretary" else []))
+    office.do(_add_people)
+    office.says("secretary", "delegate “Blue Ridge Relief” delegate")
+    for rest in VOTES:
+        office.says("secretary", f"motion training {rest}")
+    for number in range(1, len(VOTES) + 1):
+        office.says("secretary", f"open {number}")
+    office.says("secretary", "meeting new “Global meeting” date 2026-10-05")
+    for name in PEOPLE:  # somebody's first line takes a second transaction
+        office.says(name, "me")
+    return office
+
+
+def _add_people(tx: Transaction) -> None:
+    groups = {group.slug: group.id for group in tx.groups.all()}
+    home = Office.home(tx)
+    people = {name: tx.people.find_by_name(name)[0].id for name in PEOPLE[:3]}
+    for name, role in (
+        ("delegate", Role.REPRESENTATIVE),
+        ("lead", Role.REPRESENTATIVE),
+        ("lead", Role.LEAD),
+    ):
+        tx.groups.join(groups["training"], people[name], home.id, role, founder=True)
+    ana = tx.people.add("Ana Reyes", "en", "UTC")
+    tx.people.set(ana.id, mail="ana@example.org", organisation_id=home.id)
+    newcomer = tx.people.add("newcomer", "en", "UTC")
+    tx.people.introduce(IdentityKey(Platform.WEB, "web", "newcomer"), newcomer.id, Hints())
+
+
 class Stage:
     """People who type to the bot. Each line starts from the same state."""
 
     def __init__(self, folder: Path) -> None:
-        self.office = Office(folder)
-        office = self.office
-        for name in PEOPLE[:3]:
-            office.member(name, *(["secretary"] if name == "secretary" else []))
-        office.do(self._settled)
-        office.says("secretary", "delegate “Blue Ridge Relief” delegate")
-        for rest in VOTES:
-            office.says("secretary", f"motion training {rest}")
-        for number in range(1, len(VOTES) + 1):
-            office.says("secretary", f"open {number}")
-        office.says("secretary", "meeting new “Global meeting” date 2026-10-05")
-        for name in PEOPLE:  # somebody's first line takes a second transaction
-            office.says(name, "me")
+        self.office = office = prepare_office(folder)
         given = {one.name: getattr(office._dispatch, one.name) for one in fields(office._dispatch)}
         self._dispatch = Remembering(**{**given, "store": Undoing(office.store)})
         office._dispatch = self._dispatch
-
-    def _settled(self, tx: Transaction) -> None:
-        groups = {group.slug: group.id for group in tx.groups.all()}
-        home = self.office.home(tx)
-        people = {name: tx.people.find_by_name(name)[0].id for name in PEOPLE[:3]}
-        for name, role in (
-            ("delegate", Role.REPRESENTATIVE),
-            ("lead", Role.REPRESENTATIVE),
-            ("lead", Role.LEAD),
-        ):
-            tx.groups.join(groups["training"], people[name], home.id, role, founder=True)
-        ana = tx.people.add("Ana Reyes", "en", "UTC")
-        tx.people.set(ana.id, mail="ana@example.org", organisation_id=home.id)
-        newcomer = tx.people.add("newcomer", "en", "UTC")
-        tx.people.introduce(IdentityKey(Platform.WEB, "web", "newcomer"), newcomer.id, Hints())
 
     def types(self, who: str, line: str) -> Answer:
         """Types a line and returns the answer."""

@@ -17,6 +17,7 @@ def upgrade() -> None:
     """Each subject has its own step."""
     _add_joining()
     _add_calls()
+    _add_typing()
     _add_meetings()
     _add_reports()
     _count_updates_as_reports()
@@ -172,3 +173,31 @@ def _count_updates_as_reports() -> None:
     now = max(at or 0 for at in database.execute(sa.text(LAST_RUN)).scalars())
     database.execute(sa.text(FOR_PAST_MEETINGS), {"now": now})
     database.execute(sa.text(BY_LEADS), {"since": now - EIGHT_WEEKS})
+
+
+def _add_typing() -> None:
+    op.create_table(
+        "questions",
+        sa.Column("identity_id", big, sa.ForeignKey("identities.id"), primary_key=True, autoincrement=False),
+        sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
+        sa.Column("question", sa.Text, nullable=False),
+        sa.Column("at", big, nullable=False),
+        sqlite_strict=True,
+    )
+    op.create_table(
+        "enquiries",
+        sa.Column("id", big, primary_key=True),
+        sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
+        sa.Column("text", sa.Text, nullable=False),
+        sa.Column("at", big, nullable=False),
+        sa.Column("reply", sa.Text, nullable=False),
+        sa.Column("replied_by", big, sa.ForeignKey("members.id")),
+        sqlite_strict=True,
+        sqlite_autoincrement=True,
+    )
+    for table, column in (
+        ("questions", "member_id"),
+        ("enquiries", "member_id"),
+        ("enquiries", "replied_by"),
+    ):
+        op.create_index(f"ix_{table}_{column}", table, [column])

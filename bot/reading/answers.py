@@ -1,0 +1,84 @@
+"""Reads typed words as the answer to the last question, or to the message that they reply to."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bot.commands.context import Context
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.words import split_texts
+from bot.facts.questions import Question, find_question, load_question
+from bot.prompts.kinds import render_prompt
+from bot.reading.line import Line
+from bot.reading.sense import Meant
+from bot.requests import Args, Reply
+from bot.views import Button
+from bot.votes.options import motion_reader
+
+
+def recall_question(ctx: Context) -> Question:
+    """What the words may answer. A reply to an unknown message can only be a text, which is shown first."""
+    if not ctx.request.conversation.personal:
+        return Question()
+    latest = load_question(ctx.tx.questions.get(ctx.identity))
+    if not ctx.request.answers:
+        return latest
+    message = ctx.tx.deliveries.find_message(ctx.request.answers, ctx.member.id)
+    if message is None:
+        return Question(latest.buttons, text=latest.text)
+    cards = (render_prompt(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url) for prompt in message.prompts)
+    asked = {find_question(Reply(card)) for card in cards if card}
+    return asked.pop() if len(asked) == 1 else Question()
+
+
+def read_answer(line: Line, question: Question) -> Meant | None:
+    """The button whose label, or whose yes or no, is all that the line says."""
+    ctx, words = line.ctx, tuple(filter(None, line.plain))
+    if line.text.endswith("?") or len(line.words) > len(words) + 4:
+        return None
+    spellings = {words, split_texts(line.text)}
+    if ctx.speech.vocabulary.is_phrase("nothing", words) and question.text and len(question.no) == 1:
+        return _press(question.no)
+    named = [button for button in question.buttons if not spellings.isdisjoint(_list_names(button, ctx))]
+    if len({(button.command, button.args) for button in named}) == 1:
+        return _press(named[:1])
+    choice = "" if line.votes else motion_reader(ctx).read(line.answer, plain=True, mended=False).choice
+    if question.vote or line.numbers or choice not in ("yes", "no"):
+        return None
+    if choice == "no" and not question.no and (question.yes or question.form):
+        raise Refusal("All right. Nothing changed.")
+    if choice == "yes" and question.form:
+        return question.form.command, Args.from_form(dict(question.form.args))
+    return _press(question.yes if choice == "yes" else question.no)
+
+
+def _list_names(button: Button, ctx: Context) -> set[tuple[str, ...]]:
+    """Its label, and for a way to attend also “remote” or “in person”."""
+    ways = (
+        ctx.list_spellings("attendance", button.args[1])
+        if button.command == "attend" and button.args[1:]
+        else ()
+    )
+    return {split_texts(name) for name in (button.label, *ways)} - {("no",), ("in",)}
+
+
+def _press(buttons: Sequence[Button]) -> Meant | None:
+    if len(buttons) < 2:
+        return (buttons[0].command, Args.from_button(*buttons[0].args)) if buttons else None
+    if len(buttons) == 2:
+        refusal = Refusal("{one} or {other}?", one=buttons[0].label, other=buttons[1].label.lower())
+    else:
+        refusal = Refusal("Which do you mean?")
+    for button in buttons:
+        refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
+    raise refusal
+
+
+def read_text_answer(said: str, line: Line, question: Question) -> Meant | None:
+    """Any statement, if the question asks for a text."""
+    asked = question.text
+    if asked is None or (len(line.words) < 12 and line.text.endswith("?")):
+        return None
+    if len([*filter(None, line.plain)]) < 2:
+        return None
+    return asked.command, Args.from_form({**dict(asked.args), asked.field: said})

@@ -1,0 +1,40 @@
+"""What the latest private message to each account asks."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy import Insert, Select, bindparam, select
+
+from bot.domain.people.people import Identity
+from store.engine.queries import upsert
+from store.engine.subject import Subject
+from store.schema.outgoing import questions
+
+
+class Questions(Subject):
+    def get(self, identity: Identity) -> str:
+        row = self._sql.row(_question, identity=identity.id, member=identity.member_id)
+        return "" if row is None else row.question
+
+    def put(self, identity: Identity, question: str) -> None:
+        self._sql.run(
+            _put, identity=identity.id, member=identity.member_id, asked=question, now=self._sql.now
+        )
+
+
+def _question() -> Select[Any]:
+    return select(questions.c.question).where(
+        questions.c.identity_id == bindparam("identity"), questions.c.member_id == bindparam("member")
+    )
+
+
+def _put() -> Insert:
+    return upsert(
+        questions,
+        ["identity_id"],
+        identity_id=bindparam("identity"),
+        member_id=bindparam("member"),
+        question=bindparam("asked"),
+        at=bindparam("now"),
+    )
