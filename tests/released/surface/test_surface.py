@@ -53,6 +53,8 @@ def today(version: str, released: Tree, tmp_path_factory: pytest.TempPathFactory
 
 _DAYS = re.compile(r"\b(\d+)j\b")
 """French days, which are read as “5d”"""
+_ZONES = re.compile(r" › TZ[A-Z]+$")
+"""Calendar files have the same instants in UTC, and so define no zones."""
 
 
 def expect(version: str, before: Any, now: Any) -> None:
@@ -90,7 +92,9 @@ def spelt(words: Tree) -> Tree:
 
 @pytest.mark.parametrize("subject", SUBJECTS)
 def test_nothing_that_was_released_is_lost(subject: str, version: str, released: Tree, today: Tree) -> None:
-    expect(version, released[subject], today[subject])
+    gone = "\n".join(line for line in lost(released[subject], today[subject]) if not _ZONES.search(line))
+
+    assert not gone, f"understood in {version}, and not today:\n{gone}"
 
 
 def test_a_program_asks_for_nothing_that_it_did_without(version: str, released: Tree, today: Tree) -> None:
