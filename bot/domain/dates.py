@@ -36,6 +36,7 @@ _UNKNOWN_ZONE = re.compile(r"\W*[A-Z]{2,4}T\b")
 _WORD_AS_ZONE = re.compile(r"((?:\dh|[:h]\d\d|(?i:[ap]\.? ?m\.?)|noon|.(?=\W+\w\w\W*$))[\s,(]+)(AT|LA)\b")
 """In capitals after an hour, these small words are Atlantic Time and Los Angeles."""
 _REMARK = re.compile(r"[,;.]\s|\s[-–—]\s|\s\(")
+_NEGATIVE = re.compile(r"(?:^|\s)[-−–]\s?\d")
 _LAST_OF_NIGHT = 4
 _MORNING = 7
 """Up to this number, an hour can be in the afternoon."""
@@ -50,17 +51,23 @@ _JUST_PAST = timedelta(weeks=2)
 
 
 def find_dates(
-    words: str, now: datetime, zone: str, vocabulary: Vocabulary, zones_of: ZonesOf = lambda _: ()
+    words: str,
+    now: datetime,
+    zone: str,
+    vocabulary: Vocabulary,
+    zones_of: ZonesOf = lambda _: (),
+    planned: datetime | None = None,
 ) -> tuple[str, ...]:
     """The dates that `words` can mean to somebody in `zone`, the most likely first. Empty if there is none.
 
     A remark may follow: “Friday, my alternate steps in”. `zones_of` finds the zones of countries.
+    If the words move something that is `planned`, an hour keeps its day, and a length counts from it.
     """
     words, *again = _AGAIN.split(_without_thanks(words, vocabulary))
-    found, remark = _meanings(words, now, zone, vocabulary, zones_of), _REMARK.search(words)
+    found, remark = _meanings(words, now, zone, vocabulary, zones_of, planned), _REMARK.search(words)
     if found and again:
         lines = [f"{found[0][:10]} {hour.rstrip(' )')}" for hour in again]
-        others = [_meanings(line, now, zone, vocabulary, zones_of) for line in lines]
+        others = [_meanings(line, now, zone, vocabulary, zones_of, planned) for line in lines]
         every = [*found, *chain(*others)]
         hours = {instant(one, datetime.min.replace(tzinfo=UTC), zone).time() for one in every}
         is_same = len(hours) == 1 and all(len(one) == 1 for one in others)
@@ -68,15 +75,18 @@ def find_dates(
     if found or remark is None or not _is_aside(words[remark.end() :], vocabulary):
         return found
     words, aside = words[: remark.start()], words[remark.end() :]
-    found, name = _meanings(words, now, zone, vocabulary, zones_of), _find_clock_name(aside, vocabulary)
+    found, name = (
+        _meanings(words, now, zone, vocabulary, zones_of, planned),
+        _find_clock_name(aside, vocabulary),
+    )
     has_hour = any(one[-3:-2] == ":" for one in found)
     if name and (has_hour or any(map(_ISO.fullmatch, found))):
         places = zones_beside(name, zone, zones_of, now)
         if places or all(word[0].isupper() for word in name.split()):  # “Bonn time”, but not “study time”
-            return _read_at(words, places, now, zone, vocabulary)
+            return _read_at(words, places, now, zone, vocabulary, planned)
     is_reason = not vocabulary.words("no place").isdisjoint(split_texts(aside)[:2])
     places = _find_places(aside, now, zone, zones_of) if has_hour and not is_reason else ()
-    return (*_read_at(words, [one for one in places if one != zone], now, zone, vocabulary), *found)
+    return (*_read_at(words, [one for one in places if one != zone], now, zone, vocabulary, planned), *found)
 
 
 def _find_clock_name(remark: str, vocabulary: Vocabulary) -> str:
@@ -122,21 +132,28 @@ def _is_aside(remark: str, vocabulary: Vocabulary) -> bool:
 
 
 def _meanings(
-    words: str, now: datetime, zone: str, vocabulary: Vocabulary, zones_of: ZonesOf
+    words: str, now: datetime, zone: str, vocabulary: Vocabulary, zones_of: ZonesOf, planned: datetime | None
 ) -> tuple[str, ...]:
     line, places = _apart_from_zone(words, now, zone, vocabulary, zones_of)
-    return _read_at(line, places or ("",), now, zone, vocabulary)
+    return _read_at(line, places or ("",), now, zone, vocabulary, planned)
 
 
 def _read_at(
-    line: str, places: Sequence[str], now: datetime, zone: str, vocabulary: Vocabulary
+    line: str,
+    places: Sequence[str],
+    now: datetime,
+    zone: str,
+    vocabulary: Vocabulary,
+    planned: datetime | None,
 ) -> tuple[str, ...]:
     """The dates that a line means by the clocks of each place. "" is the speaker's own."""
     line, found = _in_24_hours(line, vocabulary), []
     for place in places:
         named = place and (is_known(place) or offset(place) is not None)
-        there = now.astimezone(clocks(place if named else zone)).replace(tzinfo=None)
-        reading = _Reading(line, wall(now, zone), there, vocabulary, bool(place))
+        clock = clocks(place if named else zone)
+        there = now.astimezone(clock).replace(tzinfo=None)
+        moved = planned.astimezone(clock).date() if planned else None
+        reading = _Reading(line, wall(now, zone), there, vocabulary, bool(place), moved)
         found += [f"{one} {place}".strip() if one[0].isdecimal() else one for one in reading.meanings()]
     return tuple(dict.fromkeys(found))
 
@@ -259,6 +276,8 @@ class _Reading:
     vocabulary: Vocabulary
     has_place: bool = False
     """whether a place was named after the hour"""
+    moved: date | None = None
+    """the day of something that the line moves"""
     days: list[date] = field(default_factory=list)
     weekdays: list[date] = field(default_factory=list)
     """the days that the name of a weekday can mean"""
@@ -299,11 +318,15 @@ class _Reading:
             return ()
         if self.lasts:
             number, unit = self.lasts
-            if self._has_day or (self.clocks and (self.moves or not _HOUR < unit < _MONTH)):
+            start = self.moved if self.moves else self.now.date()
+            if self._has_day or (self.clocks and not (start and _HOUR < unit < _MONTH)):
                 return ()
-            if not self.clocks:
+            number *= -1 if self._is_earlier else 1
+            if not (start and self.clocks):
                 return (f"{'by' if self.moves else 'in'} {number}{_LETTERS[unit]}",)
-            self._in_days(number * _MINUTES[unit] // _MINUTES[_DAY])
+            self.days = [start + timedelta(minutes=number * _MINUTES[unit])]
+        if self.moved and self.clocks and not self._has_day:
+            self.days = [self.moved]
         if not self._has_day:
             today = [datetime.combine(self.there.date(), time()) + clock for clock in self.clocks]
             return [f"{at + timedelta(days=at <= self.there):%Y-%m-%d %H:%M}" for at in today]
@@ -335,6 +358,12 @@ class _Reading:
     @property
     def _has_day(self) -> bool:
         return bool(self.days or self.weekdays)
+
+    @property
+    def _is_earlier(self) -> bool:
+        """Whether something is moved to an earlier time: “a week earlier”, “-1 week”."""
+        has_word = not self.vocabulary.words("earlier").isdisjoint(self.texts)
+        return bool(self.moved) and self.moves and (has_word or bool(_NEGATIVE.search(self.line)))
 
     def _compare_with_weekday(self) -> Sequence[date]:
         """The days that fit the weekday. If none does, either may be the mistake: “Friday, 5 September”."""
@@ -369,6 +398,8 @@ class _Reading:
         unit = self.vocabulary.find_number("units", text)
         if unit and self._text(-1) in self.vocabulary.words("single"):
             return self._lasts(1, unit, 1)
+        if self.moved and text in self.vocabulary.words("earlier") and not self._is_around(text):
+            return int(not self.clocks or bool(self.lasts))
         around = self.vocabulary.values.get("around", {})
         if text in self.vocabulary.words("next") and self._text(-1) in self.vocabulary.words("at"):
             return int(self.at + 1 < len(self.texts))  # “after next Friday”, but not “Friday after next”
@@ -447,7 +478,7 @@ class _Reading:
             has_unit = self._between(2) or self.vocabulary.find_number("units", self._text(3))
             minutes = None if has_unit else self._figure(2)
         if minutes is not None:
-            if not self._has_day and (WITHIN & {self._text(-1), self._text(-2)} or self._moves(taken)):
+            if not self._has_day and (WITHIN & {self._text(-1), self._text(-2)} or self._says_moving(taken)):
                 return self._lasts(60 * number + minutes, _MINUTE, taken)
             taken += self.vocabulary.find_number("units", self._text(taken)) == _HOUR  # 17:00h
             self._clock(number, minutes, taken)
@@ -494,7 +525,8 @@ class _Reading:
     def _lasts(self, number: int, unit: int, taken: int) -> int:
         """Reads a length of time, perhaps the next part of one: “1 hour 30 minutes”."""
         is_negative = self.line[: self.words[self.at].start].endswith(("-", "−"))
-        if is_negative or self.texts[self.at + taken :] in ([w] for w in self.vocabulary.words("earlier")):
+        is_before = self.texts[self.at + taken :] in ([w] for w in self.vocabulary.words("earlier"))
+        if (is_negative or is_before) and not (self.moved and self._moves(taken)):
             return 0
         if unit == _MONTH and not self._moves(taken) and len(self.texts) > 2:
             self.days = [add_months(self.now.date(), number)]
@@ -508,11 +540,17 @@ class _Reading:
         return taken
 
     def _moves(self, taken: int) -> bool:
-        """Whether something is moved by this length: “by 2 days”, “2 days later”."""
+        """Whether this length counts from a date that is moved, and not from now."""
+        return self._says_moving(taken) or (bool(self.moved) and WITHIN.isdisjoint(self.texts[: self.at]))
+
+    def _says_moving(self, taken: int) -> bool:
+        """Whether words around a length say so: “by 2 days”, “2 days later”."""
         moving, single = self.vocabulary.words("moving"), self.vocabulary.words("single")
         before = {*self.texts[: self.at]} - single
-        is_later = WITHIN.isdisjoint(before) and not moving.isdisjoint(self.texts[self.at + taken :])
-        return (bool(before) and before <= moving) or is_later
+        after = moving | self.vocabulary.words("earlier") if self.moved else moving
+        is_later = WITHIN.isdisjoint(before) and not after.isdisjoint(self.texts[self.at + taken :])
+        is_signed = bool(self.moved) and self.line[: self.words[self.at].start].strip() in ("+", "-", "−")
+        return (bool(before) and before <= moving) or is_later or is_signed
 
     def _end_of(self, months: int) -> None:
         """The last day of this month, or of a later one."""
@@ -529,6 +567,9 @@ class _Reading:
         this_week = coming.isocalendar()[:2] == self.now.date().isocalendar()[:2]
         both = coming == self.now.date() or (unsure and this_week)
         self.weekdays = [coming, coming + timedelta(weeks=1)] if both else [coming]
+        if self.moved and self.moved - coming > timedelta(days=3):  # or the day of the week that is planned
+            planned = self.moved + timedelta(days=coming.weekday() - self.moved.weekday())
+            self.weekdays = [*dict.fromkeys((planned, *self.weekdays))]
 
     def _hour(self, hour: int) -> None:
         """“Friday midnight” can be the beginning or the end of Friday."""

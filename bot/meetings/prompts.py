@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.facts import meetings as facts
 from bot.facts.prompts import Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
-from bot.meetings.cards import decisions, meetings, missing, notes
+from bot.meetings.cards import changes, decisions, meetings, missing, notes
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -74,6 +74,8 @@ ACTION_DUE = Planned(
 MEETING_MOVED = PromptKind("meeting-moved", meetings.render_moved, waits=True)
 MEETING_DROPPED = PromptKind("meeting-dropped", meetings.render_dropped, waits=True)
 SIGNED_OFF = PromptKind("signed-off", meetings.render_signed_off)
+SESSION_CHANGED = PromptKind("session-changed", linked=changes.render_session_change, waits=True)
+LINK_CHANGED = PromptKind("link-changed", changes.render_new_link, waits=True)
 OPEN_AT_MOVE = PromptKind("open-at-move", meetings.render_open_at_move)
 
 NOTE = PromptKind("note", notes.render_next_step)
@@ -81,5 +83,5 @@ NOTE_CORRECTED = PromptKind("note-corrected", linked=notes.render_corrected)
 
 KINDS: tuple[PromptKind, ...] = (
     REGISTRATION, MISSING, ACTION_GIVEN, ACTION_DUE, MEETING_MOVED, MEETING_DROPPED, OPEN_AT_MOVE, NOTE,
-    NOTE_CORRECTED, SIGNED_OFF,
+    NOTE_CORRECTED, SIGNED_OFF, SESSION_CHANGED, LINK_CHANGED,
 )  # fmt: skip

@@ -135,6 +135,10 @@ class World:
         self.tx.meetings.register(self.meeting.id, self.home.id, Attendance.NO, self.ben.id)
         return self.meeting.id
 
+    def link(self) -> int:
+        self.tx.meetings.set_link(self.meeting.id, "https://meet.test/1")
+        return self.meeting.id
+
     def dropped(self) -> int:
         self.tx.meetings.drop(self.meeting.id)
         return self.meeting.id
@@ -231,6 +235,8 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "missing": lambda w: w.meeting.id,
     "signed-off": World.sign_off,
     "meeting-moved": World.move,
+    "session-changed": lambda w: (w.tx.meetings.sessions(w.meeting.id)[0].id, w.tx.now.isoformat()),
+    "link-changed": World.link,
     "meeting-dropped": World.dropped,
     "open-at-move": lambda w: (w.vote(VoteState.OPEN), w.move())[1],
     "note": World.note,

@@ -90,9 +90,9 @@ def test_what_cannot_be_undone_asks_even_if_it_is_typed_in_full(concerned: Offic
 
 
 def test_what_is_typed_in_full_and_can_be_undone_is_done_at_once(concerned: Office) -> None:
-    concerned.says("clerk", "meeting 1 date 2026-12-01")
+    concerned.says("clerk", "meeting 1 link https://example.org/room")
 
-    assert _told(concerned) == 2
+    assert concerned.do(lambda tx: [d.prompt.kind for d in claimed(tx)]).count("link-changed") == 2
 
 
 def test_a_form_of_an_earlier_version_is_done_at_once(concerned: Office) -> None:
@@ -102,6 +102,9 @@ def test_a_form_of_an_earlier_version_is_done_at_once(concerned: Office) -> None
 
 
 def test_what_tells_nobody_is_done_at_once(concerned: Office) -> None:
+    for name in ("ana", "ben"):
+        concerned.says(name, "attend 1 no")
+
     reply = _fills(concerned, "link", "https://example.org/room")
 
     assert not isinstance(reply.view, Form)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
+from tests.scenarios.people import sure
 from tests.scenarios.town import Town
 
 BEFORE_THE_CHANGE = datetime(2027, 10, 26, 9, tzinfo=UTC)
@@ -36,6 +37,8 @@ def test_a_vote_extended_by_days_closes_at_the_same_hour_after_a_change_of_clock
     stage.later(days=(BEFORE_THE_CHANGE - stage.now) / timedelta(days=1))
     vote = stage.opens("training", "Over the change of the clocks?", closes="2027-10-29 17:00")
 
-    answer = stage.secretary.says(f"extend {vote} by 3 days because Friday is a holiday")
+    answer = sure(
+        stage.secretary, stage.secretary.says(f"extend {vote} by 3 days because Friday is a holiday")
+    )
 
     assert "2027-11-01 17:00" in answer, answer

@@ -24,7 +24,8 @@ def _meeting(stage: Town) -> str:
 def _moves(stage: Town, meeting: str, days: int) -> str:
     """Lets the secretary move the meeting and returns the answer."""
     begins = datetime.now(UTC) + timedelta(days=stage.days + days)
-    return stage.secretary.says(f"meeting {meeting} date {begins:%Y-%m-%d} 12:00 UTC")
+    clerk = stage.secretary
+    return sure(clerk, clerk.says(f"meeting {meeting} date {begins:%Y-%m-%d} 12:00 UTC"))
 
 
 def _shown(person: Person, command: str, label: str, following: str) -> str:

@@ -65,7 +65,9 @@ def test_everybody_else_on_the_roll_is_told_once_with_the_reason(timely: Timely,
     timely.do(lambda tx: tx.organisations.delegate(timely.home(tx).id, ben.id, Rank.ALTERNATE, None))
     timely.told("ben")
 
-    timely.says("ana", EXTENSION)
+    assert "Nothing is sent yet" in timely.says("ana", EXTENSION)
+    assert running.close(timely) == closes
+    timely.confirms("ana", EXTENSION)
 
     told = timely.told("ben")
     assert f"It now closes {running.read(closes + 2 * DAY)}" in told
@@ -156,6 +158,7 @@ def test_a_form_shows_first_who_is_told_of_the_later_close(timely: Timely) -> No
         ("two weeks", timedelta(days=14)),
         ("2 days and 3 hours", timedelta(days=2, hours=3)),
         ("by 1 day and 2 hours", timedelta(days=1, hours=2)),
+        ("+1 week", timedelta(days=7)),
         ("by 1h30", timedelta(minutes=90)),
     ],
 )

@@ -7,6 +7,7 @@ from dataclasses import replace
 from bot.commands.context import Context, Param, Takes
 from bot.commands.params import EVERYTHING, GROUP, VOTE, find_language
 from bot.commands.registry import Router
+from bot.commands.values import read_move
 from bot.domain.community import Names
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Body, Kind
@@ -127,7 +128,7 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
         motions.RULES,
         Param("seats", Takes.WORD, "How many win", optional=True, after="seats"),
         motions.CLOSES,
-        *PARAMS,
+        *(replace(param, moves=param.takes is Takes.MOMENT) for param in PARAMS),
     ),
     title="Change a draft",
 )
@@ -144,6 +145,8 @@ def redraft(ctx: Context) -> Reply:
     ctx.values = {"profile": vote.rule.profile, "group": group, **stays, **ctx.values}
     profile = motions.find_profile(ctx, group)
     ctx.authorise(MAY_DRAFT[profile.body], Target(group_id=group.id))
+    if "closes" in ctx.said:
+        ctx.values["closes"] = read_move(ctx, "closes", vote.closes_at, ctx.member.zone)
     if is_by(ctx.text("closes")):
         later = shift(ctx.text("closes"), vote.closes_at, ctx.now, ctx.member.zone)
         ctx.values["closes"] = write_moment(later, ctx.member.zone)

@@ -80,7 +80,7 @@ class Years(Harbour):
         if self.random.random() < 0.3:
             self.fills(letters[0], "recuse", {"vote": str(vote.id)})
         if self.random.random() < 0.3:
-            self.says("clerk", f"extend {vote.id} by 2 days because Some are travelling.")
+            self.confirms("clerk", f"extend {vote.id} by 2 days because Some are travelling.")
 
     def choice(self, vote: Vote) -> str:
         """A ballot as people could type it."""
