@@ -1,4 +1,4 @@
-"""Stores the answers to submitted forms, so that each has a page of its own.
+"""Stores the answers to submitted forms, which appear above the page of the form or on a page of their own.
 
 People can reload that page without sending the form again. The answer is encrypted with a key that is part of
 the page's address, and only the browser that sent the form knows the address.
@@ -11,9 +11,9 @@ import re
 import zlib
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from cryptography.fernet import Fernet, InvalidToken
 from starlette.requests import Request as HttpRequest
@@ -22,10 +22,12 @@ from starlette.responses import Response
 from adapters.chat.asgi import Refused
 from adapters.web import forms as intake
 from adapters.web import session
-from adapters.web.site import Site, Visit
 from bot.ports import Transaction
 from bot.requests import Reply, from_json, to_json
-from bot.views import Form
+from bot.views import Actions, Card, Form
+
+if TYPE_CHECKING:
+    from adapters.web.site import Site, Visit
 
 READ, FILLED_IN = timedelta(hours=1), timedelta(days=1)
 """How long an answer can be loaded again, and how long one that contains a form."""
@@ -44,10 +46,28 @@ class Answer:
     """the vote in which a ballot was cast"""
     typed: str = ""
     """a line that was not sent yet"""
+    back: str = ""
+    """the page where the reader was before"""
+    unsent: tuple[str, Mapping[str, str]] = field(default_factory=lambda: ("", {}))
+    """the command and the fields of a refused form that is part of that page"""
 
     @property
     def asks(self) -> bool:
         return self.form is not None or isinstance(self.reply.view, Form)
+
+    @property
+    def news(self) -> Card | None:
+        """What to say above the page that the reader is back on; None if it needs a page of its own."""
+        card = self.reply.view
+        if self.form or not isinstance(card, Card) or (card.buttons and card.title.endswith("?")):
+            return None
+        body = (
+            replace(part, buttons=tuple(button for button in part.buttons if button.command != "home"))
+            if isinstance(part, Actions)
+            else part
+            for part in card.body
+        )
+        return replace(card, body=tuple(body))
 
 
 def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
@@ -60,9 +80,11 @@ def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
         "vote": answer.vote,
         "typed": answer.typed,
         "about": answer.reply.about,
+        "back": answer.back,
+        "unsent": answer.unsent,
     }
     sealed = Fernet(f"{token}=").encrypt(zlib.compress(json.dumps(said).encode())).decode()
-    lasts = FILLED_IN if answer.asks else READ
+    lasts = FILLED_IN if answer.asks or answer.unsent[0] else READ
     tx.codes.issue(token, _KIND, {"sealed": sealed}, tx.now + lasts)
     return token
 
@@ -78,9 +100,10 @@ def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
         return None
     if said["reader"] != _name_reader(visit):
         return None
-    # Answers stored by the previous version have no `about`.
+    # Answers stored by the previous version have fewer fields.
     reply = replace(from_json(said["reply"]), about=said.get("about", ""))
-    return Answer(reply, from_json(said["form"]), said["vote"], said["typed"])
+    back, unsent = said.get("back", ""), tuple(said.get("unsent", ("", {})))
+    return Answer(reply, from_json(said["form"]), said["vote"], said["typed"], back, unsent)
 
 
 def _name_reader(visit: Visit) -> list[str]:

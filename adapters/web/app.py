@@ -7,6 +7,7 @@ import math
 import secrets
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any
+from urllib.parse import urlencode
 
 from starlette.applications import Starlette
 from starlette.exceptions import HTTPException
@@ -38,7 +39,7 @@ from adapters.web import installing as installer
 from adapters.web import sign_in as signing
 from adapters.web.api import serving as api
 from adapters.web.events import Hub
-from adapters.web.session import Compressed, Guard
+from adapters.web.session import DONE, Compressed, Guard
 from adapters.web.site import VISITOR, BoardFor, Demo, PatientStore, Site, make_patient
 from bot.phrases import Speeches, marked
 from bot.ports import Overloaded, Store
@@ -69,7 +70,10 @@ Handler = Callable[[HttpRequest, Exception], Awaitable[Response]]
 
 def handlers(site: Site) -> dict[Any, Handler]:
     async def answer(request: HttpRequest, error: Exception) -> Response:
+        done = request.query_params.get(DONE)
         match error:
+            case Refused(status=403 | 404) if done and request.method == "GET":
+                return site.redirect(f"/chat?{urlencode({DONE: done})}")  # the button has removed its page
             case Refused():
                 return await _answer(site, request, error.status, error.reason, error.wait)
             case HTTPException():

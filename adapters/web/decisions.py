@@ -65,9 +65,9 @@ class Asked:
             params.get("q", "").replace("\0", "").strip()[:LONGEST],
             kind if kind in set(PieceKind) else "",
             params.get("group", ""),
-            when if number.isascii() and number.isdecimal() and 0 < int(number[:9]) == int(number) else "",
+            when if len(number) <= 9 and number.isascii() and number.isdecimal() and int(number) else "",
             "yes" if params.get("endorsed") else "",
-            min(int(page), MOST_PAGES) if page.isascii() and page.isdecimal() and int(page[:9]) else 1,
+            min(int(page[:9]), MOST_PAGES) if page.isascii() and page.isdecimal() and int(page[:9]) else 1,
         )
 
     @property

@@ -38,6 +38,9 @@ DEEPEST = 6
 # http or https with a host, or a path on our site. “//host” would lead to another site.
 _ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*", re.ASCII)
 
+_VOTING = ("vote", "answer")
+"""Commands whose buttons are the answers of a ballot, which all look alike."""
+
 _DAY = r"\d{4}-\d\d-\d\d"
 _PICKERS = {
     "moment": ("datetime-local", re.compile(rf"{_DAY}T\d\d:\d\d")),
@@ -84,6 +87,7 @@ class Renderer:
         self._numbers = count(1)
         self.unsent: tuple[str, Mapping[str, str]] = ("", {})
         """the command and the fields of a form on this page that was refused"""
+        self._is_filled = False
 
     def view(self, view: views.View, level: int = 2) -> str:
         """Renders a card or form as an article with a heading of `level`."""
@@ -154,7 +158,11 @@ class Renderer:
         """
         if self.keys is None or not buttons:
             return ""
-        pressed = [(b.label, json.dumps((b.command, *b.args)), b.style.value) for b in buttons]
+        is_ballot = kind == "ballot" or sum(button.command in _VOTING for button in buttons) > 1
+        pressed = [
+            (b.label, json.dumps((b.command, *b.args)), "" if is_ballot else self._choose_look(b.style))
+            for b in buttons
+        ]
         at_once = sum(1 for _ in takewhile(lambda button: button.style is not views.Style.MUTED, buttons))
         return self._call(
             "actions", buttons=pressed[: at_once or None], folded=pressed[at_once:] if at_once else (),
@@ -162,14 +170,22 @@ class Renderer:
             labelled_by=labelled_by, reason=reason,
         )  # fmt: skip
 
+    def fill(self) -> str:
+        """The class of a filled button for the first one that asks, because a page has only one."""
+        was_filled, self._is_filled = self._is_filled, True
+        return "" if was_filled else "primary"
+
+    def _choose_look(self, style: str) -> str:
+        return self.fill() if style == views.Style.PRIMARY else style
+
     def button(self, label: str, command: str, *args: object, style: str = "", described_by: str = "") -> str:
         """Renders one button that sends a command. `style` is primary, quiet, danger or empty."""
         if self.keys is None:
             return ""
         press = json.dumps((command, *map(str, args)))
         return self._call(
-            "button", label=label, press=press, style=style, described_by=described_by, keys=self.keys,
-            root=self._root,
+            "button", label=label, press=press, style=self._choose_look(style), described_by=described_by,
+            keys=self.keys, root=self._root,
         )  # fmt: skip
 
     def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:
@@ -181,6 +197,8 @@ class Renderer:
             return ""
         refused, fields = self.unsent
         is_refused = refused == command and all(fields.get(name) == str(arg) for name, arg in args.items())
+        if is_refused:
+            self.unsent = ("", {})
         inputs = caller(fields if is_refused else {})
         return self._call("send", command=command, args=args, inputs=inputs, keys=self.keys, root=self._root)
 

@@ -48,7 +48,9 @@ def routes(site: Site) -> list[Route]:
         page = await site.store.read(lambda tx: _build_form_page(tx, at, request.query_params, visit))
         if page is None:
             return site.redirect("/start")
-        return await site.page(visit, "door.html", site.renderer(visit, at=at), page=page)
+        return await site.page(
+            visit, "door.html", site.renderer(replace(visit, back="/chat"), at=at), page=page
+        )
 
     return [
         Route("/start", site.for_members(start)),
