@@ -5,10 +5,11 @@ from __future__ import annotations
 import shutil
 import unicodedata
 from collections.abc import Iterator, Mapping
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from pathlib import Path
 
 from adapters import community
+from adapters.clock import Clock
 from adapters.program import mark_files
 from adapters.program.metrics import check_connections
 from adapters.program.settings import Settings
@@ -44,6 +45,8 @@ IMPORTANCE = (
     "connection", "late", "numbers", "undeliverable", "timer-refused", "webhook", "token", "fonts",
 )  # fmt: skip
 """The codes of all problems. Those that can cost votes come first."""
+NOTES = frozenset({"mandates"})
+"""The codes of findings that hinder nobody."""
 CLOCK_BEHIND = timedelta(days=2)
 """More than a wrong time zone explains."""
 
@@ -56,15 +59,16 @@ _MOVED = (
 async def diagnose(settings: Settings) -> Diagnosis:
     """Checks everything without changing anything. It can run next to the bot."""
     if missing := _find_missing(settings):  # opening the keys would create a folder
-        return Diagnosis(datetime.now(UTC), None, (missing, *_check_disks(settings)))
+        return Diagnosis(Clock().now(), None, (missing, *_check_disks(settings)))
     seals, found = _open_keys(settings.keys_folder)
     found += _check_disks(settings)
     epoch, stored = await _check_database(settings, seals)
     found += stored
     found += await check_connections(settings)
-    return Diagnosis(
-        datetime.now(UTC), epoch, tuple(sorted(found, key=lambda one: IMPORTANCE.index(one.code)))
+    problems = sorted(
+        (one for one in found if one.code not in NOTES), key=lambda one: IMPORTANCE.index(one.code)
     )
+    return Diagnosis(Clock().now(), epoch, tuple(problems), tuple(one for one in found if one.code in NOTES))
 
 
 def _find_missing(settings: Settings) -> Problem | None:
@@ -117,7 +121,7 @@ async def _check_database(settings: Settings, seals: KeyFolder | None) -> tuple[
         store = open_store(
             settings.database,
             parse=lambda source: community.read_community(source, "stored"),
-            clock=lambda reading: reading,
+            clock=Clock().shift,
             read_only=True,
         )
     except DatabaseIsOlder as older:
@@ -134,7 +138,7 @@ async def _check_database(settings: Settings, seals: KeyFolder | None) -> tuple[
 
 async def _check_stored_state(store: Store, seals: KeyFolder | None, keys: Path) -> tuple[int, list[Problem]]:
     marks = mark_files.read_marks(keys)  # read before the database, which may grow in the meantime
-    before = datetime.now(UTC)
+    before = Clock().now()
     epoch, waiting, now = await store.read(_read_epoch)
     found = await store.read(lambda tx: find_problems(tx, seals))
     reached = await store.read(lambda tx: tx.epochs.read_progress())
@@ -157,7 +161,7 @@ async def _check_stored_state(store: Store, seals: KeyFolder | None, keys: Path)
             f"The record was written on {reached.at:%Y-%m-%d}, and this machine's clock shows {now:%Y-%m-%d}."
         )
         found.append(Problem("clock", "machine", what, "Set it by NTP."))
-    apart = max(before - now, now - datetime.now(UTC))
+    apart = max(before - now, now - Clock().now())
     if apart > CLOCKS_APART:
         found.append(
             Problem(

@@ -89,7 +89,7 @@ async def read_beside(settings: Settings, work: Callable[[Transaction], T]) -> T
     store = open_store(
         settings.database,
         parse=lambda text: community.read_community(text, "stored"),
-        clock=lambda at: at,
+        clock=Clock().shift,
         read_only=True,
     )
     try:

@@ -12,6 +12,7 @@ from bot.domain.community import GroupKind, Objective
 from bot.domain.groups import standing as rules
 from bot.domain.groups.group_life import IDLE_FOR, GroupLife
 from bot.domain.groups.groups import (
+    ACTIVE_STATES,
     ENDED_STATES,
     IN_CHARGE,
     JOINABLE,
@@ -23,7 +24,7 @@ from bot.domain.groups.groups import (
     unrepresented_since_last,
     vacant_roles,
 )
-from bot.domain.groups.mandates import ends_at, version_at
+from bot.domain.groups.mandates import ends_at, is_outdated, version_at
 from bot.domain.groups.publications import Update
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
@@ -125,8 +126,16 @@ def find_objectives(tx: Transaction, group: Group, at: datetime) -> Mapping[int,
 def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
     """The life of a group without its activity and its lead, which take long to find in a large one."""
     mandate = tx.mandates.get_current(group.id)
-    over_at = ends_at(mandate.charter, tx.community.zone) if mandate else None
+    zone = tx.community.zone
+    over_at = ends_at(mandate.charter, zone) if mandate and not is_outdated(mandate, zone) else None
     return GroupLife(group, tx.groups.steps(group.id), over_at, None, None, mandate)
+
+
+def list_outdated_groups(tx: Transaction) -> list[Group]:
+    """The working groups whose mandates had already ended when they were loaded."""
+    ended = (one for one in tx.mandates.all_current().values() if is_outdated(one, tx.community.zone))
+    groups = (tx.groups.get(mandate.group_id) for mandate in ended)
+    return [group for group in groups if group.state in ACTIVE_STATES]
 
 
 def find_group_life(tx: Transaction, group: Group) -> GroupLife:

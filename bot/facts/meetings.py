@@ -257,6 +257,8 @@ def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
             group
             for group in groups
             if group.id in mandates
-            and ends_at(mandates[group.id].charter, tx.community.zone) <= meeting.starts_at
+            and mandates[group.id].since
+            < ends_at(mandates[group.id].charter, tx.community.zone)
+            <= meeting.starts_at
         ],
     )

@@ -12,6 +12,7 @@ from itertools import chain
 from bot.domain.profiles import Secrecy
 from bot.domain.tools.webhooks import SHOWN
 from bot.domain.votes.votes import VoteState
+from bot.facts.groups import list_outdated_groups
 from bot.people.cards.reach import WHY
 from bot.people.workspaces import select_unreached
 from bot.ports import Transaction
@@ -43,6 +44,8 @@ class Diagnosis:
     epoch: int | None
     """the epoch of the database; None if it could not be read"""
     problems: tuple[Problem, ...]
+    notes: tuple[Problem, ...] = ()
+    """worth knowing, but the installation is healthy with them"""
 
     def as_json(self) -> str:
         """The result for programs. `version` grows when a field changes its meaning or disappears."""
@@ -53,6 +56,7 @@ class Diagnosis:
                 "healthy": not self.problems,
                 "epoch": self.epoch,
                 "problems": [asdict(problem) for problem in self.problems],
+                **({"notes": [asdict(note) for note in self.notes]} if self.notes else {}),
             },
             ensure_ascii=False,
             indent=2,
@@ -61,7 +65,8 @@ class Diagnosis:
     def as_text(self) -> str:
         """One line per problem."""
         lines = [f"{problem.what} {problem.remedy}" for problem in self.problems]
-        return "\n".join(lines) or "All is well."
+        notes = [f"{note.what} {note.remedy}" for note in self.notes]
+        return "\n".join((*(lines or ["Everything works." if notes else "All is well."]), *notes))
 
 
 def find_problems(tx: Transaction, seals: Seals | None) -> list[Problem]:
@@ -74,6 +79,7 @@ def find_problems(tx: Transaction, seals: Seals | None) -> list[Problem]:
         _find_copies(tx),
         _find_suspended_votes(tx),
         _find_tool_problems(tx),
+        _find_outdated_mandates(tx),
     )
     return [*chain(*stored), *keyless]
 
@@ -193,6 +199,16 @@ def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
             f"The token of “{token.name}” {'ends' if token.ends_at > tx.now else 'ended'} on "
             f"{token.ends_at:%Y-%m-%d} UTC.",
             "The secretariat can create a new one with “token”, and end this one with “tools”.",
+        )
+
+
+def _find_outdated_mandates(tx: Transaction) -> Iterator[Problem]:
+    if slugs := [group.slug for group in list_outdated_groups(tx)]:
+        yield Problem(
+            "mandates",
+            "community",
+            f"These mandates had already ended when they were loaded: {', '.join(slugs)}.",
+            "The groups can work as usual. One button on the page “Secretariat” extends them all.",
         )
 
 

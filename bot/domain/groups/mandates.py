@@ -49,6 +49,11 @@ def ends_at(charter: Charter, zone: str) -> datetime:
     return end_of(charter.end, zone)
 
 
+def is_outdated(mandate: Mandate, zone: str) -> bool:
+    """Whether it had ended when it was loaded. Nobody could renew it in time, so it hinders nobody."""
+    return ends_at(mandate.charter, zone) <= mandate.since
+
+
 @dataclass(frozen=True, slots=True)
 class DeliverableProgress:
     """The deliverables of a mandate by state, the earliest due first."""
