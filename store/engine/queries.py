@@ -5,11 +5,23 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
 from functools import cache
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, Self, TypeVar
 
-from sqlalchemy import Boolean, ColumnElement, FunctionElement, Table, Update, bindparam, or_, update
+from sqlalchemy import (
+    Boolean,
+    ColumnElement,
+    FunctionElement,
+    Grouping,
+    Table,
+    UnaryExpression,
+    Update,
+    bindparam,
+    or_,
+    update,
+)
 from sqlalchemy.dialects.postgresql import Insert, insert
 from sqlalchemy.ext.compiler import compiles
+from sqlalchemy.sql import operators
 from sqlalchemy.sql.compiler import SQLCompiler
 
 from bot.ports.messenger import Connection
@@ -29,6 +41,13 @@ def is_free(now: Any, table: Table) -> Any:  # noqa: ANN401 - an instant, or SQL
 class _Among(FunctionElement[bool]):
     type = Boolean()
     inherit_cache = True
+
+    def self_group(self, against: object = None) -> Self:  # noqa: ARG002 - SQLAlchemy's
+        """Keeps SQLAlchemy from adding “= 1” for SQLite, which would then use no index."""
+        return self
+
+    def _negate(self) -> ColumnElement[bool]:
+        return UnaryExpression(Grouping(self), operator=operators.inv, type_=Boolean())
 
 
 @compiles(_Among, "postgresql")
