@@ -28,7 +28,7 @@ from tests.rigs.nursery import NursedServer, nursery
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import PATIENCE
 from tests.scenarios.people import Person
-from tests.scenarios.town import PLATFORMS, Town, csv, lasting, settings, stand_ins
+from tests.scenarios.town import PLATFORMS, Town, csv, settings, stand_ins
 
 CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "clocked.py"))
 CHOICES = {"Yes": "yes", "No": "no", "Abstain": "abstain"}
@@ -116,12 +116,11 @@ def hall(folder: Path, voters: int = 1) -> Iterator[Hall]:
     subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={SIZE}", "tmpfs", str(disk)], check=True)
     try:
         (folder / "organisations.csv").write_text(csv("logistics"), "utf-8")
-        (folder / "community.yaml").write_text(lasting("logistics"), "utf-8")
         with stand_ins() as (slack, teams), nursery() as hatchery:
-            given = settings(folder, slack, teams, str(folder / "community.yaml"))
+            given = settings(folder, slack, teams, "logistics")
             url = f"sqlite:///{disk / 'plenary.db'}"
             server = NursedServer(folder, url, given, CLOCKED, nursery=hatchery)
-            for arguments in ("community load community.yaml", "organisations load organisations.csv"):
+            for arguments in ("community load logistics", "organisations load organisations.csv"):
                 server.cli(*arguments.split())
             with server:
                 town = Town(server, slack, teams, folder / "clock")

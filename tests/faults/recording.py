@@ -19,7 +19,7 @@ from tests.rigs.server import ROOT, Server
 from tests.scenarios.people import Person
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.town import PLATFORMS, Town, csv, lasting, settings, stand_ins
+from tests.scenarios.town import PLATFORMS, Town, csv, settings, stand_ins
 from tests.scenarios.web_person import WebPerson
 
 CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "clocked.py"))
@@ -128,11 +128,10 @@ def recorded(folder: Path, load: Load, command: Sequence[str] = CLOCKED) -> Reco
     (folder / "store").mkdir()
     recording = Recording(folder / "store")
     (folder / "organisations.csv").write_text(csv("logistics"), "utf-8")
-    (folder / "community.yaml").write_text(lasting("logistics"), "utf-8")
     with stand_ins() as (slack, teams):
-        given = settings(folder, slack, teams, str(folder / "community.yaml"))
+        given = settings(folder, slack, teams, "logistics")
         server = Server(folder, f"sqlite:///{recording.database}", given, command)
-        for arguments in ("community load community.yaml", "organisations load organisations.csv"):
+        for arguments in ("community load logistics", "organisations load organisations.csv"):
             _run(recording, server, arguments.split())
         with _traced(server, folder / "trace"):
             town = Town(server, slack, teams, folder / "clock")

@@ -105,7 +105,7 @@ def opened(version: Path, folder: Path, serve: Serve) -> Iterator[Opened]:
 def plenary(server: Server, *arguments: str) -> None:
     """Runs `plenary ARGUMENTS` with the server's settings and clock."""
     done = subprocess.run(
-        [sys.executable, Path(__file__).with_name("dated.py"), *arguments],
+        [sys.executable, *server.program, *arguments],
         cwd=server.folder, env=server._environment(), capture_output=True, text=True, check=False,
     )  # fmt: skip
     assert done.returncode == 0, done.stdout + done.stderr

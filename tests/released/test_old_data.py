@@ -42,7 +42,7 @@ def left(
         server = serve(folder, settings)
         server.database_url = url
         assert isinstance(server, NursedServer)
-        restoring = [str(Path(__file__).with_name("dated.py")), "restore", BACKUP]
+        restoring = [*server.program, "restore", BACKUP]
         code, words = server.nursery.run(restoring, folder, server._environment(), folder / "cli.log")
         assert code == 0, words
         return server

@@ -135,7 +135,7 @@ class NursedServer(Server):
 
     def run(self, *arguments: str) -> tuple[int, str]:
         """Runs `plenary ARGUMENTS`; returns exit code and output."""
-        argv = ["-m", "bot", *arguments]
+        argv = [*self.program, *arguments]
         return self.nursery.run(argv, self.folder, self._environment(), self.folder / "cli.log")
 
     def cli(self, *arguments: str) -> str:

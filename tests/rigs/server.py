@@ -159,12 +159,19 @@ class Server:
     def cli(self, *arguments: str) -> str:
         """Runs `plenary ARGUMENTS` with its settings; returns the output or raises AssertionError."""
         done = subprocess.run(
-            [sys.executable, "-m", "bot", *arguments],
+            [sys.executable, *self.program, *arguments],
             cwd=self.folder, env=self._environment(), stdin=subprocess.DEVNULL, capture_output=True,
             text=True, timeout=PATIENCE, check=False,
         )  # fmt: skip
         assert done.returncode == 0, f"exit {done.returncode}: {done.stdout}{done.stderr}"
         return done.stdout
+
+    @property
+    def program(self) -> tuple[str, ...]:
+        """Python's arguments for `plenary`, with the server's clock."""
+        return (
+            (str(ROOT / "tests" / "rigs" / "dated.py"),) if "CLOCK_OFFSET" in self.settings else ("-m", "bot")
+        )
 
     @property
     def log(self) -> Path:

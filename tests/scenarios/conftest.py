@@ -20,7 +20,7 @@ from tests.rigs.databases import PostgresServer
 from tests.rigs.migrated import migrated
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import ROOT, Server
-from tests.scenarios.town import PLATFORMS, Town, csv, lasting, settings, stand_ins
+from tests.scenarios.town import FIRST_DAY, PLATFORMS, Town, csv, settings, stand_ins
 from tests.scenarios.waiting import outgoing
 
 CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "hurried.py"))
@@ -53,9 +53,9 @@ def _quick(first: str, *others: str) -> list[Any]:
 
 def _load(hatchery: Nursery, folder: Path, url: str, community: str) -> str:
     (folder / "organisations.csv").write_text(csv(community), "utf-8")
-    (folder / "community.yaml").write_text(lasting(community), "utf-8")
-    server = NursedServer(folder, url, {"PLENARY_COMMUNITY": community}, nursery=hatchery)
-    server.cli("community", "load", "community.yaml")
+    (folder / "clock").write_text(FIRST_DAY.isoformat())
+    given = {"PLENARY_COMMUNITY": community, "CLOCK_OFFSET": str(folder / "clock")}
+    server = NursedServer(folder, url, given, nursery=hatchery)
     server.cli("organisations", "load", "organisations.csv")
     return url
 

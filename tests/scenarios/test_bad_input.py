@@ -280,7 +280,7 @@ def test_a_ballot_after_the_close_is_refused_with_the_closing_instant_in_the_rea
 
 
 def test_an_organisation_that_joined_a_group_too_late_does_not_vote_in_it(stage: Town, platform: str) -> None:
-    stage.later(days=max(0, 15 - stage.days))
+    stage.later(days=max(0, 15 - stage.age))
     voter, late = stage.delegate("slack"), stage.delegate(platform)
     voter.says("join preparedness")
     stage.later(days=12)

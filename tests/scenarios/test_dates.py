@@ -12,7 +12,7 @@ BEFORE_THE_CHANGE = datetime(2027, 10, 26, 9, tzinfo=UTC)
 
 
 def test_est_is_the_time_of_new_york_in_summer_too(stage: Town) -> None:
-    stage.secretary.says("meeting new “Summer call” date 2027-07-01 15:00 zone Europe/Rome")
+    stage.secretary.says("meeting new “Summer call” date 2028-07-06 15:00 zone Europe/Rome")
     lead = stage.delegate("web")
     stage.makes_lead(lead, "training")
 

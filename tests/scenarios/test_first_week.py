@@ -18,7 +18,7 @@ from tests.rigs.waiting import until
 from tests.scenarios.conftest import CLOCKED
 from tests.scenarios.pages import Page
 from tests.scenarios.people import tidy
-from tests.scenarios.town import until_morning
+from tests.scenarios.town import until_first_day
 from tests.scenarios.waiting import until_done
 from tests.scenarios.web_person import WebPerson
 from tests.standins.mail import MailHost, MailServerHere
@@ -121,7 +121,8 @@ class Week:
 def week(hatchery: Nursery, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
     """The state after `plenary setup`. The secretary has opened the link that it prints."""
     host, clock = MailHost(), tmp_path / "clock"
-    clock.write_text("0")
+    days = until_first_day()
+    clock.write_text(str(days * 86400))
     (tmp_path / "community.yaml").write_text(COMMUNITY, "utf-8")
     with MailServerHere(host) as here:
         url = f"sqlite:///{tmp_path / 'plenary.db'}"
@@ -133,9 +134,8 @@ def week(hatchery: Nursery, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
         )  # fmt: skip
         server.settings = {**server.settings, "PLENARY_SETTINGS": "plenary.toml"}
         with server:
-            made = Week(server, host, clock)
+            made = Week(server, host, clock, days)
             secretary = made.person("Sol Secretary", "sol@example.org", printed)
-            made.later(until_morning())
             yield made, secretary
         assert '"level": "error"' not in server.log_text()
 

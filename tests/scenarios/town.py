@@ -13,7 +13,6 @@ from pathlib import Path
 
 import pytest
 
-from adapters.community import find
 from tests.rigs.canaries import CANARIES, assert_no_canary
 from tests.rigs.digest import digests
 from tests.rigs.server import Server
@@ -32,6 +31,8 @@ CHANNEL, OTHER_CHANNEL = "C0GENERAL", "C0SECOND1"
 SECRETARIES = tuple(f"U0SECRET{number}" for number in range(1, 9))
 """Several, because the bot allows two requests per second and person, and scenarios need more."""
 PLATFORMS = ("slack", "teams", "web")
+FIRST_DAY = datetime(2027, 1, 4, 9, tzinfo=UTC)
+"""When every town starts: on a Monday morning, because prompts wait for decent hours."""
 FOUNDING_DAYS = 14
 QUICK = 100
 """Calls per second that the platforms allow, because months pass within seconds."""
@@ -62,6 +63,11 @@ class Town:
     def now(self) -> datetime:
         """The time of the bot's clock, unless it stands still."""
         return datetime.now(UTC) + timedelta(days=self.days)
+
+    @property
+    def age(self) -> float:
+        """Days since the town has started."""
+        return (self.now - FIRST_DAY) / timedelta(days=1)
 
     def rests(self) -> None:
         """Waits until the bot has done everything that is due."""
@@ -168,7 +174,7 @@ class Town:
 
     def settle(self) -> None:
         """Lets enough time pass after people have joined a group, unless they have founded it."""
-        if self.days > FOUNDING_DAYS - 2:
+        if self.age > FOUNDING_DAYS - 2:
             self.later(days=FOUNDING_DAYS + 1)
 
     def _secretary(self, user: str) -> SlackPerson:
@@ -247,11 +253,9 @@ class Town:
         assert self.teams.violations == []
 
 
-def until_morning() -> float:
-    """Days until the next 09:00 UTC. Every town starts then, because prompts wait for decent hours."""
-    now = datetime.now(UTC)
-    morning = now.replace(hour=9, minute=0, second=0, microsecond=0)
-    return ((morning - now) / timedelta(days=1)) % 1
+def until_first_day() -> float:
+    """The offset in days that makes a clock show `FIRST_DAY` now."""
+    return (FIRST_DAY - datetime.now(UTC)) / timedelta(days=1)
 
 
 def _address(name: str) -> str:
@@ -275,14 +279,6 @@ def csv(community: str) -> str:
     rows = [f"{name},{kind},{parent},,,,,\n" for name, parent in (*alone, *related)]
     rows += [f"{name},{public},,,,,,\n" for name in MINISTRIES]
     return "name,class,parent,votes,delegate,alternate,mail,language\n" + "".join(rows)
-
-
-def lasting(community: str) -> str:
-    """The community file with longer mandates.
-
-    In scenarios months pass, and groups without a mandate would become inactive. 2096 has a 29 February.
-    """
-    return re.sub(r"end: 20\d\d-", "end: 2096-", find(community)[0])
 
 
 @contextmanager
@@ -317,7 +313,7 @@ def settings(folder: Path, slack: FakeSlack, teams: FakeTeams, community: str) -
         for team, token in tokens().items()
     )
     (folder / "plenary.toml").write_text("\n".join(connections))
-    (folder / "clock").write_text(str(until_morning() * 86400))
+    (folder / "clock").write_text(str(until_first_day() * 86400))
     return {
         **teams.environment(),
         "CLOCK_OFFSET": str(folder / "clock"),
