@@ -18,8 +18,8 @@ def test_est_is_the_time_of_new_york_in_summer_too(stage: Town) -> None:
 
     lead.says("timezone EST")
 
-    assert "Summer call, Thu, 1 Jul 2027, 09:00" in lead.says("meetings")
-    assert "17:00" in lead.says("motion training “At five?” closes 2027-07-01 17:00 EST")
+    assert "Summer call, Thu, 6 Jul 2028, 09:00" in lead.says("meetings")
+    assert "17:00" in lead.says("motion training “At five?” closes 2028-07-06 17:00 EST")
 
 
 def test_the_weekend_is_that_of_the_place(stage: Town) -> None:
