@@ -17,6 +17,7 @@ from bot import views
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.prose import Lines, read_plain
 from bot.domain.refusal import Phrase, ToType
 from bot.domain.spelling import replace_ids
 from bot.domain.vocabulary import NO_WORDS, Vocabulary
@@ -55,6 +56,7 @@ class Speech:
     zones_of: ZonesOf = lambda _: ()
     length: Callable[[timedelta], str] = str
     """a length of time in words: “48 hours”"""
+    read_markdown: Callable[[str], Lines] = read_plain
 
     def words(self, message: str, **values: str | int | Group | Meeting) -> str:
         """A label or title, as plain text."""
@@ -119,6 +121,10 @@ class Speech:
     def paragraph(self, *spans: views.Span, style: views.Style = views.Style.NORMAL) -> views.Text:
         """A paragraph of spans that are already translated or need no translation."""
         return views.Text(spans, self.language, style)
+
+    def prose(self, markdown: str) -> views.Prose:
+        """A member's text in its shape. Pass plain text through `quote_plain` first."""
+        return views.Prose(self.read_markdown(markdown), self.language)
 
     def fields(self, pairs: Iterable[tuple[str, views.Spans]]) -> views.Fields:
         return views.Fields(tuple(pairs), self.language)

@@ -19,6 +19,8 @@ from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.reference import CHANNEL, PERSONAL, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view
 from adapters.teams.writing import Reader
+from adapters.text.prose import parse_runs
+from bot.domain.prose import Run
 from bot.phrases import Speeches
 from bot.ports import Address
 from bot.service.dispatch import Dispatch
@@ -30,21 +32,10 @@ PATIENCE = 10.0
 """Seconds to wait for an answer that the bot sends after Teams has its 200."""
 
 
-_PIECES = re.compile(
-    r"<at>(?P<at>.*?)</at>|\*\*(?P<strong>.+?)\*\*|\[(?P<link>(?:\\.|[^\]])*)\]\((?P<url>[^)]*)\)"
-)
-_ESCAPED = re.compile(r"\\(\W|_)")
-
-
-def read_markdown(text: str) -> Sequence[tuple[str, str, str]]:
-    """The pieces of a TextBlock as (kind, words, address). Teams knows more Markdown than the bot writes."""
-    pieces, end = [], 0
-    for found in _PIECES.finditer(text):
-        kind = next(name for name in ("at", "strong", "link") if found[name] is not None)
-        pieces += [("text", text[end : found.start()], ""), (kind, found[kind], found["url"] or "")]
-        end = found.end()
-    pieces.append(("text", text[end:], ""))
-    return [(kind, _ESCAPED.sub(r"\1", words), url) for kind, words, url in pieces]
+def read_markdown(text: str) -> Sequence[tuple[Run, bool]]:
+    """The runs of a TextBlock, each with whether it is a mention."""
+    pieces = enumerate(re.split(r"(?<!\\)</?at>", text))
+    return [(run, at % 2 == 1) for at, piece in pieces for run in parse_runs(piece)]
 
 
 def write_message(card: Card, address: Address, speeches: Speeches, now: datetime) -> Payload:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from collections.abc import Iterable, Sequence
 from typing import assert_never
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
@@ -17,8 +18,10 @@ from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
 from adapters.documents import Document, make_printable, web_address
+from adapters.text.prose import Block, Item, nest_blocks
 from adapters.text.wording import is_right_to_left
 from bot import views
+from bot.domain import prose
 
 MUTED = RGBColor(0x5B, 0x6B, 0x78)
 INK = RGBColor(0x1D, 0x2B, 0x36)
@@ -42,6 +45,8 @@ def _add_element(word: Word, element: views.Element, document: Document) -> None
             _fill(word.add_paragraph(style="Heading 1"), spans, document)
         case views.Text(spans=spans, style=style):
             _fill(word.add_paragraph(), spans, document, muted=style is views.Style.MUTED)
+        case views.Prose(lines=lines):
+            _add_blocks(word, nest_blocks(lines))
         case views.Fields(pairs=pairs):
             for label, value in pairs:
                 _fill(word.add_paragraph(), (views.Strong(f"{label}{document.colon}"), *value), document)
@@ -59,6 +64,51 @@ def _add_element(word: Word, element: views.Element, document: Document) -> None
             assert_never(element)
 
 
+def _add_blocks(word: Word, blocks: Iterable[Block], depth: int = 0) -> None:
+    for block in blocks:
+        if block.lines:
+            runs = [run for line in block.lines for run in (prose.Run("\n"), *line)]
+            _add_runs(word.add_paragraph(), runs[1:])
+        _add_items(word, block.items, depth)
+
+
+def _add_items(word: Word, items: Iterable[Item], depth: int) -> None:
+    """Word counts on through the whole document, unless a list has a numbering of its own."""
+    numbering, expected = 0, 0
+    for item in items:
+        style = ("List Number" if item.number else "List Bullet") + (f" {depth + 1}" if depth else "")
+        paragraph = word.add_paragraph(style=style)
+        if item.number:
+            numbering = numbering if item.number == expected else _start_numbering(word, style, item.number)
+            paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering  # type: ignore[attr-defined]  # noqa: SLF001
+            expected = item.number + 1
+        _add_runs(paragraph, item.runs)
+        _add_blocks(word, item.inner, depth + 1)
+
+
+def _start_numbering(word: Word, style: str, first: int) -> int:
+    numberings = word.part.numbering_part.element
+    shared = numberings.num_having_numId(word.styles[style].element.pPr.numPr.numId.val)
+    own = numberings.add_num(shared.abstractNumId.val)
+    own.add_lvlOverride(0).add_startOverride(first)
+    return int(own.numId)
+
+
+def _add_runs(paragraph: Paragraph, runs: Sequence[prose.Run]) -> None:
+    leftwards = _set_direction(paragraph, "".join(run.text for run in runs))
+    for run in runs:
+        text = make_printable(run.text)
+        added = _add_link(paragraph, text, make_printable(run.url)) if run.url else paragraph.add_run(text)
+        added.bold, added.italic, added.font.rtl = run.bold or None, run.italic or None, leftwards or None
+
+
+def _set_direction(paragraph: Paragraph, words: str) -> bool:
+    """Returns whether the paragraph runs from right to left."""
+    if leftwards := is_right_to_left(words):
+        paragraph._p.get_or_add_pPr().append(OxmlElement("w:bidi"))  # noqa: SLF001
+    return leftwards
+
+
 def _add_table(word: Word, rows: list[tuple[views.Spans, ...]], document: Document) -> None:
     """Adds a table. Its first row is a header, repeated on every page."""
     table = word.add_table(len(rows), len(rows[0]), "Table Grid")
@@ -73,9 +123,7 @@ def _add_table(word: Word, rows: list[tuple[views.Spans, ...]], document: Docume
 
 
 def _fill(paragraph: Paragraph, spans: views.Spans, document: Document, *, muted: bool = False) -> None:
-    leftwards = is_right_to_left(document.join_words(spans))
-    if leftwards:
-        paragraph._p.get_or_add_pPr().append(OxmlElement("w:bidi"))  # noqa: SLF001
+    leftwards = _set_direction(paragraph, document.join_words(spans))
     for span in spans:
         run = _add_run(paragraph, span, document)
         run.font.rtl = leftwards or None

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import re
+from textwrap import indent
 from typing import assert_never
 
 from adapters.documents import Document, web_address
+from adapters.text.prose import Block, nest_blocks
 from bot import views
+from bot.domain.prose import Run, write_runs
 
 _SPECIAL = re.compile(r"([\\`*_{}\[\]<>#|~&!$^])")
 _BEGINNING = re.compile(r"^([-+=]|\d+(?=[.)]))", re.MULTILINE)
@@ -24,6 +27,8 @@ def _element(element: views.Element, document: Document) -> str:
             return f"## {_line(spans, document)}"
         case views.Text(spans=spans):
             return _paragraph(spans, document)
+        case views.Prose(lines=lines):
+            return "\n\n".join(_block(block, document) for block in nest_blocks(lines))
         case views.Fields(pairs=pairs):
             return "\n".join(
                 f"- **{_line((k,), document)}**{document.colon}{_line(v, document)}" for k, v in pairs
@@ -39,6 +44,22 @@ def _element(element: views.Element, document: Document) -> str:
             return ""
         case _:
             assert_never(element)
+
+
+def _block(block: Block, document: Document) -> str:
+    def write_run(run: Run) -> str:
+        text = _span(run.text, document)
+        return f"[{text}](<{run.url}>)" if run.url else text
+
+    def write_line(runs: tuple[Run, ...]) -> str:
+        return _BEGINNING.sub(_escape_list, write_runs(runs, write_run))
+
+    items = []
+    for item in block.items:
+        marker = f"{item.number}. " if item.number else "- "
+        items.append(marker + write_line(item.runs))
+        items += [indent(_block(inner, document), " " * len(marker)) for inner in item.inner]
+    return "\n".join(items) or "\\\n".join(map(write_line, block.lines))
 
 
 def _table(rows: list[tuple[views.Spans, ...]], document: Document) -> str:

@@ -12,8 +12,10 @@ from typing import assert_never
 import typst
 
 from adapters.documents import Document, make_printable, web_address
+from adapters.text.prose import Block, nest_blocks
 from adapters.text.wording import is_right_to_left
 from bot import views
+from bot.domain.prose import Run
 
 _STYLES = (files("adapters.documents") / "styles.typ").read_text("utf-8")
 STANDARD: typst.PDFStandard = "ua-1"
@@ -66,6 +68,9 @@ def _element(element: views.Element, document: Document) -> str:
         case views.Text(spans=spans, style=style):
             paragraph = f"paragraph({_string(style.value)}, {_join_spans(spans, document)})"
             return _set_direction(spans, paragraph, document)
+        case views.Prose(lines=lines):
+            written = _write_blocks(nest_blocks(lines))
+            return _set_direction((element.words,), written, document)
         case views.Fields(pairs=pairs):
             facts = _list(f"({_string(label)}, {_join_spans(value, document)})" for label, value in pairs)
             return f"facts({_string(document.colon)}, {facts})"
@@ -82,6 +87,30 @@ def _element(element: views.Element, document: Document) -> str:
             return "[]"
         case _:
             assert_never(element)
+
+
+def _write_blocks(blocks: Iterable[Block]) -> str:
+    return "{ " + "; ".join(map(_write_block, blocks)) + " }"
+
+
+def _write_block(block: Block) -> str:
+    if block.lines:
+        return f"par({' + linebreak() + '.join(map(_write_runs, block.lines))})"
+    bodies = [
+        (item.number, f"{_write_runs(item.runs)} + {_write_blocks(item.inner)}") for item in block.items
+    ]
+    if block.items[0].number:
+        return f"enum{_list(f'enum.item({number}, {body})' for number, body in bodies)}"
+    return f"list{_list(body for _, body in bodies)}"
+
+
+def _write_runs(runs: Iterable[Run]) -> str:
+    written = []
+    for run in runs:
+        text = f"emph({_string(run.text)})" if run.italic else f"text({_string(run.text)})"
+        text = f"strong({text})" if run.bold else text
+        written.append(f"link({_string(run.url)}, {text})" if run.url else text)
+    return " + ".join(written)
 
 
 def _set_direction(spans: views.Spans, written: str, document: Document) -> str:

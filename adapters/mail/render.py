@@ -14,6 +14,7 @@ from urllib.parse import quote
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
 from adapters.text.moments import format_moment
+from adapters.text.prose import nest_blocks, write_html, write_plain
 from adapters.text.wording import cut_text, isolate_names, prepare_paragraph
 from bot import views
 from bot.phrases import Speeches
@@ -60,6 +61,8 @@ class Writer:
         match element:
             case views.Text(spans=spans, language=language):
                 yield self._plain(spans, language)
+            case views.Prose():
+                yield write_plain(element.lines)
             case views.Fields(pairs=pairs, language=language):
                 colon = self._colon(language)
                 yield "\n".join(self._plain((label, colon, *value), language) for label, value in pairs)
@@ -83,6 +86,8 @@ class Writer:
             case views.Text(spans=spans, language=language, style=style):
                 name = made.heading if style is views.Style.HEADING else made.paragraph
                 return str(name(self._spans(spans, language), style.value, language))
+            case views.Prose():
+                return write_html(nest_blocks(element.lines))
             case views.Fields(pairs=pairs, language=language):
                 rows = [(label, self._spans(value, language)) for label, value in pairs]
                 return str(made.fields(rows, language))

@@ -20,6 +20,7 @@ from bot.views import (
     Link,
     Moment,
     Person,
+    Prose,
     Span,
     Spans,
     Strong,
@@ -34,6 +35,7 @@ LONGEST_LABEL = 75
 LONGEST_VALUE = 2000
 MOST_LINES = 99  # a table has 100 rows, including its header; a rich text has 100 sections
 MOST_COLUMNS = 20
+MOST_PARTS = 1000  # of a rich text
 A_PART = 5  # characters that count for the braces around a span, cell or line
 A_MOMENT = len("2026-11-29 18:30 UTC")
 
@@ -82,6 +84,8 @@ def _fits(body: Sequence[Element], room: Room) -> bool:
 
 
 def _is_whole(element: Element, weight: int) -> bool:
+    if isinstance(element, Prose):
+        return _count_parts(element) <= MOST_PARTS
     if isinstance(element, Table):
         return len(element.header) <= MOST_COLUMNS and len(element.rows) <= MOST_LINES
     # If all buttons together are this small, so is each of them.
@@ -101,6 +105,8 @@ def _shorten(element: Element, room: Room) -> Element | None:
         case Text(spans=spans):
             left = _cut_spans(spans, room.characters)
             return replace(element, spans=left) if left else None
+        case Prose():
+            return _cut_prose(element, room.characters)
         case Fields(pairs=pairs):
             return replace(element, pairs=_take_leading(pairs, _pair, room.characters))
         case Table():
@@ -135,6 +141,21 @@ def _cut_spans(spans: Spans, room: int) -> Spans:
     return (*kept, cut_text(following, left_over)) if isinstance(following, str) and left_over > 1 else kept
 
 
+def _cut_prose(prose: Prose, room: int) -> Prose | None:
+    characters = len(prose.words)
+    while not (_weight(prose) <= room and _count_parts(prose) <= MOST_PARTS):
+        characters = min(characters * 9 // 10, room)
+        if characters <= 0:
+            return None
+        prose = prose.cut(characters=characters)
+    return prose
+
+
+def _count_parts(prose: Prose) -> int:
+    """At most: a gap, a break and a marker for each line, and a host after each link."""
+    return sum(3 + len(line.runs) + sum(bool(run.url) for run in line.runs) for line in prose.lines)
+
+
 def _cut_table(table: Table, room: int) -> Table | None:
     """Returns the columns and rows that fit."""
     if len(table.header) > MOST_COLUMNS:
@@ -156,6 +177,8 @@ def _weight(element: Element) -> int:
     match element:
         case Text():
             return _words(element.spans)
+        case Prose():
+            return len(element.words) + A_PART * _count_parts(element)
         case Actions():
             return len(element.above) + sum(map(_button, element.buttons))
         case Fields(pairs=pairs):

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 
 from adapters.slack import COMMAND
 from adapters.slack.fields import escape_text
+from adapters.text.prose import draw_lines
 from adapters.text.wording import isolate_names, prepare_paragraph
 from bot.phrases import Speeches
 from bot.views import (
@@ -24,6 +25,7 @@ from bot.views import (
     Link,
     Moment,
     Person,
+    Prose,
     Span,
     Spans,
     Strong,
@@ -69,6 +71,8 @@ def _summarise(element: Element, place: Place) -> list[str]:
     match element:
         case Text():
             return [_plain(element.spans, place)]
+        case Prose(lines=lines):
+            return ["".join(run.text for run in runs) for runs in draw_lines(lines)]
         case Actions():
             return [element.above]
         case Fields(pairs=pairs, language=language):

@@ -39,6 +39,7 @@ from bot.views import (
     Link,
     Own,
     Paragraph,
+    Prose,
     Ranking,
     Several,
     Strong,
@@ -362,10 +363,12 @@ class _Page:
         columns = {"width": "stretch", "items": [menu]}, {"width": "auto", **beside}
         return [*above, {"type": "ColumnSet", "columns": [{"type": "Column", **one} for one in columns]}]
 
-    def _element(self, element: Text | Fields | Table | Chart | Divider) -> list[Block]:
+    def _element(self, element: Text | Prose | Fields | Table | Chart | Divider) -> list[Block]:
         match element:
             case Text():
                 return self._text(element)
+            case Prose():
+                return writing.write_prose(element.lines)
             case Fields():
                 return self._fields(element)
             case Table():
@@ -431,4 +434,7 @@ def _container(blocks: list[Block], style: str) -> Block:
 def _spoken_text(view: View) -> str:
     """The text of a card, for clients that cannot show it."""
     elements = view.body if isinstance(view, Card) else view.intro
-    return "\n".join([view.title, *[plain(each.spans) for each in elements if isinstance(each, Text)]])
+    texts = (each for each in elements if isinstance(each, Text | Prose))
+    return "\n".join(
+        [view.title, *[plain(text.spans) if isinstance(text, Text) else text.words for text in texts]]
+    )

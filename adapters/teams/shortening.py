@@ -18,6 +18,7 @@ from bot.views import (
     Input,
     Line,
     Paragraph,
+    Prose,
     Ranking,
     Several,
     Spans,
@@ -82,6 +83,9 @@ def _halve(element: Element) -> Element | None:
         case Text(spans=spans):
             half = _halve_spans(spans)
             return replace(element, spans=half) if half else None
+        case Prose(words=words):
+            excerpt = element.cut(characters=len(words) // 2, lines=max(len(element.lines) // 2, 1))
+            return excerpt if len(excerpt.words) < len(words) else None
         case Fields(pairs=pairs):
             return replace(element, pairs=_first_half(pairs)) if len(pairs) > 1 else None
         case Table(rows=rows):

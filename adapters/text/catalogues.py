@@ -14,6 +14,7 @@ from babel.messages.pofile import read_po
 
 from adapters.text import moments
 from adapters.text.moments import format_day, format_length
+from adapters.text.prose import read_markdown
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
 from bot.phrases import Speech, Speeches
 from bot.views import Language
@@ -46,6 +47,7 @@ def load_speeches() -> Speeches:
             partial(moments.format_month, language=language),
             partial(moments.list_zones, languages=tuple(files)),
             partial(format_length, language=language),
+            read_markdown,
         )
         for language, file in files.items()
     }

@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import lru_cache
 from importlib.resources import files
 
+from adapters.text.prose import find_addresses
 from bot.phrases import Speech
 from bot.views import Card, Link, Person, Span, Spans, Strong, plain
 
@@ -85,9 +86,6 @@ def _isolate_span(span: Span, *, alone: bool) -> Span:
             return span
 
 
-_ADDRESS = re.compile(r"""(https?://[^\s<>"“”«»()\\]*[^\s<>"“”«»()\\.,:;!?'’…])""")
-
-
 def link_addresses(spans: Spans) -> Spans:
     return tuple(piece for span in spans for piece in _split_span(span))
 
@@ -103,9 +101,9 @@ def _split_span(span: Span) -> Iterator[Span]:
 
 
 def _split_text(text: str) -> Iterator[str | Link]:
-    for at, piece in enumerate(_ADDRESS.split(text)):
+    for piece, is_address in find_addresses(text):
         if piece:
-            yield Link(piece, piece) if at % 2 else piece
+            yield Link(piece, piece) if is_address else piece
 
 
 def prepare_paragraph(spans: Spans) -> Spans:

@@ -16,9 +16,11 @@ from typing import Any, assert_never
 from urllib.parse import urlsplit
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
+from jinja2.filters import do_mark_safe
 
 from adapters.chat import ranking
 from adapters.text.moments import format_near
+from adapters.text.prose import nest_blocks, read_markdown, write_html
 from adapters.text.wording import isolate_spans, prepare_paragraph
 from bot import views
 from bot.phrases import Speech
@@ -122,6 +124,8 @@ class Renderer:
                 return self._call(
                     name, spans=self.linking(spans), style=style.value, lang=self._lang(language), level=level
                 )
+            case views.Prose():
+                return render_prose(element)
             case views.Fields(pairs=pairs, language=language):
                 rows = [(label, self.linking(value)) for label, value in pairs]
                 return self._call("fields", rows=rows, lang=self._lang(language))
@@ -318,6 +322,12 @@ class Renderer:
         return made
 
 
+def render_prose(text: views.Prose | str) -> str:
+    """Renders a member's text, or its Markdown. Templates have it as the filter `prose`."""
+    lines = read_markdown(text) if isinstance(text, str) else text.lines
+    return do_mark_safe(f'<div class="text">{write_html(nest_blocks(lines))}</div>')
+
+
 def _share(number: int, most: int) -> int:
     """The length of a bar in per cent of the longest. Small numbers stay visible."""
     return max(round(100 * number / most), 2) if number > 0 else 0
@@ -350,7 +360,7 @@ def make_environment() -> Environment:
         loader=PackageLoader("adapters.web"), autoescape=True, undefined=StrictUndefined,
         trim_blocks=True, lstrip_blocks=True,
     )  # fmt: skip
-    environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host)
+    environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host, prose=render_prose)
     environment.globals["ui"] = environment.get_template("ui.html").module
     return environment
 

@@ -56,7 +56,7 @@ def _build_input(ctx: Context, param: Param, value: str) -> Input:
         known = value if value in keys else only
         return Choice(param.name, label, options, known, hint, param.optional)
     if param.takes in (Takes.TEXT, Takes.LINES):
-        return Paragraph(param.name, label, value, hint, param.optional)
+        return Paragraph(param.name, label, value, hint, param.optional, param.limit, param.shaped)
     return Line(param.name, label, value, hint, param.optional, _find_format(param))
 
 

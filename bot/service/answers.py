@@ -9,6 +9,7 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import list_own_groups
 from bot.commands.parsing import read_values
+from bot.commands.shaping import shape_values
 from bot.commands.values import measure_names, resolve_values
 from bot.domain.policy import can_be_allowed
 from bot.domain.refusal import Refusal
@@ -102,7 +103,7 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     missing = [p for p in ctx.command.required if not raw.get(p.name, "").strip()]
     if raw and [p.takes for p in missing] == [Takes.GROUP] and (only := _find_only_group(ctx, missing[0])):
         raw[missing.pop().name] = only
-    ctx.said = raw
+    ctx.said = raw = shape_values(ctx, raw)
     if not missing:
         ctx.values = resolve_values(ctx, raw)
         return None

@@ -12,7 +12,21 @@ from bot.groups.cards import overview
 from bot.meetings.cards import agenda, decisions, notes
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Chart, Divider, Element, Fields, Link, Spans, Table, Text, plain
+from bot.views import (
+    Actions,
+    Button,
+    Card,
+    Chart,
+    Divider,
+    Element,
+    Fields,
+    Link,
+    Prose,
+    Spans,
+    Table,
+    Text,
+    plain,
+)
 from bot.votes.cards import ballots, notices, quick_polls, remarks
 
 
@@ -53,7 +67,7 @@ def _join_elements(left: Element, right: Element) -> tuple[Element, ...]:
         ):
             pairs = zip(left.buttons, right.buttons, strict=True)
             return (Actions(tuple(replace(a, label=_join_words(a.label, b.label)) for a, b in pairs)),)
-        case Divider(), Divider():
+        case (Divider(), Divider()) | (Prose(), Prose()):
             return (left,)
         case _:
             return (left, right)

@@ -8,7 +8,20 @@ from typing import assert_never
 
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Actions, Chart, Divider, Element, Fields, Person, Span, Spans, Strong, Table, Text
+from bot.views import (
+    Actions,
+    Chart,
+    Divider,
+    Element,
+    Fields,
+    Person,
+    Prose,
+    Span,
+    Spans,
+    Strong,
+    Table,
+    Text,
+)
 
 Change = Callable[[Span], Spans]
 
@@ -91,7 +104,7 @@ def _change_spans(element: Element, change: Change) -> Element:
             return replace(element, pairs=tuple((label, each(spans)) for label, spans in pairs))
         case Table(rows=rows):
             return replace(element, rows=tuple(tuple(map(each, row)) for row in rows))
-        case Chart() | Divider() | Actions():
+        case Prose() | Chart() | Divider() | Actions():
             return element
         case _:
             assert_never(element)

@@ -1,0 +1,214 @@
+"""Text that keeps its shape: lines, lists, bold, italics and links. It is stored as Markdown.
+
+This module writes that Markdown and shortens the lines. `Speech.prose` reads it.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+
+BULLET = "•"
+DEEPEST = 3
+"""Levels of lists. Deeper items join the last level."""
+INDENT = "    "
+
+_MARKUP = re.compile(r"[\\*\[\]]|(?<![^\W_])_|_(?![^\W_])|<(?=[a-zA-Z][\w+.-]+:)")
+_ADDRESS = re.compile(r"(https?)(://\S+)", re.IGNORECASE)
+_SIMPLE_ADDRESS = re.compile(r"https?://(?:[a-z0-9]+[.-])+[a-z]{2,}(?:[/?#=&_.%+-][a-zA-Z0-9]+)*/?")
+_ENDS_ADDRESS = re.compile(r"[.,;:!?]?(?:\s|$)")
+_ITEM_MARK = re.compile(r"^([ \t]*\d*)([-+.)])(?=[ \t])", re.MULTILINE)
+_BREAK = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
+# Word writes the bullets of its second and third level as “o” and “§”, or as characters of a symbol font.
+_PASTED_BULLET = re.compile(
+    "^([ \t]*)(?:([◦▪■\uf0a7]|[o§](?=\t| {2}|\xa0{2}))|[•·●‣\uf0b7\uf0d8\uf0fc]|[–—](?=\t))[ \t\xa0]*(?=\\S)",
+    re.MULTILINE,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Run:
+    """Words with one look. With a `url` they are a link."""
+
+    text: str
+    bold: bool = False
+    italic: bool = False
+    url: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ProseLine:
+    runs: tuple[Run, ...]
+    marker: str = ""
+    """`BULLET` or a number such as "2." for an item of a list"""
+    depth: int = 0
+    """how many lists are around the item's own list"""
+    gap: bool = False
+    """whether an empty line comes before it"""
+
+    @property
+    def words(self) -> str:
+        return "".join(run.text for run in self.runs)
+
+
+Lines = tuple[ProseLine, ...]
+
+
+def read_plain(text: str) -> Lines:
+    """The lines of a text without any markup."""
+    return join_lines(split_runs([Run(text)]))
+
+
+def split_runs(runs: Iterable[Run]) -> list[ProseLine]:
+    """A line for each line break in the runs, and one more."""
+    lines: list[list[Run]] = [[]]
+    for run in runs:
+        first, *others = _BREAK.sub("\n", run.text).split("\n")
+        lines[-1].append(replace(run, text=first))
+        lines += [[replace(run, text=other)] for other in others]
+    return [ProseLine(tuple(line)) for line in lines]
+
+
+def join_lines(lines: Iterable[ProseLine]) -> Lines:
+    """The lines with a gap instead of empty ones, and with one run for neighbours that look alike."""
+    joined: list[ProseLine] = []
+    gap = False
+    for line in lines:
+        if is_filled := bool(line.words.strip()):
+            joined.append(replace(line, runs=_join_runs(line.runs), gap=bool(joined) and (gap or line.gap)))
+        gap = not is_filled
+    return tuple(joined)
+
+
+def _join_runs(runs: Iterable[Run]) -> tuple[Run, ...]:
+    alike = groupby((run for run in runs if run.text), lambda run: (run.bold, run.italic, run.url))
+    return tuple(Run("".join(run.text for run in same), *look) for look, same in alike)
+
+
+def quote_plain(text: str) -> str:
+    """Markdown that shows exactly this text, such as one that an earlier version has stored."""
+    return _ITEM_MARK.sub(r"\1\\\2", _escape(_BREAK.sub("\n", text)))
+
+
+def _escape(text: str, *, is_followed: bool = False) -> str:
+    """An address would take in a backslash, or a mark that follows it, unless its colon is escaped too."""
+    escaped = _MARKUP.sub(r"\\\g<0>", text)
+    end = len(escaped.rstrip()) if is_followed else None
+    return _ADDRESS.sub(
+        lambda url: f"{url[1]}\\{url[2]}" if "\\" in url[2] or url.end() == end else url[0], escaped
+    )
+
+
+def mend_paste(markdown: str) -> str:
+    """Turns the line breaks and bullets of other programs into those of Markdown."""
+
+    def write_bullet(bullet: re.Match[str]) -> str:
+        return f"{bullet[1] or (INDENT if bullet[2] else '')}- "
+
+    return _PASTED_BULLET.sub(write_bullet, _BREAK.sub("\n", markdown))
+
+
+def write_markdown(lines: Lines) -> str:
+    """The Markdown to store. A line that begins with a dash or a number becomes an item of a list."""
+    written: list[str] = []
+    for before, line in zip((None, *lines), lines, strict=False):
+        if before and (line.gap or (before.marker and not line.marker)):
+            written.append("")
+        marker = f"{INDENT * line.depth}{line.marker.replace(BULLET, '-')} " if line.marker else ""
+        written.append(marker + _write_line(_unlink_addresses(line.runs)).rstrip())
+    return "\n".join(written)
+
+
+def _unlink_addresses(runs: Sequence[Run]) -> tuple[Run, ...]:
+    """Makes text of the addresses that every reader of Markdown recognises, because people edit it."""
+    plain = list(runs)
+    for at, run in enumerate(runs):
+        before, after = runs[at - 1].text[-1:] if at else "", "".join(r.text for r in runs[at + 1 : at + 3])
+        is_apart = not before.strip() and _ENDS_ADDRESS.match(after)
+        if run == Run(run.url, url=run.url) and is_apart and _SIMPLE_ADDRESS.fullmatch(run.url):
+            plain[at] = Run(run.url)
+    return _join_runs(plain)
+
+
+def _write_line(runs: Sequence[Run]) -> str:
+    def is_followed(run: Run) -> bool:
+        return run.bold or run.italic or not (run is runs[-1] or run.text[-1].isspace())
+
+    return write_runs(runs, lambda run: _write_link(run) or _escape(run.text, is_followed=is_followed(run)))
+
+
+def _write_link(run: Run) -> str:
+    if not (run.url and run.text.strip()):
+        return ""
+    url = run.url.replace("<", "%3C").replace(">", "%3E").replace(" ", "%20").replace("\\", "%5C")
+    if run.text == run.url:
+        return f"<{url}>"
+    return f"[{_escape(run.text)}]({f'<{url}>' if '(' in url or ')' in url else url})"
+
+
+def write_runs(runs: Sequence[Run], write: Callable[[Run], str]) -> str:
+    """One line of Markdown with its bold and italics. `write` escapes the words and writes the links."""
+
+    def write_italics(part: Sequence[Run], before: str, after: str) -> str:
+        return "".join(
+            _emphasise("_" * same[0].italic, "".join(map(write, same)), left or before, right or after)
+            for same, left, right in _group_runs(part, lambda run: run.italic)
+        )
+
+    return "".join(
+        _emphasise("**" * same[0].bold, write_italics(same, left, right), left, right)
+        for same, left, right in _group_runs(runs, lambda run: run.bold)
+    )
+
+
+def _group_runs(runs: Sequence[Run], key: Callable[[Run], bool]) -> Iterator[tuple[list[Run], str, str]]:
+    """Groups of runs, each with the characters before and after it."""
+    groups = [list(same) for _, same in groupby(runs, key)]
+    for at, same in enumerate(groups):
+        following = groups[at + 1][0].text[:1] if at + 1 < len(groups) else ""
+        yield same, groups[at - 1][-1].text[-1:] if at else "", following
+
+
+def _emphasise(mark: str, written: str, before: str, after: str) -> str:
+    """Puts marks around the words. Where Markdown would show the marks themselves, the words stay plain."""
+    core = written.strip()
+    if not mark or not core:
+        return written
+    start, _, end = written.partition(core)
+    edges = ((start or before)[-1:], core[0]), ((end or after)[:1], core[-1])
+    is_read = all(_is_apart(outer) or (mark == "**" and inner.isalnum()) for outer, inner in edges)
+    return f"{start}{mark}{core}{mark}{end}" if is_read else written
+
+
+def _is_apart(character: str) -> bool:
+    return not character or unicodedata.category(character)[0] in "PZ"
+
+
+def cut_lines(lines: Lines, most: int, characters: int) -> Lines:
+    """The first whole lines and an ellipsis. A first line that is too long ends after a word or a link."""
+    kept: list[ProseLine] = []
+    for line in lines[:most]:
+        if len(line.words) > characters:
+            kept = kept or [replace(line, runs=_cut_runs(line.runs, characters))]
+            break
+        kept.append(line)
+        characters -= len(line.words)
+    if tuple(kept) == lines or not kept:
+        return tuple(kept)
+    ellipsis = Run("…" if kept[-1].words.endswith(" ") else " …")
+    return (*kept[:-1], replace(kept[-1], runs=_join_runs((*kept[-1].runs, ellipsis))))
+
+
+def _cut_runs(runs: Sequence[Run], room: int) -> tuple[Run, ...]:
+    kept: list[Run] = []
+    for run in runs:
+        if len(run.text) > room:
+            words = "" if run.url else run.text[: room + 1].rpartition(" ")[0].rstrip()
+            first = run.text if run.url else run.text[:room]  # some languages have no spaces
+            return (*kept, replace(run, text=words if kept else words or first))
+        kept.append(run)
+        room -= len(run.text)
+    return tuple(kept)
