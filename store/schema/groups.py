@@ -154,6 +154,7 @@ updates = table(
     Column("origin", Text, index=True),
     Index(None, "group_id", "id"),
     Index(None, "group_id", "posted_at"),
+    Index(None, "organisation_id", "group_id", "posted_at"),
     told=True,
 )
 """Updates and reports. `origin` is the chat message in which an update was typed."""

@@ -134,6 +134,7 @@ def _add_reports() -> None:
     for table, *columns in (
         ("updates", "origin"),
         ("updates", "group_id", "posted_at"),
+        ("updates", "organisation_id", "group_id", "posted_at"),
         ("update_drafts", "member_id"),
         ("update_drafts", "origin"),
     ):
