@@ -7,7 +7,7 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
-from itertools import count, islice, starmap, zip_longest
+from itertools import count, islice, pairwise, starmap, zip_longest
 from operator import add, eq
 
 from bot.domain.spelling import fold_text, quote_text, read_number
@@ -62,7 +62,8 @@ def read_place(text: str) -> tuple[int, bool]:
     numbers = [read_number(word) or _ORDINALS.get(word, 0) for word in words]
     pairs = zip(numbers, words, [*words[1:], ""], strict=False)
     ordinals = [number for number, word, end in pairs if word in _ORDINALS or end in _ENDINGS]
-    found = [*filter(None, ordinals)] or [*filter(None, numbers)]
+    named = [number for word, number in zip(words, numbers[1:], strict=False) if word in _CHOICES]
+    found = [*filter(None, ordinals)] or [*filter(None, named)] or [*filter(None, numbers)]
     others = {word for word, number in zip(words, numbers, strict=True) if not number} - _ENDINGS
     is_place = len(found) == 1 and (not others or not _CHOICES.isdisjoint(others))
     return (found[0], any(ordinals)) if is_place else (0, False)
@@ -223,6 +224,8 @@ class _Columns:
     kept: list[int] = field(init=False)
     numbering: set[int] = field(default_factory=set)
     """columns that number the ballots"""
+    texts: list[int] = field(default_factory=list)
+    """columns that hold no ranks"""
     weight: int | None = None
     """the column that says how many ballots are equal"""
     ranks: Sequence[Sequence[int | None]] = field(init=False)
@@ -247,6 +250,8 @@ class _Columns:
                 if len(self.kept) > 1 and at not in candidates:
                     self.kept.remove(at)
                     yield f"{self.quote_name(at)} {said}"
+                    if is_other == self.is_text:
+                        self.texts.append(at)
                     if is_other == self.is_number:
                         self.numbering.add(at)
                     if is_other == self.is_weight:
@@ -254,6 +259,24 @@ class _Columns:
                         break
         if len(self.kept) == 1 < len(self.header) and _is_headed(self.header[self.kept[0]], NUMBERS | TEXTS):
             self.kept.clear()
+        if self.texts and self._are_texts_the_votes():
+            self.kept.clear()
+
+    def _are_texts_the_votes(self) -> bool:
+        """Whether the texts may be names of candidates, and the columns that are left only other numbers."""
+        ballots = zip(*(self.ranks[at] for at in self.kept), strict=True)
+        beyond = sum(max(rank or 0 for rank in ranks) > len(self.kept) for ranks in ballots)
+        unknown = (at for at in self.texts if not _is_headed(self.header[at], TEXTS | NUMBERS))
+        columns = [[cells[at] for _, cells in self.ballots if cells[at : at + 1] > [""]] for at in unknown]
+        if len(self.kept) == 1:
+            return bool(beyond) or any(columns)
+        shared = {
+            name for one, other in pairwise(columns) for name in {*one} & {*other} if parse_rank(name) is None
+        }
+        are_ranked = len(shared) > 1 and not self._are_whole()
+        return are_ranked or (
+            2 * beyond > len(self.ballots) and any(len({*one}) < len(one) for one in columns)
+        )
 
     def quote_name(self, at: int) -> str:
         return quote_text(self.header[at]) if self.header[at] else "the first column"
