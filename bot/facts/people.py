@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from bot.domain.community import OrganisationRow
+from bot.domain.community import OrganisationRow, choose_name
 from bot.domain.groups.groups import LEADING, Group, Role
 from bot.domain.groups.publications import Update
 from bot.domain.meetings.agenda import ActionPoint, Entry, sort_own_first
@@ -24,7 +24,7 @@ from bot.facts.votes import find_own_ballot
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
-from bot.views import Person
+from bot.views import Person, Spans, Strong
 
 FIRST_LOOK = timedelta(weeks=4)
 """How far back somebody sees who has never looked before."""
@@ -58,10 +58,30 @@ def name_voting_rights(
     return speech.words("has no vote")
 
 
-def is_voter(tx: Transaction, member: rules.Member) -> bool:
-    """Whether somebody is the delegate or alternate of an organisation that has a vote anywhere."""
-    mandates = tx.organisations.delegations_of(member.id)
-    return any(tx.community.has_group_vote(tx.organisations.get(held.organisation_id)) for held in mandates)
+def describe_class(
+    tx: Transaction, organisation: rules.Organisation | OrganisationRow, speech: Speech
+) -> str:
+    """“NGO · votes in groups only”."""
+    name = choose_name(tx.community.kind(organisation.kind).names, speech.language)
+    return f"{name} · {name_voting_rights(tx, organisation, speech)}"
+
+
+def find_voted_for(tx: Transaction, member: rules.Member) -> rules.Organisation | None:
+    """The organisation whose delegate or alternate somebody is, if it has a vote anywhere."""
+    mandated = (tx.organisations.get(d.organisation_id) for d in tx.organisations.delegations_of(member.id))
+    return next(filter(tx.community.has_group_vote, mandated), None)
+
+
+def describe_affiliation(tx: Transaction, member: rules.Member, speech: Speech) -> Spans:
+    """For whom a confirmed member works or votes, and where."""
+    assert member.organisation_id is not None  # noqa: S101 - they are confirmed
+    voted_for = find_voted_for(tx, member)
+    name = Strong((voted_for or tx.organisations.get(member.organisation_id)).name)
+    if voted_for is None:
+        return speech.say("You work for {organisation}.", organisation=name)
+    if voted_for.votes:
+        return speech.say("You vote for {organisation}.", organisation=name)
+    return speech.say("You vote for {organisation}, in groups only.", organisation=name)
 
 
 def list_related(tx: Transaction, organisation: rules.Organisation) -> tuple[rules.Organisation, ...]:
@@ -191,9 +211,18 @@ def find_open_duties(tx: Transaction, member: rules.Member) -> OpenDuties:
             for g in list_reporting_groups(tx)
             if meeting and g.id in led and not tx.updates.has_update(g.id, meeting.id)
         ],
-        [action for action in tx.actions.list_open() if action.member_id == member.id],
+        list_own_actions(tx, member),
         [claim for d in own for claim in tx.organisations.claims(d.organisation_id)],
     )
+
+
+def has_owner(tx: Transaction, action: ActionPoint) -> bool:
+    """Whether the person who got an action still works for the organisation for which they got it."""
+    return action.organisation_id in (None, tx.people.member(action.member_id).organisation_id)
+
+
+def list_own_actions(tx: Transaction, member: rules.Member) -> list[ActionPoint]:
+    return [one for one in tx.actions.list_open() if one.member_id == member.id and has_owner(tx, one)]
 
 
 def list_votes_open_to(tx: Transaction, unit: Unit) -> list[Vote]:

@@ -15,7 +15,7 @@ from bot.domain.prompts.prompts import AHEAD, EVER, PATIENCE, Matter, Prompt, li
 from bot.facts import groups as facts
 from bot.facts import meetings as meeting_facts
 from bot.facts.prompts import History, Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
-from bot.groups.cards import mandates, overview, standing, upkeep
+from bot.groups.cards import joining, mandates, overview, standing, upkeep
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Text
@@ -154,6 +154,7 @@ MANDATE_ADOPTED = PromptKind("mandate-adopted", mandates.render_adopted, waits=T
 STANDING_RISK = PromptKind("standing-risk", standing.render_warning, waits=True)
 STANDING_INACTIVE = PromptKind("standing-inactive", standing.render_inactive, waits=True)
 STANDING_SAID = PromptKind("standing-said", standing.render_change)
+JOINED = PromptKind("joined", joining.render_joined)
 NOT_REPRESENTED = PromptKind("unrepresented", upkeep.render_unrepresented)
 HANDOVER_GROUP = PromptKind(
     "handover-group",
@@ -165,5 +166,5 @@ HANDOVER_GROUP = PromptKind(
 
 KINDS: tuple[PromptKind, ...] = (
     UPDATE, REVIEW_DUE, MANDATE_EXPIRING, ROLE_VACANT, *COME_TO.values(), REST, MANDATE_ADOPTED,
-    STANDING_RISK, STANDING_INACTIVE, STANDING_SAID, NOT_REPRESENTED, HANDOVER_GROUP,
+    STANDING_RISK, STANDING_INACTIVE, STANDING_SAID, NOT_REPRESENTED, HANDOVER_GROUP, JOINED,
 )  # fmt: skip

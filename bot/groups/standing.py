@@ -74,9 +74,11 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
 
 
 def _all_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
+    """The engagements of organisations that have a vote to lose."""
     for group in filter(has_standing, tx.groups.all()):
         for engagement in find_group_engagements(tx, group.id).values():
-            yield group, engagement
+            if tx.community.has_group_vote(tx.organisations.get(engagement.organisation_id)):
+                yield group, engagement
 
 
 def _take(tx: Transaction, group: Group, step: StandingStep) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.facts import meetings as facts
+from bot.facts.people import has_owner
 from bot.facts.prompts import Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
 from bot.meetings.cards import changes, decisions, meetings, missing, notes
 from bot.phrases import Speech
@@ -50,7 +51,7 @@ MISSING = Planned(
 
 def _owner(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     action = tx.actions.get(matter.subject_id)
-    if action and action.done_at is None:
+    if action and action.done_at is None and has_owner(tx, action):
         yield Recipient(tx.people.member(action.member_id))
 
 

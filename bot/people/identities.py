@@ -8,7 +8,9 @@ from dataclasses import replace
 
 from bot.domain import zones
 from bot.domain.people.delegations import represent_self
+from bot.domain.people.mail import INVITATION
 from bot.domain.people.people import (
+    Claim,
     Delegation,
     IdentityKey,
     Likeness,
@@ -20,9 +22,10 @@ from bot.domain.people.people import (
 )
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.votes import LIVE_STATES, Vote
-from bot.facts.people import find_account_owner, list_people_of
-from bot.facts.prompts import list_secretary_ids, tell
-from bot.people.prompts import DELEGATE, HANDOVER_ORGANISATION, SAME_PERSON
+from bot.facts.people import find_account_owner, find_claim, list_people_of
+from bot.facts.prompts import list_secretary_ids, renew_requests, replan_prompts, tell
+from bot.groups.joining import grant_wishes
+from bot.people.prompts import CLAIM, DELEGATE, HANDOVER_ORGANISATION, MAIL_INVITATION, SAME_PERSON
 from bot.people.workspaces import ask_to_admit
 from bot.phrases import Speeches
 from bot.ports import Transaction
@@ -61,10 +64,51 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
                 remedy=phrase("Wait until it is closed: {at}.", at=vote.closes_at),
             )
         gone, kept = kept, gone
+    claims = [claim for member in (gone, kept) if (claim := find_claim(tx, member))]
+    for member in (gone, kept):
+        renew_requests(tx, SAME_PERSON, member.id)
     tx.people.merge_members(gone.id, kept.id)
     tx.log.append("accounts-linked", f"member:{kept.id}", {"kept": kept.id, "gone": gone.id}, by)
     start_mandates(tx, kept.id)
-    return tx.people.member(kept.id)
+    for claim in claims:  # one of two is gone
+        renew_requests(tx, CLAIM, claim.id)
+    return end_waiting(tx, kept.id)
+
+
+def end_waiting(tx: Transaction, member_id: int) -> Member:
+    """Ends the claim of somebody who was confirmed in another way, and grants their wishes to join."""
+    member = tx.people.member(member_id)
+    if member.organisation_id is not None and (claim := find_claim(tx, member)):
+        end_claim(tx, claim)
+    grant_wishes(tx, member)
+    return member
+
+
+def end_claim(tx: Transaction, claim: Claim) -> None:
+    """Deletes a claim, and takes the buttons off the messages that ask about it."""
+    tx.organisations.delete_claim(claim.id)
+    tx.organisations.delete_unclaimed()
+    renew_requests(tx, CLAIM, claim.id)
+
+
+def move_mail(tx: Transaction, member: Member) -> bool:
+    """Sends mail to a corrected address from now on, and ends the links that went to the old one.
+
+    Returns whether the member gets mail at all.
+    """
+    tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
+    if not tx.people.identities(member.id) and tx.deliveries.list_about((MAIL_INVITATION.name,), member.id):
+        key = f"{MAIL_INVITATION.name}:{member.id}:{tx.now.isoformat()}"
+        tell(tx, key, MAIL_INVITATION, member.id, [member.id], deadline=tx.now + INVITATION)
+        return True
+    accounts = [one for one in tx.people.identities(member.id) if one.key.platform is Platform.WEB]
+    if not (tx.mailboxes.get(member.id).address or any("@" in one.key.user for one in accounts)):
+        return False
+    tx.mailboxes.confirm(member.id, member.mail)
+    for account in accounts:
+        tx.people.mark_unreachable(account.key, None)  # the old address may have bounced
+    replan_prompts(tx)
+    return True
 
 
 def start_mandates(tx: Transaction, member_id: int) -> None:

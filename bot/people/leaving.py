@@ -8,15 +8,17 @@ from datetime import datetime, timedelta
 
 from bot.commands.context import Steps
 from bot.domain.groups.groups import IN_CHARGE
-from bot.domain.people.people import Member, Organisation
+from bot.domain.meetings.meetings import Attendance
+from bot.domain.people.people import Member, Organisation, Unlisted
 from bot.domain.people.register import COOLING, WARNING, Kept
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, phrase
 from bot.elections.electing import leave_elections
 from bot.elections.prompts import SEAT_VACANT
-from bot.facts.people import list_people_of
+from bot.facts.people import list_own_actions, list_people_of
 from bot.facts.prompts import list_secretary_ids, tell
-from bot.groups.lifecycle import plan_next_step, start_unrepresented_terms
-from bot.people.prompts import LEFT, TO_BE_FORGOTTEN
+from bot.groups.joining import leave_group
+from bot.people.identities import end_claim
+from bot.people.prompts import ACTION_OWNERLESS, LEFT, REFUSED_CLAIM, TO_BE_FORGOTTEN
 from bot.people.workspaces import tell_about_cuts
 from bot.phrases import Speeches
 from bot.ports import Transaction
@@ -45,7 +47,8 @@ def leave_organisation(
     tx: Transaction, person: Member, organisation: Organisation, speeches: Speeches, by: int | None
 ) -> None:
     """Ends everything that depended on the organisation, and tells the people concerned except `by`."""
-    told = _list_told(tx, person, organisation)
+    told = {person.id} if organisation.unlisted else _list_told(tx, person, organisation)
+    actions = list_own_actions(tx, person)
     # First, because it may wait for an election, and everything else should end at one instant.
     leave_elections(tx, person.id, speeches)
     tx.people.set(
@@ -55,9 +58,7 @@ def leave_organisation(
     groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.groups.of_member(person.id)}
     missed = any(m.role in IN_CHARGE for m in tx.groups.of_member(person.id))
     for group in groups.values():
-        tx.groups.leave(group.id, person.id)
-        start_unrepresented_terms(tx, group)
-        plan_next_step(tx, group)
+        leave_group(tx, group, person.id)
     vacated = [seat for seat in tx.seats.vacate(person.id) if seat.holder_id == person.id]
     if not tx.people.remove_roles(person.id):
         raise _build_last_refusal()
@@ -65,9 +66,40 @@ def leave_organisation(
     told |= secretaries if missed else set()
     key = f"left:{person.id}:{organisation.id}:{tx.now.isoformat()}"
     tell(tx, key, LEFT, person.id, told - {by}, f"o{organisation.id}")
+    for action in actions:
+        tell(tx, f"{key}:action:{action.id}", ACTION_OWNERLESS, action.id, secretaries)
     for seat in vacated:
         tell(tx, f"{key}:{seat.slug}", SEAT_VACANT, seat.id, secretaries - {by})
     tx.log.append("left-organisation", f"member:{person.id}", {"organisation": organisation.id}, by)
+
+
+def refuse_ending(tx: Transaction, organisation: Organisation) -> None:
+    """Refuses to end a membership on which other organisations or the whole secretariat depend."""
+    if parts := [one.name for one in tx.organisations.all() if one.parent_id == organisation.id]:
+        raise Refusal(
+            "Other organisations are part of {organisation}.",
+            organisation=organisation.name,
+            remedy=phrase("End their membership first: {names}.", names=", ".join(parts)),
+        )
+    if {one.organisation_id for one in tx.people.list_with_role("secretary")} == {organisation.id}:
+        raise _build_last_refusal()
+
+
+def end_organisation(tx: Transaction, organisation: Organisation, speeches: Speeches, by: int) -> None:
+    """Takes an organisation off the list. Its people leave it, and its invitations no longer work."""
+    tx.organisations.unlist(organisation.id, Unlisted.ENDED)
+    tx.codes.revoke("invitation", lambda payload: payload.get("organisation") == organisation.id)
+    for meeting in tx.meetings.upcoming():
+        if meeting.starts_at > tx.now and tx.meetings.registration(meeting.id, organisation.id):
+            tx.meetings.register(meeting.id, organisation.id, Attendance.NO, by)
+    for claim in tx.organisations.claims(organisation.id):
+        end_claim(tx, claim)
+        tell(tx, f"refused:{claim.id}", REFUSED_CLAIM, claim.id, [claim.member_id])
+    for person in tx.people.list_confirmed(organisation.id):
+        leave_organisation(tx, person, tx.organisations.get(organisation.id), speeches, by)
+    tx.log.append(
+        "organisation-ended", f"organisation:{organisation.id}", {"organisation": organisation.id}, by
+    )
 
 
 def _list_told(tx: Transaction, person: Member, organisation: Organisation) -> set[int]:

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 from bot.facts.prompts import REWRITTEN, PromptKind
-from bot.people.cards import delegates, handover, leaving, own_data, reach, register
+from bot.people.cards import claims, delegates, handover, leaving, own_data, reach, register
 
-CLAIM = PromptKind("claim", register.render_claim_request)
-CONFIRMED = PromptKind("confirmed", register.render_confirmed)
-REFUSED_CLAIM = PromptKind("refused-claim", register.render_refused)
+CLAIM = PromptKind("claim", claims.render_request, answered=claims.render_outcome)
+CONFIRMED = PromptKind("confirmed", claims.render_confirmed)
+REFUSED_CLAIM = PromptKind("refused-claim", claims.render_refused)
 
-SAME_PERSON = PromptKind("same-person", register.render_same_person)
+SAME_PERSON = PromptKind(
+    "same-person",
+    register.render_same_person,
+    topic=lambda _, __, speech: speech.words("Is this one person?"),
+)
 LINK = PromptKind("link", register.render_link_request)
 OFFICE = PromptKind("office", register.render_offices)
 MAIL_CODE = PromptKind(
@@ -42,6 +46,11 @@ CONNECTION_CUT = PromptKind("connection-cut", reach.render_cut)
 WORKSPACE_WAITS = PromptKind("workspace-waits", reach.render_waiting_workspace)
 
 LEFT = PromptKind("left", leaving.render_left)
+ACTION_OWNERLESS = PromptKind(
+    "action-ownerless",
+    leaving.render_ownerless,
+    topic=lambda _, __, speech: speech.words("An action without an owner"),
+)
 TO_BE_FORGOTTEN = PromptKind("to-be-forgotten", own_data.render_erasure_notice)
 ACCOUNT_ENDED = PromptKind("account-ended", leaving.render_account_ended)
 
@@ -61,6 +70,7 @@ KINDS: tuple[PromptKind, ...] = (
     CONNECTION_CUT,
     WORKSPACE_WAITS,
     LEFT,
+    ACTION_OWNERLESS,
     REWRITTEN,
     TO_BE_FORGOTTEN,
     ACCOUNT_ENDED,

@@ -11,6 +11,8 @@ from bot.groups.commands import (
     following,
     group_life,
     groups,
+    joining,
+    links,
     mandates,
     outputs,
     proposing,
@@ -29,7 +31,17 @@ from bot.meetings.commands import (
     sessions,
     sign_ups,
 )
-from bot.people.commands import accounts, delegates, leaving, mail, organisations, own_data, register
+from bot.people.commands import (
+    accounts,
+    claims,
+    delegates,
+    directory,
+    leaving,
+    mail,
+    organisations,
+    own_data,
+    register,
+)
 from bot.phrases import Speech
 from bot.prompts.commands import desk
 from bot.tools.commands import tools
@@ -58,5 +70,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         feeds, notes, motions, quick_polls, shortcuts, drafts, consensus, elections, nominations, candidacies,
         ending, restoring, results, recusing, settings, register, desk, leaving, mail, accounts,
         delegates, organisations, own_data, tools, seats, why, sign_ups,
+        joining, links, claims, directory,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -130,15 +130,3 @@ def test_why_names_what_others_can_do_in_words_and_on_a_phone_only_examples(offi
     assert len(said) == REASONS
     assert said[0].startswith("Only for: the secretariat. Close an agenda and")
     assert "Invite somebody" in str(office.chats("ana", brief.buttons[0]).body)
-
-
-def test_a_chat_lists_the_readers_groups_as_buttons_and_the_others_in_a_menu(office: Office) -> None:
-    office.member("ana")
-    office.says("ana", "join training")
-
-    own, others = (part for part in office.chats("ana", "groups").body if isinstance(part, Actions))
-
-    assert [button.label for button in own.buttons] == ["Training"]
-    assert others.menu == "See a group"
-    assert "Procurement" in [button.label for button in others.buttons]
-    assert office.chats("ana", own.buttons[0]).title == "Training"

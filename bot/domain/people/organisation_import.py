@@ -235,8 +235,7 @@ class _Reading:
 
     def _kind(self, line: int, name: str, votes: str, *, alone: bool) -> tuple[str, bool]:
         """The class called `name` in any language, or the only class, and whether the organisation votes."""
-        kind = next((k for k in self.kinds if alone or fold_text(name) in _list_kind_names(k)), None)
-        kind = kind or _find_kind(self.kinds, name)
+        kind = self.kinds[0] if alone and not name else find_kind(self.kinds, name)
         if kind is None:
             what = phrase("{word} is no class of organisations", word=quote_text(name))
             self.note(
@@ -285,8 +284,10 @@ def _list_kind_names(kind: OrganisationKind) -> set[str]:
 
 
 @lru_cache
-def _find_kind(kinds: tuple[OrganisationKind, ...], name: str) -> OrganisationKind | None:
-    """The only class with such a beginning or end: “Red Crescent” for “Red Cross and Red Crescent”."""
+def find_kind(kinds: tuple[OrganisationKind, ...], name: str) -> OrganisationKind | None:
+    """The class with this name, or the only one that begins or ends so, as with “Red Crescent”."""
+    if named := next((kind for kind in kinds if fold_text(name) in _list_kind_names(kind)), None):
+        return named
     said = split_texts(name)
     found = [
         kind

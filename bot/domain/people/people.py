@@ -9,6 +9,7 @@ from enum import Enum, StrEnum
 
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import clean_text, fold_text, is_printable
+from bot.domain.tables import FORMULA
 
 
 class Platform(StrEnum):
@@ -207,6 +208,14 @@ def check_name(words: str) -> str:
             "I cannot show this name.",
             remedy=phrase("Write it on one line, in at most {limit} characters.", limit=LONGEST_NAME),
         )
+    return name
+
+
+def check_organisation_name(words: str) -> str:
+    """The same for an organisation, whose name also goes into spreadsheets."""
+    name = check_name(words)
+    if name.startswith(FORMULA):
+        raise Refusal("I cannot show this name.", remedy="Begin it with a letter or a digit.")
     return name
 
 

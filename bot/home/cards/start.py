@@ -9,17 +9,16 @@ from itertools import accumulate
 from math import ceil
 
 from bot.domain.community import choose_name
-from bot.domain.groups.groups import JOINABLE, Group, can_be_joined
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
 from bot.elections.cards import nominations
 from bot.facts.parts import render_part
-from bot.facts.people import find_claim, has_a_vote, list_waiting_votes
+from bot.facts.people import describe_affiliation, find_claim, has_a_vote, list_waiting_votes
+from bot.groups.cards import joining
 from bot.meetings.cards import meetings
 from bot.people.cards import delegates
 from bot.people.cards.delegates import render_vacancy
-from bot.people.cards.register import ENTER
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.prompts.cards.desk import NeedLine
@@ -71,17 +70,33 @@ def _greet(tx: Transaction, member: Member, speeches: Speeches, speech: Speech) 
         for code in tx.community.languages
         if code != speech.language
     ]
-    if find_claim(tx, member):
-        asked = speech.text("I asked its delegate or the secretariat to confirm it. I will tell you.")
-        title = speech.words("Your organisation is not confirmed yet")
-        return speech.card(title, asked, speech.button("Help", "help"), *others)
+    if claim := find_claim(tx, member):
+        return joining.render_waiting(tx, claim, speech, *others)
     return speech.card(
         speech.words("Which organisation do you work for?"),
-        speech.text("Once that is confirmed, you can join groups."),
-        speech.button("My organisation", "organisation", style=Style.PRIMARY),
-        speech.button("I have a code", "link", ENTER, form=True),
+        explain_plenary(tx, speech),
+        *joining.build_newcomer_buttons(speech),
         *others,
     )
+
+
+def explain_plenary(tx: Transaction, speech: Speech) -> Text:
+    return speech.text(
+        "Plenary is where the members of {community} join groups, post updates and vote.",
+        community=choose_name(tx.community.names, speech.language),
+    )
+
+
+def introduce(tx: Transaction, member: Member, speech: Speech, to_do: Card | None) -> Card:
+    """The first message to somebody who is known: what Plenary is, for whom they act, and what to do."""
+    lines = [explain_plenary(tx, speech)]
+    if member.organisation_id is not None:
+        lines.append(speech.paragraph(*describe_affiliation(tx, member, speech)))
+    if to_do:
+        return replace(to_do, body=(*lines, *to_do.body))
+    see = speech.button("See groups", "groups", style=Style.PRIMARY)
+    title = speech.words("Welcome, {name}", name=member.name)
+    return speech.card(title, *lines, see, speech.button("Help", "help"))
 
 
 def _render_waiting(
@@ -127,7 +142,7 @@ def about(tx: Transaction, member: Member, speech: Speech, *, asked: bool = Fals
     ]
     if member.find_absence_end(tx.now):
         buttons.insert(0, speech.button("I am back", "away", "back"))
-    if member.organisation_id is None and not asked:
+    if member.organisation_id is None and not asked and not find_claim(tx, member):
         buttons.insert(0, speech.button("My organisation", "organisation", style=Style.PRIMARY))
     return [
         speech.text("About you", Style.HEADING),
@@ -157,21 +172,15 @@ def _name_organisation(tx: Transaction, member: Member, speech: Speech) -> tuple
 
 def render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Element]:
     mine = {m.group_id for m in tx.groups.of_member(member.id)}
-    joinable = [g for g in tx.groups.all() if can_be_joined(g) or (g.kind in JOINABLE and g.id in mine)]
+    joinable = joining.list_open_groups(tx, mine)
     states = speech.words("open to you"), speech.words("you are in it")
     lines: list[Element] = [
         speech.text("Groups", Style.HEADING),
         speech.fields((g.name_in(speech.language), (states[g.id in mine],)) for g in joinable),
     ]
     lines += endorsements.endorsed_mandates(tx, joinable, speech, url)
-    buttons = [_build_group_button(g, mine, speech) for g in joinable]
+    buttons = [joining.build_group_button(g, mine, speech) for g in joinable]
     return [*lines, Actions(tuple(buttons))] if buttons else []
-
-
-def _build_group_button(group: Group, mine: set[int], speech: Speech) -> Button:
-    if group.id in mine:
-        return speech.button("Show {group}", "show", group.slug, group=group)
-    return speech.button("Join {group}", "join", group.slug, group=group)
 
 
 def render_privacy(tx: Transaction, speech: Speech) -> list[Element]:

@@ -18,7 +18,7 @@ from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
 from bot.domain.when import wall
 from bot.facts.parts import render_part
-from bot.facts.people import find_claim, find_last_visit, list_waiting_votes
+from bot.facts.people import find_claim, find_last_visit, find_voted_for, list_waiting_votes
 from bot.home.cards import catching_up as news
 from bot.home.cards import start as notice
 from bot.home.commands.settings import LANGUAGE, language
@@ -70,7 +70,7 @@ def start(ctx: Context) -> Reply:
 def welcome(ctx: Context) -> Reply:
     """The first message in a conversation. In a group it introduces the bot to everybody."""
     if ctx.request.conversation.personal:
-        return start(ctx)
+        return _introduce(ctx)
     ctx.authorise(Action.HELP)
     conversation = ctx.tx.people.conversation(ctx.request.conversation)
     if conversation and conversation.languages:
@@ -78,6 +78,14 @@ def welcome(ctx: Context) -> Reply:
     if conversation:
         ctx.tx.people.follow(conversation.id, conversation.follows, (ctx.language,))
     return Reply(_greeting(ctx, ctx.speech), public=True)
+
+
+def _introduce(ctx: Context) -> Reply:
+    reply = start(ctx)
+    if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE):
+        return reply
+    has_tasks = reply.view.title != ctx.speech.words("Nothing to do")
+    return Reply(notice.introduce(ctx.tx, ctx.member, ctx.speech, reply.view if has_tasks else None))
 
 
 def _greeting(ctx: Context, speech: Speech) -> Card:
@@ -141,8 +149,9 @@ def speak(ctx: Context) -> Reply:
 def thanks(ctx: Context) -> Reply:
     """One line for people who only say thanks or hello. Newcomers get their first step."""
     is_new = ctx.member.organisation_id is None and not ctx.member.community_roles
-    if is_new and find_claim(ctx.tx, ctx.member) is None:
-        return start(ctx)
+    is_first = ctx.request.conversation.personal and not ctx.tx.questions.get(ctx.identity)
+    if (is_new and find_claim(ctx.tx, ctx.member) is None) or (is_first and ctx.in_chat):
+        return _introduce(ctx)
     ctx.authorise(Action.HELP)
     return ctx.done("I am here if you need me.")
 
@@ -240,12 +249,14 @@ def _show_short(ctx: Context) -> Reply:
         title = ctx.speech.words("You lead {group}", group=group)
         write = ctx.button("Write the update", "update", group.slug)
         return ctx.show(title, *_lead(ctx.speech, _name_group(ctx, group)), write, everything)
-    if ctx.tx.organisations.delegations_of(ctx.member.id):
-        title = ctx.speech.words("You vote for {organisation}", organisation=ctx.own_organisation().name)
+    if voted_for := find_voted_for(ctx.tx, ctx.member):
+        title = ctx.speech.words("You vote for {organisation}", organisation=voted_for.name)
         return ctx.show(title, *islice(_voter(ctx), AT_MOST), mine, everything)
     if ctx.is_allowed(Action.TAKE_PART):
         return ctx.done("What you can do", *islice(_member(ctx), AT_MOST), mine, everything)
-    return ctx.done("What you can do", *_newcomer(ctx.speech), mine, everything)
+    return ctx.done(
+        "What you can do", *_newcomer(ctx.speech)[bool(find_claim(ctx.tx, ctx.member)) :], mine, everything
+    )
 
 
 def _name_group(ctx: Context, group: Group) -> str:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.domain.people.people import OFFICES, Claim, Member
+from bot.domain.people.people import OFFICES, Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.people import find_account_owner
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Actions, Card, Element, Fields, Strong, Style, Text
+from bot.views import Actions, Card, Fields, Strong, Style, Text
 
 
 def render_pair(
@@ -58,12 +58,22 @@ def render_same_person(tx: Transaction, prompt: Prompt, _: Member, speech: Speec
     except LookupError:
         return None
     return speech.card(
-        speech.words("Is this one person?"),
+        speech.words(
+            "Are {one} and {other} one person?",
+            one=_name_with_organisation(tx, one),
+            other=_name_with_organisation(tx, other),
+        ),
         speech.text("{person} has the mail address of somebody on the register.", person=Strong(one.name)),
         *_list_foreign_workspaces(tx, one, other, speech),
         *render_pair(tx, one, other, speech),
         speech.text("If they are two people, do nothing.", Style.MUTED),
     )
+
+
+def _name_with_organisation(tx: Transaction, member: Member) -> str:
+    if member.organisation_id is None:
+        return member.name
+    return f"{member.name} ({tx.organisations.get(member.organisation_id).name})"
 
 
 def _list_foreign_workspaces(tx: Transaction, one: Member, other: Member, speech: Speech) -> Iterator[Text]:
@@ -78,69 +88,6 @@ def _list_foreign_workspaces(tx: Transaction, one: Member, other: Member, speech
             person=one.name,
             organisation=Strong(tx.organisations.get(owner).name),
         )
-
-
-def render_claim(tx: Transaction, claim: Claim, speech: Speech) -> list[Element]:
-    reference = f"#{claim.member_id}"
-    name = tx.people.member(claim.member_id).name
-    return [
-        speech.text(
-            "{person}: {organisation} ({hints})",
-            person=Strong(name),
-            organisation=tx.organisations.get(claim.organisation_id).name,
-            hints=claim.hints or "—",
-        ),
-        Actions(
-            (
-                speech.button("Confirm {name}", "confirm", reference, style=Style.PRIMARY, name=name),
-                speech.button("Refuse {name}", "refuse", reference, style=Style.DANGER, name=name),
-            )
-        ),
-    ]
-
-
-def render_claim_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
-    claim = next((c for c in tx.organisations.claims() if c.id == prompt.subject_id), None)
-    if claim is None:
-        return None
-    claimant = tx.people.member(claim.member_id)
-    organisation = tx.organisations.get(claim.organisation_id).name
-    reference = f"#{claimant.id}"
-    return speech.card(
-        speech.words("Do you know this person?"),
-        speech.text(
-            "{person} says they work for {organisation}.",
-            person=claimant.name,
-            organisation=Strong(organisation),
-        ),
-        speech.text("Hints, not proof: {hints}", Style.MUTED, hints=claim.hints) if claim.hints else None,
-        speech.button("Confirm", "confirm", reference, style=Style.PRIMARY),
-        speech.button("Refuse", "refuse", reference, style=Style.DANGER),
-    )
-
-
-def render_confirmed(tx: Transaction, _: Prompt, member: Member, speech: Speech) -> Card | None:
-    if member.organisation_id is None:
-        return None
-    organisation = tx.organisations.get(member.organisation_id).name
-    return speech.card(
-        speech.words("Welcome"),
-        speech.text("{organisation} is confirmed as your organisation.", organisation=Strong(organisation)),
-        speech.text("You can now join groups, write updates and sign up for meetings."),
-        speech.button("My to-do list", "home"),
-    )
-
-
-def render_refused(_: Transaction, __: Prompt, member: Member, speech: Speech) -> Card | None:
-    """Tells somebody that their claim was refused, unless they were confirmed since."""
-    if member.organisation_id is not None:
-        return None
-    return speech.card(
-        speech.words("Not confirmed"),
-        speech.text("Your organisation was not confirmed."),
-        speech.text("If that is a mistake, choose it again or write to the secretariat."),
-        speech.button("My organisation", "organisation"),
-    )
 
 
 def render_link_request(_: Transaction, __: Prompt, ___: Member, speech: Speech) -> Card | None:
@@ -168,7 +115,3 @@ def render_held(tx: Transaction, member_id: int, speech: Speech) -> Card:
     )
     buttons = Actions((speech.button("Help", "help"), speech.button("My to-do list", "home")))
     return speech.card(said, buttons)
-
-
-ENTER = "enter"
-"""Said to `link` instead of a code: asks for one."""

@@ -1,0 +1,159 @@
+"""The groups that somebody can join, the welcome to one, and the wait for a confirmation."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from textwrap import shorten
+
+from bot.domain.community import GroupKind, choose_name
+from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
+from bot.domain.people.people import Claim, Member
+from bot.domain.prompts.prompts import EVER, Prompt
+from bot.domain.votes.rolls import unit_of
+from bot.facts.groups import find_lead
+from bot.facts.people import list_confirmers, mention
+from bot.groups.cards.mandates import render_latest
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Actions, Button, Card, Element, Link, Spans, Strong, Style, Text
+
+MOST_GROUPS = 5
+"""How many groups a message describes. The others are in a menu."""
+LONGEST_PURPOSE = 70
+
+
+def find_purpose(tx: Transaction, group: Group, speech: Speech) -> str:
+    """What a group is for: its first objective, which says more than the formal purpose."""
+    mandate = tx.mandates.get_current(group.id)
+    if mandate is None:
+        return ""
+    texts = next((objective.texts for objective in mandate.charter.objectives), mandate.charter.purpose)
+    return choose_name(texts, speech.language)
+
+
+def list_open_groups(tx: Transaction, own: Collection[int]) -> list[Group]:
+    """The groups that can be joined, and those of their kind that the reader is in."""
+    return [g for g in tx.groups.all() if can_be_joined(g) or (g.kind in JOINABLE and g.id in own)]
+
+
+def build_group_button(group: Group, own: Collection[int], speech: Speech) -> Button:
+    if group.id in own or not can_be_joined(group):
+        return speech.button("Show {group}", "show", group.slug, group=group)
+    return speech.button("Join {group}", "join", group.slug, group=group)
+
+
+def render_choice(
+    tx: Transaction, groups: Sequence[Group], own: Collection[int], speech: Speech
+) -> Iterator[Element]:
+    """Each group with its purpose and its button. Of many, those with the latest news come first."""
+    if len(groups) > MOST_GROUPS:
+        posted = {g.id: update.posted_at for g in groups for update in tx.updates.list_latest(g.id, 1)}
+        groups = sorted(groups, key=lambda group: posted.get(group.id, EVER), reverse=True)
+    for group in groups[:MOST_GROUPS]:
+        purpose = shorten(find_purpose(tx, group, speech), LONGEST_PURPOSE, placeholder="…")
+        about = speech.words("you are in it") if group.id in own else purpose
+        yield speech.paragraph(Strong(group.title_in(speech.language)), *((" · ", about) if about else ()))
+        yield Actions((build_group_button(group, own, speech),))
+    if others := tuple(build_group_button(group, own, speech) for group in groups[MOST_GROUPS:]):
+        yield Actions(others, speech.words("More groups"))
+
+
+def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech) -> Card:
+    """Who leads a group, what comes next, and one thing to do."""
+    lead, call = find_lead(tx, group), tx.calls.get_next(group.id)
+    outlook: Spans = ()
+    if lead and lead.id != member.id:
+        outlook = speech.say("{person} leads it.", person=mention(tx, lead.id))
+    if call:
+        outlook += (" ",) * bool(outlook) + speech.say("Next call: {at}.", at=call.starts_at)
+    news = (update for update in tx.updates.list_latest(group.id, 1) if update.withdrawn_at is None)
+    show = speech.button("Show the group", "show", group.slug)
+    return speech.card(
+        speech.words("Welcome to {group}", group=group),
+        speech.paragraph(*outlook) if outlook else None,
+        *(render_latest(update, speech) for update in news),
+        Actions((show, speech.button("Write an update", "update", group.slug))),
+        speech.paragraph(*_describe_role(tx, group, member, speech), style=Style.MUTED),
+    )
+
+
+def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech) -> Spans:
+    """For whom a member is in a group, and from when that organisation can vote there."""
+    memberships = [m for m in tx.groups.memberships(group.id) if m.role is Role.REPRESENTATIVE]
+    own = next((m for m in memberships if m.member_id == member.id), None)
+    if own is None:
+        return speech.say("You take part without a vote.")
+    organisations, wait = tx.organisations.by_id(), tx.community.founding_period
+    organisation = organisations[own.organisation_id]
+    if group.kind is not GroupKind.WORKING:
+        return speech.say("You represent {organisation}.", organisation=organisation.name)
+    if not tx.community.has_group_vote(organisation):
+        return speech.say("You represent {organisation}, which has no vote.", organisation=organisation.name)
+    unit = unit_of(organisation.id, organisations)
+    related = (m for m in memberships if unit_of(m.organisation_id, organisations) == unit)
+    begins = min(m.since if m.founder else m.since + wait for m in related)
+    if begins <= tx.now:
+        return speech.say(
+            "You represent {organisation}, which can vote here.", organisation=organisation.name
+        )
+    return speech.say(
+        "You represent {organisation}, which can vote here from {at}.",
+        organisation=organisation.name,
+        at=begins,
+    )
+
+
+def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    """The answer to a wish that was kept until the member was confirmed."""
+    group = tx.groups.get(prompt.subject_id)
+    if any(m.group_id == group.id for m in tx.groups.of_member(member.id)):
+        return render_welcome(tx, group, member, speech)
+    if can_be_joined(group):
+        return None
+    title = speech.words("You are confirmed, but {group} takes no new members now", group=group)
+    return speech.card(title, speech.button("See groups", "groups"))
+
+
+def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button) -> Card:
+    """What somebody waits for whose organisation is not confirmed, and who was asked."""
+    organisation = tx.organisations.get(claim.organisation_id)
+    wished = ", ".join(
+        tx.groups.get(g).name_in(speech.language) for g in tx.groups.list_wishes(claim.member_id)
+    )
+    names = {"group": wished, "organisation": organisation.name}
+    if organisation.unlisted and wished:
+        title = speech.words("You will join {group} once {organisation} is added", **names)
+    elif organisation.unlisted:
+        title = speech.words("{organisation} is not added yet", **names)
+    elif wished:
+        title = speech.words("You will join {group} once {organisation} confirms you", **names)
+    else:
+        title = speech.words("{organisation} has not confirmed you yet", **names)
+    asked = [one for one in list_confirmers(tx, organisation.id) if "secretary" not in one.community_roles]
+    delegate = next((one for one in asked if tx.people.identities(one.id)), None)
+    return speech.card(
+        title,
+        speech.text("I asked {person} {at}.", person=mention(tx, delegate.id), at=claim.made_at)
+        if delegate
+        else speech.text("I asked the secretariat {at}.", at=claim.made_at),
+        None if wished else speech.button("See groups", "groups"),
+        speech.button("Write to the secretariat", "contact", form=True),
+        speech.button("Change organisation", "organisation", style=Style.MUTED),
+        *more,
+    )
+
+
+def build_newcomer_buttons(speech: Speech) -> tuple[Button, Button]:
+    """The two ways to be confirmed for an organisation."""
+    return (
+        speech.button("My organisation", "organisation", style=Style.PRIMARY),
+        speech.button("I have a code", "link", ENTER, form=True),
+    )
+
+
+ENTER = "enter"
+"""Said to `link` instead of a code: asks for one."""
+
+
+def render_links(tx: Transaction, group: Group, speech: Speech) -> list[Text]:
+    return [speech.paragraph(Link(link.title, link.url)) for link in tx.groups.links(group.id)]

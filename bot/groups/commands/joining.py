@@ -1,0 +1,191 @@
+"""Commands to list, join and leave groups."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.params import EVERYTHING, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
+from bot.commands.registry import Router
+from bot.domain.groups.groups import (
+    IN_CHARGE,
+    JOINABLE,
+    Group,
+    Role,
+    represented_organisations,
+    require_active,
+)
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.facts.people import find_claim
+from bot.groups.cards import joining as cards
+from bot.groups.cards.overview import kind_name, render_lapses
+from bot.groups.joining import join_group, leave_group
+from bot.groups.prompts import NOT_REPRESENTED
+from bot.requests import Reply
+from bot.views import Actions, Style, Table
+from bot.votes.cards.endorsements import endorsed_mandates
+
+router = Router()
+
+
+@router.command(
+    "groups", Action.BASICS, reads=True, summary="All groups", example="groups", params=(EVERYTHING,)
+)
+def groups(ctx: Context) -> Reply:
+    """In a chat, the groups that can be joined. Otherwise all of them, also bodies and closed groups."""
+    ctx.authorise(Action.BASICS)
+    own, every = list_own_groups(ctx), ctx.tx.groups.all()
+    if ctx.is_brief and (offered := cards.list_open_groups(ctx.tx, own)):
+        return ctx.done(
+            "Working groups",
+            *cards.render_choice(ctx.tx, offered, own, ctx.speech),
+            *endorsed_mandates(ctx.tx, offered, ctx.speech, ctx.url),
+            ctx.button("All groups", "groups", "everything", style=Style.MUTED),
+        )
+    buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in every)
+    endorsed = endorsed_mandates(ctx.tx, every, ctx.speech, ctx.url)
+    return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons))
+
+
+def _build_table(ctx: Context, own: Collection[int]) -> Table:
+    speech = ctx.speech
+    header = (
+        speech.words("Group"),
+        speech.words("Kind"),
+        speech.words("State"),
+        speech.words("Organisations"),
+        speech.words("You are in it"),
+    )
+    rows = (
+        (
+            (group.name_in(ctx.language),),
+            (kind_name(group, speech),),
+            (speech.name("group state", group.state.value),),
+            (str(len(represented_organisations(ctx.tx.groups.memberships(group.id)))),),
+            (speech.words("yes") if group.id in own else "",),
+        )
+        for group in ctx.tx.groups.all()
+    )
+    return speech.table(header, rows)
+
+
+@router.command(
+    "join",
+    Action.BASICS,
+    summary="Join a group for your organisation",
+    example="join {group}",
+    params=(
+        JOINABLE_GROUP,
+        Param(
+            "role",
+            Takes.WORD,
+            "As",
+            optional=True,
+            after="as",
+            options=offer_names("role", (Role.REPRESENTATIVE, Role.OBSERVER)),
+        ),
+    ),
+    title="Join a group",
+)
+def join(ctx: Context) -> Reply:
+    """Joins a group. If the person is not confirmed yet, their wish is kept."""
+    ctx.authorise(Action.BASICS)
+    group = ctx.group()
+    if group.kind not in JOINABLE:
+        raise Refusal("You cannot join {group}: its members are named or elected.", group=group).offer(
+            "See groups", "groups"
+        )
+    require_active(group, ctx.language)
+    role = _read_role(ctx)
+    if ctx.member.organisation_id is None:
+        return _keep_wish(ctx, group, role)
+    held = _list_own_roles(ctx, group)
+    if role not in held:
+        join_group(ctx.tx, group, ctx.member.id, ctx.member.organisation_id, role)
+    elif IN_CHARGE.isdisjoint(held):  # a lead may be in it without having joined
+        raise Refusal("You are already in {group}.", group=group).offer("Show the group", "show", group.slug)
+    return Reply(cards.render_welcome(ctx.tx, group, ctx.member, ctx.speech))
+
+
+def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
+    ctx.tx.groups.keep_wish(ctx.member.id, group.id, role)
+    if claim := find_claim(ctx.tx, ctx.member):
+        return Reply(cards.render_waiting(ctx.tx, claim, ctx.speech))
+    return ctx.show(
+        ctx.speech.words("Which organisation do you work for?"),
+        ctx.speech.text("Once that is confirmed, you join {group}.", group=group),
+        *cards.build_newcomer_buttons(ctx.speech),
+    )
+
+
+def _list_own_roles(ctx: Context, group: Group) -> list[Role]:
+    return [m.role for m in ctx.tx.groups.of_member(ctx.member.id) if m.group_id == group.id]
+
+
+def _read_role(ctx: Context) -> Role:
+    if not ctx.text("role"):
+        return Role.REPRESENTATIVE
+    if role := ctx.find_spelled("role", (Role.OBSERVER, Role.REPRESENTATIVE), ctx.text("role")):
+        return role
+    raise Refusal(
+        "You cannot join as “{role}”.",
+        role=ctx.text("role"),
+        remedy="Join as representative or observer. The secretariat names the leads.",
+    )
+
+
+@router.command(
+    "leave",
+    Action.TAKE_PART,
+    Action.BASICS,
+    summary="Leave a group",
+    example="leave {group}",
+    params=(
+        replace(OWN_GROUP, optional=True),
+        Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes"),
+    ),
+)
+def leave(ctx: Context) -> Reply:
+    """Ends a membership, and asks first if a role ends with it.
+
+    Without a group it asks what they want to leave, or if they want fewer messages.
+    """
+    group = ctx.optional_group()
+    if group is None:
+        return ctx.commands["unsubscribe"].handler(ctx)
+    ctx.authorise(Action.BASICS)
+    if ctx.tx.groups.drop_wish(ctx.member.id, group.id):
+        return ctx.show(ctx.speech.words("You will not join {group}", group=group))
+    ctx.authorise(Action.TAKE_PART)
+    held = _list_own_roles(ctx, group)
+    if not held:
+        raise Refusal("You are not in {group}.", group=group)
+    if (given := [role for role in held if role in _GIVEN]) and "yes" not in ctx.values:
+        return _ask_before_leaving(ctx, group, given)
+    lapsed = leave_group(ctx.tx, group, ctx.member.id)
+    for last in lapsed:
+        delegates = {d.member_id for d in ctx.tx.organisations.delegations(last.organisation_id)}
+        told = map(ctx.tx.people.member, sorted(delegates - {ctx.member.id}))
+        ctx.tell(f"unrepresented:{last.id}", NOT_REPRESENTED, group.id, told, f"o{last.organisation_id}")
+    ctx.log("left", f"group:{group.id}", member=ctx.member.id)
+    return ctx.show(
+        ctx.speech.words("You have left: {group}", group=group),
+        *render_lapses(ctx.tx, lapsed, ctx.speech),
+        ctx.button("Join again", "join", group.slug) if group.kind in JOINABLE else None,
+    )
+
+
+_GIVEN = IN_CHARGE | {Role.GUEST}
+"""Roles that nobody gets back by joining again."""
+
+
+def _ask_before_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> Reply:
+    names = ", ".join(ctx.speech.name("role", role.value) for role in roles)
+    return ctx.show(
+        ctx.speech.words("Leave {group} and end your role?", group=group),
+        ctx.speech.text("Your role there: {role}. Joining again does not bring it back.", role=names),
+        ctx.button("Yes, leave", "leave", group.slug, "yes", style=Style.DANGER),
+        ctx.button("Show the group", "show", group.slug),
+    )

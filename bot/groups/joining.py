@@ -1,0 +1,49 @@
+"""Puts people into groups: at once, or when they are confirmed for an organisation."""
+
+from __future__ import annotations
+
+from bot.domain.groups.groups import ENDED_STATES, JOINABLE, LEADING, Group, Membership, Role, can_be_joined
+from bot.domain.people.people import Member
+from bot.facts.prompts import tell
+from bot.groups.lifecycle import activate_if_ready, plan_next_step, start_unrepresented_terms
+from bot.groups.prompts import JOINED
+from bot.ports import Transaction
+
+
+def join_group(tx: Transaction, group: Group, member_id: int, organisation_id: int, role: Role) -> None:
+    is_founder = tx.now - group.founded_at <= tx.community.founding_period
+    tx.groups.join(group.id, member_id, organisation_id, role, founder=is_founder)
+    details = {"member": member_id, "organisation": organisation_id, "role": role.value}
+    tx.log.append("joined", f"group:{group.id}", details, member_id)
+    activate_if_ready(tx, group)
+
+
+def grant_wishes(tx: Transaction, member: Member) -> bool:
+    """Puts a confirmed member into the groups that they asked for. Returns whether there were any."""
+    if member.organisation_id is None:
+        return False
+    wishes = tx.groups.list_wishes(member.id)
+    for group_id, role in wishes.items():
+        tx.groups.drop_wish(member.id, group_id)
+        if can_be_joined(group := tx.groups.get(group_id)):
+            join_group(tx, group, member.id, member.organisation_id, role)
+        tell(tx, f"joined:{group_id}:{tx.now.isoformat()}", JOINED, group_id, [member.id])
+    return bool(wishes)
+
+
+def represent_leads(tx: Transaction, group: Group) -> None:
+    """Makes a lead the representative of their organisation if it has none in the group."""
+    if group.kind not in JOINABLE or group.state in ENDED_STATES:
+        return
+    for lead in (one for one in tx.groups.list_officers(group.id) if one.role in LEADING):
+        if not tx.groups.list_representatives(group.id, lead.organisation_id):
+            join_group(tx, group, lead.member_id, lead.organisation_id, Role.REPRESENTATIVE)
+
+
+def leave_group(tx: Transaction, group: Group, member_id: int) -> tuple[Membership, ...]:
+    """Ends all roles of a member. Returns their membership if nobody represents their organisation now."""
+    tx.groups.leave(group.id, member_id)
+    represent_leads(tx, group)
+    lapsed = start_unrepresented_terms(tx, group)
+    plan_next_step(tx, group)
+    return lapsed

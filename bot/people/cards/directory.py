@@ -1,0 +1,112 @@
+"""Cards about organisations and their people. Only the secretariat sees mail addresses."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from bot.domain.groups.groups import Group, Role
+from bot.domain.people.people import Member, Organisation
+from bot.facts.people import describe_class
+from bot.people.directory import Entry
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Button, Element, Strong, Style, Text, plain
+
+MOST_PEOPLE = 40
+"""How many people of an organisation a message shows."""
+MOST_NAMES = 6
+
+
+def count_people(count: int, speech: Speech) -> str:
+    return plain(speech.count("{count} person", "{count} people", count))
+
+
+def count_entries(entries: Sequence[Entry], speech: Speech) -> str:
+    """“96 people of 40 organisations”."""
+    people = count_people(sum(len(entry.people) for entry in entries), speech)
+    return plain(
+        speech.count(
+            "{people} of {count} organisation",
+            "{people} of {count} organisations",
+            len(entries),
+            people=people,
+        )
+    )
+
+
+def name_groups(groups: Iterable[Group], speech: Speech) -> str:
+    return ", ".join(group.name_in(speech.language) for group in groups)
+
+
+def describe_person(tx: Transaction, member: Member, speech: Speech, *, with_address: bool) -> str:
+    """A member's mandates, offices and groups."""
+    roles: dict[Group, list[str]] = {}
+    for membership in tx.groups.of_member(member.id):
+        special = [speech.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
+        roles.setdefault(tx.groups.get(membership.group_id), []).extend(special)
+    mandates = (held for held in tx.organisations.delegations_of(member.id) if held.group_id is None)
+    facts = (
+        *dict.fromkeys(speech.name("rank", held.rank.value) for held in mandates),
+        *(speech.name("office", office) for office in sorted(member.community_roles)),
+        *(
+            group.name_in(speech.language) + (f" ({', '.join(names)})" if names else "")
+            for group, names in roles.items()
+        ),
+        member.mail if with_address else "",
+    )
+    return " · ".join(fact for fact in facts if fact)
+
+
+def list_facts(tx: Transaction, organisation: Organisation, speech: Speech) -> Iterator[str]:
+    yield describe_class(tx, organisation, speech)
+    if organisation.parent_id is not None:
+        parent = tx.organisations.get(organisation.parent_id)
+        yield speech.words("part of {organisation}", organisation=parent.name)
+    if organisation.former_names:
+        yield speech.words("formerly {name}", name=", ".join(organisation.former_names))
+
+
+def render_people(
+    tx: Transaction, people: Sequence[Member], speech: Speech, *, with_address: bool
+) -> Iterator[Text]:
+    for member in people[:MOST_PEOPLE]:
+        about = describe_person(tx, member, speech, with_address=with_address)
+        yield speech.paragraph(member.name, *((" · ", about) if about else ()))
+    if len(people) > MOST_PEOPLE:
+        more = speech.count("and {count} more", "and {count} more", len(people) - MOST_PEOPLE)
+        yield speech.paragraph(*more, style=Style.MUTED)
+
+
+def render_entry(tx: Transaction, entry: Entry, speech: Speech, *, with_address: bool) -> Iterator[Element]:
+    yield speech.paragraph(" · ".join(list_facts(tx, entry.organisation, speech)), style=Style.MUTED)
+    yield from render_people(tx, entry.people, speech, with_address=with_address)
+    if not entry.people:
+        yield speech.text("Nobody from there is here yet.")
+    if entry.groups:
+        yield speech.fields([(speech.words("Groups"), (name_groups(entry.groups, speech),))])
+
+
+def render_line(entry: Entry, speech: Speech) -> Text:
+    """An organisation with its first people and its groups."""
+    people = speech.join_some([member.name for member in entry.people[:MOST_NAMES]], len(entry.people))
+    facts = (fact for fact in (people, name_groups(entry.groups, speech)) if fact)
+    return speech.paragraph(Strong(entry.organisation.name), *(f" · {fact}" for fact in facts))
+
+
+def build_upkeep_buttons(organisation: Organisation, speech: Speech) -> tuple[Button, ...]:
+    """What the secretariat can do with an organisation."""
+    return (
+        speech.button("Invite a person", "invite", organisation.name),
+        speech.button("Name a delegate", "delegate", organisation.name),
+        speech.button("Change name or class", "rename", organisation.name, form=True),
+        speech.button("End membership", "end membership", organisation.name, style=Style.MUTED),
+    )
+
+
+def render_added(tx: Transaction, organisation: Organisation, speech: Speech) -> tuple[Text, Button]:
+    """Where a new organisation votes, and the next step."""
+    kind = describe_class(tx, organisation, speech)
+    return (
+        speech.text("{organisation} is on the list: {kind}.", organisation=organisation.name, kind=kind),
+        speech.button("Name a delegate", "delegate", organisation.name),
+    )

@@ -1,0 +1,203 @@
+"""Lists people and organisations. The secretariat adds, renames and ends organisations."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.forms import build_form
+from bot.commands.params import CLASS, ORGANISATION, read_class
+from bot.commands.registry import Router
+from bot.domain.community import OrganisationRow
+from bot.domain.people.people import Member, Organisation, check_organisation_name
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, phrase
+from bot.facts.people import describe_class, list_votes_open_to
+from bot.facts.votes import find_voting_unit
+from bot.people.cards import directory as cards
+from bot.people.directory import Entry, list_entries, search_entries
+from bot.people.founding import load_organisations
+from bot.people.leaving import end_organisation, refuse_ending
+from bot.requests import Reply
+from bot.views import Actions, Button, Element, Link, Strong, Style
+
+router = Router()
+
+MOST_LINES, MOST_LINES_IN_CHAT, MOST_IN_MENU = 60, 5, 100
+NAME = Param("name", Takes.LINE, "Name")
+
+
+@router.command(
+    "people",
+    Action.SEE,
+    reads=True,
+    summary="Organisations, their people and their groups",
+    example="people Blue Ridge",
+    params=(Param("about", Takes.LINE, "Person or organisation", optional=True),),
+    title="People",
+)
+def people(ctx: Context) -> Reply:
+    """All organisations, one of them, or the people and organisations with these words."""
+    ctx.authorise(Action.SEE)
+    words, is_secretary = ctx.text("about"), ctx.is_allowed(Action.ADMINISTER)
+    if organisation := ctx.tx.organisations.find_by_name(words):
+        return _show_organisation(ctx, organisation)
+    entries = list_entries(ctx.tx)
+    hits = search_entries(entries, words, by_address=is_secretary)
+    if words and not hits:
+        raise Refusal("I find nobody and no organisation called “{words}”.", words=words).offer(
+            "People", "people"
+        )
+    if words and len(hits) == 1 and not hits[0][1]:
+        return _show_organisation(ctx, hits[0][0].organisation)
+    return ctx.show(
+        ctx.speech.words("People: {words}", words=words)
+        if words
+        else cards.count_entries(entries, ctx.speech),
+        *_list_hits(ctx, hits),
+        ctx.speech.paragraph(Link(ctx.speech.words("See all on one page"), f"{ctx.url}/people")),
+        ctx.button("Invite a person", "invite") if is_secretary else None,
+        ctx.button("Add an organisation", "add organisation", form=True) if is_secretary else None,
+    )
+
+
+def _list_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iterator[Element]:
+    most, is_secretary = MOST_LINES_IN_CHAT if ctx.in_chat else MOST_LINES, ctx.is_allowed(Action.ADMINISTER)
+    for entry, matching in hits[:most]:
+        if matching:
+            yield ctx.speech.paragraph(Strong(entry.organisation.name))
+            yield from cards.render_people(ctx.tx, matching, ctx.speech, with_address=is_secretary)
+        else:
+            yield cards.render_line(entry, ctx.speech)
+    if len(hits) > most:
+        more = ctx.speech.count("and {count} more", "and {count} more", len(hits) - most)
+        yield ctx.speech.paragraph(*more, style=Style.MUTED)
+    if ctx.in_chat and 0 < len(hits) <= MOST_IN_MENU:
+        names = (entry.organisation.name for entry, _ in hits)
+        buttons = tuple(Button(name, "people", (name,)) for name in names)
+        yield Actions(buttons, ctx.speech.words("See an organisation"))
+
+
+def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
+    (entry,), is_secretary = list_entries(ctx.tx, organisation), ctx.is_allowed(Action.ADMINISTER)
+    return ctx.show(
+        organisation.name,
+        *cards.render_entry(ctx.tx, entry, ctx.speech, with_address=is_secretary),
+        *(cards.build_upkeep_buttons(organisation, ctx.speech) if is_secretary else ()),
+        ctx.button("People", "people", style=Style.MUTED),
+    )
+
+
+@router.command(
+    "add organisation",
+    Action.ADMINISTER,
+    summary="Add an organisation to the list",
+    example="add organisation “Atlas Aid”",
+    params=(NAME, replace(CLASS, optional=True)),
+    title="Add an organisation",
+)
+def add_organisation(ctx: Context) -> Reply:
+    """Adds an organisation, or lists one again whose membership had ended."""
+    ctx.authorise(Action.ADMINISTER)
+    name = check_organisation_name(ctx.text("name"))
+    if listed := ctx.tx.organisations.find_by_name(name):
+        raise _build_taken_refusal(listed)
+    if not ctx.text("class") and len(ctx.tx.community.kinds) > 1:
+        return Reply(build_form(ctx, replace(ctx.command, params=(NAME, CLASS)), {"name": name}))
+    kind = read_class(ctx)
+    load_organisations(ctx.tx, [OrganisationRow(name, kind.slug, kind.votes)])
+    added = ctx.tx.organisations.find_by_name(name)
+    assert added is not None  # noqa: S101 - it was added just now
+    return ctx.show(
+        ctx.speech.words("{organisation} is added", organisation=name),
+        ctx.speech.paragraph(describe_class(ctx.tx, added, ctx.speech)),
+        ctx.button("Invite a person", "invite", name, style=Style.PRIMARY),
+        ctx.button("People", "people"),
+    )
+
+
+def _build_taken_refusal(other: Organisation) -> Refusal:
+    refusal = Refusal("{organisation} already has this name.", organisation=other.name)
+    if other.unlisted:
+        refusal.remedy = phrase("It is not on the list now. Choose another name.")
+        return refusal
+    return refusal.offer(phrase("{name}", name=other.name), "people", other.name)
+
+
+@router.command(
+    "rename",
+    Action.ADMINISTER,
+    summary="Change the name or the class of an organisation",
+    example="rename “Blue Ridge Relief” to “Blue Ridge Aid”",
+    params=(ORGANISATION, replace(NAME, optional=True, after="to"), replace(CLASS, optional=True)),
+    title="Change an organisation",
+)
+def rename(ctx: Context) -> Reply:
+    """Votes that have opened keep the old name, because their rolls contain it."""
+    ctx.authorise(Action.ADMINISTER)
+    organisation, organisations = ctx.organisation(), ctx.tx.organisations
+    assert organisation is not None  # noqa: S101 - required
+    if not ctx.text("name") and not ctx.text("class"):
+        present = {"name": organisation.name, "class": organisation.kind}
+        form = build_form(ctx, replace(ctx.command, params=(NAME, CLASS)), present)
+        return Reply(replace(form, args=(("organisation", organisation.name),)))
+    name = check_organisation_name(ctx.text("name") or organisation.name)
+    other = organisations.find_by_name(name) or organisations.find_unlisted(name)
+    if other and other.id != organisation.id:
+        raise _build_taken_refusal(other)
+    if name != organisation.name:
+        organisations.rename(organisation, name)
+        ctx.log("organisation-renamed", f"organisation:{organisation.id}", organisation=organisation.id)
+    if ctx.text("class") and (kind := read_class(ctx)).slug != organisation.kind:
+        organisations.set_class(organisation.id, kind)
+        ctx.log("organisation-classed", f"organisation:{organisation.id}", kind=kind.slug)
+    return ctx.show(
+        name,
+        ctx.speech.paragraph(
+            " · ".join(cards.list_facts(ctx.tx, organisations.get(organisation.id), ctx.speech))
+        ),
+        ctx.muted("Open votes, old results and the signed record stay as they are."),
+        ctx.button("People", "people", name),
+    )
+
+
+@router.command(
+    "end membership",
+    Action.ADMINISTER,
+    summary="End the membership of an organisation",
+    example="end membership “Blue Ridge Relief”",
+    params=(ORGANISATION, Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes", rare=True)),
+    title="End a membership",
+)
+def end_membership(ctx: Context) -> Reply:
+    """Shows what ends, and ends it after a confirmation."""
+    ctx.authorise(Action.ADMINISTER)
+    organisation = ctx.organisation()
+    assert organisation is not None  # noqa: S101 - required
+    refuse_ending(ctx.tx, organisation)
+    if "yes" not in ctx.values:
+        return _ask_before_ending(ctx, organisation)
+    end_organisation(ctx.tx, organisation, ctx.speeches, ctx.member.id)
+    return ctx.show(
+        ctx.speech.words("{organisation} is no longer a member", organisation=organisation.name),
+        ctx.speech.text("I have told its people. Old results keep its name."),
+        ctx.button("People", "people"),
+    )
+
+
+def _ask_before_ending(ctx: Context, organisation: Organisation) -> Reply:
+    (entry,), unit = list_entries(ctx.tx, organisation), find_voting_unit(ctx.tx, organisation.id)
+    numbers = ", ".join(str(vote.id) for vote in list_votes_open_to(ctx.tx, unit))
+    return ctx.show(
+        ctx.speech.words("End the membership of {organisation}?", organisation=organisation.name),
+        ctx.speech.text("Its people lose their roles, seats and groups at once. You cannot undo this."),
+        *cards.render_people(ctx.tx, entry.people, ctx.speech, with_address=False),
+        ctx.muted(
+            "It stays a voter in these open votes, and what it has voted counts: {numbers}.", numbers=numbers
+        )
+        if numbers and organisation.parent_id is None
+        else None,
+        ctx.button("Yes, end it", "end membership", organisation.name, "yes", style=Style.DANGER),
+        ctx.button("People", "people", organisation.name),
+    )
