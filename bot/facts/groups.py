@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import TypeVar
@@ -77,6 +77,18 @@ def list_groups_of(tx: Transaction, member: Member) -> list[Group]:
     own |= {seat.group_id for seat in tx.seats.of_member(member.id)}
     everywhere = member.organisation_id is not None
     return [g for g in tx.groups.all() if g.id in own or (everywhere and g.kind is GroupKind.PLENARY)]
+
+
+def list_without_channel(tx: Transaction, group_id: int, members: Collection[int]) -> set[int]:
+    """The members who have no account in a workspace with a channel that follows the group."""
+    channels = (channel.key for channel in tx.people.followers(group_id) if not channel.key.personal)
+    workspaces = {(key.platform, key.tenant) for key in channels}
+    tx.read_people(members)
+    return {
+        member
+        for member in members
+        if workspaces.isdisjoint((one.key.platform, one.key.tenant) for one in tx.people.identities(member))
+    }
 
 
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:

@@ -229,7 +229,6 @@ calls = table(
     instant("changed_at"),
     Column("revision", Integer, nullable=False),
     instant_if_any("cancelled_at"),
-    Column("update_id", Id, ForeignKey("updates.id")),
     Index(None, "group_id", "ends_at"),
     told=True,
 )

@@ -5,9 +5,18 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from bot.domain.refusal import phrase
+from bot.domain.texts import check_length
+from bot.domain.when import at_wall, wall
+
 USUAL = timedelta(hours=1)
 EARLY = timedelta(minutes=15)
 """How long before its start people can join a call."""
+REPEATED_AFTER = timedelta(weeks=4)
+MOST_AHEAD = 20
+"""Coming calls of one group."""
+LONGEST_TOPIC = 120
+"""In code points."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,7 +28,7 @@ class Call:
     zone: str
     """in which it was planned: the next call keeps its hour there"""
     link: str
-    """to join it; may be empty, and only members see it"""
+    """to join it; may be empty, and visitors never see it"""
     topic: str
     """may be empty"""
     member_id: int
@@ -28,11 +37,24 @@ class Call:
     changed_at: datetime
     revision: int = 0
     cancelled_at: datetime | None = None
-    update_id: int | None = None
-    """the update that says how it went"""
+
+    @property
+    def length(self) -> timedelta:
+        return self.ends_at - self.starts_at
+
+    @property
+    def repeated_at(self) -> datetime:
+        """The same day and hour four weeks later, even if the clocks change."""
+        return at_wall(wall(self.starts_at, self.zone) + REPEATED_AFTER, self.zone)
+
+    def is_ahead(self, now: datetime) -> bool:
+        """Whether it is neither over nor cancelled."""
+        return self.cancelled_at is None and now < self.ends_at
 
     def is_live(self, now: datetime) -> bool:
-        return self.cancelled_at is None and self.starts_at - EARLY <= now < self.ends_at
+        return self.is_ahead(now) and self.starts_at - EARLY <= now
 
-    def is_over(self, now: datetime) -> bool:
-        return self.cancelled_at is None and self.ends_at <= now
+
+def check_topic(text: str) -> str:
+    too_long = phrase("The topic is too long: {length} characters of {limit}.")
+    return check_length(" ".join(text.split()), LONGEST_TOPIC, too_long)

@@ -60,7 +60,6 @@ def _add_calls() -> None:
         sa.Column("changed_at", big, nullable=False),
         sa.Column("revision", sa.Integer, nullable=False),
         sa.Column("cancelled_at", big),
-        sa.Column("update_id", big, sa.ForeignKey("updates.id")),
         sqlite_strict=True,
         sqlite_autoincrement=True,
     )
