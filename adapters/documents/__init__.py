@@ -10,7 +10,21 @@ from functools import lru_cache
 from types import MappingProxyType
 
 from adapters.text.moments import format_moment
-from bot.views import Card, Code, Language, Link, Moment, Person, Span, Spans, Strong, Typed
+from bot.views import (
+    Card,
+    Code,
+    Element,
+    Language,
+    Link,
+    Moment,
+    Person,
+    Span,
+    Spans,
+    Strong,
+    Style,
+    Text,
+    Typed,
+)
 
 # Characters that XML forbids or that no page can show.
 _UNPRINTABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
@@ -33,6 +47,21 @@ class Document:
     author: str
     mark: str
     """text at the foot of every page"""
+    annex: Element | None = None
+    """the element that begins a new page"""
+
+    @property
+    def subtitle(self) -> Spans:
+        """A muted text at the beginning belongs to the title."""
+        match self.card.body:
+            case (Text(spans=spans, style=Style.MUTED), *_):
+                return spans
+            case _:
+                return ()
+
+    @property
+    def body(self) -> tuple[Element, ...]:
+        return self.card.body[1:] if self.subtitle else self.card.body
 
     @property
     def colon(self) -> str:

@@ -23,8 +23,15 @@ from adapters.text.wording import is_right_to_left
 from bot import views
 from bot.domain import prose
 
-MUTED = RGBColor(0x5B, 0x6B, 0x78)
-INK = RGBColor(0x1D, 0x2B, 0x36)
+MUTED = RGBColor(0x52, 0x61, 0x5B)
+INK = RGBColor(0x14, 0x21, 0x1D)
+GREEN = RGBColor(0x0B, 0x5D, 0x52)
+_LOOKS = {
+    "Normal": (10.5, INK), "Title": (22, INK), "Subtitle": (11, MUTED), "Heading 1": (15, GREEN),
+    "Heading 2": (12, INK), "Footer": (8.5, MUTED),
+}  # fmt: skip
+"""The size and colour of each style."""
+_HEADINGS = {views.Style.HEADING: "Heading 1", views.Style.SUBHEADING: "Heading 2"}
 WIDTH = Cm(16.2)
 """Width of the text on A4."""
 THE_ZIP_EPOCH = (1980, 1, 1, 0, 0, 0)
@@ -33,18 +40,23 @@ THE_ZIP_EPOCH = (1980, 1, 1, 0, 0, 0)
 def write(document: Document) -> bytes:
     word = docx.Document()
     _set_up(word, document)
+    sender = word.sections[0].header.paragraphs[0].add_run(make_printable(document.author))
+    sender.bold, sender.font.color.rgb = True, GREEN
     word.add_paragraph(make_printable(document.card.title), "Title")
-    for element in document.card.body:
+    if document.subtitle:
+        _fill(word.add_paragraph(style="Subtitle"), document.subtitle, document)
+    for element in document.body:
         _add_element(word, element, document)
+        if element is document.annex:
+            word.paragraphs[-1].paragraph_format.page_break_before = True
     return _repack(word)
 
 
 def _add_element(word: Word, element: views.Element, document: Document) -> None:
     match element:
-        case views.Text(spans=spans, style=views.Style.HEADING):
-            _fill(word.add_paragraph(style="Heading 1"), spans, document)
         case views.Text(spans=spans, style=style):
-            _fill(word.add_paragraph(), spans, document, muted=style is views.Style.MUTED)
+            paragraph = word.add_paragraph(style=_HEADINGS.get(style))
+            _fill(paragraph, spans, document, muted=style is views.Style.MUTED)
         case views.Prose(lines=lines):
             _add_blocks(word, nest_blocks(lines))
         case views.Fields(pairs=pairs):
@@ -153,7 +165,7 @@ def _add_link(paragraph: Paragraph, text: str, url: str) -> Run:
     link = OxmlElement("w:hyperlink")
     link.set(qn("r:id"), paragraph.part.relate_to(url, RELATIONSHIP_TYPE.HYPERLINK, is_external=True))
     run = paragraph.add_run(text)
-    run.underline = True
+    run.underline, run.font.color.rgb = True, GREEN
     link.append(run._r)  # noqa: SLF001
     paragraph._p.append(link)  # noqa: SLF001
     return run
@@ -172,9 +184,16 @@ def _set_up(word: Word, document: Document) -> None:
     section.page_width, section.page_height = Cm(21), Cm(29.7)
     section.left_margin = section.right_margin = Cm(2.4)
     section.top_margin, section.bottom_margin = Cm(2.4), Cm(2.6)
-    for name, size in (("Normal", 10.5), ("Title", 19), ("Heading 1", 13)):
-        style = word.styles[name]
-        style.font.size, style.font.color.rgb = Pt(size), INK
+    for name, (size, colour) in _LOOKS.items():
+        font = word.styles[name].font
+        font.size, font.color.rgb, font.italic, font.name = Pt(size), colour, False, "Calibri"
+    word.styles["Normal"].paragraph_format.space_after = Pt(6)
+    for name in ("Title", "Table Grid"):
+        for line in word.styles[name].element.xpath(".//w:pBdr/* | .//w:tblBorders/*"):
+            line.attrib.pop(qn("w:themeColor"), None)
+            line.set(qn("w:color"), str(GREEN) if name == "Title" else "C9D2CE")
+    for stops in word.styles["Footer"].element.xpath(".//w:tabs"):
+        stops.getparent().remove(stops)
     for lang in word.styles.element.iter(qn("w:lang")):
         for attribute in ("val", "eastAsia", "bidi"):
             lang.set(qn(f"w:{attribute}"), document.language)

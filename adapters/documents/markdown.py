@@ -25,6 +25,8 @@ def _element(element: views.Element, document: Document) -> str:
     match element:
         case views.Text(spans=spans, style=views.Style.HEADING):
             return f"## {_line(spans, document)}"
+        case views.Text(spans=spans, style=views.Style.SUBHEADING):
+            return f"### {_line(spans, document)}"
         case views.Text(spans=spans):
             return _paragraph(spans, document)
         case views.Prose(lines=lines):

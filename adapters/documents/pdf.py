@@ -51,13 +51,17 @@ def _source(document: Document) -> str:
     at = document.at
     said = {
         "title": _string(document.card.title),
+        "subtitle": _join_spans(document.subtitle, document),
         "author": _string(document.author),
         "mark": _string(document.mark),
         "language": _string(document.language),
         "at": f"datetime(year: {at.year}, month: {at.month}, day: {at.day})",
     }
     show = ", ".join(f"{name}: {value}" for name, value in said.items())
-    body = (f"#{_element(element, document)}" for element in document.card.body)
+    body = (
+        f"{'#pagebreak(weak: true)' if element is document.annex else ''}#{_element(element, document)}"
+        for element in document.body
+    )
     return "\n".join((_STYLES, f"#show: written.with({show})", *body))
 
 
@@ -65,6 +69,8 @@ def _element(element: views.Element, document: Document) -> str:
     match element:
         case views.Text(spans=spans, style=views.Style.HEADING):
             return f"heading({_join_spans(spans, document)})"
+        case views.Text(spans=spans, style=views.Style.SUBHEADING):
+            return f"heading(level: 2, {_join_spans(spans, document)})"
         case views.Text(spans=spans, style=style):
             paragraph = f"paragraph({_string(style.value)}, {_join_spans(spans, document)})"
             return _set_direction(spans, paragraph, document)

@@ -1,12 +1,13 @@
 // How documents look. What they say comes from the program, as string literals.
-#let ink = rgb("#1d2b36")
-#let rail = rgb("#5b6b78")
+#let ink = rgb("#14211d")
+#let rail = rgb("#52615b")
+#let green = rgb("#0b5d52")
 
 #let broken(it) = it.text.clusters().join("\u{200b}")
 
-#let written(title: "", author: "", mark: "", language: "en", at: none, body) = {
+#let written(title: "", subtitle: none, author: "", mark: "", language: "en", at: none, body) = {
   set document(title: title, author: author, date: at)
-  set text(lang: language, size: 10.5pt, fill: ink, hyphenate: true)
+  set text(lang: language, size: 11pt, fill: ink, hyphenate: true)
   set par(leading: 0.68em, spacing: 1em)
   set page(
     paper: "a4",
@@ -16,13 +17,17 @@
       grid(columns: (1fr, auto), mark, counter(page).display("1 / 1", both: true))
     },
   )
-  show heading: it => block(above: 1.8em, below: 0.9em, sticky: true, text(size: 13pt, it.body))
-  show std.title: set text(size: 19pt)
-  show std.title: set block(below: 1.4em)
-  show link: underline
+  show heading.where(level: 1): set text(size: 15pt, fill: green)
+  show heading.where(level: 2): set text(size: 12pt)
+  show heading: set block(above: 1.5em, below: 0.8em)
+  show std.title: set text(size: 22pt, hyphenate: false)
+  show link: it => underline(text(fill: green, it))
   show raw: set text(size: 9pt)
   show regex("\S{28,}"): broken
+  block(below: 1.2em, text(fill: green, strong(author)))
   std.title()
+  if subtitle != none { par(text(fill: rail, subtitle)) }
+  line(length: 100%, stroke: 1.2pt + green)
   body
 }
 
@@ -40,10 +45,10 @@
 )
 
 #let sheet(header, cells) = {
-  set text(size: 9.5pt)
+  set text(size: 10pt)
   show table.cell.where(y: 0): strong
   table(
-    columns: header.len(),
+    columns: if header.len() == 2 { (1fr, 1fr) } else { header.len() },
     stroke: (x, y) => (bottom: if y == 0 { 0.9pt + ink } else { 0.4pt + rail.lighten(50%) }),
     inset: (x: 5pt, y: 5pt),
     table.header(..header),
@@ -53,7 +58,7 @@
 
 #let chart(title, bars) = {
   let most = calc.max(1, ..bars.map(((_, number)) => number))
-  let bar(number) = rect(width: 100% * number / most, height: 0.6em, fill: rail)
+  let bar(number) = rect(width: 100% * number / most, height: 0.6em, fill: green)
   paragraph("normal", title)
   grid(
     columns: (auto, auto, 1fr),

@@ -120,7 +120,8 @@ class Renderer:
     def _element(self, element: views.Element, level: int) -> str:
         match element:
             case views.Text(spans=spans, language=language, style=style):
-                name = "heading" if style is views.Style.HEADING else "paragraph"
+                name = "heading" if style in (views.Style.HEADING, views.Style.SUBHEADING) else "paragraph"
+                level = min(level + (style is views.Style.SUBHEADING), DEEPEST)
                 return self._call(
                     name, spans=self.linking(spans), style=style.value, lang=self._lang(language), level=level
                 )
