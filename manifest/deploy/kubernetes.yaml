@@ -31,18 +31,20 @@ spec:
       labels: *labels
     spec:
       automountServiceAccountToken: false
+      enableServiceLinks: false # the Service would add variables that look like our settings
       terminationGracePeriodSeconds: 75
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
         fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch # otherwise each new pod opens the keys to the group
         seccompProfile:
           type: RuntimeDefault
       initContainers:
-        # The folder of the keys must be closed to everybody else, which a mounted volume's root is not.
+        # The folder of the keys must be closed to everybody else, which fsGroup undoes on some volumes.
         - name: keys
           image: plenary
-          command: [/bin/sh, -c, "mkdir -p -m 0700 /keys/sealed"]
+          command: [/bin/sh, -c, "mkdir -p /keys/sealed && chmod -R go= /keys/sealed"]
           securityContext: &confined
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

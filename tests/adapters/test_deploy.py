@@ -17,6 +17,7 @@ from typer.main import get_command
 
 from adapters.program import cli, metrics
 from adapters.program.settings import VARIABLES
+from adapters.seals import KeyFolder
 from tests.rigs.waiting import PATIENCE
 
 ROOT = Path(__file__).parents[2]
@@ -125,3 +126,20 @@ def test_the_guide_names_every_metric_and_every_problem() -> None:
     assert {name for name in defined if f"`{name}" not in OPERATION} == set()
     assert {code for code in codes if f"| `{code}` |" not in OPERATION} == set()
     assert len(codes) >= 10
+
+
+def test_a_pod_gets_no_variables_of_its_service_and_closes_keys_that_kubernetes_has_opened(
+    tmp_path: Path,
+) -> None:
+    parts = yaml.safe_load_all((DEPLOY / "kubernetes.yaml").read_text("utf-8"))
+    (pod,) = (part["spec"]["template"]["spec"] for part in parts if part["kind"] == "Deployment")
+    keys = tmp_path / "sealed"
+    keys.mkdir()
+    keys.chmod(0o2770)  # as fsGroup leaves it
+
+    subprocess.run(
+        [word.replace("/keys", str(tmp_path)) for word in pod["initContainers"][0]["command"]], check=True
+    )
+
+    assert not KeyFolder(keys).list_votes()
+    assert pod["enableServiceLinks"] is False
