@@ -32,6 +32,7 @@ LONGEST_CALL = 30.0  # seconds for a whole delivery, well within a sender's leas
 PATIENCE = 10.0  # seconds to wait for each answer of the server
 UNREACHABLE = 60.0  # seconds until the next attempt if there is no connection
 GREYLISTED = 300.0  # seconds until the next attempt if the server asks to try later
+AT_ONCE = 3  # connections; Microsoft 365 refuses more
 SIGN_IN_FIRST = 530
 _OURS = re.compile(
     r"(to|not) relay\b|relay(ing)? (access )?(denied|not|prohibited)"
@@ -62,13 +63,14 @@ class MailMessenger:
         self._origin = origin
         self._now = now
         self._token: tuple[str, datetime] | None = None
+        self._turns = asyncio.Semaphore(AT_ONCE)
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         """Sends a card and returns its Message-ID. Every attempt uses the same one."""
         message = self.message(address, card, mark, repeat=repeat)
         handed_over = False
         try:
-            async with asyncio.timeout(LONGEST_CALL), self._connect() as client:
+            async with asyncio.timeout(LONGEST_CALL), self._turns, self._connect() as client:
                 utf8 = await self._set_recipient(client, address.conversation.id)
                 content = message.as_bytes(policy=SMTPUTF8 if utf8 else ASCII.clone(cte_type="7bit"))
                 handed_over = True

@@ -42,12 +42,19 @@ class MailHost:
     logins: list[str] = field(default_factory=list)
     tokens: list[str] = field(default_factory=list)
     """the tokens with which a client can sign in"""
+    most_at_once: int = 1000
+    """mails under way; Microsoft 365 allows three"""
+    _submitting: list[SMTP] = field(default_factory=list)
 
     async def handle_MAIL(  # noqa: N802 - the library's name
         self, server: SMTP, session: Session, envelope: Envelope, address: str, options: list[str]
     ) -> str:
         if self.refuse_mail:
             return self.refuse_mail
+        others = [other for other in self._submitting if other.transport and other is not server]
+        if len(others) >= self.most_at_once:
+            return "432 4.3.2 Concurrent connections limit exceeded"
+        self._submitting = [*others, server]
         envelope.mail_from = address
         return "250 OK"
 
@@ -63,6 +70,7 @@ class MailHost:
         return "250 OK"
 
     async def handle_DATA(self, server: SMTP, session: Session, envelope: Envelope) -> str:  # noqa: N802
+        self._submitting.remove(server)
         if self.refuse_data:
             return self.refuse_data
         content = envelope.content
