@@ -45,7 +45,7 @@ IMPORTANCE = (
     "connection", "late", "numbers", "undeliverable", "timer-refused", "webhook", "token", "fonts",
 )  # fmt: skip
 """The codes of all problems. Those that can cost votes come first."""
-NOTES = frozenset({"mandates"})
+NOTES = frozenset({"mandates", "community-file"})
 """The codes of findings that hinder nobody."""
 CLOCK_BEHIND = timedelta(days=2)
 """More than a wrong time zone explains."""
@@ -131,12 +131,15 @@ async def _check_database(settings: Settings, seals: KeyFolder | None) -> tuple[
     except DatabaseUnusable as unusable:
         return None, [Problem("database", "database", str(unusable), "Check PLENARY_DATABASE_URL.")]
     try:
-        return await _check_stored_state(store, seals, settings.keys_folder)
+        return await _check_stored_state(store, seals, settings)
     finally:
         await store.close()
 
 
-async def _check_stored_state(store: Store, seals: KeyFolder | None, keys: Path) -> tuple[int, list[Problem]]:
+async def _check_stored_state(
+    store: Store, seals: KeyFolder | None, settings: Settings
+) -> tuple[int, list[Problem]]:
+    keys = settings.keys_folder
     marks = mark_files.read_marks(keys)  # read before the database, which may grow in the meantime
     before = Clock().now()
     epoch, waiting, now = await store.read(_read_epoch)
@@ -147,6 +150,10 @@ async def _check_stored_state(store: Store, seals: KeyFolder | None, keys: Path)
     if await store.read(_lacks_secretary):
         what = "There is no secretary, so nobody can invite people or settle anything."
         found.append(Problem("secretary", "community", what, "Run “plenary invite-secretary NAME”."))
+    if await store.read(lambda tx: tx.find_replaced_setting()) == settings.community:
+        what = f"Changes to {settings.community} are ignored, because another file was loaded in its place."
+        remedy = f"Name that file in PLENARY_COMMUNITY, or run “plenary community load {settings.community}”."
+        found.append(Problem("community-file", "community", what, remedy))
     if waiting:
         found.append(
             Problem(
