@@ -98,6 +98,8 @@ def _syntax(error: yaml.MarkedYAMLError) -> str:
     said = f"{error.context} {error.problem}"
     if "'\\t'" in said:
         return "indent with spaces, not tabs"
+    if "more than" in said:
+        return "a community's file holds names and rules only"
     if "mapping values" in said:
         return 'put a text that holds ": " in quotes'
     if "alias" in said or "anchor" in said or "cannot start any token" in said:
@@ -106,15 +108,16 @@ def _syntax(error: yaml.MarkedYAMLError) -> str:
 
 
 class _Loader(yaml.SafeLoader):
-    """Limits the depth of nesting, so that no file exhausts the stack."""
+    """Limits nesting and the number of values while it reads, so that no file exhausts stack or time."""
 
-    depth = 0
+    depth = values = 0
 
     def compose_node(self, parent: yaml.Node | None, index: int) -> yaml.Node | None:
         self.depth += 1
-        if self.depth > DEEPEST:
-            mark = parent.start_mark if parent else None
-            raise yaml.composer.ComposerError(None, None, "nested too deeply", mark)
+        self.values += 0 if index is None else 1  # type: ignore[redundant-expr]  # a key has no index
+        if self.depth > DEEPEST or self.values > MOST:
+            what = "nested too deeply" if self.depth > DEEPEST else f"more than {MOST:,} values"
+            raise yaml.composer.ComposerError(None, None, what, parent.start_mark if parent else None)
         node = super().compose_node(parent, index)
         self.depth -= 1
         return node

@@ -4,12 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from io import BytesIO
 from typing import Literal
 from xml.etree.ElementTree import Element, iterparse
 from zipfile import ZipFile, ZipInfo
 
 LARGEST = 20_000_000
 """Bytes that an unpacked part may have, and characters that the table may have."""
+MOST_ELEMENTS = 1_500_000
+"""Elements that a part may have. Real cells fill `LARGEST` before they reach this."""
+MOST_HELD = 100_000
+"""Elements that a row or a text may have."""
 WIDEST, TALLEST = 16_384, 1_048_576
 """The numbers of columns and rows that no spreadsheet program exceeds."""
 
@@ -44,23 +49,38 @@ class NeverCalculated(Exception):
 
 
 def elements(file: ZipFile, part: str, *names: str) -> Iterator[Element]:
-    """Yields the elements with these names. Each is cleared when the next is requested."""
+    """Yields the elements with these names."""
     return (element for _, element in events(file, part, names, ("end",)))
 
 
 def events(
     file: ZipFile, part: str, names: Collection[str], which: Sequence[Literal["start", "end"]]
 ) -> Iterator[tuple[str, Element]]:
-    """Yields the `start` or `end` of elements with these names. Each is cleared after its end."""
+    """Yields the `start` or `end` of elements with these names. It keeps nothing that has ended."""
     found = _find_part(file, part)
     if found.file_size > LARGEST:  # zipfile never unpacks more than this, even if the size is wrong
         raise TooLarge
-    with file.open(found) as source:
-        for event, element in iterparse(source, which):  # noqa: S314 - expat loads no external entities and limits their expansion
-            if element.tag.rpartition("}")[2] in names:
-                yield event, element
-                if event == "end":
-                    element.clear()
+    source = file.read(found)
+    if source.count(b"<") - source.count(b"</") > MOST_ELEMENTS:
+        raise TooLarge
+    if b"\0" not in source[:4] and not any(name.encode() in source for name in names):
+        return  # zeros would mean UTF-16
+    path: list[Element] = []
+    wanted = held = 0
+    for event, element in iterparse(BytesIO(source), ("start", "end")):  # noqa: S314 - expat loads no external entities and limits their expansion
+        is_wanted = element.tag.rpartition("}")[2] in names
+        if is_wanted and event in which:
+            yield event, element
+        if event == "start":
+            path.append(element)
+            wanted, held = wanted + is_wanted, held + 1 if wanted and not is_wanted else 0
+            if held > MOST_HELD:
+                raise TooLarge
+            continue
+        path.pop()
+        wanted -= is_wanted
+        if path and (is_wanted or not wanted):
+            path[-1].remove(element)
 
 
 def _find_part(file: ZipFile, part: str) -> ZipInfo:

@@ -286,13 +286,25 @@ def test_a_file_beyond_a_megabyte_is_refused_unread() -> None:
         "a: &a {b: *a}",
         "a: &a [x, x, x, x, x, x, x, x, x, x]\n"
         + "".join(f"{b}: &{b} [{', '.join(['*' + a] * 10)}]\n" for a, b in pairwise("abcdefghi")),
+        "a: [" + "x," * 450_000 + "]",
     ],
-    ids=["deep lists", "deep mappings", "a list in itself", "a mapping in itself", "a billion laughs"],
+    ids=[
+        "deep lists",
+        "deep mappings",
+        "a list in itself",
+        "a mapping in itself",
+        "a billion laughs",
+        "flat",
+    ],
 )
 def test_no_file_exhausts_the_machine(source: str) -> None:
     (problem,) = problems_of(source)
 
-    assert problem.what in {"not YAML: nested too deeply", "too many values"}
+    assert problem.what in {
+        "not YAML: nested too deeply",
+        "not YAML: more than 20,000 values",
+        "too many values",
+    }
     assert problem.line >= 1
 
 

@@ -228,12 +228,15 @@ def test_ballots_are_counted_from_a_spreadsheet(tmp_path: Path) -> None:
         (ods(ROWS.replace('"2"', '"20000"')), "large"),
         (ods(ROWS.replace('"3"', '"99999999"')), "large"),
         (xlsx(" " * 20_000_001), "large"),
+        (xlsx("<row/>" * 1_500_001), "large"),
+        (xlsx(f"<row>{'<c/>' * 100_001}</row>"), "large"),
         (xlsx('<row r="1"><c r="A1" t="s"><v>7</v></c></row>'), "cannot be read"),
         (xlsx("<row>"), "cannot be read"),
         (xlsx(CELLS)[:-200], "cannot be read"),
     ],
     ids=[
-        "tall", "wide", "repeated columns", "repeated rows", "unpacked", "text", "XML", "cut off"
+        "tall", "wide", "repeated columns", "repeated rows", "unpacked", "elements", "cells",
+        "text", "XML", "cut off"
     ],
 )  # fmt: skip
 def test_what_is_damaged_or_too_large_is_refused_at_once(source: bytes, what: str) -> None:
