@@ -10,6 +10,7 @@ from __future__ import annotations
 import secrets
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from typing import assert_never
 
@@ -20,7 +21,7 @@ from adapters.teams import writing
 from adapters.teams.activity import INPUT, MENU, ONCE, REFRESHED, VERB, mark_person
 from adapters.teams.shortening import shorten_view
 from adapters.teams.writing import Block, Reader, Writing, is_followable
-from adapters.text.wording import cut_text, isolate_names
+from adapters.text.wording import add_limit, cut_text, isolate_names
 from bot.phrases import Speech, Speeches
 from bot.views import (
     NO_OPINION,
@@ -50,6 +51,7 @@ from bot.views import (
     plain,
     ranking_field,
 )
+from bot.votes.cards.filling import LOOK, name_look
 
 SAME = 32
 """Titles and rows of buttons to keep, because all voters get the same. Nobody may change these blocks."""
@@ -88,8 +90,8 @@ class _Inputs:
             case Line():
                 return [{"type": "Input.Text", **self._block(field), "value": field.value}]
             case Paragraph():
-                more = {"isMultiline": True, "maxLength": field.limit, "value": field.value}
-                return [{"type": "Input.Text", **self._block(field), **more}]
+                text = {"type": "Input.Text", **self._block(field), "isMultiline": True, "value": field.value}
+                return [text, *self._note(add_limit(replace(field, hint=""), self._speech))]
             case Choice(options=options):
                 chosen = field.value if any(field.value == value for value, _ in options) else ""
                 style = "filtered" if len(options) > MANY_CHOICES else "compact"
@@ -268,7 +270,7 @@ def render_view(view: View, reader: Reader, speeches: Speeches, *, dialog: bool 
     card = _Page(reader, speeches, dialog).card(view)
     while len(orjson.dumps(card)) > LARGEST_CARD:
         left = shorten_view(view)
-        if left is None and isinstance(view, Form) and ranking.is_ballot(view):
+        if left is None and isinstance(view, Form):
             view = ranking.refer_elsewhere(view, speeches(view.language), "Teams")
             card = _Page(reader, speeches, dialog).card(view)
             continue
@@ -307,6 +309,8 @@ class _Page:
         body = [title, *self._elements(view.body if isinstance(view, Card) else view.intro, view.language)]
         if isinstance(view, Form):
             body += inputs(view, self._writing, self._speeches(view.language))
+            if look := name_look(view, self._speeches(view.language)):
+                view = replace(view, submit=look, args=(*view.args, (LOOK, "1")))
             body.append({"type": "ActionSet", "actions": [submit(view, dialog=self._dialog)]})
         if shortened:
             speech = self._speeches(view.language)

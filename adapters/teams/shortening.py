@@ -115,7 +115,7 @@ def _halve_spans(spans: Spans) -> Spans:
 def _halve_input(field: Input) -> Input:
     match field:
         case Line() | Paragraph():
-            return replace(field, value="", hint="")
+            return replace(field, hint="")  # without its value, saving would erase the text
         case Choice(options=options):
             return replace(field, options=_first_half(options)) if len(options) > 1 else field
         case Several() | Ranking():

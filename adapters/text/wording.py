@@ -11,7 +11,7 @@ from importlib.resources import files
 
 from adapters.text.prose import find_addresses
 from bot.phrases import Speech
-from bot.views import Card, Link, Person, Span, Spans, Strong, plain
+from bot.views import Card, Link, Paragraph, Person, Span, Spans, Strong, plain
 
 FIRST, LAST = "\u2068", "\u2069"  # first strong isolate, and its end
 RIGHTWARDS = "\u200e"  # left-to-right mark
@@ -145,6 +145,11 @@ def _pictures() -> Mapping[str, str]:
     lines = (files("adapters.text") / "emoji.txt").read_text("utf-8").splitlines()
     said = (line.split() for line in lines if not line.startswith("#"))
     return {name: picture for picture, *names in said for name in names}
+
+
+def add_limit(field: Paragraph, speech: Speech) -> str:
+    """The hint of an input with its limit, which browsers and Teams would enforce by cutting a paste."""
+    return f"{field.hint} {speech.words('At most {limit} characters.', limit=field.limit)}".strip()
 
 
 def mark_repeated(card: Card, speech: Speech) -> Card:

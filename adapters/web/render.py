@@ -7,7 +7,7 @@ import json
 import re
 import zlib
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cache
 from importlib.resources import files
@@ -21,11 +21,11 @@ from jinja2.filters import do_mark_safe
 from adapters.chat import ranking
 from adapters.text.moments import format_near
 from adapters.text.prose import nest_blocks, read_markdown, write_html
-from adapters.text.wording import isolate_spans, prepare_paragraph
+from adapters.text.wording import add_limit, isolate_spans, prepare_paragraph
 from bot import views
 from bot.phrases import Speech
+from bot.votes.cards.filling import name_look
 
-LONGEST_LINE = 2000
 MOST_OPTIONAL = 2
 """Number of optional inputs that a form shows at once. More are folded."""
 MOST_RANKS = 7
@@ -172,7 +172,8 @@ class Renderer:
         return self._call(
             "actions", buttons=pressed[: at_once or None], folded=pressed[at_once:] if at_once else (),
             more=self._reader.speech.words("More"), keys=self.keys, root=self._root, kind=kind,
-            labelled_by=labelled_by, reason=reason,
+            labelled_by=labelled_by,
+            reason=reason and replace(reason, hint=add_limit(reason, self._reader.speech)),
         )  # fmt: skip
 
     def fill(self) -> str:
@@ -232,18 +233,9 @@ class Renderer:
             lang=self._lang(form.language),
             level=level,
             root=self._root,
-            look=self._look(form),
+            look=name_look(form, self._reader.speech),
             words=self._reader.speech.words,
         )
-
-    def _look(self, form: views.Form) -> str:
-        """The label of the button that previews a ranking; empty for forms without a preview."""
-        rankings = [field for field in form.inputs if isinstance(field, views.Ranking)]
-        if form.command != "cast" or not rankings:
-            return ""
-        choices = [field for field in form.inputs if not isinstance(field, views.Line | views.Paragraph)]
-        speech = self._reader.speech
-        return speech.words("Look at my ranking") if rankings == choices else speech.words("Look at my votes")
 
     def inputs(self, form: views.Form, wrong: Mapping[str, str]) -> list[tuple[str, str]]:
         """Renders a form's inputs by name, with date pickers, and the errors in `wrong` next to them."""
@@ -262,11 +254,10 @@ class Renderer:
             case views.Line():
                 picker = _PICKERS.get(field.holds) if picks else None
                 fits = picker and (not field.value or picker[1].fullmatch(field.value))
-                return self._call(
-                    "line", **shared, limit=LONGEST_LINE, picker=picker[0] if picker and fits else ""
-                )
+                return self._call("line", **shared, picker=picker[0] if picker and fits else "")
             case views.Paragraph():
-                return self._call("paragraph_input", **shared)
+                limited = replace(field, hint=add_limit(field, self._reader.speech))
+                return self._call("paragraph_input", **{**shared, "field": limited})
             case views.Choice():
                 return self._call("choice", **shared)
             case views.Several():
