@@ -24,6 +24,10 @@ features:
       type: message
       callback_id: put_to_vote
       description: Ask what people think of this message
+    - name: Post as update
+      type: message
+      callback_id: post_as_update
+      description: Share this message as news of your group
 
 oauth_config:
   redirect_urls:

@@ -92,7 +92,7 @@ def _add_items(word: Word, items: Iterable[Item], depth: int) -> None:
         paragraph = word.add_paragraph(style=style)
         if item.number:
             numbering = numbering if item.number == expected else _start_numbering(word, style, item.number)
-            paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering  # type: ignore[attr-defined]  # noqa: SLF001
+            paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering  # noqa: SLF001
             expected = item.number + 1
         _add_runs(paragraph, item.runs)
         _add_blocks(word, item.inner, depth + 1)

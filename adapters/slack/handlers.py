@@ -29,6 +29,7 @@ from adapters.slack.acts import (
 from adapters.slack.fields import insert_names
 from adapters.slack.payloads import EVERYTHING
 from adapters.slack.people import MOST_EXCHANGED
+from adapters.slack.rich_text import add_names
 from adapters.slack.workspace import Workspace
 from bot.ports import Undelivered
 from bot.requests import Reply, Request, split_command
@@ -255,7 +256,8 @@ class Handlers:
             return mention.request
         names = {**dict.fromkeys(mention.people, "…"), **await workspace.people.names(mention.people)}
         command, args = split_command(insert_names(mention.request.args.line, names))
-        return replace(mention.request, command=command, args=args)
+        written = mention.request.written and add_names(mention.request.written, names)
+        return replace(mention.request, command=command, args=args, written=written)
 
     async def _ask(self, workspace: Workspace, request: Request) -> tuple[Request, Reply]:
         """Dispatches a request with the person's profile; returns both the request and the reply."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import ranking
@@ -11,8 +12,9 @@ from adapters.slack.acts import ACTION, FormNote, write_note
 from adapters.slack.fit import LONGEST_LABEL, VIEW, Room
 from adapters.slack.pickers import missing_messages, pickers, typed_line
 from adapters.slack.render import LONGEST_OPTION_VALUE, Json, bold, context, plain_text, render_blocks
+from adapters.slack.rich_text import write_input
 from adapters.slack.summary import NOTHING, Place
-from adapters.text.wording import cut_text
+from adapters.text.wording import add_limit, cut_text
 from bot.phrases import Speech
 from bot.views import (
     NO_OPINION,
@@ -60,7 +62,7 @@ def modal_view(view: View, place: Place, channel: str) -> Json:
             inputs = [block for each in view.inputs for block in _input(each, speech)]
             room = Room(VIEW.blocks - len(inputs), VIEW.characters)
             made = render_blocks(view.title, view.intro, view.language, place, room) + inputs
-            if ranking.is_ballot(view) and not _is_whole(view, made):
+            if (ranking.is_ballot(view) and not _is_whole(view, made)) or any(map(_is_cut, view.inputs)):
                 return modal_view(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
             note = FormNote(view.command, dict(view.args), channel, missing_messages(view.inputs, speech))
             return _modal(view, made, place, note)
@@ -99,6 +101,12 @@ def _is_whole(form: Form, made: list[Json]) -> bool:
     return fits and all(map(_is_offered, form.inputs))
 
 
+def _is_cut(field: Input) -> bool:
+    """Whether the text to edit is longer than a plain input, so that saving it would lose its end."""
+    is_plain = isinstance(field, Line) or (isinstance(field, Paragraph) and not field.shaped)
+    return is_plain and len(getattr(field, "value", "")) > LONGEST_INPUT
+
+
 def _is_offered(field: Input) -> bool:
     """Whether Slack accepts every option of the input, and all that are already selected."""
     match field:
@@ -120,11 +128,15 @@ def _input(field: Input, speech: Speech) -> list[Json]:
             return [*chosen, *_input(typed_line(field, speech), speech)]
         case Line():
             element: Json = {"type": "plain_text_input"}
-            value = field.value[:LONGEST_INPUT]
+            value = field.value
+        case Paragraph(shaped=True):  # a plain input takes 3,000 characters, and has no lists
+            lines = speech.prose(field.value).lines
+            element = {"type": "rich_text_input", **({"initial_value": write_input(lines)} if lines else {})}
+            return [_block(replace(field, hint=add_limit(field, speech)), element)]
         case Paragraph():
-            most = min(max(field.limit, 1), LONGEST_INPUT)
+            most = min(max(field.limit, len(field.value), 1), LONGEST_INPUT)
             element = {"type": "plain_text_input", "multiline": True, "max_length": most}
-            value = field.value[:most]
+            value = field.value
         case Choice() | Several():
             options = _options(field.options)
             return [_block(field, _among(field, options))] if options else []

@@ -28,10 +28,12 @@ from adapters.teams.activity import (
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.reference import PERSONAL, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
+from adapters.teams.rich_text import read_activity_text
 from adapters.teams.writing import Block, Reader
+from bot.commands.shaping import offer_as_update
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Deferred, Gone, Throttled, Undelivered
-from bot.requests import Args, Hints, Reply, Request, split_command
+from bot.requests import Args, Hints, Reply, Request, Written, split_command
 from bot.service.answers import answer_busy, ask_to_wait, quote_written
 from bot.service.dispatch import Busy, Dispatch, NotForUs
 from bot.views import Card, Language, View
@@ -75,6 +77,7 @@ class Answering:
         self._changes = changes
         self._welcomed = Latest[str, datetime](MOST_WELCOMES)
         self._heard = Latest[str, str](MOST_HEARD)
+        self._answers = Latest[str, str](MOST_HEARD)
         self._late = Errands(at_once=10_000, most=10_000)
 
     async def recognise(self, arrival: Arrival) -> Arrival:
@@ -93,6 +96,10 @@ class Answering:
         if not reply.refused:
             return reply
         return quote_written(reply, list_written(data), self.speech(arrival))  # it replaces the form
+
+    async def offer_update(self, arrival: Arrival, written: Written) -> Reply:
+        """Returns the preview of a message as an update."""
+        return await self._dispatch(offer_as_update(arrival.request("", Args()), written))
 
     async def answer_typed(self, arrival: Arrival) -> Reply | None:
         """Returns the reply to a text; None if it is not for us, or if an edit has not changed it."""
@@ -116,7 +123,8 @@ class Answering:
         if not overheard:
             known = await self.messenger(arrival).members(arrival.thread, said.list_unnamed(arrival))
             hints = await self._hints(arrival)
-        request = arrival.request(*split_command(said.typed_text(arrival, known)))
+        line = said.typed_text(arrival, known)
+        request = arrival.request(*split_command(line))
         return replace(
             request,
             id=f"{request.id}/{words}",
@@ -124,6 +132,9 @@ class Answering:
             answers=said.answered_message(arrival),
             message=said.message_reference(arrival),
             unasked=overheard,
+            written=read_activity_text(arrival.raw, line),
+            origin=request.id,
+            is_edit=arrival.is_edit,
         )
 
     async def note_deletion(self, arrival: Arrival) -> None:
@@ -189,7 +200,7 @@ class Answering:
         their chat with us.
         """
         messenger = self.messenger(arrival)
-        if reply.posted:
+        if reply.posted or (reply.replaces and await self._replace_answer(arrival, reply)):
             return []
         if reply.public or arrival.conversation.personal:
             return [(arrival.thread, messenger.message(reply.view, self._reader(arrival)))]
@@ -206,6 +217,17 @@ class Answering:
             return [(arrival.thread, self._note(arrival, reply.view.language, sentence))]
         message = messenger.message(reply.view, messenger.reader(arrival.hints.zone, chat))
         return [(chat, message), (arrival.thread, self._note(arrival, reply.view.language, ANSWERED))]
+
+    async def _replace_answer(self, arrival: Arrival, reply: Reply) -> bool:
+        """Changes our answer to an edited message, if this process has sent it."""
+        messenger = self.messenger(arrival)
+        if arrival.is_edit and (answer := self._answers.get(arrival.id)):
+            with suppress(Undelivered):
+                await messenger.replace_answer(
+                    arrival.thread, answer, messenger.message(reply.view, self._reader(arrival))
+                )
+                return True
+        return False
 
     def _note(self, arrival: Arrival, language: Language, sentence: str) -> dict[str, Any]:
         card = Card(self._speeches(language).words(sentence), (), language)
@@ -227,10 +249,13 @@ class Answering:
             return await self.messenger(arrival).send(target, message)
 
         try:
-            return await attempt()
+            answer = await attempt()
         except PASSING as error:
             self._late.run(_send_again(attempt, error))
             return ""
+        if arrival.conversation.personal and arrival.type.startswith("message"):
+            self._answers[arrival.id] = answer
+        return answer
 
     def finish_later(self, arrival: Arrival, data: object, pressing: asyncio.Task[Reply]) -> Reply:
         """Answers a press in a message once it is stored; returns what to say until then."""

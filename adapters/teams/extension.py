@@ -1,4 +1,4 @@
-"""The message extension: its action puts a message to a vote, and its search shows a vote in any chat."""
+"""The message extension: it puts a message to a vote or posts it as an update, and finds votes."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from adapters.teams.activity import LONGEST_ID, Arrival, Json, as_list, as_objec
 from adapters.teams.answering import Answering, answer_dialog, write_dialog
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
-from adapters.teams.said import read_message
+from adapters.teams.rich_text import read_chosen_message
 from adapters.teams.writing import Block
 from bot.phrases import Speech
 from bot.ports import Gone, Undelivered
@@ -19,6 +19,8 @@ PREFIX = "composeExtension/"
 QUERY = f"{PREFIX}query"
 PUT, FIND = "putvote", "findvote"
 """The ids of the extension's commands in the app's manifest, and the core's commands."""
+POST = "postupdate"
+"""The id of the command that posts a message as an update."""
 SEARCH = "search"
 """The parameter of the search."""
 LONGEST_LINK = 300
@@ -31,6 +33,11 @@ async def answer(arrival: Arrival, answering: Answering) -> Answer:
     match arrival.name.removeprefix(PREFIX), value.get("commandId"):
         case "fetchTask", command if command == PUT:
             return Answer.json(await _open_form(arrival, as_object(value.get("messagePayload")), answering))
+        case "fetchTask", command if command == POST:
+            reply = await answering.offer_update(
+                arrival, read_chosen_message(as_object(value.get("messagePayload")))
+            )
+            return Answer.json(write_dialog(reply.view, answering.card(arrival, reply.view, dialog=True)))
         case "submitAction", _:
             return Answer.json(await answer_dialog(arrival, answering))
         case "query", command if command == FIND:
@@ -41,7 +48,7 @@ async def answer(arrival: Arrival, answering: Answering) -> Answer:
 
 async def _open_form(arrival: Arrival, message: Json, answering: Answering) -> dict[str, Any]:
     """The form for a message. Where we are not in the conversation yet, Teams first adds us."""
-    fields = {"question": read_message(message), "link": _read_link(message)}
+    fields = {"question": " ".join(read_chosen_message(message).line.split()), "link": _read_link(message)}
     if await _is_absent(arrival, answering):
         form = _ask_to_install(fields, answering.speech(arrival))
         card = answering.card(arrival, form, dialog=True)

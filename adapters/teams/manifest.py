@@ -23,6 +23,8 @@ TEXTS = {
     ),
 }
 """What the manifest says of us, by its keys."""
+MENU = marked("Post as update"), marked("Share this message as news of your group")
+"""The texts of the message extension that no command has."""
 _SCHEMA = "https://developer.microsoft.com/json-schemas/teams/v1.25/MicrosoftTeams.Localization.schema.json"
 EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest a zip can name: the same package for the same answers
 

@@ -115,6 +115,9 @@ class TeamsMessenger:
                 self._chats.clear()  # it may be one of these, and creating a chat again finds it
             raise
 
+    async def replace_answer(self, target: Reference, message: str, activity: dict[str, Any]) -> None:
+        await self._call("PUT", target, _activities(target.conversation, message), activity)
+
     async def whisper(self, target: Reference, user: str, activity: dict[str, Any]) -> bool:
         """Posts a message in a conversation of many that only `user` sees; returns whether Teams took it.
 

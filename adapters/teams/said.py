@@ -6,13 +6,17 @@ import hashlib
 import html
 import re
 from collections.abc import Iterator, Mapping
-from html.parser import HTMLParser
 
 from adapters.teams.activity import BOT, THREAD, Arrival, Json, as_list, as_object, as_text, list_mentions
 from adapters.teams.reference import Posted
+from adapters.teams.rich_text import read_activity_text
 from adapters.text.wording import join_name, replace_emoji_names
+from bot.domain.prose import write_markdown
+from bot.requests import LONGEST_LINE
 
-LONGEST_TEXT = 100_000
+LONGEST_TEXT = 2 * LONGEST_LINE  # a text that is cut here is still refused
+_ENTITY = re.compile(r"&#?\w+;")
+"""Without its semicolon it is none: “&region=” in an address is no “®ion=”."""
 LONGEST_QUOTE = 2_000  # characters; the quote comes first
 _QUOTED = re.compile(r"""<quoted\s+messageId=["'](\d{1,20})["']\s*/>""")
 """The way newer clients write a quote in the text. Older ones only have it in the HTML."""
@@ -21,38 +25,10 @@ _QUOTED_BEFORE = re.compile(
 )
 
 
-class _Shown(HTMLParser):
-    """Collects what a reader sees of a message's HTML."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.words: list[str] = []
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        if tag in ("br", "div", "li", "p"):
-            self.words.append(" ")
-        elif tag in ("emoji", "img"):
-            self.words.append(dict(attrs).get("alt") or "")
-
-    def handle_data(self, data: str) -> None:
-        self.words.append(data)
-
-
-def read_message(message: Json) -> str:
-    """The words of a message that a message extension was opened from."""
-    body = as_object(message.get("body"))
-    content = as_text(body.get("content"), LONGEST_TEXT)
-    if body.get("contentType") != "html":
-        return content
-    shown = _Shown()
-    shown.feed(content)
-    shown.close()
-    return " ".join("".join(shown.words).split())
-
-
 def fingerprint(arrival: Arrival) -> str:
-    """Identifies a text, because Teams also reports edits that only change its format."""
-    said = " ".join(as_text(arrival.raw.get("text"), LONGEST_TEXT).split())
+    """Identifies a text with its shape and files, because Teams also reports edits that change neither."""
+    written = read_activity_text(arrival.raw, typed_text(arrival, {}))
+    said = " ".join((*written.line.split(), *write_markdown(written.lines).split(), repr(written.files)))
     return hashlib.sha256(said.encode("utf-8", "replace")).hexdigest()[:16]
 
 
@@ -108,6 +84,6 @@ def _replace_mentions(pieces: list[str], tokens: dict[str, list[str]]) -> Iterat
     for piece in pieces:
         known = tokens.get(piece)
         if known is None:
-            yield html.unescape(piece)
+            yield _ENTITY.sub(lambda entity: html.unescape(entity[0]), piece)
         else:
             yield known.pop(0) if len(known) > 1 else known[0]

@@ -8,11 +8,11 @@ from dataclasses import replace
 
 from bot.commands.context import Context
 from bot.commands.values import replace_mentions
-from bot.domain.prose import Lines, ProseLine, join_lines, mend_paste, write_markdown
-from bot.domain.refusal import name_parameter
+from bot.domain.prose import Lines, ProseLine, Run, join_lines, mend_paste, write_markdown
+from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import replace_ids
 from bot.domain.texts import check_text
-from bot.requests import Reply, Written
+from bot.requests import Args, Reply, Request, Written
 from bot.views import Actions, Card
 
 _WORD = re.compile(r"\s*\S+\s*")
@@ -34,9 +34,26 @@ def shape_words(ctx: Context, words: str) -> str:
     """The Markdown for the last words of a chat message. Words from a form or a button are Markdown."""
     if written := ctx.request.written:
         words = _find_shape(written, words) or words
-        files = (ProseLine((file,)) for file in written.files if file.url and file.url not in words)
-        words = f"{words}\n\n{write_markdown(tuple(files))}"
+        words = _add_files(words, written.files)
     return _UNKNOWN_PERSON.sub("@…", replace_mentions(ctx, replace_ids(mend_paste(words)))).strip()
+
+
+def _add_files(markdown: str, files: tuple[Run, ...]) -> str:
+    links = (ProseLine((file,)) for file in files if file.url and file.url not in markdown)
+    return f"{markdown}\n\n{write_markdown(tuple(links))}".strip()
+
+
+def offer_as_update(request: Request, written: Written) -> Request:
+    """The request to preview any message as an update."""
+    text = _add_files(write_markdown(written.lines) or written.line, written.files)
+    files_only = Written("", (), written.files)
+    return replace(request, command="preview-update", args=Args.from_form({"text": text}), written=files_only)
+
+
+def refuse_edit() -> Refusal:
+    return Refusal(
+        "Editing this message has changed nothing.", remedy="If you want a change, send a new message."
+    )
 
 
 def _find_shape(written: Written, words: str) -> str:

@@ -8,6 +8,7 @@ from typing import Any, Unpack
 from tests.rigs.waiting import until
 from tests.scenarios.people import is_note, patiently, tidy
 from tests.standins.slack import Client, Delivery, FakeSlack, How, Message, Shown, View
+from tests.standins.slack.filling import as_rich_text
 
 
 @dataclass
@@ -59,7 +60,12 @@ class SlackPerson:
         def alter(payload: dict[str, Any]) -> None:
             for block in payload["view"]["state"]["values"].values():
                 for name in texts.keys() & block.keys():
-                    block[name]["value"] = texts[name] or None
+                    is_rich = block[name]["type"] == "rich_text_input"
+                    block[name] |= (
+                        {"rich_text_value": as_rich_text(texts[name])}
+                        if is_rich
+                        else {"value": texts[name] or None}
+                    )
 
         return self._submitted(dict.fromkeys(texts, "x"), alter=alter)
 

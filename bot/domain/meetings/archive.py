@@ -125,4 +125,5 @@ def _choose_window(line: str, hit: tuple[int, int], longest: int) -> tuple[int, 
     if len(line) - start <= longest:
         return start, len(line)
     whole, words = (line.rfind(mark, hit[1], start + longest) for mark in (". ", " "))
-    return start, whole + 1 or max(words, 0) or start + longest
+    is_sentence = whole > start and not line[start:whole].isdecimal()  # “1. Mai”
+    return start, whole + 1 if is_sentence else max(words, 0) or start + longest

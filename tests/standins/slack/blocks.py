@@ -35,6 +35,13 @@ _CONTEXT = typed(
         "mrkdwn": text(3000),
     }
 )
+
+
+def _begins_with_rich_text(element: Json, at: str) -> Iterator[str]:
+    if element["type"] == "rich_text_input" and "initial_value" in element:
+        yield from RICH_TEXT(element["initial_value"], at)
+
+
 _EVERYWHERE: dict[str, Check] = {
     "section": together(
         _block(
@@ -54,7 +61,7 @@ _EVERYWHERE: dict[str, Check] = {
     "actions": _block({"elements": items(ACTIONS, 25)}),
     "image": _IMAGE,
     "input": _block(
-        {"label": plain(2000), "element": INPUTS},
+        {"label": plain(2000), "element": together(INPUTS, _begins_with_rich_text)},
         {"hint": plain(2000), "optional": boolean, "dispatch_action": boolean},
     ),
     "rich_text": RICH_TEXT,

@@ -220,13 +220,19 @@ class Client:
         return self.event({"type": "grid_migration_finished", "enterprise_id": enterprise}, **how)
 
     def rewrite(self, message: Message, text: str, **how: Unpack[How]) -> Delivery:
-        """Edits their own message."""
+        """Edits their own message. If it mentions the bot in a channel, that event comes again too."""
         before = self._event_of(message)
         with self._world.lock:
             self._world.edit(message, message.content | {"text": text})
         edited = {"edited": {"user": message.author, "ts": self._world.new_ts()}}
         both = {"message": self._event_of(message) | edited, "previous_message": before}
-        return self._changed(message, "message_changed", both, how)
+        changed = self._changed(message, "message_changed", both, how)
+        if (
+            f"<@{self._workspace.bot_user}>" not in text
+            or self._workspace.channels[message.channel].kind == "im"
+        ):
+            return changed
+        return self.event(both["message"] | {"type": "app_mention", "channel": message.channel}, **how)
 
     def erase(self, message: Message, **how: Unpack[How]) -> Delivery:
         """Deletes their own message."""

@@ -159,6 +159,7 @@ ELEMENTS: dict[str, Check] = {
         ),
         _least_below_most,
     ),
+    "rich_text_input": _element({**_TYPED, "initial_value": anything}),  # checked in `blocks`
     "email_text_input": _element(_TYPED),
     "url_text_input": _element(_TYPED),
     "number_input": together(
@@ -172,7 +173,7 @@ ELEMENTS: dict[str, Check] = {
 SELECTS = {"static_select", "users_select", "conversations_select", "channels_select"}
 MULTI_SELECTS = {"multi_static_select", "multi_users_select"}
 PICKERS = {"datepicker", "timepicker", "checkboxes", "radio_buttons"}
-WRITTEN = {"plain_text_input", "email_text_input", "url_text_input", "number_input"}
+WRITTEN = {"plain_text_input", "rich_text_input", "email_text_input", "url_text_input", "number_input"}
 
 ACCESSORIES = typed(ELEMENTS, {"button", "image", "overflow"} | SELECTS | MULTI_SELECTS | PICKERS)
 ACTIONS = typed(ELEMENTS, {"button", "overflow", "datetimepicker"} | SELECTS | PICKERS)

@@ -64,9 +64,17 @@ def chosen(element: Json, answer: Any) -> Json:
         if len(answers) > element.get("max_selected_items", len(answers)):
             raise Impossible(f"no more than {element['max_selected_items']} can be chosen here")
         return {"type": kind, "selected_options": [_option(element, one) for one in answers]}
+    if kind == "rich_text_input":
+        return {"type": kind, "rich_text_value": as_rich_text(answer) if isinstance(answer, str) else answer}
     if isinstance(answer, str) and answer:
         _typable(element, answer)
     return {"type": kind, _PLAIN[kind]: answer or (None if kind != "multi_users_select" else [])}
+
+
+def as_rich_text(typed: str) -> Json | None:
+    """Words that somebody types without any style."""
+    section = {"type": "rich_text_section", "elements": [{"type": "text", "text": typed}]}
+    return {"type": "rich_text", "elements": [section]} if typed else None
 
 
 def _option(element: Json, answer: str) -> Json:

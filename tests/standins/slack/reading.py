@@ -195,6 +195,8 @@ def _controls(elements: list[Json], names: Mapping[str, str]) -> Iterator[str]:
 
 def _filled(element: Json) -> str:
     """The text of a closed list, date picker or text input."""
+    if element["type"] == "rich_text_input" and "initial_value" in element:
+        return _spans(element["initial_value"], {}).rstrip("\n")
     for name, value in element.items():
         if name.startswith("initial_"):
             chosen = value if isinstance(value, list) else [value]

@@ -11,6 +11,7 @@ from .people import Json
 AT = re.compile(r"<at>(.*?)</at>")
 LINK = re.compile(r"(?<!\\)\[((?:[^\]\\]|\\.)*)\]\([^)\s]*\)")
 STRONG = re.compile(r"(?<!\\)(\*\*|__)(.+?)(?<!\\)\1")
+ITALIC = re.compile(r"(?<![\\\w])_(.+?)(?<!\\)_(?!\w)")
 ESCAPED = re.compile(r"\\([!-/:-@\[-`{-~])|&#?\w+;")
 
 
@@ -122,7 +123,7 @@ def _is_between(text: str, least: float | None, most: float | None) -> bool:
 
 def _rendered(text: str) -> str:
     """Teams' Markdown as people see it."""
-    text = STRONG.sub(r"\2", LINK.sub(r"\1", AT.sub(r"\1", text)))
+    text = ITALIC.sub(r"\1", STRONG.sub(r"\2", LINK.sub(r"\1", AT.sub(r"\1", text))))
     return ESCAPED.sub(lambda found: found[1] or html.unescape(found[0]), text)
 
 
