@@ -100,3 +100,21 @@ prompts:
   role-vacant:
     about: role-vacant
     before: [8 weeks, 2 weeks]
+  briefing:
+    about: briefing
+    at: [opening]
+  last-call:
+    about: last-call
+    before: [1 day]
+  eve:
+    about: eve
+    before: [1 day]
+  session:
+    about: session
+    before: [15 min]
+  outcome:
+    about: outcome
+    at: [opening]
+  minutes:
+    about: minutes
+    at: [opening]

@@ -2,23 +2,31 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, exists, select
 
 from bot.domain.people.mail import Mailbox
+from bot.domain.people.people import Platform
 from store.engine.queries import insert_or, read_row
 from store.engine.subject import Subject
 from store.people import People
-from store.schema.people import (
-    mailboxes,
-)
+from store.schema.people import identities, mailboxes
 
 
 class Mailboxes(Subject):
     def get(self, member_id: int) -> Mailbox:
         own = select(mailboxes).where(mailboxes.c.member_id == member_id)
         return self._first(partial(read_row, Mailbox), own) or Mailbox()
+
+    def list_readers(self) -> Sequence[int]:
+        """The ids of the members who get their messages by mail, because they have no account in a chat."""
+        chats = exists().where(
+            identities.c.member_id == mailboxes.c.member_id, identities.c.platform != Platform.WEB.value
+        )
+        readers = select(mailboxes.c.member_id).where(mailboxes.c.address != "", ~chats)
+        return self._sql.execute(readers).scalars().all()
 
     def request(self, member_id: int, address: str) -> None:
         """Stores a requested address. The earlier one stays valid until this one is confirmed."""

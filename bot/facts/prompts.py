@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import TYPE_CHECKING
 
 from bot.domain.community import PromptRule
 from bot.domain.people.people import IdentityKey, Member, Platform
@@ -12,9 +13,12 @@ from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.phrases import Speech
 from bot.ports import MAIL, Address, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
-from bot.ports.outgoing import TimerKind
+from bot.ports.outgoing import Message, TimerKind
 from bot.requests import ConversationKey
 from bot.views import Card, Text
+
+if TYPE_CHECKING:
+    from bot.meetings.cards.feeds import Event
 
 History = Mapping[int, Sequence[datetime]]
 """When members got reminders about a matter, oldest first."""
@@ -39,6 +43,14 @@ class PromptKind:
     """whether it has a secret, which `bot.people.commands.mail` makes while writing it"""
     awaited: bool = False
     """whether its reader has just asked for it, so that it is sent before everything else"""
+    optional: bool = False
+    """whether it is left out for people who have asked for fewer messages"""
+    why: Callable[[Transaction, Prompt, Member, Speech], Text] | None = None
+    """explains why its reader gets it, under a mail and on request"""
+    calendar: Callable[[Transaction, Prompt, Speech, str], Sequence[Event]] | None = None
+    """lists the events that are attached to a mail"""
+    by_mail: Callable[[Transaction, Prompt, Member, Card, Speech], Card] | None = None
+    """adapts its card for a mail, which has a subject and more room"""
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -65,7 +77,6 @@ class Planned(PromptKind):
     """finds who still has to do it, each time again"""
     whom: str
     """the word for these people in the file"""
-    why: Callable[[Transaction, Prompt, Member, Speech], Text]
     waits: bool = True
     begins: bool = False
     """whether it has a beginning, so that reminders can be sent at half-time"""
@@ -77,6 +88,8 @@ class Planned(PromptKind):
     """whether it asks nothing, so that it is on nobody's list of things to do"""
     punctual: bool = False
     """whether it is sent at its exact time, also outside the reader's hours; it should not `wait` then"""
+    notice: Callable[[Transaction, Matter], str] | None = None
+    """the key of the same message for the channels of the global meeting"""
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -98,6 +111,10 @@ def tell(
         for m in sorted({*members})
     ]
     tx.deliveries.plan(prompts)
+
+
+def is_switched_on(tx: Transaction, kind: Planned) -> bool:
+    return any(rule.about == kind.name for rule in tx.community.prompts)
 
 
 def replan_prompts(tx: Transaction) -> None:
@@ -134,9 +151,14 @@ def renew_requests(
 ) -> None:
     """Has messages that still ask something say what has become of it; `readers` are all by default."""
     messages = tx.deliveries.messages_about(kind.names, subject_id, readers=readers)
-    for message in (one for one in messages if one.prompts[0].deadline > tx.now - RECENT):
-        key = f"rewritten:{message.number}:{tx.now.isoformat()}"
-        tell(tx, key, REWRITTEN, message.number, [message.reader_id])
+    recent = (message for message in messages if message.prompts[0].deadline > tx.now - RECENT)
+    tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now) for message in recent])
+
+
+def build_rewriting(message: Message, occasion: str, now: datetime) -> Prompt:
+    """The prompt that edits a message, once for each occasion."""
+    key = f"rewritten:{message.number}:{occasion}:{message.reader_id}"
+    return Prompt(key, REWRITTEN.name, message.number, now, now, "", message.reader_id)
 
 
 def build_mail_address(to: str, member: Member, person: IdentityKey | None = None) -> Address:

@@ -2,31 +2,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
-from bot.domain.people.people import Member
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.people import Member, Rank
 from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.elections import prompts as elections
+from bot.facts.announcements import list_delegates
+from bot.facts.meetings import is_asked_for
 from bot.facts.parts import render_part
 from bot.facts.people import find_open_duties
 from bot.facts.prompts import Planned, PromptKind
 from bot.groups import prompts as groups
+from bot.meetings import announcements
 from bot.meetings import prompts as meetings
 from bot.people import prompts as people
 from bot.phrases import Speech
 from bot.ports import Transaction
+from bot.prompts.cards.reminders import gather_cards
 from bot.views import Card
 from bot.votes import prompts as votes
 
 KINDS: Mapping[str, PromptKind] = {
-    kind.name: kind for subject in (votes, groups, meetings, elections, people) for kind in subject.KINDS
+    kind.name: kind
+    for subject in (votes, groups, meetings, announcements, elections, people)
+    for kind in subject.KINDS
 }
 """All kinds, by their names in the database."""
 PLANNED: Mapping[str, Planned] = {name: kind for name, kind in KINDS.items() if isinstance(kind, Planned)}
 """Kinds for which the community's file has rules."""
-ASKING: Mapping[str, Planned] = {name: kind for kind in PLANNED.values() for name in kind.names}
+ASKING: Mapping[str, Planned] = {
+    name: kind for kind in PLANNED.values() if not kind.news for name in kind.names
+}
 """The kind of reminder by message, including the notices at the beginning."""
 WAITING = frozenset(kind.name for kind in KINDS.values() if kind.waits)
 LETTERS = frozenset(kind.name for kind in KINDS.values() if kind.letter)
@@ -56,6 +65,23 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     return kind.answered(tx, prompt, member, speech, url) if kind.answered else None
 
 
+def adapt_for_mail(tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech) -> Card:
+    adapt = KINDS[prompt.kind].by_mail
+    return adapt(tx, prompt, member, card, speech) if adapt else card
+
+
+def join_cards(cards: Sequence[tuple[Prompt, Card]], speech: Speech, answered: Sequence[Card] = ()) -> Card:
+    """One message for several prompts. If two ask the same, only the later one is shown."""
+    asked = {_identify_question(prompt): card for prompt, card in cards if prompt.kind in ASKING}
+    told = dict.fromkeys([*(card for prompt, card in cards if prompt.kind not in ASKING), *answered])
+    return gather_cards(tuple(dict.fromkeys(asked.values())), tuple(told), speech)
+
+
+def _identify_question(prompt: Prompt) -> tuple[str, int, str, datetime]:
+    kind = meetings.REGISTRATION if prompt.kind == announcements.LAST_CALL.name else ASKING[prompt.kind]
+    return kind.name, prompt.subject_id, prompt.unit, prompt.deadline
+
+
 LOOKED_AT = 50
 
 
@@ -64,8 +90,10 @@ _DECIDED = (
     votes.CERTIFY, votes.SUSPENDED, votes.SUGGESTED,
 )  # fmt: skip
 """Questions that are asked only once and wait for an answer."""
-_REMINDERS = [kind for kind in PLANNED.values() if not kind.news]
-QUESTIONS = {kind.name for kind in (*_REMINDERS, *_DECIDED)} - {votes.VOTE.name}
+QUESTIONS = {kind.name for kind in (*ASKING.values(), *_DECIDED)} - {
+    votes.VOTE.name,
+    announcements.LAST_CALL.name,
+}
 
 
 OF_OFFICE = frozenset(
@@ -93,6 +121,8 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
     if meeting:
         if due.registration:
             yield _build_prompt(meetings.REGISTRATION, meeting.id, meeting.starts_at, member)
+        elif _is_last_call(tx, meeting, member):
+            yield _build_prompt(announcements.LAST_CALL, meeting.id, meeting.starts_at, member)
         for group in due.updates:
             yield _build_prompt(groups.UPDATE, group.id, meeting.starts_at, member)
     for action in due.actions:
@@ -102,6 +132,12 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
         yield _build_prompt(asks, candidate.id, tx.now, member)
     for claim in due.claims:
         yield _build_prompt(people.CLAIM, claim.id, tx.now, member)
+
+
+def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:
+    """Whether a delegate or alternate must hear of a missing sign-up, although no request is open."""
+    is_near = meeting.starts_at <= tx.now or is_asked_for(tx, meeting, announcements.LAST_CALL.name)
+    return is_near and member.id in list_delegates(tx, member.organisation_id or 0, *Rank)
 
 
 def _list_sent(tx: Transaction, member: Member) -> Iterator[Prompt]:

@@ -19,7 +19,7 @@ from bot.prompts.kinds import LETTERS, WAITING
 from bot.prompts.planning import TOGETHER
 from bot.sending import BEGINS, LEASE, Job, PatientStore, Sender
 from bot.sending.courier import CONCURRENT
-from bot.service.messages import MessageBuilder, find_urgency
+from bot.service.messages import MessageBuilder, TooLate, find_urgency
 
 OWNED = BEGINS
 """How long a connection belongs to a sender after its last claim. All its messages have started by then."""
@@ -154,6 +154,8 @@ class Deliverer:
         """Posts a notice, or edits it to show the current state."""
         try:
             parcel = await self.patient.read(lambda tx: self.preparing.notice(tx, slot))
+        except TooLate:
+            await self.patient.run(lambda tx: tx.slots.discard(slot))
         except Refusal as nothing:
             reason = nothing.phrase.message
             await self.patient.run(lambda tx: tx.slots.park(slot, reason))

@@ -5,15 +5,16 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.commands.context import AfterVote, DueTimer, Steps
+from bot.domain.prompts.prompts import EVER
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import COUNTED_STATES, VoteState
 from bot.elections.electing import ELECTION_TIMERS
 from bot.elections.seating import apply_result, handle_no_result, keep_winners
 from bot.groups.lifecycle import GROUP_TIMERS, close_if_over
-from bot.meetings.calendar import MEETING_TIMERS
+from bot.meetings.calendar import MEETING_TIMERS, plan_agenda
 from bot.meetings.notes import ask_next_step
 from bot.people.leaving import PEOPLE_TIMERS
 from bot.phrases import Speeches
@@ -59,6 +60,7 @@ class Duties:
     patient: PatientStore = field(init=False)
     deliverer: Deliverer = field(init=False)
     couriers: Couriers = field(init=False)
+    _seen_at: datetime = field(init=False, default=EVER)
 
     def __post_init__(self) -> None:
         self.patient = PatientStore(self.store)
@@ -112,6 +114,7 @@ class Duties:
 
     def _fire(self, tx: Transaction, tried: list[Timer]) -> None:
         """Fires the oldest due timer. `tried` tells the caller which, even if the transaction fails."""
+        self._notice_clock(tx)
         for timer in tx.timers.claim_due(1):
             tried.append(timer)
             try:
@@ -132,13 +135,24 @@ class Duties:
                 tx.log.append("timer-refused", f"timer:{timer.key}", {"reason": reason})
             tx.timers.mark_fired(timer.key)
 
+    def _notice_clock(self, tx: Transaction) -> None:
+        """Plans again if the clock was ahead when the plans were made."""
+        planned_for = tx.timers.get_due_time(TimerKind.PROMPTS) or tx.now
+        if max(self._seen_at, planned_for - planning.DAY) > tx.now + RETRY:
+            tx.timers.revive((TimerKind.AGENDA_FREEZE, TimerKind.MEETING_OVER))
+            for meeting in tx.meetings.upcoming():
+                plan_agenda(tx, meeting)
+            for daily in (TimerKind.PROMPTS, TimerKind.RETENTION):
+                tx.timers.hasten(daily, daily, 0, tx.now)
+        self._seen_at = tx.now
+
     async def plan(self) -> None:
         """Calculates the prompts on a snapshot and stores them. Until then the timer stays due."""
         plan = await self.patient.read(planning.reckon)
         for start in range(0, len(plan.prompts), CHUNK):
             chunk = plan.prompts[start : start + CHUNK]
             await self.patient.run(lambda tx, chunk=chunk: tx.deliveries.plan(chunk))  # type: ignore[misc]
-        await self.patient.run(lambda tx: planning.schedule_next(tx, plan))
+        await self.patient.run(lambda tx: planning.finish_planning(tx, plan))
 
     async def destroy_keys(self) -> None:
         """Destroys the keys of sealed votes whose result is committed."""

@@ -3,23 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from functools import partial
 
 from bot.domain.people.people import Member
 from bot.domain.people.register import Kept
+from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
-from bot.facts.prompts import REWRITTEN, tell
+from bot.facts.prompts import build_rewriting
 from bot.people import leaving
 from bot.phrases import Speech, Speeches
 from bot.ports import Store, Transaction
 from bot.ports.outgoing import Message
 from bot.ports.people import Mention
 from bot.prompts import kinds
-from bot.prompts.cards import reminders as gathering
 from bot.requests import Reply, encode_reply
 from bot.service.notices import render_notice
-from bot.views import Card, Text
+from bot.views import Card
 
 Shown = str | Message
 """The key of a notice in channels, or a private message."""
@@ -68,23 +67,20 @@ def renew_messages(tx: Transaction, shown: Iterable[Shown]) -> None:
         if isinstance(one, str):
             tx.slots.touch(one, urgency=2)
         else:
-            key = f"rewritten:{one.number}:{tx.now.isoformat()}"
-            tell(tx, key, REWRITTEN, one.number, [one.reader_id])
+            tx.deliveries.plan([build_rewriting(one, tx.now.isoformat(), tx.now)])
 
 
 def rewrite_message(tx: Transaction, message: Message, reader: Member, speech: Speech, url: str) -> Card:
     """A private message with its current text. If nothing is left to say, it shows only the topic."""
-    asked: dict[Card, None] = {}
-    told: dict[Card, None] = {}
+    current: list[tuple[Prompt, Card]] = []
+    answered: list[Card] = []
     for prompt in message.prompts:
         if card := kinds.render_prompt(tx, prompt, reader, speech, url):
-            (asked if prompt.kind in kinds.ASKING else told)[card] = None
+            current.append((prompt, card))
         elif card := kinds.render_answer(tx, prompt, reader, speech, url):
-            told[card] = None
-    if asked:  # what is answered needs no buttons beside an open question
-        told = {replace(card, body=tuple(p for p in card.body if isinstance(p, Text))): None for card in told}
-    if asked or told:
-        return gathering.gather_cards(tuple(asked), tuple(told), speech)
+            answered.append(card)
+    if current or answered:
+        return kinds.join_cards(current, speech, answered)
     topics = dict.fromkeys(kinds.KINDS[prompt.kind].topic(tx, prompt, speech) for prompt in message.prompts)
     return speech.card("; ".join(topics), speech.text("This is over."))
 

@@ -12,6 +12,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.prompts import REWRITTEN, build_mail_address, find_private_address, replan_prompts
 from bot.facts.questions import find_question
+from bot.meetings.announcements import is_too_late
 from bot.people.commands import mail
 from bot.phrases import Speeches
 from bot.ports import Address, Gone, Spoilt, Transaction
@@ -19,6 +20,7 @@ from bot.ports.messenger import BY_MAIL, Connection
 from bot.ports.outgoing import Delivery, Slot
 from bot.prompts import kinds
 from bot.prompts.cards import reminders as gathering
+from bot.prompts.envelopes import build_envelope
 from bot.prompts.planning import find_delivery_time
 from bot.requests import Reply
 from bot.sending import Parcel
@@ -35,6 +37,10 @@ LATEST_HOUR = 1_000_000
 
 Note = Callable[[Transaction], None]
 """Something to store, in a transaction that writes."""
+
+
+class TooLate(Exception):
+    """A notice has missed its time, and is left out."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +68,8 @@ class MessageBuilder:
 
     def notice(self, tx: Transaction, slot: Slot) -> Parcel | None:
         """None until the message that it answers is posted. Raises Refusal if there is nothing to show."""
+        if not slot.reference and is_too_late(tx, slot.key):
+            raise TooLate
         card = showing.render_notice(tx, slot.key, slot.languages, self.speeches, self.url)
         address = slot.address
         if answered := showing.find_parent_notice(tx, slot.key):
@@ -106,14 +114,22 @@ class MessageBuilder:
         if address.connection != connection and address.connection in self.connections:
             # They have written from another account since the prompt became due.
             return PreparedMessage(notes=(*notes, _reroute(sent, address.connection), _give_back(sent)))
-        latest = {
-            _build_matter_key(delivery.prompt): (delivery.prompt.kind, card) for delivery, card in asking
-        }
-        cards = dict.fromkeys(latest.values())  # something that changed twice has the same card twice
-        asked = [card for kind, card in cards if kind in kinds.ASKING]
-        told = [card for kind, card in cards if kind not in kinds.ASKING]
-        card = gathering.gather_cards(asked, told, self.speeches(member.language))
-        return PreparedMessage(_build_parcel(sent, address, card, member.id), notes)
+        if tried is None and (rest := sent[gathering.MOST_PARTS :]):
+            asking, sent = asking[: gathering.MOST_PARTS], sent[: gathering.MOST_PARTS]
+            notes = (*notes, _give_back(rest))
+        speech, cards = self.speeches(member.language), [(one.prompt, card) for one, card in asking]
+        if address.connection == BY_MAIL:
+            cards = [(one, kinds.adapt_for_mail(tx, one, member, card, speech)) for one, card in cards]
+            address = self._add_envelope(tx, address, sent, member)
+        return PreparedMessage(
+            _build_parcel(sent, address, kinds.join_cards(cards, speech), member.id), notes
+        )
+
+    def _add_envelope(
+        self, tx: Transaction, address: Address, sent: Sequence[Delivery], member: Member
+    ) -> Address:
+        prompts, speech = [delivery.prompt for delivery in sent], self.speeches(member.language)
+        return replace(address, envelope=build_envelope(tx, prompts, member, speech, self.url))
 
     def _sort_questions(
         self, tx: Transaction, claimed: Sequence[Delivery], member: Member
@@ -161,7 +177,8 @@ class MessageBuilder:
         if member is None or written is None:
             return PreparedMessage(notes=(_skip(message, "nothing left to ask"),))
         to, card = written
-        return PreparedMessage(_build_parcel(message, build_mail_address(to, member), card, member.id))
+        address = self._add_envelope(tx, build_mail_address(to, member), message, member)
+        return PreparedMessage(_build_parcel(message, address, card, member.id))
 
     @property
     def _mails(self) -> bool:
@@ -198,12 +215,6 @@ def _find_later_time(delivery: Delivery, member: Member, now: datetime) -> datet
         return None
     at = find_delivery_time(delivery.prompt, member, now)
     return at if at > now else None
-
-
-def _build_matter_key(prompt: Prompt) -> tuple[str, int, str, datetime]:
-    """Prompts with the same key ask the same thing, and only the latest is shown."""
-    asks = kinds.ASKING.get(prompt.kind)
-    return asks.name if asks else prompt.kind, prompt.subject_id, prompt.unit, prompt.deadline
 
 
 def _put_off(delivery: Delivery, at: datetime) -> Note:

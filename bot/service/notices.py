@@ -9,7 +9,7 @@ from itertools import takewhile
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
 from bot.groups.cards import overview
-from bot.meetings.cards import agenda, decisions, notes
+from bot.meetings.cards import agenda, announcements, decisions, notes
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.views import (
@@ -111,7 +111,8 @@ def find_parent_notice(tx: Transaction, key: str) -> str:
 
 def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
     kind, _, number = key.partition(":")
-    made = _CARDS[kind](tx, int(number), speech, url) if kind in _CARDS else None
+    subject = int(number.partition(":")[0]) if kind in _CARDS else 0  # the rest tells repetitions apart
+    made = _CARDS[kind](tx, subject, speech, url) if kind in _CARDS else None
     if made is None:
         raise Refusal("There is nothing to show here any more.")
     if kind == "result":
@@ -143,6 +144,12 @@ _CARDS: Mapping[str, Callable[[Transaction, int, Speech, str], Card | None]] = {
     ),
     "digest": lambda tx, id_, speech, url: (
         agenda.digest_card(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None
+    ),
+    "briefing": lambda tx, id_, speech, url: (
+        announcements.render_briefing(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None
+    ),
+    "session": lambda tx, id_, speech, _: (
+        announcements.render_session(tx, one, None, speech) if (one := tx.meetings.session(id_)) else None
     ),
     "decision": lambda tx, id_, speech, _: (
         decisions.card(tx, one, speech) if (one := tx.decisions.get_by_id(id_)) else None

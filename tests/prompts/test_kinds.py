@@ -17,12 +17,13 @@ from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.standing import Standing, StandingStep
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member, Organisation, Platform, Rank
-from bot.domain.profiles import Kind
+from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.steps import StepKind
 from bot.domain.votes.votes import Result, Unit, VoteState
+from bot.facts.announcements import find_briefing_time, find_outcome_time
 from bot.facts.prompts import REWRITTEN, Planned
 from bot.meetings.notes import draft_note
 from bot.ports import Transaction
@@ -139,6 +140,19 @@ class World:
         self.tx.meetings.set_link(self.meeting.id, "https://meet.test/1")
         return self.meeting.id
 
+    def coming(self) -> int:
+        self.tx.meetings.answer(self.meeting.id, self.home.id, Attendance.ONLINE, self.ana.id)
+        return self.meeting.id
+
+    def briefing(self) -> tuple[int, str]:
+        return self.meeting.id, f"{find_briefing_time(self.tx, self.meeting):%Y%m%dT%H%M}"
+
+    def outcome(self) -> tuple[int, str]:
+        """A meeting that ended yesterday has passed a motion."""
+        past = self.tx.meetings.add("Past", self.tx.now - 2 * DAY, self.tx.now - DAY, "UTC", "past")
+        replace(self, meeting=past).vote(VoteState.CLOSED, result=Result.PASSED, body=Body.PLENARY)
+        return past.id, f"{find_outcome_time(self.tx, past):%Y%m%dT%H%M}"
+
     def dropped(self) -> int:
         self.tx.meetings.drop(self.meeting.id)
         return self.meeting.id
@@ -232,6 +246,14 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "seat-vacant": World.seat,
     "term-ending": lambda w: w.seat(days=1),
     "registration": lambda w: w.meeting.id,
+    "briefing": lambda w: w.briefing(),
+    "briefing-now": lambda w: w.meeting.id,
+    "briefing-again": lambda w: w.meeting.id,
+    "last-call": lambda w: w.meeting.id,
+    "eve": lambda w: w.coming(),
+    "session": lambda w: w.tx.meetings.sessions(w.coming())[0].id,
+    "outcome": lambda w: w.outcome(),
+    "minutes": lambda w: w.tx.notes.publish(w.note(), 2027).meeting_id,
     "missing": lambda w: w.meeting.id,
     "signed-off": World.sign_off,
     "meeting-moved": World.move,
@@ -308,7 +330,8 @@ def test_what_a_kind_says_can_be_read_in_every_language(office: Office, name: st
         prompt, reader = Prompt("1", name, subject, tx.now, meeting.starts_at, unit), tx.people.member(ana.id)
         kind, said = KINDS[name], [WORDS(language) for language in languages()]
         assert all(kind.topic(tx, prompt, speech) for speech in said)
-        assert not isinstance(kind, Planned) or all(kind.why(tx, prompt, reader, speech) for speech in said)
+        assert kind.why or not isinstance(kind, Planned)
+        assert all(kind.why(tx, prompt, reader, speech) for speech in said if kind.why)
         raise Shown([render_prompt(tx, prompt, reader, speech, "http://x.test") for speech in said])
 
     with pytest.raises(Shown) as shown:

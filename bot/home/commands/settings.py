@@ -28,7 +28,7 @@ from bot.views import Link, Spans, Strong, Style
 
 router = Router()
 
-PAGES = ("my-data",)
+PAGES = re.compile(r"my-data|(decisions|groups|meetings|notes|votes)(/[a-z0-9-]+){0,2}")
 """Pages that a private link can open, besides the start page."""
 WEB_LINK = timedelta(minutes=10)
 """How long a private link is valid."""
@@ -171,7 +171,7 @@ def web(ctx: Context) -> Reply:
     ctx.secret = True
     code = secrets.token_urlsafe(24)
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + WEB_LINK)
-    to = f"&to=/{page}" if (page := ctx.text("page")) in PAGES else ""
+    to = f"&to=/{page}" if PAGES.fullmatch(page := ctx.text("page")) else ""
     return ctx.done(
         "Your private link",
         ctx.speech.paragraph(Link(ctx.speech.words("Open on the web"), f"{ctx.url}/sign-in?code={code}{to}")),

@@ -21,7 +21,7 @@ from bot.facts.prompts import REWRITTEN
 from bot.facts.votes import find_voting_unit
 from bot.phrases import Speech, marked
 from bot.ports.outgoing import PlannedPrompt, PromptState
-from bot.prompts.kinds import ASKING
+from bot.prompts.kinds import ASKING, KINDS
 from bot.prompts.planning import find_arrival
 from bot.requests import Reply
 from bot.views import Element, Spans, Strong, Style, Text, plain
@@ -106,11 +106,14 @@ def _about_messages(ctx: Context) -> Reply:
 def _reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     kind = ASKING.get(prompt.kind)
     rule = next((rule for rule in ctx.tx.community.prompts if kind and rule.about == kind.name), None)
-    if kind is None or rule is None:
+    explain = (kind or KINDS[prompt.kind]).why
+    if explain and rule is None:
+        return [explain(ctx.tx, prompt, ctx.member, ctx.speech)]
+    if explain is None or rule is None:
         return [ctx.speech.text("It tells you what somebody did. It is not a reminder.")]
     asks = ctx.speech.say("I remind those who still have something to do:")
     return [
-        kind.why(ctx.tx, prompt, ctx.member, ctx.speech),
+        explain(ctx.tx, prompt, ctx.member, ctx.speech),
         ctx.speech.paragraph(*asks, " ", *_times(rule, ctx.speech), ".", style=Style.MUTED),
     ]
 

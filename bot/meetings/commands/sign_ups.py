@@ -17,6 +17,7 @@ from bot.domain.spelling import read_number
 from bot.facts.meetings import find_session_number, is_signed_up, list_attendees
 from bot.facts.people import list_related
 from bot.facts.prompts import renew_requests
+from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.meeting_choice import (
@@ -111,6 +112,7 @@ def _answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Att
         _register(ctx, meeting, organisation, together)
     else:
         renew_requests(ctx.tx, REGISTRATION, meeting.id, {ctx.member.id})
+    follow_answer(ctx.tx, meeting, ctx.member)
 
 
 def _read_answers(ctx: Context, meeting: Meeting) -> dict[int, Attendance]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -13,36 +13,26 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Divider, Element, Spans, Strong, Style, Text
 
-MOST_NEWS = 5
-"""How many further cards to show completely. Platforms do not accept more."""
+MOST_PARTS = 6
+"""How many cards fit one message. Further ones get a message of their own."""
 
 
 def gather_cards(asked: Sequence[Card], told: Sequence[Card], speech: Speech) -> Card:
-    """One message with the first question and all news. Further questions follow once that is answered."""
-    first, *news = (*asked[:1], *told)
-    if len(asked) + len(told) == 1:
-        return _add_menu(first, speech) if asked else first
+    """One message with the questions first and then the news. Each keeps its own buttons."""
+    first, *others = cards = (*asked, *told)
     body = list(first.body)
-    for card in news[:MOST_NEWS]:
-        new = [part for part in card.body if not (isinstance(part, Text) and part in body)]
+    for card in others[: MOST_PARTS - 1]:
+        new = [part for part in card.body if not (isinstance(part, Text) and part in body and card in told)]
         body += [Divider(), speech.paragraph(Strong(card.title), style=Style.HEADING), *new]
-    if later := _join_titles([*asked[1:], *news[MOST_NEWS:]], first.title):
-        body += [speech.text("Also: {titles}", titles=later), Actions((speech.button("Show all", "home"),))]
-    gathered = replace(first, body=tuple(body))
+    if len(cards) > MOST_PARTS:  # a message of an earlier version
+        body += [Divider(), Actions((speech.button("Show all", "home"),))]
+    meanings = [card.asks for card in cards if card.asks]
+    gathered = replace(first, body=tuple(body), asks=meanings[0] if len(meanings) == 1 else None)
     return _add_menu(gathered, speech) if asked else gathered
 
 
-def _join_titles(cards: Iterable[Card], shown: str) -> str:
-    """Each title once, with “Update needed: Training, Procurement” for two of the same kind."""
-    kinds: dict[str, list[str]] = {}
-    for title in dict.fromkeys(card.title for card in cards if card.title != shown):
-        kind, colon, about = title.partition(": ")
-        kinds.setdefault(kind + colon, []).append(about)
-    return "; ".join(kind + ", ".join(about) for kind, about in kinds.items())
-
-
 def _add_menu(card: Card, speech: Speech) -> Card:
-    """A single request. Its last buttons get a menu with what few people need."""
+    """A message with requests. Its last buttons get a menu with what few people need."""
     *before, last = card.body or (Actions(()),)
     if not isinstance(last, Actions):
         return replace(card, body=(*card.body, Actions(_build_menu(speech))))

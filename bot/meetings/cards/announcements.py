@@ -1,0 +1,182 @@
+"""What Plenary sends before a meeting, before each session, and afterwards."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, datetime
+
+from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.sessions import Session
+from bot.domain.people.people import Member, Rank
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.steps import is_final
+from bot.domain.votes.votes import COUNTED_STATES, Vote
+from bot.domain.when import wall
+from bot.facts import announcements as facts
+from bot.facts.meetings import (
+    find_own_answer,
+    find_session_number,
+    is_signed_up,
+    list_agenda_items,
+    read_meeting,
+)
+from bot.facts.people import list_related
+from bot.meetings.cards import agenda, meetings, notes
+from bot.meetings.cards.sessions import name_session
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Button, Card, Link, Strong, Style, Text
+from bot.votes.cards import votes
+from bot.votes.cards.results import outcome_line
+from bot.votes.cards.rule_words import join_sentences
+
+MOST_OUTCOMES = 5
+"""How many results and decisions to name. The others are behind the button."""
+
+_BEGINS = {
+    0: marked("{meeting} begins today at {hour}"),
+    1: marked("{meeting} begins tomorrow at {hour}"),
+}
+"""By the number of days until then."""
+
+
+def _count_days(tx: Transaction, at: datetime, member: Member) -> int:
+    return (_find_day(at, member) - _find_day(tx.now, member)).days
+
+
+def _find_day(at: datetime, member: Member) -> date:
+    return wall(at, member.zone).date()
+
+
+def build_briefing_button(meeting: Meeting, speech: Speech, style: Style = Style.NORMAL) -> Button:
+    return speech.button("Read the briefing", "web", f"meetings/{meeting.id}/briefing", style=style)
+
+
+def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
+    day = speech.day(wall(meeting.starts_at, meeting.zone).date())
+    return speech.card(
+        speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day),
+        speech.paragraph(Link(speech.words("Page of the meeting"), f"{url}/meetings/{meeting.id}")),
+        build_briefing_button(meeting, speech, Style.PRIMARY),
+    )
+
+
+def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    """Asks until the reader or their organisation has answered, also while the meeting takes place."""
+    meeting = read_meeting(tx, prompt.subject_id)
+    if not meeting.is_ahead(tx.now) or meeting.starts_at != prompt.deadline or not member.organisation_id:
+        return None
+    if tx.meetings.registration(meeting.id, member.organisation_id) or find_own_answer(tx, meeting, member):
+        return None
+    own = tx.organisations.get(member.organisation_id)
+    if not own.votes or any(is_signed_up(tx, meeting, related.id) for related in list_related(tx, own)):
+        title = meetings.ask_whether_coming(speech)
+    elif _count_days(tx, meeting.starts_at, member) == 1:
+        title = speech.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
+    else:
+        title = speech.words("{organisation} cannot vote unless it signs up", organisation=own.name)
+    when = marked("{meeting} begins {at}.") if tx.now < meeting.starts_at else marked("{meeting} began {at}.")
+    return speech.card(
+        title,
+        speech.text(when, meeting=tx.groups.plenary.title_in(speech.language), at=meeting.starts_at),
+        meetings.build_registration_buttons(meeting, speech),
+    )
+
+
+def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card | None:
+    """When the meeting begins, and what the reader does there. None unless they come."""
+    how = find_own_answer(tx, meeting, member)
+    if how is None or how is Attendance.NO or member.organisation_id is None:
+        return None
+    title = speech.words(
+        _BEGINS.get(
+            _count_days(tx, meeting.starts_at, member), marked("{meeting} begins on {day} at {hour}")
+        ),
+        meeting=tx.groups.plenary.title_in(speech.language),
+        day=speech.day(_find_day(meeting.starts_at, member)),
+        hour=f"{wall(meeting.starts_at, member.zone):%H:%M}",
+    )
+    own = tx.organisations.get(member.organisation_id)
+    has_vote = own.votes and member.id in facts.list_delegates(tx, own.id, Rank.DELEGATE)
+    part = join_sentences(
+        meetings.describe_own_answer(how, speech).spans,
+        speech.say("You vote for {organisation}.", organisation=own.name) if has_vote else (),
+    )
+    return speech.card(title, speech.paragraph(*part), build_briefing_button(meeting, speech))
+
+
+def render_session(tx: Transaction, session: Session, reader: Member | None, speech: Speech) -> Card:
+    """The call to a session, for one reader who joins online or for a channel."""
+    meeting = read_meeting(tx, session.meeting_id)
+    see_agenda = speech.button("Agenda", "agenda", str(meeting.id))
+    if session.dropped_at:
+        return speech.card(speech.words("This session is cancelled"), see_agenda)
+    number = find_session_number(tx, session)
+    name = name_session(session, number, speech)
+    if session.ends_at <= tx.now:
+        return speech.card(speech.words("{session} is over", session=name), see_agenda)
+    zone = reader.zone if reader else session.sitting.zone
+    place = "" if reader else f" ({zone.rpartition('/')[2].replace('_', ' ')})"
+    hour = f"{wall(session.starts_at, zone):%H:%M}{place}"
+    coming = [item for item in list_agenda_items(tx, meeting) if item.begun_at is None][:2]
+    is_known = number == 1 or any(item.begun_at for item in list_agenda_items(tx, meeting))
+    titles = "; ".join(agenda.title(tx, item, speech) for item in coming) if is_known else ""
+    ways = {"online": marked("I am here")} if reader else _WAYS
+    return speech.card(
+        speech.words("{session} begins at {hour}", session=name, hour=hour),
+        speech.text("First: {items}", items=titles) if titles else None,
+        speech.paragraph(Link(speech.words("Join the call"), meeting.link)) if meeting.link else None,
+        *(
+            speech.button(label, "attend", str(meeting.id), how, "session", str(number))
+            for how, label in ways.items()
+        ),
+        see_agenda,
+    )
+
+
+_WAYS = {"in": marked("I am in the room"), "online": marked("I am online")}
+
+
+def render_outcome(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card | None:
+    """The results and decisions of a meeting with the reader's actions. None if there are none."""
+    counted = [vote for vote in facts.list_motions(tx, meeting) if vote.state in COUNTED_STATES]
+    decided = facts.list_decisions(tx, meeting)
+    if not counted and not decided:
+        return None
+    lines = [_describe_result(tx, vote, speech) for vote in counted[:MOST_OUTCOMES]]
+    lines += [
+        speech.paragraph(Strong(speech.words("Agreed:")), " ", entry.text)
+        for entry in decided[: MOST_OUTCOMES - len(lines)]
+    ]
+    more = len(counted) + len(decided) - len(lines)
+    return speech.card(
+        speech.words("What {meeting} decided", meeting=tx.groups.plenary),
+        *lines,
+        speech.text("And {count} more.", Style.MUTED, count=more) if more else None,
+        *_list_own_actions(tx, meeting, member, speech),
+        speech.button("All decisions", "web", "decisions"),
+    )
+
+
+def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Text:
+    pending = () if is_final(vote) else speech.say("Not final yet.")
+    result = join_sentences(outcome_line(tx, vote, speech), pending)
+    return speech.paragraph(votes.question_title(vote.rule, speech), " ", *result)
+
+
+def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
+    for action in tx.actions.of_meeting(meeting.id):
+        if action.member_id == member.id and action.done_at is None:
+            day = _find_day(action.due_at, member)
+            yield speech.text("Your action: {text}, by {day}.", text=action.text.rstrip("."), day=day)
+
+
+def render_published(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    note = tx.notes.get(prompt.subject_id)
+    if note is None or note.published_at is None:
+        return None
+    return speech.card(
+        speech.words("The minutes of {meeting} are published", meeting=tx.groups.plenary),
+        speech.paragraph(notes.title(tx, note, speech)),
+        speech.button("Read the minutes", "web", f"notes/{note.meeting_id}", style=Style.PRIMARY),
+    )

@@ -1,0 +1,55 @@
+"""The secretariat sends the briefing of a meeting, earlier than planned or again."""
+
+from __future__ import annotations
+
+from bot.commands.context import AGAIN, Context, Param, Takes
+from bot.commands.registry import Router
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.facts.announcements import list_manual_briefings
+from bot.facts.prompts import is_switched_on, replan_prompts, tell
+from bot.meetings.announcements import BRIEFING, BRIEFING_AGAIN, list_briefed
+from bot.meetings.cards.announcements import render_briefing
+from bot.meetings.meeting_choice import MEETING, find_coming_meeting
+from bot.prompts import previewing
+from bot.prompts.outlook import count_audience
+from bot.requests import Reply
+
+router = Router()
+
+
+@router.command(
+    "brief",
+    Action.ADMINISTER,
+    summary="Send the briefing now, or again after a change",
+    example="brief 1",
+    params=(MEETING, Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes")),
+    writes_if=lambda ctx: "yes" in ctx.values,
+)
+def brief(ctx: Context) -> Reply:
+    """Stores only the secretary's own copy. The planner adds the others in steps, so no ballot waits."""
+    ctx.authorise(Action.ADMINISTER)
+    tx, meeting = ctx.tx, find_coming_meeting(ctx)
+    if meeting.starts_at <= ctx.now:
+        raise Refusal("The meeting has begun, so I no longer send its briefing.")
+    if not is_switched_on(tx, BRIEFING):
+        raise Refusal("The briefing is switched off.", remedy="The operator can change that.")
+    if "yes" not in ctx.values:
+        channels = len(tx.people.followers(tx.groups.plenary.id))
+        audience = count_audience(len(list_briefed(tx, meeting)), channels, ctx.speech)
+        message = previewing.Message(render_briefing(tx, meeting, ctx.speech, ctx.url), ())
+        intro = (
+            ctx.speech.text("It goes {audience}.", audience=audience),
+            *previewing.describe_messages(ctx, [message]),
+        )
+        title, args = ctx.speech.words("Send the briefing?"), {"meeting": str(meeting.id), "yes": "yes"}
+        return previewing.build_question(ctx, title, ctx.speech.words("Send it"), args, intro)
+    if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
+        key = f"briefing-again:{meeting.id}:{ctx.now:%Y%m%dT%H%M}"
+        tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)
+        replan_prompts(tx)
+    return ctx.done(
+        "Briefing",
+        ctx.speech.text("The briefing is on its way."),
+        ctx.muted("Everybody gets it in their daytime. I send it at most once in 10 minutes."),
+    )

@@ -1,0 +1,40 @@
+"""What a mail says besides its card: who sends it and why, and the dates for a calendar."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bot.domain.community import choose_name
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.ports.messenger import Envelope
+from bot.prompts.kinds import KINDS, LETTERS
+from bot.views import Text
+
+
+def build_envelope(
+    tx: Transaction, prompts: Sequence[Prompt], member: Member, speech: Speech, url: str
+) -> Envelope:
+    community = choose_name(tx.community.names, speech.language)
+    kinds = [(KINDS[prompt.kind], prompt) for prompt in prompts]
+    reasons = {kind.why(tx, prompt, member, speech): None for kind, prompt in kinds if kind.why}
+    events = {
+        event.uid: event
+        for kind, prompt in kinds
+        for event in (kind.calendar(tx, prompt, speech, url) if kind.calendar else ())
+    }
+    return Envelope(
+        community,
+        tuple(reasons) or (_explain_membership(tx, member, community, speech),),
+        tuple(events.values()),
+        is_private=prompts[0].kind in LETTERS,
+    )
+
+
+def _explain_membership(tx: Transaction, member: Member, community: str, speech: Speech) -> Text:
+    if member.organisation_id is None:
+        return speech.text("You get this because you take part in {community}.", community=community)
+    organisation = tx.organisations.get(member.organisation_id).name
+    return speech.text("You get this because you take part for {organisation}.", organisation=organisation)
