@@ -57,6 +57,8 @@ class Action(StrEnum):
     OWN_SETTINGS = "own-settings"
     TAKE_PART = "take-part"
     EDIT_UPDATE = "edit-update"
+    REPORT = "report"
+    """write a group's report, and ask its members for news"""
     CAST = "cast"
     OBJECT = "object"
     RETRACT = "retract"
@@ -105,6 +107,7 @@ _TABLE: Mapping[Action, tuple[Who, ...]] = MappingProxyType(
         Action.OWN_SETTINGS: (Who.CONFIRMED, Who.SECRETARY, Who.CHAIR),
         Action.TAKE_PART: (Who.CONFIRMED,),
         Action.EDIT_UPDATE: (Who.AUTHOR,),
+        Action.REPORT: (Who.LEAD, Who.FOCAL_POINT, Who.SECRETARY),
         Action.CAST: (Who.VOTER,),
         Action.OBJECT: (Who.ON_ROLL,),
         Action.RETRACT: (Who.OBJECTOR, Who.UNIT_DELEGATE),

@@ -21,6 +21,7 @@ from bot.domain.votes.rolls import find_note_state, unit_of
 from bot.domain.votes.steps import StepKind, is_final
 from bot.domain.votes.votes import UNOPENED_STATES, Result, Vote, VoteState
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
+from bot.facts.reports import list_groups_without_report
 from bot.ports import Transaction
 
 
@@ -121,7 +122,13 @@ def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting) -> bool:
             return vote is not None and vote.state is not VoteState.VOID
         case SourceKind.GROUP:
             group = tx.groups.get(item.source.id)
-            return group.kind is GroupKind.ADVISORY or tx.updates.has_update(group.id, meeting.id)
+            return group.kind is GroupKind.ADVISORY or group.id in _list_presenting(tx, meeting.id)
+
+
+def _list_presenting(tx: Transaction, meeting_id: int) -> set[int]:
+    """The groups that have something to report. At meetings from before reports, any update was enough."""
+    reports = (report for report in tx.updates.list_reports(meeting_id) if report.withdrawn_at is None)
+    return {report.group_id for report in reports if report.text or not report.is_report}
 
 
 def list_unopened_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
@@ -180,13 +187,13 @@ def _find_final_result(vote: Vote) -> Result | None:
 def suggest_items(tx: Transaction, meeting_id: int) -> None:
     """Adds an item for each source to the agenda, until the agenda closes. It can run again without harm.
 
-    Sources are open actions of earlier meetings, the advisory group, groups with an update for the meeting,
+    Sources are open actions of earlier meetings, the advisory group, groups with a report for the meeting,
     and motions of the global meeting.
     """
     if tx.agenda.get_freeze(meeting_id) is not None:
         return
     tx.agenda.suggest(meeting_id, Source(SourceKind.ACTIONS), ItemKind.DISCUSSION)
-    posted = {one.group_id for one in tx.updates.of_meeting(meeting_id) if one.withdrawn_at is None}
+    posted = _list_presenting(tx, meeting_id)
     for group in tx.groups.all():
         if group.kind is GroupKind.ADVISORY or group.id in posted:
             tx.agenda.suggest(meeting_id, Source(SourceKind.GROUP, group.id), ItemKind.INFORMATION, group.id)
@@ -242,7 +249,7 @@ def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
     return Missing(
         registrations=list_unregistered(tx, meeting),
         organisations=len(organisations),
-        updates=[group for group in groups if not tx.updates.has_update(group.id, meeting.id)],
+        updates=list_groups_without_report(tx, meeting),
         reporting=len(groups),
         delegates=[unit for unit in units if unit.id not in represented],
         units=len(units),

@@ -209,7 +209,7 @@ def find_open_duties(tx: Transaction, member: rules.Member) -> OpenDuties:
         [
             g
             for g in list_reporting_groups(tx)
-            if meeting and g.id in led and not tx.updates.has_update(g.id, meeting.id)
+            if meeting and g.id in led and not tx.updates.find_report(g.id, meeting.id)
         ],
         list_own_actions(tx, member),
         [claim for d in own for claim in tx.organisations.claims(d.organisation_id)],

@@ -7,12 +7,20 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.community import Deliverable
-from bot.domain.groups.groups import Group, Role
+from bot.domain.groups.groups import (
+    ACTIVE_STATES,
+    LEADING,
+    Group,
+    Membership,
+    Role,
+    represented_organisations,
+)
 from bot.domain.groups.mandates import deliverable_progress, version_at
 from bot.domain.groups.publications import Output, Update
 from bot.domain.groups.reports import sort_by_need
 from bot.domain.meetings.archive import PieceKind, Wanted
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
 from bot.facts.groups import list_reporting_groups
 from bot.ports import Transaction
@@ -97,3 +105,35 @@ def _list_late(tx: Transaction, group: Group, at: datetime) -> Sequence[Delivera
         return ()
     delivered = {number: done_at for number, done_at in mandate.delivered.items() if done_at <= at}
     return deliverable_progress(replace(mandate, delivered=delivered), at, tx.community.zone).overdue
+
+
+def list_silent(tx: Transaction, group: Group, since: datetime) -> list[Membership]:
+    """The representatives whose organisation has not written since an instant, without those who lead."""
+    held = tx.groups.memberships(group.id)
+    leads = {membership.member_id for membership in held if membership.role in LEADING}
+    silent = {o for o in represented_organisations(held) if not tx.updates.has_written(group.id, o, since)}
+    return [
+        membership
+        for membership in held
+        if membership.role is Role.REPRESENTATIVE
+        and membership.organisation_id in silent
+        and membership.member_id not in leads
+    ]
+
+
+def is_silent(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:
+    """The same for one member."""
+    held = {m.role: m.organisation_id for m in tx.groups.of_member(member.id) if m.group_id == group.id}
+    home = held.get(Role.REPRESENTATIVE)
+    return home is not None and LEADING.isdisjoint(held) and not tx.updates.has_written(group.id, home, since)
+
+
+def list_collecting_groups(tx: Transaction, meeting: Meeting) -> list[Group]:
+    """The active groups whose report can still use news."""
+    return [group for group in list_groups_without_report(tx, meeting) if group.state in ACTIVE_STATES]
+
+
+def list_groups_without_news(tx: Transaction, member: Member, meeting: Meeting) -> list[Group]:
+    """The groups whose report lacks news from a member's organisation."""
+    groups = list_collecting_groups(tx, meeting)
+    return [group for group in groups if is_silent(tx, group, member, find_period_start(tx, group, meeting))]

@@ -14,8 +14,9 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import AHEAD, EVER, PATIENCE, Matter, Prompt, list_occasions
 from bot.facts import groups as facts
 from bot.facts import meetings as meeting_facts
+from bot.facts import reports
 from bot.facts.prompts import History, Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
-from bot.groups.cards import joining, mandates, overview, standing, upkeep
+from bot.groups.cards import joining, mandates, news_requests, overview, standing, upkeep
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Text
@@ -56,27 +57,62 @@ def _updates(tx: Transaction) -> Iterator[Matter]:
 
 def _list_late(tx: Transaction, matter: Matter, rule: PromptRule, history: History) -> Iterable[Recipient]:
     meeting = meeting_facts.find_meeting_at(tx, matter.deadline)
-    if meeting is None or tx.updates.has_update(matter.subject_id, meeting.id):
+    if meeting is None or tx.updates.find_report(matter.subject_id, meeting.id):
         return ()
     return _ask_in_turn(tx, matter, rule, history)
 
 
 UPDATE = Planned(
     "update",
-    linked=upkeep.render_update_request,
-    answered=upkeep.render_posted_update,
-    topic=lambda tx, prompt, speech: speech.words(
-        "Update of {group}", group=tx.groups.get(prompt.subject_id)
-    ),
+    linked=news_requests.render_report_request,
+    answered=news_requests.render_sent_report,
+    topic=lambda tx, prompt, speech: speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id)),
     matters=_updates,
     asked=_list_late,
     whom="leads",
     why=lambda tx, prompt, _, speech: speech.text(
-        "{group} had no update yet. I ask its leads first, and others after two reminders.",
+        "{group} had no report yet. I ask its leads first, and others after two reminders.",
         group=tx.groups.get(prompt.subject_id),
     ),
     nudged=lambda tx, matter: meeting_facts.is_next_meeting(tx, matter.deadline),
 )
+
+
+def _list_next_meeting(tx: Transaction) -> Iterator[Matter]:
+    return (
+        Matter(meeting.id, EVER, meeting.starts_at) for meeting in meeting_facts.list_coming_meetings(tx)[:1]
+    )
+
+
+def _list_silent(tx: Transaction, matter: Matter, rule: PromptRule, _: History) -> Iterable[Recipient]:
+    """Everybody whose organisation has not written in one of their groups. Late requests are left out."""
+    if tx.now > list_occasions(rule, matter)[-1].at + AHEAD:
+        return ()
+    meeting = meeting_facts.read_meeting(tx, matter.subject_id)
+    silent = {
+        held.member_id
+        for group in reports.list_collecting_groups(tx, meeting)
+        for held in reports.list_silent(tx, group, reports.find_period_start(tx, group, meeting))
+    }
+    tx.read_people(silent)
+    members = map(tx.people.member, sorted(silent))
+    return [Recipient(member) for member in members if not member.find_absence_end(tx.now)]
+
+
+NEWS_DUE = Planned(
+    "any-news",
+    news_requests.render_planned_request,
+    topic=lambda _, __, speech: speech.words("Request for news"),
+    matters=_list_next_meeting,
+    asked=_list_silent,
+    whom="members",
+    why=lambda _, __, ___, speech: speech.text(
+        "Your organisation had not written in your group since the last meeting."
+    ),
+)
+NEWS_ASKED = PromptKind("news-asked", news_requests.render_lead_request, topic=NEWS_DUE.topic, waits=True)
+REPORT_TROUBLE = PromptKind("report-trouble", linked=news_requests.render_trouble, waits=True)
+UPDATE_HIDDEN = PromptKind("update-hidden", news_requests.render_hidden)
 
 
 def _active_groups(tx: Transaction) -> list[Group]:
@@ -165,6 +201,7 @@ HANDOVER_GROUP = PromptKind(
 )
 
 KINDS: tuple[PromptKind, ...] = (
-    UPDATE, REVIEW_DUE, MANDATE_EXPIRING, ROLE_VACANT, *COME_TO.values(), REST, MANDATE_ADOPTED,
+    UPDATE, NEWS_DUE, NEWS_ASKED, REPORT_TROUBLE, UPDATE_HIDDEN,
+    REVIEW_DUE, MANDATE_EXPIRING, ROLE_VACANT, *COME_TO.values(), REST, MANDATE_ADOPTED,
     STANDING_RISK, STANDING_INACTIVE, STANDING_SAID, NOT_REPRESENTED, HANDOVER_GROUP, JOINED,
 )  # fmt: skip

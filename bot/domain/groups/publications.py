@@ -9,8 +9,9 @@ from datetime import datetime
 from enum import StrEnum
 from urllib.parse import urlsplit
 
+from bot.domain.prose import quote_plain
 from bot.domain.refusal import Refusal
-from bot.domain.texts import check_title
+from bot.domain.texts import Wording, check_title
 
 LONGEST_TITLE = 120
 LONGEST_LINK = 2000
@@ -130,6 +131,19 @@ class Update:
     @property
     def is_markdown(self) -> bool:
         return self.markdown_from is not None
+
+    @property
+    def markdown(self) -> str:
+        return self.text if self.is_markdown else quote_plain(self.text)
+
+    @property
+    def statement(self) -> Statement:
+        return Statement(self.markdown, self.state, self.request, self.links)
+
+    def quote_wording(self, wording: Wording) -> str:
+        """An earlier version as Markdown."""
+        is_markdown = self.markdown_from is not None and wording.number >= self.markdown_from
+        return wording.text if is_markdown else quote_plain(wording.text)
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,6 +11,8 @@ from bot.domain.refusal import Refusal
 LONGEST_REPORT, LONGEST_REQUEST = 6000, 500
 """In code points."""
 MOST_LINKS = 5
+MOST_UPDATES = 100
+"""How many of the latest updates are read for a draft."""
 ASKED_APART = timedelta(weeks=1)
 """Time between two requests of a lead for news."""
 TROUBLED = (ReportState.NEEDS_HELP, ReportState.STALLED)

@@ -4,108 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from bot.domain.community import choose_name
 from bot.domain.groups import groups as rules
 from bot.domain.groups.group_life import GroupLife
 from bot.domain.groups.mandates import deliverable_progress
-from bot.domain.groups.publications import Update
-from bot.domain.meetings.archive import cut_excerpt
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.endorsements import Subject
-from bot.domain.when import wall
 from bot.facts.groups import (
     find_mandate_life,
-    find_objectives,
     list_last_representatives,
     list_vacant_roles,
 )
-from bot.facts.people import mention
+from bot.groups.cards import updates
 from bot.groups.cards.mandates import progress_chart, text_or_original
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Card, Element, Person, Spans, Strong, Style, Table, Text
+from bot.views import Card, Element, Spans, Strong, Style, Table, Text
 from bot.votes.cards import endorsements
 from bot.votes.cards.rule_words import join_facts
 
-SHOWN = 240
-"""Number of characters of an update that a channel shows, so that the message fits a phone."""
-
-
-def name_update(tx: Transaction, update: Update, speech: Speech) -> str:
-    """“Training: update for April”."""
-    month = speech.month(wall(update.posted_at, tx.community.zone))
-    return speech.words("{group}: update for {month}", group=tx.groups.get(update.group_id), month=month)
-
-
-def render_notice(tx: Transaction, update: Update, speech: Speech, url: str) -> Card:
-    group, title = tx.groups.get(update.group_id), name_update(tx, update, speech)
-    if update.withdrawn_at is not None:
-        return speech.card(title, *update_body(tx, update, speech), endorsements.not_endorsed(speech))
-    said = "".join(words for words, _ in cut_excerpt(update.text, longest=SHOWN))
-    worth = endorsements.not_endorsed(speech).spans
-    return speech.card(
-        title,
-        update_text(said, speech),
-        *endorsements.endorsed_mandates(tx, [group], speech, url),
-        speech.paragraph(mention(tx, update.member_id), " · ", *worth, style=Style.MUTED),
-        speech.button("Read all", "updates", group.slug, "before", str(update.id + 1)),
-    )
-
-
-def render_update(tx: Transaction, update: Update, speech: Speech, url: str) -> Card:
-    """An update with its author. It always ends with a note about its endorsement."""
-    return speech.card(
-        name_update(tx, update, speech),
-        *endorsements.endorsed_mandates(tx, [tx.groups.get(update.group_id)], speech, url),
-        *update_body(tx, update, speech),
-        endorsements.not_endorsed(speech),
-    )
-
-
-def update_body(tx: Transaction, update: Update, speech: Speech) -> list[Element]:
-    author = speech.paragraph(*_author(tx, update, speech), style=Style.MUTED)
-    if update.withdrawn_at is not None:
-        return [
-            speech.text("Update {number} was withdrawn {at}.", number=update.id, at=update.withdrawn_at),
-            author,
-        ]
-    return [*_objective(tx, update, speech), update_text(update.text, speech), author]
-
-
-def update_text(said: str, speech: Speech) -> Text:
-    return speech.paragraph(said) if said else speech.text("Nothing to report.")
-
-
-def _objective(tx: Transaction, update: Update, speech: Speech) -> list[Text]:
-    """The objective in the words of the mandate at that time."""
-    if update.objective is None:
-        return []
-    stated = find_objectives(tx, tx.groups.get(update.group_id), update.posted_at).get(update.objective)
-    if stated is None:
-        return []
-    return [
-        speech.text(
-            "Objective {number}: {text}",
-            Style.MUTED,
-            number=update.objective,
-            text=choose_name(stated.texts, speech.language),
-        )
-    ]
-
-
-def _author(tx: Transaction, update: Update, speech: Speech) -> Spans:
-    member = tx.people.member(update.member_id)
-    said = speech.say(
-        "{person}, {organisation}, {at}",
-        person=Person(member.name),
-        organisation=tx.organisations.get(update.organisation_id).name,
-        at=update.posted_at,
-    )
-    if update.version == 1:
-        return said
-    return (*said, " — ", *speech.say("edited, version {number}", number=update.version))
-
+update_body, render_updates, render_notice = updates.render_body, updates.render_latest, updates.render_notice
 
 MOST_GOALS = 2
 """How many objectives a phone shows."""
@@ -339,13 +257,3 @@ def _table(tx: Transaction, memberships: Sequence[rules.Membership], speech: Spe
         for m in memberships
     )
     return speech.table(header, rows)
-
-
-def render_updates(tx: Transaction, group: rules.Group, speech: Speech) -> list[Element]:
-    body: list[Element] = []
-    for update in tx.updates.list_latest(group.id, 2):
-        body += [
-            speech.text("Update, {at}", Style.HEADING, at=update.posted_at),
-            *update_body(tx, update, speech),
-        ]
-    return body

@@ -1,15 +1,19 @@
-"""A group's report, and the facts that Plenary adds to it."""
+"""A group's report, its form, and the facts that Plenary adds to it."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from bot.domain.community import choose_name
-from bot.domain.groups.publications import ReportState
-from bot.facts.reports import GroupFacts
+from bot.domain.groups.groups import Group
+from bot.domain.groups.publications import ReportState, Statement, Update, UpdateKind
+from bot.domain.groups.reports import LONGEST_REPORT, LONGEST_REQUEST
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.when import wall
+from bot.facts.reports import GroupFacts, collect_facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Link, Spans
+from bot.views import Choice, Element, Form, Link, Paragraph, Several, Spans, Strong, Style, Text
 from bot.votes.cards.results import outcome_line
 from bot.votes.cards.votes import question_title
 
@@ -22,6 +26,49 @@ _STATES = {
 
 def name_state(state: ReportState, speech: Speech) -> str:
     return speech.words(_STATES[state])
+
+
+def name_report(tx: Transaction, report: Update, speech: Speech) -> str:
+    group = tx.groups.get(report.group_id)
+    if report.state is None or report.withdrawn_at is not None:
+        return speech.words("{group}’s report", group=group)
+    state = name_state(report.state, speech).lower()
+    return speech.words("{group}’s report: {state}", group=group, state=state)
+
+
+def render_text(markdown: str, speech: Speech) -> Element:
+    return speech.prose(markdown) if markdown else speech.text("Nothing to report.")
+
+
+def render_statement(update: Update, speech: Speech) -> list[Element]:
+    """The text of an update. A report also has its request and its links."""
+    text = render_text(update.markdown, speech)
+    links = (speech.paragraph(Link(link, link)) for link in update.links)
+    return [text, *render_request(update, speech), *links, *render_entered(update, speech)]
+
+
+def render_request(report: Update, speech: Speech) -> list[Text]:
+    label = Strong(speech.words("Asks the meeting for:"))
+    return [speech.paragraph(label, f" {report.request}")] if report.request else []
+
+
+def render_entered(report: Update, speech: Speech) -> list[Text]:
+    is_entered = report.kind is UpdateKind.ENTERED
+    return (
+        [speech.text("The secretariat entered this report for the group.", Style.MUTED)] if is_entered else []
+    )
+
+
+def render_facts(tx: Transaction, group: Group, meeting: Meeting, speech: Speech, url: str) -> list[Text]:
+    facts = collect_facts(tx, group, meeting)
+    lines = [speech.paragraph("• ", *line) for line in describe_facts(tx, facts, speech, url)]
+    heading = speech.text("Since {month}", Style.HEADING, month=name_period(tx, facts, speech))
+    return [heading, *lines] if lines else []
+
+
+def name_period(tx: Transaction, facts: GroupFacts, speech: Speech) -> str:
+    """The month since which the facts are collected."""
+    return speech.month(wall(facts.since, tx.community.zone))
 
 
 def describe_facts(tx: Transaction, facts: GroupFacts, speech: Speech, url: str) -> Iterator[Spans]:
@@ -45,3 +92,34 @@ def describe_facts(tx: Transaction, facts: GroupFacts, speech: Speech, url: str)
         yield speech.say(
             "Late since {day}: {title}", day=late.due, title=choose_name(late.titles, speech.language)
         )
+
+
+def build_report_form(group: Group, meeting: Meeting, draft: Statement, hint: str, speech: Speech) -> Form:
+    """The form for a report. `hint` says where its text comes from."""
+    states = tuple((state.value, name_state(state, speech)) for state in ReportState)
+    keep = (("yes", speech.words("Keep as a draft")),)
+    inputs = (
+        Choice("state", speech.words("How is the group doing?"), states, draft.state or ""),
+        Paragraph(
+            "text", speech.words("What has happened?"), draft.text, hint, limit=LONGEST_REPORT, shaped=True
+        ),
+        Paragraph(
+            "request",
+            speech.words("What do you need from the meeting?"),
+            draft.request,
+            optional=True,
+            limit=LONGEST_REQUEST,
+        ),
+        Paragraph(
+            "links",
+            speech.words("Slides or papers"),
+            "\n".join(draft.links),
+            speech.words("One link per line"),
+            optional=True,
+        ),
+        Several("keep", speech.words("Not ready yet?"), keep, optional=True),
+    )
+    intro = speech.text("{group}’s report for {meeting}", group=group, meeting=meeting)
+    args = (("group", group.slug), ("meeting", str(meeting.id)))
+    title, submit = speech.words("Finish the report"), speech.words("Send the report")
+    return Form(title, "send-report", inputs, submit, speech.language, args, (intro,))

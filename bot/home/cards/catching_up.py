@@ -120,7 +120,7 @@ def _describe_action(tx: Transaction, action: ActionPoint, speech: Speech) -> Sp
 
 def _describe_update(tx: Transaction, update: Update, speech: Speech) -> Spans:
     group = tx.groups.get(update.group_id).name_in(speech.language)
-    text = _shorten(update.text) or speech.words("Nothing to report.")
+    text = _shorten(speech.prose(update.markdown).words) or speech.words("Nothing to report.")
     return (f"{update.id}. ", Strong(group), speech.words(": "), text)
 
 

@@ -23,7 +23,7 @@ from bot.domain.texts import LIMIT
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
-from bot.groups.cards import overview
+from bot.groups.cards import updates
 from bot.meetings.cards import decisions
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
@@ -86,7 +86,7 @@ def card(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Card | None
         case PieceKind.OUTPUT if output := tx.outputs.get(piece.number):
             return speech.card(output.title, *endorsements.output_lines(tx, output, speech, url))
         case PieceKind.UPDATE if update := tx.updates.get(piece.number):
-            return overview.render_update(tx, update, speech, url)
+            return updates.render_update(tx, update, speech, url)
         case _:
             return None
 
@@ -165,5 +165,7 @@ def _describe_update(
 ) -> Hit:
     group = tx.groups.get(update.group_id).name_in(speech.language)
     called = speech.words("Update {number}", number=update.id)
-    says = _mark_matches(update.text, asked, EXCERPT)
+    if update.is_report:
+        called = speech.words("Report {number}", number=update.id)
+    says = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", asked, EXCERPT)
     return Hit(piece, called, group, update.posted_at, says, endorsements.not_endorsed(speech).spans)

@@ -1,0 +1,126 @@
+"""Steps that publish an update or a report: they store it, show it in channels and end the requests."""
+
+from __future__ import annotations
+
+from bot.commands.context import AGAIN, Context
+from bot.domain.groups.groups import IN_CHARGE, Group, Role
+from bot.domain.groups.publications import Statement, Update, UpdateKind
+from bot.domain.groups.reports import TROUBLED
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.refusal import Refusal
+from bot.facts.groups import find_lead, list_roles
+from bot.facts.meetings import is_asked_for, list_coming_meetings, suggest_items
+from bot.facts.prompts import renew_requests, tell
+from bot.facts.reports import list_groups_without_report
+from bot.groups import prompts
+from bot.groups.lifecycle import wake_group
+
+
+def post_update(
+    ctx: Context, group: Group, text: str, objective: int | None = None, origin: str | None = None
+) -> Update:
+    """Posts an update, unless the reader has just posted the same."""
+    for latest in ctx.tx.updates.list_latest(group.id, 1):
+        is_same = (latest.member_id, latest.text, latest.objective) == (ctx.member.id, text, objective)
+        if is_same and latest.posted_at > ctx.now - AGAIN and latest.withdrawn_at is None:
+            return latest
+    update = add_update(ctx, group, text, objective, origin)
+    _show_in_channels(ctx, update)
+    return update
+
+
+def add_update(
+    ctx: Context, group: Group, text: str, objective: int | None = None, origin: str | None = None
+) -> Update:
+    """Stores an update, and ends the requests for news to its organisation."""
+    tx, meeting, home = ctx.tx, ctx.tx.meetings.next(), ctx.own_organisation().id
+    update = tx.updates.add(
+        group.id, ctx.member.id, home, text, meeting.id if meeting else None, objective, origin=origin
+    )
+    colleagues = [held.member_id for held in tx.groups.list_representatives(group.id, home)]
+    renew_requests(tx, prompts.NEWS_ASKED, group.id, colleagues)
+    for coming in list_coming_meetings(tx)[:1]:
+        renew_requests(tx, prompts.NEWS_DUE, coming.id, colleagues)
+    ctx.log("update-posted", f"update:{update.id}", group=group.slug)
+    return update
+
+
+def edit_update(ctx: Context, update: Update, text: str, objective: int | None) -> Update:
+    if (text, objective) == (update.markdown, update.objective):
+        return update
+    edited = ctx.tx.updates.edit(update.id, text, objective, ctx.member.id)
+    ctx.tx.slots.touch(f"update:{update.id}")
+    ctx.log("update-edited", f"update:{update.id}", version=edited.version)
+    return edited
+
+
+def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> None:
+    """Withdraws an update, or hides it for a reason. Without its report, a group is asked for one again."""
+    ctx.tx.updates.withdraw(update.id, hidden)
+    ctx.tx.slots.touch(f"update:{update.id}")
+    ctx.log("update-hidden" if hidden else "update-withdrawn", f"update:{update.id}")
+    if update.is_report:
+        renew_requests(ctx.tx, prompts.UPDATE, update.group_id)
+        renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
+
+
+def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Statement) -> Update:
+    """Stores a group's report, or changes the one that it has."""
+    tx = ctx.tx
+    tx.groups.lock(group.id)  # two leads may send at the same time
+    tx.drafts.delete_report(group.id, meeting.id)
+    before = tx.updates.find_report(group.id, meeting.id)
+    if before and before.statement == statement:
+        return before
+    is_own = not IN_CHARGE.isdisjoint(list_roles(tx, group, ctx.member))
+    home = ctx.own_organisation().id if is_own else _find_reporting_organisation(ctx, group)
+    if before:
+        update = edit_update(ctx, before, statement.text, before.objective)
+    else:
+        update = tx.updates.add(group.id, ctx.member.id, home, statement.text, meeting.id)
+    kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
+    report = tx.updates.make_report(update.id, statement, kind, ctx.member.id, home)
+    _show_in_channels(ctx, report)
+    suggest_items(tx, meeting.id)
+    renew_requests(tx, prompts.UPDATE, group.id)
+    renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
+    if report.state in TROUBLED:
+        focal = {
+            held.member_id for held in tx.groups.list_officers(group.id) if held.role is Role.FOCAL_POINT
+        }
+        tell(
+            tx,
+            f"report:{report.id}:{report.state}",
+            prompts.REPORT_TROUBLE,
+            report.id,
+            focal - {ctx.member.id},
+        )
+    ctx.log("report-changed" if before else "report-sent", f"update:{report.id}", group=group.slug)
+    return report
+
+
+def _find_reporting_organisation(ctx: Context, group: Group) -> int:
+    """The organisation for which a secretary enters a report: the lead's, if the group has one."""
+    lead = find_lead(ctx.tx, group)
+    members = (held.organisation_id for held in ctx.tx.groups.memberships(group.id))
+    home = (lead.organisation_id if lead else None) or ctx.member.organisation_id or next(members, None)
+    if home is None:
+        raise Refusal("Nobody is in {group} yet.", group=group)
+    return home
+
+
+def _show_in_channels(ctx: Context, update: Update) -> None:
+    for conversation in ctx.tx.people.followers(update.group_id):
+        ctx.tx.slots.show(f"update:{update.id}", conversation.id)
+    wake_group(ctx.tx, update.group_id)
+
+
+def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
+    """The meeting for which the reader has been asked for a group's report, until that is sent."""
+    tx, roles = ctx.tx, list_roles(ctx.tx, group, ctx.member)
+    for meeting in list_coming_meetings(tx)[:1] if roles else ():
+        is_due = not IN_CHARGE.isdisjoint(roles) and is_asked_for(tx, meeting, prompts.UPDATE.name)
+        readers = tx.deliveries.sending_times(prompts.UPDATE.names, group.id, meeting.starts_at)
+        if (is_due or ctx.member.id in readers) and group in list_groups_without_report(tx, meeting):
+            return meeting
+    return None

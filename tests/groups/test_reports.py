@@ -1,0 +1,244 @@
+"""Reports: the requests for news and for the report, the draft, and what sending one changes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import pytest
+
+from bot.domain.groups.groups import Role
+from bot.domain.groups.publications import ReportState, Update, UpdateKind
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.meetings import find_missing, list_agenda_items
+from bot.facts.reports import list_reports
+from bot.ports import Transaction
+from bot.prompts import kinds
+from bot.prompts.planning import forecast_prompts
+from bot.views import Card, Form, Paragraph
+from tests.commands.test_examples import WORDS
+from tests.rigs.room import DAY, Room, words
+
+
+def open_form(room: Room, name: str = "lead", typed: str = "report training") -> Form:
+    form = room.office.chats_form(name, typed)
+    assert isinstance(form, Form), form
+    return form
+
+
+def read_draft(form: Form) -> str:
+    return next(field.value for field in form.inputs if isinstance(field, Paragraph))
+
+
+def send(room: Room, name: str = "lead", form: Form | None = None, **fields: str) -> str:
+    form = form or open_form(room, name)
+    return room.office.fills(name, form.command, {**dict(form.args), "text": read_draft(form), **fields})
+
+
+def list_sent(room: Room) -> list[Update]:
+    return room.office.do(lambda tx: list_reports(tx, room.first))
+
+
+def show_request(room: Room, kind: str, name: str = "lead") -> Card | None:
+    def render(tx: Transaction) -> Card | None:
+        (reader,), training = (
+            tx.people.find_by_name(name),
+            next(g for g in tx.groups.all() if g.slug == "training"),
+        )
+        prompt = Prompt("k", kind, training.id, tx.now, room.first.starts_at, member_id=reader.id)
+        return kinds.render_prompt(tx, prompt, reader, WORDS("en"), "")
+
+    return room.office.do(render)
+
+
+def list_readers(room: Room, kind: str) -> list[str]:
+    """Those who will get a message of this kind."""
+
+    def read(tx: Transaction) -> list[str]:
+        people = (tx.people.find_by_name(name)[0] for name in ("lead", "ana", "bob", "eve", "clerk"))
+        return [m.name for m in people for p in tx.deliveries.list_waiting_for(m.id) if p.prompt.kind == kind]
+
+    return room.office.do(read)
+
+
+def list_presenting(room: Room) -> list[str]:
+    def read(tx: Transaction) -> list[str]:
+        return [
+            tx.groups.get(item.group_id).slug for item in list_agenda_items(tx, room.first) if item.group_id
+        ]
+
+    return room.office.do(read)
+
+
+def add_eve(room: Room, roles: Mapping[str, Role]) -> None:
+    """Eve works for another organisation."""
+    eve = room.office.member("eve")
+
+    def join(tx: Transaction) -> None:
+        home = room.office.home(tx)
+        other = tx.organisations.add("Blue River", home.kind, votes=True)
+        tx.people.set(eve.id, organisation_id=other.id)
+        for group in (group for group in tx.groups.all() if group.slug in roles):
+            tx.groups.join(group.id, eve.id, other.id, roles[group.slug])
+
+    room.office.do(join)
+
+
+def test_the_draft_has_the_updates_with_their_organisations_and_needs_only_a_state(room: Room) -> None:
+    add_eve(room, {"training": Role.REPRESENTATIVE})
+    room.says("eve", "update The pilot is finished.\n- 24 people\n- **Next:** Goma")
+    room.says("eve", "update This one is wrong.")
+    room.says("eve", "withdraw 2 yes")
+    room.says("eve", "update We can host a course.")
+    request = show_request(room, "update")
+    assert request
+    assert request.title.startswith("Training’s report is due on")
+    assert words(request.body)[0].startswith("I have a draft for you: 2 updates since")
+    assert "training" not in list_presenting(room)
+
+    assert "Say how the group is doing" in send(room)
+    for _ in range(2):
+        send(room, state="needs-help", request="Two more hosts", links="https://files.example.org/a")
+
+    (report,) = list_sent(room)
+    assert report.text == (
+        "- The pilot is finished. (Blue River)\n    - 24 people\n    - **Next:** Goma\n"
+        "- We can host a course. (Blue River)"
+    )
+    notice = room.shown(f"update:{report.id}")
+    assert notice.title == "Training’s report: needs help"
+    assert "Asks the meeting for: Two more hosts" in words(notice.body)
+    assert show_request(room, "update") is None
+    assert "training" in list_presenting(room)
+    assert "Report 4" in room.says("bob", "find hosts")
+
+
+def test_a_draft_takes_only_whole_updates_and_says_if_some_do_not_fit(room: Room) -> None:
+    for number in range(4):
+        room.says("ana", f"update Step {number}. {'x ' * 1200}")
+
+    text = next(field for field in open_form(room).inputs if isinstance(field, Paragraph))
+
+    assert [line[:8] for line in text.value.splitlines()] == ["- Step 2", "- Step 3"]
+    assert text.hint.startswith("Not all updates since")
+
+
+def test_the_facts_are_added_and_stay_as_they_were_when_the_meeting_began(room: Room) -> None:
+    room.office.now += DAY
+    add_eve(room, {"training": Role.REPRESENTATIVE})
+    room.says("lead", "output training “The first 72 hours” https://example.org/72")
+    send(room, state="on-track", text="All is well.")
+    room.begins(room.first)
+    room.says("lead", "output training Later https://example.org/later")
+
+    report = room.says("bob", "report training")
+
+    assert "Published: The first 72 hours" in report
+    assert "1 organisation joined, 2 in all" in report
+    assert "Later" not in report
+
+
+def test_a_kept_draft_is_no_report_and_the_co_lead_goes_on_with_it(room: Room) -> None:
+    add_eve(room, {"training": Role.COLEAD})
+
+    assert "Draft kept" in send(room, text="Half of it.", keep="yes")
+
+    assert list_sent(room) == []
+    assert "Half of it" not in room.says("bob", "updates") + room.says("bob", "find Half")
+    assert read_draft(open_form(room, "eve")) == "Half of it."
+
+
+def test_a_report_changes_until_the_meeting_begins_and_keeps_its_versions(room: Room) -> None:
+    send(room, state="on-track", text="First.")
+    send(room, state="stalled", text="Second.")
+    form = open_form(room, typed="edit 1")
+    room.begins(room.first)
+
+    assert "The meeting has begun" in send(room, form=form, state="on-track", text="Third.")
+    assert "The meeting has begun" in room.says("lead", "edit 1 Third.")
+    assert [(report.text, report.state) for report in list_sent(room)] == [("Second.", ReportState.STALLED)]
+    assert "First." in room.says("bob", "history 1")
+
+
+@pytest.mark.parametrize(
+    "fields", [{"text": "x" * 6001}, {"request": "x" * 501}, {"links": "javascript:alert(1)"}, {"text": " "}]
+)
+def test_a_report_with_a_wrong_value_is_refused(room: Room, fields: dict[str, str]) -> None:
+    assert '"refused":true' in send(room, state="on-track", **{"text": "Fine.", **fields})
+    assert list_sent(room) == []
+
+
+@pytest.mark.parametrize("typed", ["report training nothing to report", "update training nothing to report"])
+def test_nothing_to_report_ends_the_requests_and_gets_no_agenda_item(room: Room, typed: str) -> None:
+    room.says("ana", "update training nothing to report")
+    assert show_request(room, "update")
+
+    room.says("lead", typed)
+
+    assert show_request(room, "update") is None
+    assert "training" not in list_presenting(room)
+    assert "training" not in [g.slug for g in room.office.do(lambda tx: find_missing(tx, room.first)).updates]
+
+
+def test_an_old_button_for_nothing_does_not_replace_a_report(room: Room) -> None:
+    send(room, state="on-track", text="All is well.")
+
+    assert "Training has sent its report" in room.says("lead", "report training nothing to report")
+    room.says("lead", "withdraw 1 yes")
+    assert show_request(room, "update")
+
+
+def test_a_lead_who_posts_an_update_after_being_asked_is_offered_it_as_the_report(room: Room) -> None:
+    offer = room.office.chats("lead", "update We met twice.").buttons[0]
+    form = room.office.chats_form("lead", offer)
+
+    assert isinstance(form, Form)
+    assert read_draft(form) == "We met twice."
+    assert list_sent(room) == []
+    assert "Use as the report" not in room.says("ana", "update We met too.")
+
+
+def test_a_secretary_enters_a_report_and_the_focal_point_hears_of_trouble(room: Room) -> None:
+    add_eve(room, {"training": Role.FOCAL_POINT})
+    assert "Only for" in room.says("ana", "report training It is mine.")
+
+    send(room, "clerk", state="on-track", text="It came by mail.")
+    assert list_readers(room, "report-trouble") == []
+    send(room, "clerk", state="stalled")
+
+    assert list_sent(room)[0].kind is UpdateKind.ENTERED
+    assert "The secretariat entered this report for the group." in words(room.shown("update:1").body)
+    assert list_readers(room, "report-trouble") == ["eve"]
+
+
+def test_a_lead_asks_those_who_have_not_written_at_most_once_a_week(room: Room) -> None:
+    add_eve(room, {"training": Role.REPRESENTATIVE})
+    room.says("ana", "update We met.")
+    room.office.now += DAY
+
+    room.says("lead", "ask for news training")
+    assert list_readers(room, "news-asked") == ["eve"]
+    request = show_request(room, "news-asked", "eve")
+    assert request
+    assert request.title == "Any news from Blue River for Training?"
+    room.office.chats("eve", request.buttons[1])
+    assert show_request(room, "news-asked", "eve") is None
+
+    room.office.now += 6 * DAY
+    assert "was asked for news this week" in room.says("lead", "ask for news training")
+    room.office.now += DAY
+    room.says("lead", "ask for news training")
+    assert list_readers(room, "news-asked") == ["ana", "eve"]
+
+
+def test_ten_weeks_before_a_meeting_members_are_asked_once_for_all_their_groups(room: Room) -> None:
+    def forecast(tx: Transaction) -> list[tuple[str, int]]:
+        planned = (p for p in forecast_prompts(tx, room.second.starts_at) if p.about == "any-news")
+        return sorted((p.member.name, round((p.deadline - p.at) / (7 * DAY))) for p in planned)
+
+    add_eve(room, {"training": Role.REPRESENTATIVE, "procurement": Role.REPRESENTATIVE})
+    assert room.office.do(forecast) == []  # the first meeting is less than ten weeks away
+    room.says("bob", "update Before the first meeting.")
+    room.office.now = room.first.ends_at
+    room.says("ana", "update After it.")
+
+    assert room.office.do(forecast) == [("bob", 10), ("eve", 10)]
