@@ -7,7 +7,7 @@ from dataclasses import asdict
 from datetime import datetime
 from functools import partial
 
-from sqlalchemy import select, true, update
+from sqlalchemy import delete, select, true, update
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.standing import Absence, Act, Deed, StandingStep
@@ -61,9 +61,22 @@ class Standings(Subject):
 
     def set_absence(self, member_id: int, until: datetime) -> None:
         """Sets an absence from now on, or changes the end of the current one."""
-        running = update(absences).where(absences.c.member_id == member_id, absences.c.until > self._sql.now)
-        if not self._sql.change(running.values(until=until)) and until > self._sql.now:
-            self._sql.insert(absences, member_id=member_id, since=self._sql.now, until=until)
+        now, own = self._sql.now, absences.c.member_id == member_id
+        running = update(absences).where(own, absences.c.since <= now, absences.c.until > now)
+        if not self._sql.change(running.values(until=until)) and until > now:
+            self.add_absence(member_id, now, until)
+
+    def add_absence(self, member_id: int, since: datetime, until: datetime) -> None:
+        self._sql.insert(absences, member_id=member_id, since=since, until=until)
+
+    def drop_planned_absence(self, member_id: int) -> None:
+        own = absences.c.member_id == member_id
+        self._sql.execute(delete(absences).where(own, absences.c.since > self._sql.now))
+
+    def list_absences_ahead(self, member_id: int) -> Sequence[Absence]:
+        """A member's absences that have not ended."""
+        query = select(absences).where(absences.c.member_id == member_id, absences.c.until > self._sql.now)
+        return self._list(partial(read_row, Absence), query.order_by(absences.c.since))
 
     def absences(self, group_id: int) -> Sequence[Absence]:
         """Absences of the group's current representatives."""

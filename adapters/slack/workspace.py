@@ -67,7 +67,8 @@ class Workspace:
         place = self._place(request)
         self._spoken[request.identity.user] = card.language
         if isinstance(card, Form):
-            card = opener_card(card, place, request.command, request.args.tokens)
+            command, *args = reply.opens or (request.command, *request.args.tokens)
+            card = opener_card(card, place, command, tuple(args))
         shown = "in_channel" if reply.public else "ephemeral"
         return {"response_type": shown, **render_message(card, place)}
 

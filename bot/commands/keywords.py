@@ -23,16 +23,15 @@ class Keyword:
 
 def read_keywords(
     command: Command, args: Args, keywords: Mapping[str, str], start: int = 0
-) -> tuple[dict[str, str], int]:
-    """The values after keywords from `start` on, and the number of words before the first keyword."""
+) -> tuple[dict[str, str], int, list[str]]:
+    """The values after keywords from `start` on, the place of the first keyword, and words after a flag."""
     found = find_keywords(command, args, keywords, range(start, len(args.tokens)))
-    if not found:
-        return {}, len(args.tokens)
-    values = {}
-    for this, end in zip(found, [*(one.at for one in found[1:]), len(args.tokens)], strict=True):
-        words = " ".join(args.tokens[this.value_at : end])
-        values[this.param.name] = this.param.after if this.param.takes is Takes.FLAG else words
-    return values, found[0].at
+    starts, values, left = [*(keyword.at for keyword in found), len(args.tokens)], {}, list[str]()
+    for keyword, end in zip(found, starts[1:], strict=True):
+        words, is_flag = args.tokens[keyword.value_at : end], keyword.param.takes is Takes.FLAG
+        values[keyword.param.name] = keyword.param.after if is_flag else " ".join(words)
+        left += words if is_flag else ()
+    return values, starts[0], left
 
 
 def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], places: range) -> list[Keyword]:

@@ -17,6 +17,7 @@ from bot.elections.prompts import SEAT_VACANT
 from bot.facts.people import list_own_actions, list_people_of
 from bot.facts.prompts import list_secretary_ids, tell
 from bot.groups.joining import leave_group
+from bot.people.absences import begin_absence
 from bot.people.identities import end_claim
 from bot.people.prompts import ACTION_OWNERLESS, LEFT, REFUSED_CLAIM, TO_BE_FORGOTTEN
 from bot.people.workspaces import tell_about_cuts
@@ -204,6 +205,7 @@ def forecast_erasures(tx: Transaction, until: datetime) -> ErasureForecast:
 
 
 PEOPLE_TIMERS: Steps = {
+    TimerKind.ABSENCE_BEGINS: begin_absence,
     TimerKind.CONNECTION_CUT: lambda due: tell_about_cuts(due.tx),
     TimerKind.RETENTION: lambda due: erase_expired(due.tx),
 }

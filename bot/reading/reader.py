@@ -9,7 +9,8 @@ import re
 from collections.abc import Iterator
 
 from bot.commands.context import Command, Context, Takes
-from bot.commands.parsing import place_words, write_tokens
+from bot.commands.leftovers import split_leftovers
+from bot.commands.parsing import place_words
 from bot.commands.registry import Registry
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.refusal import Refusal, phrase
@@ -97,10 +98,7 @@ def may_be_a_question(meant: Meant, sense: Sense) -> bool:
 
 
 def read_refusable(line: Line, sense: Sense) -> Meant | None:
-    """A command as in the help with a wrong value, so that its refusal can explain that.
-
-    Asks if words after a command that changes something do not fit.
-    """
+    """A command as in the help with a wrong value or words too many, so that its answer can explain that."""
     meant = split_command(line.text)
     command, args = sense.registry.resolve(*meant)
     if command is None:
@@ -114,17 +112,13 @@ def read_refusable(line: Line, sense: Sense) -> Meant | None:
     numbered = [param for param in command.params if param.name in NUMBERED and param.name in values]
     if command.reads or not all(sense.accepts(command, param, values[param.name]) for param in numbered):
         return None
-    for param in command.params:
-        words = values.get(param.name, "")
-        anything = param.takes in FREE or (param.takes is Takes.MOMENT and sense.is_first_day(words))
-        if words and anything and not sense.accepts(command, param, words):
-            left = (*left, values.pop(param.name))
-    if left:
-        said = write_tokens(command, values)
-        verb = sense.ctx.speech.name("verb", command.name)
-        raise Refusal(
-            "I do not understand “{words}” here.", words=" ".join(left), remedy=phrase("Did you mean this?")
-        ).offer(phrase("{name}", name=" ".join((verb, *said))), command.name, *said)
+    values, rest = split_leftovers(sense.ctx, command, values, left)
+    given = [param for param in command.params if values.get(param.name)]
+    wrong = [param for param in given if not sense.accepts(command, param, values[param.name])]
+    if (rest and (wrong or not given)) or any(
+        param.takes in (*FREE, Takes.MOMENT) and not param.after for param in wrong
+    ):
+        return None
     known = all(sense.accepts(command, param, values[param.name]) for param in named if param.name in values)
     return meant if known else None
 
@@ -180,7 +174,7 @@ def read_wrong_value(line: Line, sense: Sense) -> Meant | None:
     has_rest = any(p.after or p.takes is Takes.NUMBERED for p in given)
     has_texts = len(args.tokens) > 1 and all(map(args.is_quoted, range(1, len(args.tokens))))
     is_named = (has_rest or has_texts) and all(p.takes in _NAMED for p in wrong)
-    is_dated = all(p.after and p.takes is Takes.MOMENT for p in wrong)
+    is_dated = all(p.after not in ("", "from") and p.takes is Takes.MOMENT for p in wrong)
     return meant if wrong and not left and (is_named or is_dated) else None
 
 

@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import timedelta
 from functools import cached_property
 
 from bot.commands.context import Command, Context, Param, Takes
+from bot.commands.leftovers import split_leftovers
 from bot.commands.parsing import Longest, place_words
 from bot.commands.registry import Registry
 from bot.commands.values import measure_names
@@ -67,6 +69,10 @@ class Sense:
 
     def accepts(self, command: Command, param: Param, words: str) -> bool:
         """Whether `words` fit the parameter, for example as a group or a date."""
+        has_rest = split_leftovers(self.ctx, command, {param.name: words}, ())[1]
+        return not has_rest and self._is_of_kind(command, param, words)
+
+    def _is_of_kind(self, command: Command, param: Param, words: str) -> bool:
         ctx = self.ctx
         match param.takes:
             case Takes.GROUP:
@@ -81,7 +87,7 @@ class Sense:
             case Takes.MOMENT:
                 is_first = not param.after and self.is_first_day(words)
                 back = fold_text(words) in ctx.list_spellings("choice", "back")
-                return not is_first and (back or self.is_date(words))
+                return not is_first and (back or self.is_date(words, moves=param.moves))
             case Takes.PERSON:
                 return not any(map(str.isdecimal, words.split()))  # “keep vote 12 open”
             case Takes.LINE if param.name == "name":
@@ -127,12 +133,14 @@ class Sense:
         asks = all(map(known.is_known, said)) or said[0] in known.words("introducing", "single")
         return not (asks and words[:1].islower())
 
-    def is_date(self, words: str) -> bool:
-        return is_exact(words) or bool(self.find_dates(words))
+    def is_date(self, words: str, *, moves: bool = False) -> bool:
+        return is_exact(words) or bool(self.find_dates(words, moves=moves))
 
-    def find_dates(self, words: str) -> tuple[str, ...]:
-        speech = self.ctx.speech
-        return find_dates(words, self.ctx.now, self.ctx.member.zone, speech.vocabulary, speech.zones_of)
+    def find_dates(self, words: str, *, moves: bool = False) -> tuple[str, ...]:
+        """The dates that the words can mean. “A week earlier” is one only if it `moves` something."""
+        ctx, speech = self.ctx, self.ctx.speech
+        planned = ctx.now + timedelta(days=365) if moves else None
+        return find_dates(words, ctx.now, ctx.member.zone, speech.vocabulary, speech.zones_of, planned)
 
 
 _ASKED = re.compile(r"[?”»\"]")

@@ -7,8 +7,9 @@ from dataclasses import replace
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import build_form
+from bot.commands.leftovers import split_leftovers
 from bot.commands.params import list_own_groups
-from bot.commands.parsing import read_values
+from bot.commands.parsing import place_words
 from bot.commands.shaping import shape_values
 from bot.commands.values import measure_names, resolve_values
 from bot.domain.policy import can_be_allowed
@@ -94,21 +95,30 @@ def quote_written(reply: Reply, written: Iterable[str], speech: Speech) -> Reply
 
 
 def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
-    """Fills the context's values. Returns a form if a required value is missing."""
+    """Fills the context's values. Returns a form if one is missing, or if typed words have no place."""
     names = measure_names(ctx, ctx.command.params)
     here = _find_followed_group(ctx) if Takes.GROUP in names else None
-    raw = read_values(ctx.command, ctx.request.args, keywords, names, here=here is not None)
+    raw, unplaced = place_words(ctx.command, ctx.request.args, keywords, names, here=here is not None)
+    left = ""
+    if ctx.request.args.line:
+        raw, left = split_leftovers(ctx, ctx.command, raw, unplaced)
     if here and any(p.name == "group" and not p.optional for p in ctx.command.params):
         raw.setdefault("group", here)
     missing = [p for p in ctx.command.required if not raw.get(p.name, "").strip()]
     if raw and [p.takes for p in missing] == [Takes.GROUP] and (only := _find_only_group(ctx, missing[0])):
         raw[missing.pop().name] = only
     ctx.said = raw = shape_values(ctx, raw)
-    if not missing:
+    if not missing and not left:
         ctx.values = resolve_values(ctx, raw)
         return None
     _refuse_form(ctx)
-    return Reply(build_form(ctx, ctx.command, raw, _describe_vote(ctx, raw.get("vote", ""))))
+    intro = _describe_vote(ctx, raw.get("vote", ""))
+    if left:
+        notice = ctx.speech.text(
+            "I do not understand “{words}” here.", Style.NOTICE, words=left[:LONGEST_TITLE]
+        )
+        intro = (notice, *intro)
+    return Reply(build_form(ctx, ctx.command, raw, intro), refused=bool(left))
 
 
 def _describe_vote(ctx: Context, named: str) -> tuple[Element, ...]:

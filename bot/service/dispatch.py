@@ -25,9 +25,10 @@ from bot.ports.people import Caller, KnownPerson, NotIntroduced
 from bot.ports.votes import Seals
 from bot.prompts import previewing
 from bot.reading.reader import read_line, read_overheard
-from bot.requests import Reply, Request, decode_reply, encode_reply
+from bot.requests import Reply, Request, decode_reply, encode_reply, split_command
 from bot.service.answers import answer_failure, answer_unsure, fill_values, refusal_reply
 from bot.service.duties import AFTER_VOTE
+from bot.views import Form
 
 PATIENCE = 20.0
 """Seconds to wait for the database. After that the reader gets an answer, and the work may still be done.
@@ -36,6 +37,9 @@ The store refuses work that could not begin in eight, so that what began has at 
 
 NOTING = 1.0
 """Seconds that an answer waits until its question is stored."""
+
+TYPED = "typed"
+"""The command of a button that stands for a typed line, which is read again."""
 
 T = TypeVar("T")
 
@@ -87,7 +91,10 @@ class Dispatcher:
     async def __call__(self, request: Request) -> Reply:
         """The answer; raises `Busy`, and `NotForUs` if nobody asked. A refusal changes nothing."""
         try:
-            is_typed = bool(request.args.line) and request.conversation.personal
+            if request.command == TYPED and request.args.pressed:
+                word, args = split_command(request.args.source)
+                request = replace(request, command=word, args=args)
+            line = request.args.line
             if not self._is_plain(request):
                 understood = await self._understand(request)
                 if isinstance(understood, Outcome):
@@ -100,8 +107,7 @@ class Dispatcher:
             if command and command.lists and not (args.pressed or args.tokens or args.fields):
                 command = self.registry.commands[command.lists]
             reply = await self._answer(request, command)
-            # Typed words may press a button, but have no message that its answer could replace.
-            return _to_whom_asked(request, replace(reply, replaces=False) if is_typed else reply)
+            return _to_whom_asked(request, _adapt_to_typing(reply, request, line) if line else reply)
         except Overloaded as error:
             raise Busy from error
         except NotForUs:
@@ -319,6 +325,14 @@ def _answer_key(ctx: Context) -> str:
         return ctx.request_key
     said = json.dumps((request.command, sorted(request.args.fields.items())))
     return f"{ctx.identity.id}:{request.form}:{hashlib.sha256(said.encode()).hexdigest()[:24]}"
+
+
+def _adapt_to_typing(reply: Reply, request: Request, line: str) -> Reply:
+    """Typed words may press a button, but have no message that its answer could replace, and open no form."""
+    if isinstance(reply.view, Form):
+        pressed = (request.command, *request.args.tokens)
+        return replace(reply, opens=pressed if request.args.pressed else (TYPED, line))
+    return replace(reply, replaces=False) if reply.replaces and request.conversation.personal else reply
 
 
 def _is_private_message(request: Request) -> bool:

@@ -15,6 +15,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Store, Transaction
 from bot.requests import Hints, Reply, Request, encode_reply, split_command
 from bot.service.dispatch import Dispatcher
+from store.engine.sql import Sql
 from store.log import Log
 from store.people import People
 from tests.rigs.office import Office
@@ -36,6 +37,8 @@ class Answer:
 
     reply: Reply
     changed: bool
+    written: str = ""
+    """the values that it has given to the database"""
 
     @property
     def text(self) -> str:
@@ -73,8 +76,8 @@ class Remembering(Dispatcher):
     """Runs each command once: the state is always the same, and so is the answer."""
 
     answers: dict[str, Reply] = field(default_factory=dict)
-    changing: set[int] = field(default_factory=set)
-    """the ids of answers to commands that change something"""
+    changing: dict[int, str] = field(default_factory=dict)
+    """what a command has written, by the id of its answer"""
 
     async def _answer(self, request: Request, command: Command | None) -> Reply:
         key = repr(replace(request, id="", args=replace(request.args, line="")))
@@ -82,7 +85,7 @@ class Remembering(Dispatcher):
             with _noted() as changes:
                 self.answers[key] = reply = await super()._answer(request, command)
             if changes and not reply.refused:
-                self.changing.add(id(reply))
+                self.changing[id(reply)] = " ".join(changes)
         return self.answers[key]
 
 
@@ -131,23 +134,27 @@ class Stage:
     def types(self, who: str, line: str) -> Answer:
         """Types a line and returns the answer."""
         reply = self.office.asks(who, *split_command(line))
-        return Answer(reply, changed=id(reply) in self._dispatch.changing)
+        changing = self._dispatch.changing
+        return Answer(reply, id(reply) in changing, changing.get(id(reply), ""))
 
 
 @contextmanager
 def _noted() -> Iterator[list[str]]:
-    """Collects everything written about events and people."""
+    """Collects everything written about events and people, and new and changed rows."""
     changes: list[str] = []
 
     def noting(write: Callable[..., T]) -> Callable[..., T]:
         def written(*args: object, **values: object) -> T:
-            changes.append(write.__name__)
+            changes.append(f"{write.__name__} {args[1:]} {values}")
             return write(*args, **values)
 
         return written
 
     with (
         patch.object(Log, "append", noting(Log.append)),
+        patch.object(Sql, "add", noting(Sql.add)),
+        patch.object(Sql, "insert", noting(Sql.insert)),
+        patch.object(Sql, "update", noting(Sql.update)),
         patch.object(People, "set", noting(People.set)),
         patch.object(People, "set_hours", noting(People.set_hours)),
     ):

@@ -1,0 +1,38 @@
+"""Begins and ends absences, during which alternates vote."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.commands.context import DueTimer
+from bot.facts.people import list_mandate_partners
+from bot.facts.prompts import replan_prompts, tell
+from bot.people.prompts import AWAY
+from bot.ports import Transaction
+from bot.ports.outgoing import TimerKind
+
+
+def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> None:
+    """Makes somebody absent from now on, or present without `until`."""
+    tx.people.set(member_id, away_until=until)
+    tx.standing.set_absence(member_id, until or tx.now)
+    tell(tx, f"away:{member_id}:{tx.now.isoformat()}", AWAY, member_id, list_mandate_partners(tx, member_id))
+    replan_prompts(tx)
+    payload = {"until": until.isoformat()} if until else {}
+    tx.log.append("away" if until else "back", f"member:{member_id}", payload, member_id)
+
+
+def plan_absence(tx: Transaction, member_id: int, since: datetime, until: datetime) -> None:
+    """Replaces the absence that somebody has planned."""
+    tx.standing.drop_planned_absence(member_id)
+    tx.standing.add_absence(member_id, since, until)
+    key = f"absence:{member_id}:{since.isoformat()}"
+    tx.timers.hasten(key, TimerKind.ABSENCE_BEGINS, member_id, since)
+
+
+def begin_absence(due: DueTimer) -> None:
+    """Begins a planned absence, unless it was dropped or replaced."""
+    absences = due.tx.standing.list_absences_ahead(due.subject_id)
+    if any(absence.since == due.at for absence in absences):
+        ends = (absence.until for absence in absences if absence.since <= due.tx.now)
+        change_absence(due.tx, due.subject_id, max(ends))
