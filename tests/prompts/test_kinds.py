@@ -14,6 +14,7 @@ from sqlalchemy import insert
 from adapters.text.catalogues import languages
 from bot.domain.elections.elections import Consent, ElectionState
 from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
+from bot.domain.groups.publications import ReportState, Statement, UpdateKind
 from bot.domain.groups.standing import Standing, StandingStep
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member, Organisation, Platform, Rank
@@ -167,6 +168,15 @@ class World:
     def action(self) -> int:
         return self.tx.actions.add("Write it up", self.ana.id, None, self.tx.now, self.ben.id, None).id
 
+    def step_down(self) -> int:
+        self.tx.groups.leave(self.group.id, self.ana.id, Role.LEAD)
+        return self.group.id
+
+    def report(self) -> int:
+        sender, stalled = (self.ben.id, self.home.id), Statement("No trainers.", ReportState.STALLED)
+        update = self.tx.updates.add(self.group.id, *sender, stalled.text, self.meeting.id)
+        return self.tx.updates.make_report(update.id, stalled, UpdateKind.REPORT, *sender).id
+
     def come_to(self, state: GroupState) -> int:
         self.tx.groups.add_step(self.group.id, GroupStep(state, self.tx.now, self.ben.id, "Decision 1"))
         return self.group.id
@@ -266,6 +276,10 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "action-given": World.action,
     "action-due": World.action,
     "update": lambda w: w.group.id,
+    "any-news": lambda w: (w.step_down(), w.meeting.id)[1],
+    "news-asked": World.step_down,
+    "report-trouble": World.report,
+    "update-hidden": World.report,
     "review-due": lambda w: w.group.id,
     "mandate-expiring": lambda w: w.group.id,
     "mandate-adopted": World.amended,
