@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 
 from babel import Locale, UnknownLocaleError
 from babel.core import get_global
-from babel.dates import format_date, format_skeleton, format_timedelta
+from babel.dates import format_date, format_interval, format_skeleton, format_timedelta
 
 from bot.domain.spelling import fold_text
 from bot.views import Language
@@ -121,3 +121,16 @@ def list_zones(country: str, languages: Sequence[Language]) -> Sequence[str]:
 def _country_codes(languages: Sequence[Language]) -> Mapping[str, str]:
     named = ((name, code) for one in languages for code, name in Locale(one).territories.items())
     return {fold_text(name): code for name, code in named if code.isalpha()} | _ALSO
+
+
+def format_weekday(at: datetime, zone: str, language: Language) -> str:
+    """Formats a day with its name: "Thu, 26 Nov"."""
+    return format_skeleton("MMMEd", at.astimezone(_find_zone(zone)), locale=_find_locale(language))
+
+
+def format_days(
+    first: datetime, last: datetime, zone: str, language: Language, *, is_long: bool = False
+) -> str:
+    """Formats one or several days: "20–22 Oct", or "20–22 October 2026" if it `is_long`."""
+    days = (at.astimezone(_find_zone(zone)).date() for at in (first, last))
+    return format_interval(*days, "yMMMMd" if is_long else "MMMd", locale=_find_locale(language))

@@ -22,6 +22,7 @@ from adapters.chat.installing import Installing
 from adapters.chat.limits import Limits
 from adapters.seals import Signer
 from adapters.web import (
+    briefing,
     chat,
     decisions,
     desk,
@@ -32,6 +33,7 @@ from adapters.web import (
     notes,
     own_data,
     record,
+    screen,
     starting,
     votes,
 )
@@ -128,6 +130,7 @@ PAGES: tuple[Callable[[Site], Sequence[BaseRoute]], ...] = (
     home.routes, installer.privacy_routes, meetings.routes, notes.feeds_routes,
     notes.routes, own_data.routes, record.routes, signing.letters_routes,
     signing.routes, signing.welcome_routes, starting.routes, votes.routes,
+    briefing.routes, screen.routes,
 )  # fmt: skip
 FOR_EVER = "public, max-age=31536000, immutable"
 

@@ -14,7 +14,7 @@ from starlette.responses import Response, StreamingResponse
 from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
-from adapters.web import meetings, session
+from adapters.web import hall, session
 from adapters.web.ballots import format_turnout, page_fingerprint
 from adapters.web.home import newest_message
 from adapters.web.site import Site, Visit
@@ -188,7 +188,7 @@ def _live(tx: Transaction, visit: Visit, known: str) -> Live | None:
             "said": format_turnout(counts, visit),
             "missing": plain(missing_words(vote, counts, visit.speech)),
         }
-    meeting = meetings.find_meeting_of(tx, known)
+    meeting = hall.find_meeting_of(tx, known)
     if meeting:
-        return Live(turnout, meetings.hall_fingerprint(tx, meeting))
+        return Live(turnout, hall.hall_fingerprint(tx, meeting))
     return Live(turnout, page_fingerprint((vote.id for vote in open_now), newest_message(tx, visit.member)))

@@ -23,6 +23,7 @@ from bot.home.commands import settings, start, why
 from bot.meetings.commands import (
     agenda,
     attendance,
+    backgrounds,
     decisions,
     feeds,
     items,
@@ -71,5 +72,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         ending, restoring, results, recusing, settings, register, desk, leaving, mail, accounts,
         delegates, organisations, own_data, tools, seats, why, sign_ups,
         joining, links, claims, directory,
+        backgrounds,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

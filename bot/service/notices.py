@@ -9,7 +9,7 @@ from itertools import takewhile
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
 from bot.groups.cards import overview
-from bot.meetings.cards import agenda, announcements, decisions, notes
+from bot.meetings.cards import agenda, announcements, briefing, decisions, notes
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.views import (
@@ -143,7 +143,7 @@ _CARDS: Mapping[str, Callable[[Transaction, int, Speech, str], Card | None]] = {
         agenda.card(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None
     ),
     "digest": lambda tx, id_, speech, url: (
-        agenda.digest_card(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None
+        briefing.render_digest(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None
     ),
     "briefing": lambda tx, id_, speech, url: (
         announcements.render_briefing(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None

@@ -70,5 +70,6 @@ if (events) {
   setInterval(() => {
     show("#stale", late());
     if (late()) follow();
+    else if (all(".screen")[0]) news(); // its clock goes on
   }, 20000);
 }

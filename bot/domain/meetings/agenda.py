@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import EARLY
+from bot.domain.meetings.sessions import EARLY, Session
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.texts import check_title
 
@@ -118,6 +118,25 @@ def check_minutes(words: str) -> int | None:
             remedy=phrase("Write a number from 1 to {limit}.", limit=LONGEST_ITEM),
         )
     return int(number)
+
+
+def schedule_items(items: Sequence[Item], sessions: Sequence[Session]) -> Mapping[int, datetime]:
+    """When each item is planned to begin, up to the first one without a duration.
+
+    An item that does not fit into the rest of a session begins the next one.
+    """
+    starts: dict[int, datetime] = {}
+    session, at = sessions[0], sessions[0].starts_at
+    for item in items:
+        length = timedelta(minutes=item.minutes or 0)
+        following = next((later for later in sessions if later.starts_at >= session.ends_at), None)
+        if following and at > session.starts_at and (at + length > session.ends_at or at >= session.ends_at):
+            session, at = following, following.starts_at
+        starts[item.id] = at
+        if not length:
+            break
+        at += length
+    return starts
 
 
 OVERRUN = timedelta(hours=1)

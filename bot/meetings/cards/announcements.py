@@ -21,7 +21,7 @@ from bot.facts.meetings import (
     read_meeting,
 )
 from bot.facts.people import list_related
-from bot.meetings.cards import agenda, meetings, notes
+from bot.meetings.cards import agenda, briefing, meetings, notes
 from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -56,8 +56,9 @@ def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str)
     day = speech.day(wall(meeting.starts_at, meeting.zone).date())
     return speech.card(
         speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day),
-        speech.paragraph(Link(speech.words("Page of the meeting"), f"{url}/meetings/{meeting.id}")),
+        *briefing.render_summary(tx, meeting, speech),
         build_briefing_button(meeting, speech, Style.PRIMARY),
+        briefing.link_calendar(meeting, speech, url),
     )
 
 

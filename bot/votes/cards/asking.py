@@ -16,6 +16,7 @@ from bot.ports import Transaction
 from bot.views import Button, Card, Element, Spans, Strong, Style, Text
 from bot.votes.cards import ballots as options
 from bot.votes.cards import consensus, endorsements, remarks, votes
+from bot.votes.cards.backgrounds import render_excerpt
 from bot.votes.cards.results import outcome_line
 from bot.votes.cards.rule_words import join_sentences, short_secrecy
 
@@ -136,7 +137,8 @@ def details(vote: Vote, speech: Speech) -> Button:
 def context(tx: Transaction, vote: Vote, speech: Speech, url: str) -> tuple[Element, ...]:
     return (
         *votes.render_link(choose_name(vote.rule.question, speech.language), speech),
-        *endorsements.render_subject(tx, vote, speech, url)[:1],
+        *endorsements.render_endorsed(tx, vote, speech, url)[:1],
+        *render_excerpt(tx, vote, speech, url),
         *endorsements.render_circulated_note(tx, vote, speech, url),
         *remarks.render_doubts(tx, vote, speech),
     )

@@ -1,0 +1,102 @@
+"""What the secretariat sees on a meeting's page: its stages, the reports, and what Plenary will send."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from adapters.text.moments import format_days
+from adapters.web.site import Content, Visit
+from bot.domain.groups.groups import Group, Role
+from bot.domain.meetings.meetings import Meeting, Phase
+from bot.domain.meetings.notes import NoteState
+from bot.facts.groups import list_reporting_groups
+from bot.facts.meetings import find_current_note_state, find_phases, is_next_meeting, list_votes_held
+from bot.groups.cards.reports import name_state
+from bot.meetings.cards.preparation import list_tasks
+from bot.ports import Transaction
+from bot.prompts.outlook import Sending, count_audience, list_sendings
+
+Stage = tuple[str, str, str]
+"""A stage of a meeting: its name, its days, and whether it is "done" or "now"."""
+
+
+def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
+    is_coming = meeting.starts_at > tx.now
+    return {
+        "stages": _list_stages(tx, meeting, visit),
+        "tasks": list_tasks(tx, meeting, visit.speech),
+        "reports": [
+            _build_row(tx, group, meeting, visit) for group in list_reporting_groups(tx) if is_coming
+        ],
+        "takes_reports": is_next_meeting(tx, meeting.starts_at),
+        "sendings": [_describe_sending(sending, visit) for sending in list_sendings(tx, meeting)],
+    }
+
+
+def _describe_sending(sending: Sending, visit: Visit) -> tuple[str, str, str]:
+    """When, what and to whom."""
+    days = format_days(sending.first, sending.last, visit.zone, visit.speech.language)
+    return (
+        days,
+        sending.name(visit.speech),
+        count_audience(len(sending.readers), sending.channels, visit.speech),
+    )
+
+
+def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]:
+    speech, phases, note = visit.speech, find_phases(tx, meeting), tx.notes.get(meeting.id)
+
+    def write(*days: datetime) -> str:
+        return format_days(days[0], days[-1], visit.zone, speech.language)
+
+    asks = [max(rule.before) for rule in tx.community.prompts if rule.about == "registration" and rule.before]
+    asked_at = meeting.starts_at - max(asks) if asks else None
+    closed = tx.agenda.get_freeze(meeting.id)
+    briefed_at = closed.at if closed else phases[Phase.FREEZE]
+    counted_at = max([meeting.ends_at, *(vote.ended_at for vote in list_votes_held(tx, meeting))])
+    counted_at = phases[Phase.VOTING] if tx.now < meeting.starts_at else counted_at
+    is_published = note is not None and find_current_note_state(tx, note) is NoteState.PUBLISHED
+    stages = (
+        (
+            speech.words("Sign-up"),
+            speech.words("from {day}", day=write(asked_at)) if asked_at else "",
+            asked_at is None or asked_at <= tx.now,
+        ),
+        (
+            speech.words("Reports"),
+            speech.words("due {day}", day=write(phases[Phase.PAPERS])),
+            phases[Phase.PAPERS] <= tx.now,
+        ),
+        (speech.words("Briefing"), write(briefed_at), briefed_at <= tx.now),
+        (speech.words("Meeting"), write(meeting.starts_at, meeting.ends_at), meeting.ends_at <= tx.now),
+        (speech.words("Results"), write(counted_at), counted_at <= tx.now),
+        (
+            speech.words("Minutes"),
+            speech.words("by {day}", day=write(phases[Phase.RECORD])),
+            is_published,
+        ),
+    )
+    now = max((place + 1 for place, (*_, is_done) in enumerate(stages) if is_done), default=0)
+    return [
+        (name, days, "done" if place < now else "now" if place == now else "")
+        for place, (name, days, _) in enumerate(stages)
+    ]
+
+
+def _build_row(tx: Transaction, group: Group, meeting: Meeting, visit: Visit) -> Content:
+    speech, report = visit.speech, tx.updates.find_report(group.id, meeting.id)
+    if report is None:
+        has_draft = tx.drafts.get_report(group.id, meeting.id) is not None
+        label = speech.words("Draft") if has_draft else speech.words("Missing")
+    elif report.state:
+        label = name_state(report.state, speech)
+    else:
+        label = speech.words("Handed in") if report.text else speech.words("Nothing to report")
+    leads = (held.member_id for held in tx.groups.memberships(group.id) if held.role is Role.LEAD)
+    return {
+        "slug": group.slug,
+        "name": group.name_in(speech.language),
+        "lead": ", ".join(tx.people.member(lead).name for lead in leads),
+        "label": label,
+        "report": report,
+    }

@@ -1,0 +1,54 @@
+"""Questions about a meeting while it takes place: who is there, and whether everybody has voted."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.domain.meetings.attendance import Mark, Presence
+from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.profiles import Body, Kind, Secrecy
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.meetings import list_votes_held
+from bot.ports import Transaction
+
+BY_HANDS = timedelta(hours=1)
+"""A kind of vote that is usually open at most so long is taken in the room."""
+
+
+def is_show_of_hands(tx: Transaction, vote: Vote) -> bool:
+    profile = tx.community.profile(vote.rule.profile)
+    is_short = profile is not None and profile.window <= BY_HANDS
+    return is_short and vote.rule.body == Body.PLENARY and vote.rule.kind is not Kind.CONSENSUS
+
+
+def count_silent(tx: Transaction, vote: Vote) -> int:
+    """How many units could still vote. Those that stay out, or have nobody to vote, cannot."""
+    done = {*tx.ballots.units_that_voted(vote.id), *tx.ballots.recused_units(vote.id)}
+    silent = (unit for unit in tx.ballots.roll(vote.id) if unit.id not in done)
+    return sum(bool(tx.ballots.voters(vote, unit.id)) for unit in silent)
+
+
+def is_complete(tx: Transaction, vote: Vote) -> bool:
+    """Whether an open show of hands can be closed, because everybody has voted."""
+    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote):
+        return False
+    return tx.ballots.turnout(vote.id).cast > 0 and count_silent(tx, vote) == 0
+
+
+def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
+    """Who was marked or has checked in, and who has voted openly during a session without that."""
+    marks, sessions = list(tx.meetings.attendance(meeting.id)), tx.meetings.sessions(meeting.id)
+    said = {(mark.session_id, mark.member_id): mark.presence for mark in marks}
+    in_room = {
+        r.organisation_id for r in tx.meetings.registrations(meeting.id) if r.attendance is Attendance.IN
+    }
+    votes = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
+    for ballot in (ballot for vote in votes for ballot in tx.ballots.current_ballots(vote.id)):
+        session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
+        if session is None or ballot.is_recorded or not ballot.unit.startswith("o"):
+            continue
+        if (session.id, ballot.member_id) not in said:
+            organisation, member = int(ballot.unit[1:]), ballot.member_id
+            how = Presence.IN if organisation in in_room else Presence.ONLINE
+            marks.append(Mark(session.id, organisation, how, member, member, ballot.cast_at))
+    return sorted(marks, key=lambda mark: mark.at)

@@ -1,0 +1,152 @@
+"""What the secretariat has to do for a meeting, from the first sign-up to the published minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from bot.domain.meetings.agenda import Item, ItemState, is_under_way
+from bot.domain.meetings.meetings import Meeting, Phase
+from bot.domain.meetings.notes import NoteState, NoteStep
+from bot.domain.votes.steps import is_final
+from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, VoteState
+from bot.facts.briefing import list_votes_to_read
+from bot.facts.groups import list_reporting_groups
+from bot.facts.meetings import (
+    find_current_note_state,
+    find_phases,
+    is_asked_for,
+    is_next_meeting,
+    list_agenda_items,
+    list_unregistered,
+    list_votes_held,
+)
+from bot.facts.reports import list_groups_without_report
+from bot.meetings.cards import agenda, notes
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Button, Spans, plain
+from bot.votes.cards.votes import question_title
+
+
+@dataclass(frozen=True, slots=True)
+class Task:
+    title: str
+    text: Spans = ()
+    buttons: tuple[Button, ...] = ()
+
+
+def list_tasks(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
+    """The open tasks, the most urgent first."""
+    if meeting.dropped_at:
+        return []
+    if is_under_way(meeting, tx.now):
+        return [_lead_room(tx, meeting, speech), *_open_votes(tx, meeting, speech)]
+    if meeting.starts_at > tx.now:
+        return list(_prepare(tx, meeting, speech))
+    return list(_follow_up(tx, meeting, speech))
+
+
+def _prepare(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+    number, phases = str(meeting.id), find_phases(tx, meeting)
+    is_closed, is_next = tx.agenda.get_freeze(meeting.id) is not None, is_next_meeting(tx, meeting.starts_at)
+    if (
+        is_next
+        and is_asked_for(tx, meeting, "update")
+        and (silent := list_groups_without_report(tx, meeting))
+    ):
+        title = speech.count(
+            "{count} of {all} reports is missing",
+            "{count} of {all} reports are missing",
+            len(silent),
+            all=len(list_reporting_groups(tx)),
+        )
+        due = next(
+            at for at in (phases[Phase.PAPERS], phases[Phase.FREEZE], meeting.starts_at) if at > tx.now
+        )
+        remind = speech.button("Remind them now", "nudge", "for", "update")
+        yield Task(plain(title), speech.say("Due {at}.", at=due), (remind,))
+    if proposed := [item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED]:
+        title = speech.count(
+            "{count} agenda item to accept or drop", "{count} agenda items to accept or drop", len(proposed)
+        )
+        yield Task(plain(title), buttons=(_accept_all(proposed, speech),))
+    yield from _open_votes(tx, meeting, speech)
+    if is_next and is_asked_for(tx, meeting, "registration") and (waiting := list_unregistered(tx, meeting)):
+        title = speech.count(
+            "{count} organisation has not said if it comes",
+            "{count} organisations have not said if they come",
+            len(waiting),
+        )
+        remind = speech.button("Remind them now", "nudge", "for", "registration")
+        yield Task(plain(title), speech.say("Only organisations that sign up can vote."), (remind,))
+    if not meeting.link:
+        add = speech.button("Add the link", "meeting", number, "link")
+        yield Task(speech.words("There is no link to take part online"), buttons=(add,))
+    if is_closed:
+        again = speech.button("Send it again", "brief", number)
+        text = speech.say("After a change, you can send the briefing again.")
+        yield Task(speech.words("The agenda is closed"), text, (again,))
+    else:
+        text = speech.say("It closes {at}. Then I send the briefing.", at=phases[Phase.FREEZE])
+        yield Task(
+            speech.words("The agenda is open"), text, (speech.button("Close the agenda", "freeze", number),)
+        )
+
+
+def _accept_all(proposed: list[Item], speech: Speech) -> Button:
+    """The button names the items, so that it accepts nothing that was proposed after it was shown."""
+    label = marked("Accept all") if len(proposed) > 1 else marked("Accept")
+    return speech.button(label, "item", ",".join(str(item.id) for item in proposed), "accept")
+
+
+def _open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+    for vote in list_votes_to_read(tx, meeting):
+        if vote.state is VoteState.DRAFT:
+            see = speech.button("See the draft", "drafts", str(vote.id))
+            yield Task(speech.words("A vote to open"), (question_title(vote.rule, speech),), (see,))
+
+
+def _lead_room(tx: Transaction, meeting: Meeting, speech: Speech) -> Task:
+    number = str(meeting.id)
+    mark = (speech.button("Mark who is there", "attendance", number),) if meeting.starts_at <= tx.now else ()
+    buttons = (
+        *agenda.to_next(tx, meeting, speech),
+        speech.button("Record a decision", "decide", number),
+        *mark,
+    )
+    return Task(speech.words("Lead the meeting"), buttons=buttons)
+
+
+_MINUTES = {
+    NoteState.DRAFT: marked("The minutes are a draft"),
+    NoteState.CIRCULATED: marked("The minutes are with the members"),
+    NoteState.AGREED: marked("The minutes are agreed"),
+    NoteState.PUBLISHED: marked("The minutes are published"),
+}
+
+
+def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+    votes, note = list_votes_held(tx, meeting), tx.notes.get(meeting.id)
+    if still_open := [vote for vote in votes if vote.state in LIVE_STATES]:
+        title = speech.count("{count} vote is still open", "{count} votes are still open", len(still_open))
+        text = speech.say("The minutes can go round after {at}.", at=max(v.closes_at for v in still_open))
+        yield Task(plain(title), text, (speech.button("Remind them now", "nudge", str(still_open[0].id)),))
+    for vote in votes:
+        if (
+            vote.state in COUNTED_STATES
+            and not is_final(vote)
+            and vote.ended_at + vote.rule.challenge <= tx.now
+        ):
+            final = speech.button("Make it final", "certify", str(vote.id))
+            yield Task(
+                speech.words("A result is not final yet"), (question_title(vote.rule, speech),), (final,)
+            )
+    if note is None:
+        draft = speech.button("Draft the minutes", "note", str(meeting.id), NoteStep.DRAFT.value)
+        due = speech.say("Due {at}.", at=find_phases(tx, meeting)[Phase.RECORD])
+        yield Task(speech.words("There are no minutes yet"), due, (draft,))
+    else:
+        steps = () if still_open else notes.build_step_buttons(tx, note, speech)
+        forward = (step for step in steps if step.args[-1] in (NoteStep.CIRCULATE, NoteStep.PUBLISH))
+        yield Task(speech.words(_MINUTES[find_current_note_state(tx, note)]), buttons=tuple(forward))

@@ -1,0 +1,189 @@
+"""Gives agenda items, votes and the briefing a paragraph of background and links to papers."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.registry import Router
+from bot.domain import backgrounds as rules
+from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background
+from bot.domain.meetings.agenda import Item, ItemKind, ItemState, check_item_title
+from bot.domain.policy import Action, Target
+from bot.domain.profiles import Body
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN
+from bot.domain.votes.votes import UNOPENED_STATES, Vote
+from bot.facts.briefing import can_describe, locate_background
+from bot.facts.meetings import list_agenda_items, read_meeting
+from bot.facts.votes import lock_vote, read_vote
+from bot.meetings.cards import agenda
+from bot.meetings.commands.items import add_item, find_item, refuse_closed
+from bot.meetings.meeting_choice import find_meeting, require_planned
+from bot.phrases import marked
+from bot.requests import Reply
+from bot.views import Button, Form, Paragraph, plain
+from bot.votes.cards.backgrounds import render_background
+from bot.votes.cards.votes import question_words
+from bot.votes.lookup import find_visible_vote
+
+router = Router()
+
+ACTIONS = (Action.TAKE_PART, Action.RUN_GROUP, Action.ADMINISTER, *MAY_DRAFT.values(), *MAY_OPEN.values())
+SAVE = "save"
+"""The field of the form that replaces text and papers, also with nothing."""
+
+
+def _list_subjects(ctx: Context) -> list[tuple[str, str]]:
+    return [(about.value, ctx.speech.name("verb", about.value)) for about in About]
+
+
+@router.command(
+    "background",
+    *ACTIONS,
+    summary="Give an agenda item or a vote some background, and links to papers",
+    example="background item 2 Customs now takes nine days.",
+    params=(
+        Param("about", Takes.WORD, "What it is for", options=_list_subjects),
+        Param("number", Takes.NUMBER, "Number"),
+        Param("text", Takes.TEXT, "Background", optional=True, shaped=True, limit=LONGEST_BACKGROUND),
+    ),
+    title="Background and papers",
+)
+def background(ctx: Context) -> Reply:
+    about, subject_id, title = _find_subject(ctx)
+    stored, fields = ctx.tx.backgrounds.get(about, subject_id), ctx.request.args.fields
+    if SAVE not in fields and not ctx.text("text"):
+        return Reply(_build_form(ctx, about, subject_id, title, stored))
+    with name_parameter("papers"):
+        papers = rules.read_papers(fields.get("papers", "")) if SAVE in fields else stored.papers
+    return _save(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
+
+
+def _find_subject(ctx: Context) -> tuple[About, int, str]:
+    """What the reader may give a background, with its title."""
+    about = ctx.choose("verb", About, ctx.text("about"), marked("“{word}” cannot have a background."))
+    ctx.values = {**ctx.values, about.value: ctx.text("number")}
+    match about:
+        case About.MEETING:
+            ctx.authorise(Action.ADMINISTER)
+            meeting = find_meeting(ctx)
+            return about, meeting.id, ctx.speech.title(meeting)
+        case About.VOTE:
+            return _check_vote(ctx, find_visible_vote(ctx))
+        case About.ITEM:
+            return _check_item(ctx, find_item(ctx, ctx.text("number"), ctx.tx.meetings.next()))
+
+
+def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
+    allowed = MAY_DRAFT if vote.mover_id == ctx.member.id else MAY_OPEN
+    ctx.authorise(allowed[Body(vote.rule.body)], Target(group_id=vote.group_id))
+    if lock_vote(ctx.tx, vote.id).state not in UNOPENED_STATES:
+        raise Refusal(
+            "The background of vote {number} can no longer change.",
+            number=vote.id,
+            remedy="It is fixed when the vote opens, so that everybody votes on the same.",
+        ).offer("See the vote", "vote", str(vote.id))
+    return About.VOTE, vote.id, plain(question_words(vote.rule, ctx.speech))
+
+
+def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
+    about, subject_id = locate_background(item)
+    if about is About.VOTE:
+        return _check_vote(ctx, read_vote(ctx.tx, subject_id))
+    if item.member_id == ctx.member.id and not ctx.is_allowed(Action.ADMINISTER):
+        ctx.authorise(Action.TAKE_PART)
+    else:
+        ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
+    if not ctx.is_allowed(Action.ADMINISTER):
+        refuse_closed(ctx, read_meeting(ctx.tx, item.meeting_id))
+    return about, subject_id, agenda.title(ctx.tx, item, ctx.speech)
+
+
+def _build_form(ctx: Context, about: About, subject_id: int, title: str, stored: Background) -> Form:
+    speech = ctx.speech
+    label = speech.words("A few words") if about is About.MEETING else speech.words("Background")
+    hint = speech.words("One per line: the title, then the link")
+    return Form(
+        speech.words("Background and papers"),
+        ctx.command.name,
+        (
+            Paragraph("text", label, stored.text, optional=True, limit=LONGEST_BACKGROUND, shaped=True),
+            Paragraph(
+                "papers", speech.words("Papers"), rules.write_papers(stored.papers), hint, optional=True
+            ),
+        ),
+        speech.words("Save"),
+        ctx.language,
+        args=(("about", about.value), ("number", str(subject_id)), (SAVE, "yes")),
+        intro=(speech.paragraph(title),),
+    )
+
+
+def _save(ctx: Context, about: About, subject_id: int, title: str, changed: Background) -> Reply:
+    ctx.tx.backgrounds.set(about, subject_id, changed, ctx.member.id)
+    return ctx.show(
+        ctx.speech.words("Background and papers saved"),
+        ctx.speech.paragraph(title),
+        *render_background(changed, ctx.speech),
+        ctx.muted("I keep only the links. Check that members can open them.") if changed.papers else None,
+        _offer_way_back(ctx, about, subject_id),
+        ctx.button("Edit", "background", about.value, str(subject_id), form=True),
+    )
+
+
+def _offer_way_back(ctx: Context, about: About, subject_id: int) -> Button:
+    match about:
+        case About.MEETING:
+            return ctx.button("See the briefing", "briefing", str(subject_id))
+        case About.VOTE:
+            return ctx.button("See the vote", "vote", str(subject_id))
+        case About.ITEM:
+            return ctx.button("See agenda", "agenda")
+
+
+def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
+    meeting = ctx.tx.meetings.next()
+    items = list_agenda_items(ctx.tx, meeting) if meeting else ()
+    return [
+        (str(item.id), agenda.title(ctx.tx, item, ctx.speech))
+        for item in items
+        if can_describe(ctx.tx, ctx.actor, item)
+    ]
+
+
+@router.command(
+    "paper",
+    *ACTIONS,
+    summary="Hand in a paper for the next meeting",
+    example="paper https://files.example.org/customs.pdf “Customs delays”",
+    params=(
+        Param("link", Takes.WORD, "Link"),
+        Param("title", Takes.LINE, "Title"),
+        Param(
+            "item",
+            Takes.NUMBERED,
+            "Agenda item",
+            optional=True,
+            hint="If you leave it out, the paper becomes an item of its own",
+            options=_list_own_items,
+        ),
+    ),
+    title="Hand in a paper",
+)
+def paper(ctx: Context) -> Reply:
+    """Adds a paper to an item, or proposes an item for it."""
+    ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
+    meeting = require_planned(ctx.tx.meetings.next())
+    with name_parameter("link"):
+        handed_in = rules.check_paper(ctx.text("title"), ctx.text("link"))
+    if ctx.text("item"):
+        item = find_item(ctx, ctx.text("item"), meeting)
+    else:
+        item = add_item(ctx, meeting, check_item_title(handed_in.title), ItemKind.INFORMATION)
+    about, subject_id, title = _check_item(ctx, item)
+    if item.state is ItemState.PROPOSED:
+        title = ctx.speech.words("{title} (proposed for the agenda)", title=title)
+    stored = ctx.tx.backgrounds.get(about, subject_id)
+    papers = rules.check_papers((*stored.papers, handed_in))
+    return _save(ctx, about, subject_id, title, replace(stored, papers=papers))

@@ -1,0 +1,45 @@
+"""The background and the papers of a vote or an agenda item."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from bot.domain.backgrounds import About, Background, Paper
+from bot.domain.votes.votes import Vote
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Element, Link, Text
+
+MOST_BRIEF = 3
+"""Papers in a message that must fit a phone."""
+
+
+def render_background(background: Background, speech: Speech) -> list[Element]:
+    text = [speech.prose(background.text)] if background.text else []
+    return [*text, *render_papers(background.papers, speech)]
+
+
+def render_papers(papers: Iterable[Paper], speech: Speech) -> list[Text]:
+    """A link for each paper. One with a title also shows its host."""
+    return [
+        speech.paragraph(Link(paper.title, paper.url), f" ({paper.host})")
+        if paper.title
+        else speech.paragraph(Link(paper.url, paper.url))
+        for paper in papers
+    ]
+
+
+def render_excerpt(tx: Transaction, vote: Vote, speech: Speech, url: str) -> list[Element]:
+    """The beginning of a vote's background, and a link to the rest."""
+    background = tx.backgrounds.get(About.VOTE, vote.id)
+    if not background:
+        return []
+    text, papers = speech.prose(background.text), background.papers
+    excerpt = text.cut(lines=3, characters=300)
+    shown: list[Element] = [
+        *([excerpt] if background.text else []),
+        *render_papers(papers[:MOST_BRIEF], speech),
+    ]
+    if excerpt != text or len(papers) > MOST_BRIEF:
+        shown.append(speech.paragraph(Link(speech.words("Read all"), f"{url}/votes/{vote.id}")))
+    return shown

@@ -1,0 +1,32 @@
+"""Backgrounds and papers of agenda items, votes and meetings."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy import Select, bindparam, select
+
+from bot.domain.backgrounds import About, Background, Paper, write_papers
+from store.engine.subject import Subject
+from store.schema.meetings import backgrounds
+
+
+class Backgrounds(Subject):
+    def get(self, about: About, subject_id: int) -> Background:
+        """The background of something. It is empty if nobody has written one."""
+        row = self._sql.row(_background, about=about.value, subject_id=subject_id)
+        if row is None:
+            return Background()
+        lines = (line.rpartition(" ") for line in row.papers.splitlines())
+        return Background(row.text, tuple(Paper(url, title) for title, _, url in lines))
+
+    def set(self, about: About, subject_id: int, background: Background, member_id: int) -> None:
+        key = {"about": about.value, "subject_id": subject_id}
+        content = {"text": background.text, "papers": write_papers(background.papers)}
+        self._sql.upsert(backgrounds, list(key), **key, **content, member_id=member_id, at=self._sql.now)
+
+
+def _background() -> Select[Any]:
+    return select(backgrounds).where(
+        backgrounds.c.about == bindparam("about"), backgrounds.c.subject_id == bindparam("subject_id")
+    )
