@@ -66,6 +66,12 @@ def describe_class(
     return f"{name} · {name_voting_rights(tx, organisation, speech)}"
 
 
+def list_classes(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
+    """The classes of the community, each with its description."""
+    rows = (OrganisationRow("", kind.slug, kind.votes) for kind in tx.community.kinds)
+    return [(row.kind, describe_class(tx, row, speech)) for row in rows]
+
+
 def find_voted_for(tx: Transaction, member: rules.Member) -> rules.Organisation | None:
     """The organisation whose delegate or alternate somebody is, if it has a vote anywhere."""
     mandated = (tx.organisations.get(d.organisation_id) for d in tx.organisations.delegations_of(member.id))

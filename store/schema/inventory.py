@@ -57,7 +57,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "successions": _erased_with_member(Kept.ROLES, words="reference", codes="rank"),
     "absences": _erased_with_member(Kept.ABSENCES),
     "reads": Holding(Kept.READS, codes="subject"),
-    "organisations": Holding(words="name folded former_names", codes="kind constituency unlisted"),
+    "organisations": Holding(words="name folded former_names", codes="kind constituency unlisted class_word"),
     "tenants": Holding(codes="platform key name"),
     "installations": Holding(words="installer", codes="platform tenant app name scopes token"),
     # groups

@@ -29,11 +29,14 @@ organisations = table(
     words("constituency"),
     Column("unlisted", Choice(Unlisted)),
     Column("former_names", Text),
+    Column("class_word", Text),
     UniqueConstraint("folded"),
     CheckConstraint("votes IN (0, 1)", name="votes"),
     told=True,
 )
-"""`unlisted` is NULL for members of the community. `former_names` has one name per line."""
+"""`unlisted` is NULL for members of the community. `former_names` has one name per line.
+
+`class_word` is what its list said instead of a class, if the secretariat had to choose one for that."""
 
 members = table(
     "members",

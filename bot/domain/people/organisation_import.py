@@ -6,7 +6,9 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from difflib import SequenceMatcher
 from functools import lru_cache
+from itertools import takewhile
 
 from bot.domain import tables
 from bot.domain.community import OrganisationKind, OrganisationRow
@@ -26,6 +28,9 @@ from bot.domain.words import split_texts
 
 LARGEST = 5_000_000
 """Longest list, in characters."""
+MOST_LINES = 200_000
+_MOST_FAULTS = 500
+"""After so many, the rest of a list is not read."""
 COLUMNS = ("name", "class", "parent", "votes", "delegate", "alternate", "mail", "language")
 _HEADER = f"`{','.join(COLUMNS)}`"
 _ABOVE = 10
@@ -73,6 +78,8 @@ def read_list(
     """
     if len(text) > LARGEST:
         raise ListRefused([TOO_LARGE])
+    if max(text.count("\n"), text.count("\r")) > MOST_LINES:
+        raise ListRefused([Problem(0, phrase("more than {limit} lines", limit=MOST_LINES), TOO_LARGE.remedy)])
     table = tables.read_rows(text)
     if not table:
         begin = phrase("begin with {header}", header=_HEADER)
@@ -82,11 +89,13 @@ def read_list(
         range(min(len(table), _ABOVE)), key=lambda at: (len(_find_columns(table[at][1], called)), -at)
     )
     reading = _Reading(kinds, _TRUTH | dict(truths), languages, dict(chosen))
-    columns = reading.columns(*table[header], called)
+    body = table[header + 1 :]
+    columns = reading.columns(*table[header], called, body)
     if not reading.problems:
-        for line, cells in table[header + 1 :]:
+        for line, cells in takewhile(lambda _: reading.faults < _MOST_FAULTS, body):
             reading.take(line, columns, cells)
-        reading.settle_parents(known)
+        if reading.faults < _MOST_FAULTS:
+            reading.settle_parents(known)
     if reading.problems:
         raise ListRefused(reading.problems.values())
     return OrganisationList(tuple(row for _, row in reading.rows), tuple(reading.unread))
@@ -108,8 +117,48 @@ def _find_columns(header: Iterable[str], called: Mapping[str, str]) -> list[str]
     return [column for cell in header if (column := called.get(_fold_cell(cell)))]
 
 
+def _name_columns(header: Sequence[str], called: Mapping[str, str], body: Sequence[tables.Row]) -> list[str]:
+    """The meaning of each header, or "".
+
+    Of “Category” and “Type”, one is the class. The French “Adresse” is a street if no cell has an @.
+    """
+    names = [_fold_cell(cell) for cell in header]
+    best = next((word for word, column in called.items() if column == "class" and word in names), "")
+    columns = []
+    for at, name in enumerate(names):
+        column = called.get(name, "")
+        is_street = column == "mail" and "mail" not in name and _lacks_addresses(body, at)
+        columns.append("" if is_street or (column == "class" and name != best) else column)
+    return columns
+
+
+def _lacks_addresses(body: Iterable[tables.Row], at: int) -> bool:
+    return not any("@" in cell for _, cells in body for cell in cells[at : at + 1])
+
+
+def _find_misspelt(cell: str, missing: Mapping[str, str]) -> str | None:
+    """The missing column of which a header is a slip. “Notes” and “Region” only resemble ours."""
+    name = _fold_cell(cell)
+    for word, column in missing.items():
+        least = 0.8 if column in ("name", "class") else 0.88
+        is_other_form = name in (word, f"{word}s")
+        if (
+            abs(len(name) - len(word)) < 2
+            and not is_other_form
+            and SequenceMatcher(None, name, word).ratio() >= least
+        ):
+            return word
+    return None
+
+
+def _read_cell(cell: str) -> str:
+    """The text of a cell. A dash stands for nothing."""
+    text = tables.clean_cell(cell)
+    return "" if tables.DASH.fullmatch(text) else text
+
+
 def _fold_cell(cell: str) -> str:
-    return fold_text(tables.clean_cell(cell).replace("_", " "))
+    return fold_text(tables.clean_cell(cell).replace("_", " ").replace("'", "’"))
 
 
 def _suggest_word(word: str, among: Iterable[str]) -> Phrase:
@@ -139,6 +188,7 @@ class _Reading:
     found: dict[str, OrganisationRow] = field(default_factory=dict)
     """the first row of each organisation, by folded name"""
     unread: list[str] = field(default_factory=list)
+    faults: int = 0
 
     def note(
         self,
@@ -150,24 +200,27 @@ class _Reading:
         choices: tuple[str, ...] = (),
     ) -> None:
         """Adds a problem, or a line to the same one. Another value can be chosen for a `value`."""
+        self.faults += 1
         new = Problem(line, what, remedy, (), column, value, choices)
         before = self.problems.setdefault(repr((what, remedy)), new)
         if line not in (before.line, *before.also[-1:]):
             self.problems[repr((what, remedy))] = replace(before, also=(*before.also, line))
 
-    def columns(self, line: int, header: Sequence[str], called: Mapping[str, str]) -> list[str]:
+    def columns(
+        self, line: int, header: Sequence[str], called: Mapping[str, str], body: Sequence[tables.Row]
+    ) -> list[str]:
         """The columns in the order of the file, "" for each that is ignored."""
-        columns = [called.get(_fold_cell(cell), "") for cell in header]
+        columns = _name_columns(header, called, body)
         while columns and not clean_text(header[len(columns) - 1]):
             columns.pop()
-        missing = [word for word, column in called.items() if column not in columns]
+        missing = {word: column for word, column in called.items() if column not in columns}
         for column, cell in zip(columns, map(clean_text, header), strict=False):
             if column and columns.count(column) > 1:
                 what = phrase(
                     "{word} is one of two columns for {column}", word=quote_text(cell), column=column
                 )
                 self.note(line, what, phrase("keep one"))
-            elif cell and not column and (near := find_nearest(cell, missing)):
+            elif cell and not column and (near := _find_misspelt(cell, missing)):
                 self.note(
                     line, phrase("an unknown column {word}", word=quote_text(cell)), _ask_if_meant(near)
                 )
@@ -176,9 +229,9 @@ class _Reading:
         if "name" not in columns:
             what = phrase("no column {word}", word="`name`")
             self.note(line, what, phrase("the first line is {header}", header=_HEADER))
-        if "class" not in columns and len(self.kinds) > 1:
+        if "class" not in columns and len(self.kinds) > 1 and name_choice("class", "") not in self.chosen:
             what = phrase("no column {word}", word="`class`")
-            self.note(line, what, phrase("add it; known here: {words}", words=self._slugs()))
+            self.note(line, what, phrase("add it; known here: {words}", words=self._slugs()), "class")
         return columns
 
     def _slugs(self) -> str:
@@ -189,9 +242,8 @@ class _Reading:
             what = phrase("{cells} cells under {columns} columns", cells=len(cells), columns=len(columns))
             self.note(line, what, phrase("put a cell that holds the delimiter in quotes"))
         written = {column: cell for column, cell in zip(columns, cells, strict=False) if column}
-        given = dict.fromkeys(COLUMNS, "") | {
-            column: self._clean(column, cell) for column, cell in written.items()
-        }
+        given = {column: self._clean(column, written.get(column, "")) for column in COLUMNS}
+        class_word = _read_cell(written.get("class", ""))
         delegate, address = split_address(given["delegate"])
         row = OrganisationRow(
             given["name"],
@@ -201,6 +253,7 @@ class _Reading:
             split_address(given["alternate"])[0] or given["alternate"],
             read_address(given["mail"]) or given["mail"] or address,
             self._language(line, given["language"]),
+            class_word if class_word != given["class"] else "",
         )
         for what, remedy in (*_find_unsafe(written), *_find_faults(row)):
             self.note(line, what, remedy)
@@ -213,11 +266,11 @@ class _Reading:
             self.note(line, what, phrase("keep one line for each organisation"))
 
     def _clean(self, column: str, cell: str) -> str:
-        """The text of a cell, or what was chosen instead. A dash stands for nothing."""
-        text = tables.clean_cell(cell)
-        if self.chosen and (chosen := self.chosen.get(name_choice(column, text))):
-            return chosen
-        return "" if tables.DASH.fullmatch(text) else text
+        """The text of a cell, or what was chosen instead. A class of the community is never replaced."""
+        text = _read_cell(cell)
+        if not self.chosen or (column == "class" and find_kind(self.kinds, text)):
+            return text
+        return self.chosen.get(name_choice(column, text), text)
 
     def _language(self, line: int, cell: str) -> str:
         """The code of a language that is given by its code or its name: “fr-FR”, “French”."""
@@ -257,7 +310,7 @@ class _Reading:
             fold_text(row.name): row.name for _, row in self.rows
         }
         alphabet = sorted(names)
-        for index, (line, row) in enumerate(self.rows):
+        for index, (line, row) in enumerate(takewhile(lambda _: self.faults < _MOST_FAULTS, self.rows)):
             parent = names.get(fold_text(row.parent))
             if parent and row.parent:
                 self.rows[index] = line, replace(row, parent=parent)

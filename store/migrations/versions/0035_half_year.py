@@ -26,6 +26,7 @@ def upgrade() -> None:
 def _add_joining() -> None:
     op.add_column("organisations", sa.Column("unlisted", sa.Text, nullable=True))
     op.add_column("organisations", sa.Column("former_names", sa.Text, nullable=True))
+    op.add_column("organisations", sa.Column("class_word", sa.Text, nullable=True))
     op.create_table(
         "wishes",
         sa.Column("id", big, primary_key=True),

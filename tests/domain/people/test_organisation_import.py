@@ -439,3 +439,26 @@ def test_the_list_to_fill_in_can_be_loaded_as_it_is() -> None:
 
     assert [row.kind for row in rows] == [kind.slug for kind in COMMUNITY.kinds]
     assert rows[0].delegate == "Ana Reyes"
+
+
+@pytest.mark.parametrize(
+    "column",
+    ["Region", "Notes", "Address", "Adresse", "Date", "Partner", "Status", "Mailing address", "Languages",
+     "Phone", "Website", "Contact", "Alternative", "Country", "Title", "Category", "Acronym", "Main office"],
+)  # fmt: skip
+def test_an_ordinary_column_is_left_out_and_named(column: str) -> None:
+    listed = organisation_import.read_list(f"name,class,{column}\nHeron,ngo,Sahel", COMMUNITY.kinds, NAMES)
+
+    assert (listed.rows, listed.unread) == ((OrganisationRow("Heron", "ngo", votes=True),), (column,))
+
+
+@pytest.mark.parametrize(
+    "column", ["Organization Type", "Type of organisation", "Type d'organisation", "org_type"]
+)
+def test_the_type_of_an_organisation_is_its_class(column: str) -> None:
+    assert rows("Heron,private", header=f"Organization,{column}")[0].kind == "private"
+
+
+def test_a_long_list_of_wrong_lines_is_not_read_to_its_end() -> None:
+    assert len(problems(*(f"Heron {number},class {number}" for number in range(5000)))) == 500
+    assert said(problems(*["x"] * 200_001)[0].what) == "more than 200000 lines"
