@@ -118,3 +118,9 @@ prompts:
   minutes:
     about: minutes
     at: [opening]
+  call-due:
+    about: call
+    before: [1 day]
+  call-over:
+    about: call-over
+    at: [opening]

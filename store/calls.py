@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import asdict, replace
 from datetime import datetime
 from functools import partial
 
 from sqlalchemy import ColumnElement, select
 
 from bot.domain.groups.calls import Call
+from bot.domain.meetings.archive import PieceKind
+from store.archive import Archive
 from store.engine.queries import read_row
 from store.engine.subject import Subject
 from store.schema.groups import call_presences, calls
@@ -42,7 +45,13 @@ class Calls(Subject):
             changed_at=now,
             revision=0,
         )
-        return read_row(Call, row)
+        return self._store_in_archive(read_row(Call, row))
+
+    def change(self, call: Call) -> Call:
+        """Stores the times, link and topic of a call, or that it is cancelled, as its next revision."""
+        changed = replace(call, revision=call.revision + 1, changed_at=self._sql.now)
+        self._sql.update(calls, call.id, **asdict(changed))
+        return self._store_in_archive(changed)
 
     def get(self, call_id: int) -> Call | None:
         return next(iter(self._read(calls.c.id == call_id)), None)
@@ -60,10 +69,24 @@ class Calls(Subject):
         ended = calls.c.ends_at > since, calls.c.ends_at <= self._sql.now
         return self._read(calls.c.group_id == group_id, *ended, _TAKES_PLACE)
 
+    def list_recent(self, group_ids: Collection[int], since: datetime) -> Sequence[Call]:
+        """The calls of these groups that end after an instant, also cancelled ones."""
+        return self._read(calls.c.group_id.in_(group_ids), calls.c.ends_at > since)
+
+    def add_presence(self, call_id: int, member_id: int, organisation_id: int) -> None:
+        """Stores that a member is in a call. Repeating this changes nothing."""
+        if member_id not in self.list_present(call_id):
+            presence = {"call_id": call_id, "member_id": member_id, "organisation_id": organisation_id}
+            self._sql.insert(call_presences, **presence, at=self._sql.now)
+
     def list_present(self, call_id: int) -> Sequence[int]:
-        """The members who have said that they are there."""
         present = select(call_presences.c.member_id).where(call_presences.c.call_id == call_id)
         return self._sql.execute(present.distinct().order_by(call_presences.c.member_id)).scalars().all()
+
+    def _store_in_archive(self, call: Call) -> Call:
+        words = f"call {call.topic}"  # the archive keeps nothing without words
+        Archive(self._sql).add_or_update(PieceKind.CALL, call.id, words, call.starts_at, call.group_id)
+        return call
 
     def _read(self, *conditions: ColumnElement[bool]) -> list[Call]:
         query = select(calls).where(*conditions).order_by(calls.c.starts_at, calls.c.id)

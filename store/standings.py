@@ -7,13 +7,13 @@ from dataclasses import asdict
 from datetime import datetime
 from functools import partial
 
-from sqlalchemy import delete, select, true, update
+from sqlalchemy import delete, func, select, true, update
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.standing import Absence, Act, Deed, StandingStep
 from store.engine.queries import read_row
 from store.engine.subject import Subject
-from store.schema.groups import absences, memberships, standing_steps, updates
+from store.schema.groups import absences, call_presences, calls, memberships, standing_steps, updates
 from store.schema.votes import ballots, votes
 
 
@@ -21,11 +21,12 @@ class Standings(Subject):
     """Activity and standing of organisations, and absences of their people."""
 
     def list_acts(self, group_id: int, since: datetime, units: Collection[str] = ()) -> Sequence[Act]:
-        """Ballots and updates in a group from `since` on, oldest first, without withdrawn ones.
+        """Ballots, updates and calls in a group from `since` on, oldest first, without withdrawn ones.
 
         With `units`, it returns only theirs.
         """
-        acts = (*self._updates(group_id, since, units), *self._ballots(group_id, since, units))
+        readers = (self._updates, self._ballots, self._calls)
+        acts = (act for read in readers for act in read(group_id, since, units))
         return sorted(acts, key=lambda act: act.at)
 
     def _updates(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
@@ -39,6 +40,18 @@ class Standings(Subject):
             )
         )
         return [Act(f"o{row.organisation_id}", Deed.UPDATE, row.posted_at) for row in rows]
+
+    def _calls(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
+        """One act for each call of an organisation, however many of its people were there."""
+        present = call_presences.c
+        rows = self._sql.execute(
+            select(present.organisation_id, func.min(present.at).label("at"))
+            .join(calls)
+            .where(calls.c.group_id == group_id, present.at >= since, calls.c.cancelled_at.is_(None))
+            .group_by(present.call_id, present.organisation_id)
+        )
+        acts = (Act(f"o{row.organisation_id}", Deed.CALL, row.at) for row in rows)
+        return [act for act in acts if not units or act.unit in units]
 
     def _ballots(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
         rows = self._sql.execute(

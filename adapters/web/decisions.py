@@ -41,6 +41,7 @@ _KINDS = {
     PieceKind.DECISION: marked("Decisions of the room"),
     PieceKind.OUTPUT: marked("Outputs"),
     PieceKind.UPDATE: marked("Updates"),
+    PieceKind.CALL: marked("Calls"),
 }
 
 

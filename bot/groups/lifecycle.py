@@ -18,6 +18,7 @@ from bot.domain.votes.steps import is_final
 from bot.domain.votes.votes import Result, Vote
 from bot.facts.groups import find_group_life, list_last_representatives
 from bot.facts.prompts import PromptKind, list_secretary_ids, tell
+from bot.groups.calls import refresh_call
 from bot.groups.prompts import COME_TO, NOT_REPRESENTED, REST
 from bot.groups.standing import settle_standings, warn_organisations
 from bot.ports import Transaction
@@ -124,6 +125,7 @@ def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
 
 
 GROUP_TIMERS: Steps = {
+    TimerKind.CALL_STEP: lambda due: refresh_call(due.tx, due.subject_id),
     TimerKind.GROUP_LIFE: lambda due: advance_group(due.tx, due.subject_id),
     TimerKind.STANDING_WARN: lambda due: warn_organisations(due.tx, due.subject_id),
     TimerKind.STANDING_SETTLE: lambda due: settle_standings(due.tx, due.subject_id),

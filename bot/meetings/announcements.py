@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 
+from bot.domain.calendar import Event
 from bot.domain.community import PromptRule
 from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
@@ -82,7 +83,7 @@ def _explain_delegate(tx: Transaction, _: Prompt, member: Member, speech: Speech
     return speech.text("You get this because you speak for {organisation}.", organisation=name)
 
 
-def _list_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[feeds.Event]:
+def _list_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
     return feeds.list_events(tx, read_meeting(tx, prompt.subject_id), speech, url, link=True)
 
 

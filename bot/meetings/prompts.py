@@ -72,11 +72,19 @@ ACTION_DUE = Planned(
     ),
 )
 
-MEETING_MOVED = PromptKind("meeting-moved", meetings.render_moved, waits=True)
-MEETING_DROPPED = PromptKind("meeting-dropped", meetings.render_dropped, waits=True)
+MEETING_MOVED = PromptKind(
+    "meeting-moved", meetings.render_moved, waits=True, calendar=changes.list_moved_events
+)
+MEETING_DROPPED = PromptKind(
+    "meeting-dropped", meetings.render_dropped, waits=True, calendar=changes.list_meeting_events
+)
 SIGNED_OFF = PromptKind("signed-off", meetings.render_signed_off)
-SESSION_CHANGED = PromptKind("session-changed", linked=changes.render_session_change, waits=True)
-LINK_CHANGED = PromptKind("link-changed", changes.render_new_link, waits=True)
+SESSION_CHANGED = PromptKind(
+    "session-changed", linked=changes.render_session_change, waits=True, calendar=changes.list_session_events
+)
+LINK_CHANGED = PromptKind(
+    "link-changed", changes.render_new_link, waits=True, calendar=changes.list_meeting_events
+)
 OPEN_AT_MOVE = PromptKind("open-at-move", meetings.render_open_at_move)
 
 NOTE = PromptKind("note", notes.render_next_step)

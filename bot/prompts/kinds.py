@@ -15,6 +15,7 @@ from bot.facts.meetings import is_asked_for
 from bot.facts.parts import render_part
 from bot.facts.people import find_open_duties
 from bot.facts.prompts import Planned, PromptKind
+from bot.groups import calls
 from bot.groups import prompts as groups
 from bot.meetings import announcements
 from bot.meetings import prompts as meetings
@@ -27,7 +28,7 @@ from bot.votes import prompts as votes
 
 KINDS: Mapping[str, PromptKind] = {
     kind.name: kind
-    for subject in (votes, groups, meetings, announcements, elections, people)
+    for subject in (votes, groups, calls, meetings, announcements, elections, people)
     for kind in subject.KINDS
 }
 """All kinds, by their names in the database."""

@@ -113,6 +113,7 @@ def describe_event(tx: Transaction, call: Call, url: str) -> Mapping[str, object
         return None
     if news is News.ENDORSED and not ((vote := tx.votes.get(number)) and gives_endorsement(vote)):
         return None
-    read = "meetings" if about == "note" else "results"
+    read = {"note": "meetings", "vote": "results"}.get(about, f"{about}s")
     data = {"id": number, "url": f"{url}/{about}s/{number}", "api_url": f"{url}/api/v1/{read}/{number}"}
-    return {**happened, "type": f"{about}.{news}", "data": data}
+    kind = f"{about}.{news}" if about == "vote" else entry.kind.replace("-", ".")
+    return {**happened, "type": kind, "data": data}

@@ -11,6 +11,7 @@ from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
 from bot.domain.groups import groups as group_rules
+from bot.domain.groups.calls import Call
 from bot.domain.meetings import meetings as meeting_rules
 from bot.domain.meetings.agenda import Entry
 from bot.domain.profiles import Body
@@ -124,6 +125,19 @@ def describe_meeting(reader: Reader, found: meeting_rules.Meeting) -> shapes.Mee
         online_url=(found.link or None) if reader.is_member else None,
         note_url=f"{reader.url}/notes/{found.id}" if note and note.number else None,
         url=f"{reader.url}/meetings/{found.id}",
+    )
+
+
+def describe_call(reader: Reader, call: Call) -> shapes.Call:
+    return shapes.Call(
+        id=call.id,
+        group=reader.tx.groups.get(call.group_id).slug,
+        topic=call.topic,
+        cancelled=call.cancelled_at is not None,
+        starts_at=call.starts_at,
+        ends_at=call.ends_at,
+        online_url=call.link or None,
+        url=f"{reader.url}/calls/{call.id}",
     )
 
 

@@ -113,8 +113,9 @@ def _pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[Piece
         raise Wrong("group", "there is no group with this id")
     groups = [every[params.group]] if params.group is not None else list(every.values())
     if not reader.is_member:
-        groups, kinds = [one for one in groups if one.kind is GroupKind.PLENARY], (PieceKind.VOTE,)
-    if not groups:
+        groups = [one for one in groups if one.kind is GroupKind.PLENARY]
+        kinds = tuple(kind for kind in kinds if kind is PieceKind.VOTE)
+    if not (groups and kinds):
         return Found([])
     room = (NO_GROUP,) if any(one.kind is GroupKind.PLENARY for one in groups) else ()
     wanted = Wanted(kinds=kinds, groups=(*(one.id for one in groups), *room), since=params.since)
@@ -175,6 +176,15 @@ def _result(reader: Reader, key: str) -> shapes.Result | None:
     return content.describe_result(reader, vote) if vote else None
 
 
+def _calls(reader: Reader, params: Narrowing) -> Found[shapes.Call]:
+    return _read(reader, params, lambda _, piece: _call(reader, str(piece.number)), PieceKind.CALL)
+
+
+def _call(reader: Reader, key: str) -> shapes.Call | None:
+    call = reader.tx.calls.get(_number(key))
+    return content.describe_call(reader, call) if call and reader.is_member else None
+
+
 RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource("groups", "Groups, with their mandates.", shapes.Group, shapes.Groups, Paging, _groups, _group),
     Resource(
@@ -191,5 +201,10 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
         "results",
         "Votes with their figures, the newest first.",
         shapes.Result, shapes.Results, Narrowing, _results, _result,
+    ),
+    Resource(
+        "calls",
+        "Calls of groups, the latest first. Only for members.",
+        shapes.Call, shapes.Calls, Narrowing, _calls, _call,
     ),
 )  # fmt: skip

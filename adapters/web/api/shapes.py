@@ -85,6 +85,19 @@ class Meeting(Shape):
     url: str
 
 
+class Call(Shape):
+    """A call of a group."""
+
+    id: int
+    group: str = Field(description="The `id` of a group.")
+    topic: str
+    cancelled: bool
+    starts_at: Instant
+    ends_at: Instant
+    online_url: str | None = Field(description="The link to join.")
+    url: str
+
+
 class Decision(Weighed):
     """A decision, by a vote that has ended or in the room of a meeting."""
 
@@ -159,6 +172,10 @@ class Groups(Page[Group]):
 
 class Meetings(Page[Meeting]):
     """A part of the meetings."""
+
+
+class Calls(Page[Call]):
+    """A part of the calls."""
 
 
 class Decisions(Page[Decision]):

@@ -32,6 +32,7 @@ class Deed(StrEnum):
     UPDATE = "update"
     BALLOT = "ballot"
     ATTENDANCE = "attendance"
+    CALL = "call"
 
 
 @dataclass(frozen=True, slots=True)

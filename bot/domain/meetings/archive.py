@@ -31,6 +31,7 @@ class PieceKind(StrEnum):
     """of a meeting, without a vote"""
     OUTPUT = "output"
     UPDATE = "update"
+    CALL = "call"
 
 
 DECIDED = (PieceKind.VOTE, PieceKind.DECISION)

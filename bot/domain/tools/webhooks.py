@@ -24,6 +24,7 @@ class News(StrEnum):
     CLOSED = "closed"
     ENDORSED = "endorsed"
     PUBLISHED = "published"
+    CALLS = "calls"
 
 
 TRIED = "webhook-tried"
@@ -33,6 +34,7 @@ KINDS: Mapping[str, News | None] = {
     "vote-closed": News.CLOSED,
     "vote-certified": News.ENDORSED,
     "note-published": News.PUBLISHED,
+    **dict.fromkeys(("call-planned", "call-changed", "call-cancelled"), News.CALLS),
     TRIED: None,
 }
 

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
 
+from bot.domain.groups.calls import Call
 from bot.domain.groups.publications import Output, Update
 from bot.domain.meetings.agenda import Entry
 from bot.domain.meetings.archive import (
@@ -23,7 +24,7 @@ from bot.domain.texts import LIMIT
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
-from bot.groups.cards import updates
+from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
@@ -76,6 +77,8 @@ def hits(
                 yield _describe_output(tx, piece, output, speech, url, asked)
             case PieceKind.UPDATE if (update := tx.updates.get(piece.number)) and not update.withdrawn_at:
                 yield _describe_update(tx, piece, update, speech, asked)
+            case PieceKind.CALL if call := tx.calls.get(piece.number):
+                yield _describe_call(tx, piece, call, speech, asked)
 
 
 def card(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Card | None:
@@ -87,6 +90,8 @@ def card(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Card | None
             return speech.card(output.title, *endorsements.output_lines(tx, output, speech, url))
         case PieceKind.UPDATE if update := tx.updates.get(piece.number):
             return updates.render_update(tx, update, speech, url)
+        case PieceKind.CALL if call := tx.calls.get(piece.number):
+            return calls.render_call(tx, call, speech)
         case _:
             return None
 
@@ -169,3 +174,10 @@ def _describe_update(
         called = speech.words("Report {number}", number=update.id)
     says = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", asked, EXCERPT)
     return Hit(piece, called, group, update.posted_at, says, endorsements.not_endorsed(speech).spans)
+
+
+def _describe_call(tx: Transaction, piece: Piece, call: Call, speech: Speech, asked: Collection[Term]) -> Hit:
+    group = tx.groups.get(call.group_id).name_in(speech.language)
+    says = _mark_matches(call.topic or calls.name_call(tx, call, speech), asked)
+    state = speech.say("This call is cancelled.") if call.cancelled_at else ()
+    return Hit(piece, speech.words("Call {number}", number=call.id), group, call.starts_at, says, state)

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from bot.domain.calendar import Event
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import find_session_number, read_meeting
+from bot.meetings.cards.feeds import list_events
 from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -64,3 +66,17 @@ def render_new_link(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) 
         speech.text("Join online: {link}", link=Link(meeting.link, meeting.link)),
         speech.button("See the meeting", "meeting", str(meeting.id)),
     )
+
+
+def list_session_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
+    session = tx.meetings.session(prompt.subject_id)
+    return list_events(tx, read_meeting(tx, session.meeting_id), speech, url, link=True) if session else []
+
+
+def list_moved_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
+    meeting = read_meeting(tx, tx.meetings.get_move(prompt.subject_id).meeting_id)
+    return list_events(tx, meeting, speech, url, link=True)
+
+
+def list_meeting_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
+    return list_events(tx, read_meeting(tx, prompt.subject_id), speech, url, link=True)

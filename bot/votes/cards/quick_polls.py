@@ -35,7 +35,23 @@ def card(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = 
         body.append(views.Chart("", tuple(zip(_labels(poll), counts, strict=True)), speech.language))
     if poll.is_open(tx.now):
         body.append(_foot(tx, poll, len(answers), speech))
-    return speech.card(split_link(poll.question)[0], *body)
+    return speech.card(split_link(poll.question)[0], *body, *_offer_call(tx, poll, counts, speech))
+
+
+def _offer_call(
+    tx: Transaction, poll: QuickPoll, counts: Sequence[int], speech: Speech
+) -> list[views.Button]:
+    """After a poll for a date, a button for each date that has won and is not past."""
+    if not poll.dates or poll.is_open(tx.now):
+        return []
+    group = [] if poll.group_id is None else [tx.groups.get(poll.group_id).slug]
+    rows = zip(_labels(poll), map(datetime.fromisoformat, poll.options), counts, strict=True)
+    best = {letter: at for letter, at, count in rows if 0 < count == max(counts) and at > tx.now}
+    label = speech.words("Plan the call")
+    return [
+        views.Button(f"{label} ({letter})" if len(best) > 1 else label, "call", (*group, f"{at:%F %R} UTC"))
+        for letter, at in best.items()
+    ][:MOST_BUTTONS]
 
 
 def list_people(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Card:

@@ -1,0 +1,128 @@
+"""Who hears of a group's call, and when its messages change."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+from bot.commands.context import Context
+from bot.domain.groups.calls import EARLY, Call
+from bot.domain.groups.groups import LEADING
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import EVER, Matter, Prompt
+from bot.facts.groups import list_without_channel
+from bot.facts.prompts import Planned, PromptKind, Recipient, renew_requests, replan_prompts, tell
+from bot.groups.cards import calls as cards
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.ports.outgoing import TimerKind
+from bot.views import Text
+
+FRESH = timedelta(days=2)
+"""A message about a call so shortly before it replaces the reminder."""
+FOLLOWED_UP_WITHIN = timedelta(days=4)
+
+
+def announce_call(ctx: Context, call: Call, before: Call | None = None) -> None:
+    """Shows a new or changed call in the group's channels, and tells its people."""
+    tx, key = ctx.tx, f"call:{call.id}"
+    for conversation in () if call.cancelled_at else tx.people.followers(call.group_id):
+        tx.slots.show(key, conversation.id)
+    for step, at in (("live", call.starts_at - EARLY), ("over", call.ends_at)):
+        tx.timers.set(f"{key}:{call.revision}:{step}", TimerKind.CALL_STEP, call.id, at)
+    was, readers = before.starts_at.isoformat() if before else "", _list_told(tx, call) - {ctx.member.id}
+    deadline = min(call.starts_at, (before or call).starts_at)
+    tell(tx, f"{key}:{call.revision}", CALL_NEWS, call.id, readers, was, deadline)
+    refresh_call(tx, call.id)
+
+
+def refresh_call(tx: Transaction, call_id: int) -> None:
+    tx.slots.touch(f"call:{call_id}")
+    for kind in (CALL_NEWS, CALL):
+        renew_requests(tx, kind, call_id)
+    replan_prompts(tx)
+
+
+def _list_people(tx: Transaction, call: Call) -> set[int]:
+    return {membership.member_id for membership in tx.groups.memberships(call.group_id)}
+
+
+def _list_told(tx: Transaction, call: Call) -> set[int]:
+    """A channel shows a new call. An edit there notifies nobody, so everybody hears of a change."""
+    people = _list_people(tx, call)
+    return people if call.revision else list_without_channel(tx, call.group_id, people)
+
+
+def _list_coming(tx: Transaction) -> Iterator[Matter]:
+    for call in tx.calls.list_coming([group.id for group in tx.groups.all()]):
+        if call.starts_at > tx.now:
+            yield Matter(call.id, EVER, call.starts_at)
+
+
+def _list_reminded(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+    if call := tx.calls.get(matter.subject_id):
+        people = _list_people(tx, call)
+        if call.starts_at - call.changed_at < FRESH:
+            people -= _list_told(tx, call)
+        tx.read_people(people)
+        members = map(tx.people.member, sorted(people))
+        yield from (Recipient(member) for member in members if not member.find_absence_end(tx.now))
+
+
+def _list_ending(tx: Transaction) -> Iterator[Matter]:
+    for group in tx.groups.all():
+        for call in tx.calls.list_held(group.id, tx.now - FOLLOWED_UP_WITHIN):
+            yield Matter(call.id, call.ends_at, call.ends_at + FOLLOWED_UP_WITHIN)
+
+
+def _list_leads(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+    """The leads, unless one of them has posted an update since the call began and planned the next."""
+    if call := tx.calls.get(matter.subject_id):
+        leads = {m.member_id for m in tx.groups.list_officers(call.group_id) if m.role in LEADING}
+        authors = {update.member_id for update in tx.updates.since(call.starts_at, [call.group_id])}
+        if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
+            yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
+
+
+def _name_topic(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+    call = tx.calls.get(prompt.subject_id)
+    return cards.name_call(tx, call, speech) if call else speech.words("A notice")
+
+
+def _explain(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+    return speech.text("You are in the group of this call: {name}.", name=_name_topic(tx, prompt, speech))
+
+
+CALL_NEWS = PromptKind(
+    "call-news",
+    cards.render_news,
+    answered=cards.render_outcome,
+    topic=_name_topic,
+    waits=True,
+    why=_explain,
+    calendar=cards.list_events,
+)
+CALL = Planned(
+    "call",
+    cards.render_reminder,
+    answered=cards.render_outcome,
+    topic=_name_topic,
+    matters=_list_coming,
+    asked=_list_reminded,
+    whom="members",
+    calendar=cards.list_events,
+    why=_explain,
+    news=True,
+)
+CALL_OVER = Planned(
+    "call-over",
+    cards.render_follow_up,
+    topic=_name_topic,
+    matters=_list_ending,
+    asked=_list_leads,
+    whom="leads",
+    why=_explain,
+    begins=True,
+    news=True,
+)
+KINDS = (CALL_NEWS, CALL, CALL_OVER)
