@@ -27,6 +27,7 @@ from adapters.web.app import WebApp
 from adapters.webhooks import Webhooks
 from bot.domain.community import FileRefused
 from bot.facts.prompts import replan_prompts
+from bot.groups.joining import represent_leads
 from bot.meetings.calendar import plan_calendar
 from bot.people import founding
 from bot.people import identities as introducing
@@ -196,6 +197,8 @@ def _set_up_community(tx: Transaction, settings: Settings, words: Speeches, url:
     plan_calendar(tx, calendar.list_occurrences)
     replan_prompts(tx)
     introducing.rename_ids(tx, words)
+    for group in tx.groups.all():  # earlier versions named leads without their organisations
+        represent_leads(tx, group)
     for member in founding.name_secretaries(tx, settings.secretary_keys(), words):
         if member.mail:
             how = "the address" if settings.mail_server else "a code from “plenary invite-secretary”"

@@ -27,11 +27,13 @@ from adapters.web import (
     decisions,
     desk,
     events,
+    group_list,
     groups,
     home,
     meetings,
     notes,
     own_data,
+    people,
     record,
     screen,
     starting,
@@ -126,9 +128,9 @@ async def _page(site: Site, request: HttpRequest, status: int, reference: str) -
 
 
 PAGES: tuple[Callable[[Site], Sequence[BaseRoute]], ...] = (
-    api.routes, chat.routes, decisions.routes, desk.routes, groups.routes,
+    api.routes, chat.routes, decisions.routes, desk.routes, group_list.routes, groups.routes,
     home.routes, installer.privacy_routes, meetings.routes, notes.feeds_routes,
-    notes.routes, own_data.routes, record.routes, signing.letters_routes,
+    notes.routes, own_data.routes, people.routes, record.routes, signing.letters_routes,
     signing.routes, signing.welcome_routes, starting.routes, votes.routes,
     briefing.routes, screen.routes,
 )  # fmt: skip

@@ -18,8 +18,10 @@ from adapters.web.starting import asker_of
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.facts.parts import render_part
+from bot.facts.people import find_claim
 from bot.facts.prompts import REWRITTEN
 from bot.facts.votes import list_group_polls
+from bot.groups.cards.joining import render_waiting
 from bot.meetings.cards import meetings
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -85,8 +87,12 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
     units = {panel["unit"] for panel in waiting}
     heading = speech.count("{count} thing to do", "{count} things to do", number)
     asker, most_results = asker_of(tx, visit), 1 if number else MOST_RESULTS
+    claim = None if visit.sees else find_claim(tx, member)
+    awaited = render_waiting(tx, claim, speech) if claim else None
+    calm = awaited.title if awaited else speech.words("Nothing to do")
     return {
-        "heading": plain(heading) if number else speech.words("Nothing to do"),
+        "heading": plain(heading) if number else calm,
+        "awaited": awaited,
         "unit": units.pop() if len(units) == 1 else (),
         "waiting": waiting[:room],
         "folded": waiting[room:],
@@ -97,7 +103,7 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
         "meeting": render_part(lambda: _meeting(tx, member, visit, duties, busy=number > 0), None),
         "starts": may_start(asker),
         "asks": bool(list_askable_groups(tx, asker)),
-        "more": _more(visit, duties, several=len(waiting) > 1),
+        "more": () if awaited else _more(visit, duties, several=len(waiting) > 1),
         "shown": page_fingerprint((panel["number"] for panel in open_votes), newest_message(tx, member)),
         "typed": (*(panel["typed"] for panel in open_votes[:1]), speech.name("verb", "help")),
     }

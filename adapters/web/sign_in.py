@@ -18,15 +18,15 @@ from adapters.web.session import Session
 from adapters.web.site import LANGUAGE_COOKIE, Content, Site, Visit, own_path
 from bot.domain.groups.groups import can_be_joined
 from bot.domain.people.mail import read_address
-from bot.domain.people.people import Member, Rank
-from bot.facts.people import list_waiting_votes
+from bot.facts.people import describe_affiliation, list_waiting_votes
 from bot.facts.prompts import list_secretary_ids
+from bot.groups.cards.joining import find_purpose
+from bot.home.cards.start import explain_plenary
 from bot.people.commands.accounts import sign_in
 from bot.people.commands.mail import send_sign_in_link
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.requests import Args, Hints, Request
-from bot.views import Spans, Strong
 
 _GROUP = "group-"
 
@@ -58,17 +58,12 @@ def build_welcome(tx: Transaction, visit: Visit) -> Content:
     mine = {membership.group_id for membership in tx.groups.of_member(visit.member.id)}
     groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in mine)
     return {
-        "who": _who(tx, visit.member, visit),
-        "groups": [(group.slug, group.name_in(visit.speech.language)) for group in groups],
+        "about": explain_plenary(tx, visit.speech).spans,
+        "who": describe_affiliation(tx, visit.member, visit.speech) if visit.member.organisation_id else (),
+        "groups": [
+            (g.slug, g.name_in(visit.speech.language), find_purpose(tx, g, visit.speech)) for g in groups
+        ],
     }
-
-
-def _who(tx: Transaction, member: Member, visit: Visit) -> Spans:
-    for held in tx.organisations.delegations_of(member.id):
-        if held.rank is Rank.DELEGATE and held.group_id is None:
-            name = tx.organisations.get(held.organisation_id).name
-            return visit.speech.say("You vote for {organisation}.", organisation=Strong(name))
-    return visit.speech.say("You work for {organisation}.", organisation=Strong(visit.organisation))
 
 
 LONGEST_CODE = 100
@@ -168,7 +163,7 @@ def _find_first_page(tx: Transaction, token: str) -> str:
     member = tx.people.member(known.member_id)
     if member.organisation_id is not None and not tx.groups.of_member(member.id):
         return "" if list_waiting_votes(tx, member) else "/welcome"
-    return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.by_id() else ""
+    return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.all() else ""
 
 
 async def _change_language(site: Site, visit: Visit, language: str, page: str) -> Response:

@@ -18,7 +18,7 @@ from bot.domain.prompts.prompts import FRIDAY, SATURDAY, SUNDAY, THURSDAY, weeke
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.when import instant, write_moment, zone_called
-from bot.facts.people import name_account
+from bot.facts.people import name_account, name_voting_rights
 from bot.facts.prompts import replan_prompts
 from bot.people.cards import delegates
 from bot.phrases import marked
@@ -51,10 +51,16 @@ def me(ctx: Context) -> Reply:
         f"{unit.name} ({ctx.speech.name('rank', d.rank.value)})"
         for d in ctx.tx.organisations.delegations_of(member.id)
         if (unit := ctx.tx.organisations.get(d.organisation_id)).parent_id is None
+        and ctx.tx.community.has_group_vote(unit)
     )
     pairs: tuple[tuple[str, Spans], ...] = (
         (ctx.speech.words("You"), (Strong(member.name),)),
-        (ctx.speech.words("Organisation"), (own.name if own else ctx.speech.words("not confirmed yet"),)),
+        (
+            ctx.speech.words("Organisation"),
+            (own.name, " · ", name_voting_rights(ctx.tx, own, ctx.speech))
+            if own
+            else (ctx.speech.words("not confirmed yet"),),
+        ),
         (ctx.speech.words("You vote for"), (votes_for or "—",)),
         (ctx.speech.words("Groups"), (groups or "—",)),
         (ctx.speech.words("Language"), (ctx.speech.name("language", member.language),)),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import timedelta
 
-from bot.commands.access import build_refusal
+from bot.commands.access import build_refusal, build_unconfirmed_refusal
 from bot.commands.context import Command, Context, Param, Takes
 from bot.commands.forms import name_form
 from bot.commands.params import EVERYTHING
@@ -15,6 +15,7 @@ from bot.domain.people.people import Rank
 from bot.domain.policy import ANYTHING, Action, Target, is_allowed
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import Prompt, Stage
+from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.prompts import REWRITTEN
@@ -27,6 +28,7 @@ from bot.requests import Reply
 from bot.views import Element, Spans, Strong, Style, Text, plain
 from bot.votes.cards import consensus
 from bot.votes.cards.rule_words import voting_for_words
+from bot.votes.commands.ballots import refuse_class
 from bot.votes.lookup import find_visible_vote
 
 router = Router()
@@ -179,12 +181,18 @@ def _explain_voter(ctx: Context, vote: Vote, unit: Unit, rank: Rank) -> Text:
     )
 
 
+def _explain(ctx: Context, refusal: Refusal) -> Text:
+    return ctx.speech.paragraph(*ctx.speech.phrase(refusal.phrase), style=Style.NOTICE)
+
+
 def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
     if ctx.member.organisation_id is None:
-        return [ctx.speech.text("I do not know yet who you work for.", Style.NOTICE)]
+        return [_explain(ctx, build_unconfirmed_refusal(ctx.tx, ctx.member.id))]
+    unit = find_voting_unit(ctx.tx, ctx.member.organisation_id)
+    if unit.id not in vote.rule.units and (refusal := refuse_class(ctx.tx, vote, ctx.own_organisation())):
+        return [_explain(ctx, refusal)]
     if vote.rule.personal:
         return [ctx.speech.text("You are not in vote {number}.", number=vote.id)]
-    unit = find_voting_unit(ctx.tx, ctx.member.organisation_id)
     if unit.id not in vote.rule.units:
         return [
             ctx.speech.text("{organisation} is not in vote {number}.", organisation=unit.name, number=vote.id)

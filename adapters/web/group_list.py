@@ -1,0 +1,58 @@
+"""The page that lists the groups. Visitors see no names, votes and updates."""
+
+from __future__ import annotations
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.web.site import Content, Site, Visit
+from bot.domain.community import GroupKind
+from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, can_be_joined, represented_organisations
+from bot.elections.cards.elections import render_seats
+from bot.facts.groups import find_lead
+from bot.groups.cards.joining import find_purpose
+from bot.ports import Transaction
+from bot.views import plain
+
+
+def routes(site: Site) -> list[Route]:
+    async def groups(_: HttpRequest, visit: Visit) -> Response:
+        return await site.show(visit, "groups.html", lambda tx: list_groups(tx, visit))
+
+    return [Route("/groups", site.for_members(groups, visitors=True))]
+
+
+def list_groups(tx: Transaction, visit: Visit) -> list[Content]:
+    """Lists working groups first, then those that only share updates, and bodies with seats."""
+    groups = sorted(tx.groups.all(), key=lambda group: group.kind is not GroupKind.WORKING)
+    described = ((group, _describe_group(tx, group, visit)) for group in groups)
+    shown = JOINABLE if visit.sees else {GroupKind.WORKING}
+    return [content for group, content in described if group.kind in shown or content["seats"]]
+
+
+def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
+    speech, memberships = visit.speech, tx.groups.memberships(group.id)
+    units = len(represented_organisations(memberships))
+    votes = len(tx.votes.open_in(group.id)) if visit.sees else 0
+    is_own = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
+    is_wished = visit.member is not None and group.id in tx.groups.list_wishes(visit.member.id)
+    lead, call = (find_lead(tx, group), tx.calls.get_next(group.id)) if visit.sees else (None, None)
+    facts = (
+        speech.count("{count} organisation", "{count} organisations", units) if units else (),
+        speech.count("{count} open vote", "{count} open votes", votes) if votes else (),
+    )
+    return {
+        "slug": group.slug,
+        "has_page": group.kind is GroupKind.WORKING,
+        "name": group.title_in(speech.language),
+        "purpose": find_purpose(tx, group, speech),
+        "facts": " · ".join(plain(fact) for fact in facts if fact),
+        "state": "" if group.state in ACTIVE_STATES else speech.name("group state", group.state.value),
+        "lead": lead.name if lead else "",
+        "call": speech.say("Next call: {at}.", at=call.starts_at) if call else (),
+        "is_own": is_own,
+        "is_wished": is_wished,
+        "can_join": visit.member is not None and can_be_joined(group) and not (is_own or is_wished),
+        "seats": render_seats(tx, group, speech, persons=visit.sees),
+    }
