@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
 
+from bot.domain.calendar import Event
 from bot.domain.community import PromptRule
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
@@ -16,9 +16,6 @@ from bot.ports.messenger import BY_MAIL, Connection
 from bot.ports.outgoing import Message, TimerKind
 from bot.requests import ConversationKey
 from bot.views import Card, Text
-
-if TYPE_CHECKING:
-    from bot.meetings.cards.feeds import Event
 
 History = Mapping[int, Sequence[datetime]]
 """When members got reminders about a matter, oldest first."""

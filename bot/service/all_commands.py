@@ -8,6 +8,7 @@ from bot.commands.registry import Registry
 from bot.elections.commands import candidacies, elections, nominations, seats
 from bot.groups.commands import (
     amending,
+    calls,
     following,
     group_life,
     groups,
@@ -73,5 +74,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         delegates, organisations, own_data, tools, seats, why, sign_ups,
         joining, links, claims, directory,
         backgrounds,
+        calls,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

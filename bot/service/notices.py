@@ -8,7 +8,7 @@ from itertools import takewhile
 
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
-from bot.groups.cards import overview
+from bot.groups.cards import calls, overview
 from bot.meetings.cards import agenda, announcements, briefing, decisions, notes
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
@@ -135,6 +135,9 @@ _CARDS: Mapping[str, Callable[[Transaction, int, Speech, str], Card | None]] = {
     ),
     "election": lambda tx, id_, speech, _: (
         candidates.render_election(tx, one, speech) if (one := tx.elections.get(id_)) else None
+    ),
+    "call": lambda tx, id_, speech, _: (
+        calls.render_call(tx, one, speech) if (one := tx.calls.get(id_)) else None
     ),
     "update": lambda tx, id_, speech, url: (
         overview.render_notice(tx, one, speech, url) if (one := tx.updates.get(id_)) else None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import ast
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 import pytest
@@ -154,6 +154,10 @@ class World:
         replace(self, meeting=past).vote(VoteState.CLOSED, result=Result.PASSED, body=Body.PLENARY)
         return past.id, f"{find_outcome_time(self.tx, past):%Y%m%dT%H%M}"
 
+    def call(self, starts_at: datetime) -> int:
+        times = {"starts_at": starts_at, "ends_at": starts_at + DAY / 24}
+        return self.tx.calls.add(self.group.id, self.ben.id, **times, zone="UTC", link="https://x.test").id
+
     def dropped(self) -> int:
         self.tx.meetings.drop(self.meeting.id)
         return self.meeting.id
@@ -269,6 +273,9 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "meeting-moved": World.move,
     "session-changed": lambda w: (w.tx.meetings.sessions(w.meeting.id)[0].id, w.tx.now.isoformat()),
     "link-changed": World.link,
+    "call": lambda w: w.call(w.meeting.starts_at),
+    "call-news": lambda w: w.call(w.meeting.starts_at),
+    "call-over": lambda w: w.call(w.tx.now - DAY),
     "meeting-dropped": World.dropped,
     "open-at-move": lambda w: (w.vote(VoteState.OPEN), w.move())[1],
     "note": World.note,

@@ -10,7 +10,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Button, Card, Span, Strong, Style, Text, TextAnswer
+from bot.views import Asks, Button, Card, Link, Span, Strong, Style, Text, TextAnswer
 
 
 def name_call(tx: Transaction, call: Call, speech: Speech) -> str:
@@ -28,11 +28,8 @@ def list_buttons(call: Call, now: datetime, speech: Speech) -> list[Button]:
     if not call.is_ahead(now):
         return []
     if call.is_live(now):
-        join = Button(speech.words("Join the call"), "", style=Style.PRIMARY, url=call.link)
-        return [*([join] if call.link else []), speech.button("I am here", "in call", str(call.id))]
-    join = Button(speech.words("Link to join"), "", url=call.link)
-    calendar = speech.button("Add to calendar", "web", f"calendar/calls/{call.id}.ics")
-    return [calendar, *([join] if call.link else [])]
+        return [speech.button("I am here", "in call", str(call.id))]
+    return [speech.button("Add to calendar", "web", f"calendar/calls/{call.id}.ics")]
 
 
 def render_call(tx: Transaction, call: Call, speech: Speech, *more: Text | None) -> Card:
@@ -44,6 +41,7 @@ def render_call(tx: Transaction, call: Call, speech: Speech, *more: Text | None)
     title = name_call(tx, call, speech)
     if call.is_live(tx.now):
         title = speech.words("Now: {group} call", group=group)
+    lines += [speech.text("Join online: {link}", link=Link(call.link, call.link))] if call.link else []
     return speech.card(title, *lines, *list_buttons(call, tx.now, speech))
 
 

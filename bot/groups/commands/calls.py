@@ -79,8 +79,8 @@ def plan_call(ctx: Context) -> Reply:
 def _guess_group(ctx: Context) -> Group | None:
     """The group of this channel, or the only one that the reader leads."""
     here = ctx.tx.people.conversation(ctx.request.conversation)
-    candidates = [here.follows] if here and here.follows in ctx.actor.leads else [*ctx.actor.leads]
-    return ctx.tx.groups.get(candidates[0]) if len(candidates) == 1 and candidates[0] else None
+    candidates = [here.follows] if here and here.follows else [*ctx.actor.leads]
+    return ctx.tx.groups.get(candidates[0]) if len(candidates) == 1 else None
 
 
 def _ask_for_plan(ctx: Context, group: Group | None) -> Reply:
