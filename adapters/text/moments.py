@@ -129,8 +129,8 @@ def format_weekday(at: datetime, zone: str, language: Language) -> str:
 
 
 def format_days(
-    first: datetime, last: datetime, zone: str, language: Language, *, is_long: bool = False
+    first: datetime, last: datetime, zone: str, language: Language, *, has_year: bool = False
 ) -> str:
-    """Formats one or several days: "20–22 Oct", or "20–22 October 2026" if it `is_long`."""
+    """Formats one or several days: "20–22 Oct", or "20–22 Oct 2026"."""
     days = (at.astimezone(_find_zone(zone)).date() for at in (first, last))
-    return format_interval(*days, "yMMMMd" if is_long else "MMMd", locale=_find_locale(language))
+    return format_interval(*days, "yMMMd" if has_year else "MMMd", locale=_find_locale(language))

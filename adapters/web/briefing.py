@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from datetime import datetime
-from itertools import groupby
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
@@ -14,9 +12,8 @@ from adapters.chat.asgi import Refused
 from adapters.documents import MEDIA, Document, write_document
 from adapters.text.moments import format_weekday
 from adapters.web.meetings import build_own_part, find_meeting
-from adapters.web.site import HERE, Content, Site, Visit, attach_file
-from bot.domain.when import wall
-from bot.meetings.briefing import Briefing, Slot, collect_briefing, render_document
+from adapters.web.site import Content, Site, Visit, attach_file
+from bot.meetings.briefing import Briefing, collect_briefing, render_document
 from bot.ports import Transaction
 from bot.views import plain
 
@@ -47,7 +44,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     meeting, speech = find_meeting(tx, number), visit.speech
     if meeting is None:
         return None
-    briefing = collect_briefing(tx, meeting, speech, HERE)
+    briefing = collect_briefing(tx, meeting, speech, visit.url)
     reports = sum(bool(report.background.text) for report in briefing.reports)
     size = speech.count(
         "{votes} and {reports}. About {count} minute to read.",
@@ -62,7 +59,10 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "size": plain(size),
         "briefing": briefing,
         "room": _find_room(briefing),
-        "days": _list_days(briefing, visit),
+        "days": [
+            (format_weekday(at, visit.zone, speech.language), lines)
+            for at, lines in briefing.list_days(visit.zone)
+        ],
         "own": build_own_part(tx, meeting, visit),
         "is_cancelled": meeting.dropped_at is not None,
         "is_ahead": meeting.is_ahead(tx.now),
@@ -80,24 +80,11 @@ def _find_room(briefing: Briefing) -> int:
     return ROOM
 
 
-def _list_days(briefing: Briefing, visit: Visit) -> list[tuple[str, list[tuple[str, Slot]]]]:
-    """The agenda by the reader's days. An item without a time stays with the one before it."""
-    timed: list[tuple[str, str, Slot]] = []
-    for slot in briefing.agenda:
-        day = format_weekday(slot.at, visit.zone, visit.speech.language) if slot.at else timed[-1][0]
-        timed.append((day, _write_hour(slot.at, visit), slot))
-    return [(day, [line[1:] for line in lines]) for day, lines in groupby(timed, lambda line: line[0])]
-
-
-def _write_hour(at: datetime | None, visit: Visit) -> str:
-    return f"{wall(at, visit.zone):%H:%M}" if at else ""
-
-
 def _build_document(tx: Transaction, number: int, visit: Visit) -> Document | None:
     meeting = find_meeting(tx, number)
     if meeting is None:
         return None
-    card = render_document(tx, meeting, visit.speech, visit.url)
+    card = render_document(tx, meeting, visit.zone, visit.speech, visit.url)
     today = tx.now.replace(
         hour=0, minute=0, second=0, microsecond=0
     )  # so that the file is written once a day

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from adapters.text.moments import format_days
+from adapters.text.moments import format_days, format_weekday
 from adapters.web.site import Content, Visit
 from bot.domain.groups.groups import Group, Role
 from bot.domain.meetings.meetings import Meeting, Phase
@@ -36,6 +36,8 @@ def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
 def _describe_sending(sending: Sending, visit: Visit) -> tuple[str, str, str]:
     """When, what and to whom."""
     days = format_days(sending.first, sending.last, visit.zone, visit.speech.language)
+    if sending.first == sending.last:
+        days = format_weekday(sending.first, visit.zone, visit.speech.language)
     return (
         days,
         sending.name(visit.speech),

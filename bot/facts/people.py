@@ -19,7 +19,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.rolls import unit_of
 from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
 from bot.facts.groups import list_reporting_groups
-from bot.facts.meetings import is_asked_for
+from bot.facts.meetings import find_own_answer, is_asked_for
 from bot.facts.votes import find_own_ballot
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -208,10 +208,9 @@ def find_open_duties(tx: Transaction, member: rules.Member) -> OpenDuties:
         for d in tx.organisations.delegations_of(member.id)
         if d.rank is rules.Rank.DELEGATE and d.group_id is None
     )
+    is_asked = meeting and home and registers and not tx.meetings.registration(meeting.id, home)
     return OpenDuties(
-        meeting
-        if meeting and home and registers and not tx.meetings.registration(meeting.id, home)
-        else None,
+        meeting if meeting and is_asked and not find_own_answer(tx, meeting, member) else None,
         [
             g
             for g in list_reporting_groups(tx)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.backgrounds import About, Background, Paper
@@ -14,9 +14,9 @@ from bot.domain.groups.publications import ReportState, Update, UpdateKind
 from bot.domain.meetings.agenda import ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
-from bot.domain.prose import quote_plain
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import Subject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.domain.when import wall
 from bot.facts import briefing as facts
 from bot.facts.reports import collect_facts, list_groups_without_report, list_reports
 from bot.groups.cards.reports import describe_facts, name_state
@@ -82,6 +82,15 @@ class Briefing:
         texts = (self.words.text, *(f"{t.title} {t.background.text} {t.request}" for t in self.topics))
         return sum(len(text.split()) for text in texts) // WORDS_A_MINUTE + 1
 
+    def list_days(self, zone: str) -> list[tuple[datetime, list[tuple[str, Slot]]]]:
+        """The agenda by days, with the hour of each item. One without an hour stays with the one before."""
+        days: list[tuple[datetime, list[tuple[str, Slot]]]] = []
+        for slot in self.agenda:
+            if slot.at and not (days and wall(days[-1][0], zone).date() == wall(slot.at, zone).date()):
+                days.append((slot.at, []))
+            days[-1][1].append((f"{wall(slot.at, zone):%H:%M}" if slot.at else "", slot))
+        return days
+
 
 def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Briefing:
     votes = [
@@ -105,9 +114,9 @@ def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str
 
 def _build_vote(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Topic:
     profile, rule = tx.community.profile(vote.rule.profile), vote.rule
-    notes = []
-    if rule.subject:
-        notes.append(endorsements.subject_line(tx, Subject.parse(rule.subject), speech, url))
+    background, notes = tx.backgrounds.get(About.VOTE, vote.id), []
+    if rule.subject and (paper := _find_paper(tx, Subject.parse(rule.subject), speech, url)):
+        background = replace(background, papers=(paper, *background.papers))
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
         options = " · ".join(option_label(rule, option.key, speech.language) for option in rule.options)
         notes.append(speech.text("To choose from: {options}", options=options))
@@ -116,10 +125,24 @@ def _build_vote(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Topic:
         plain(question_words(rule, speech)),
         "" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
         choose_name(profile.names, speech.language) if profile else vote_name(vote, speech),
-        background=tx.backgrounds.get(About.VOTE, vote.id),
+        background=background,
         notes=tuple(notes),
         byline=_describe_stage(tx, vote, speech),
     )
+
+
+def _find_paper(tx: Transaction, subject: Subject, speech: Speech, url: str) -> Paper | None:
+    """Where to read what a vote would endorse."""
+    title = speech.words(
+        "{title}, version {version}",
+        title=endorsements.subject_title(tx, subject, speech),
+        version=subject.version,
+    )
+    if subject.kind is SubjectKind.MANDATE:
+        return Paper(f"{url}/groups/{subject.key}", title)
+    output = tx.outputs.get(int(subject.key))
+    address = output.version(subject.version).url if output else ""
+    return Paper(address, title) if address else None
 
 
 def _describe_stage(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
@@ -169,9 +192,7 @@ def build_report(
         f"/updates/{report.id}",
         label if report.text else speech.words("Nothing to report"),
         report.state,
-        Background(
-            report.text if report.is_markdown else quote_plain(report.text), tuple(map(Paper, report.links))
-        ),
+        Background(report.markdown, tuple(map(Paper, report.links))),
         report.request,
         byline=(author, *(span for line in done for span in (" · ", *line))),
     )
@@ -186,7 +207,7 @@ def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topi
     )
 
 
-def render_document(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
+def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str) -> Card:
     """The briefing as a document. It may be sent on, so it has no link to take part."""
     briefing = collect_briefing(tx, meeting, speech, url)
     sites = ", ".join(site.name for site in tx.meetings.sites(meeting.id))
@@ -201,15 +222,10 @@ def render_document(tx: Transaction, meeting: Meeting, speech: Speech, url: str)
         *([endorsements.not_endorsed(speech)] if briefing.reports else ()),
         *_render_topics(speech.words("Background and papers"), briefing.items, speech),
     ]
-    if briefing.agenda:
-        rows = (
-            ((f"{place}. {slot.title}",), speech.say("{at}", at=slot.at) if slot.at else ("–",))
-            for place, slot in enumerate(briefing.agenda, 1)
-        )
-        body += [
-            speech.text("Agenda", Style.HEADING),
-            speech.table((speech.words("Item"), speech.words("Begins")), rows),
-        ]
+    for at, lines in briefing.list_days(zone):
+        day = speech.day(wall(at, zone).date())
+        body.append(speech.paragraph(f"{speech.words('Agenda')} · {day}", style=Style.HEADING))
+        body += (speech.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
     return speech.card(speech.words("Briefing: {meeting}", meeting=meeting), *body)
 
 

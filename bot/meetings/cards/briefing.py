@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from bot.domain.backgrounds import About
 from bot.domain.community import choose_name
@@ -14,8 +15,8 @@ from bot.domain.people.people import Member, Rank
 from bot.facts.briefing import list_news_for, list_nominating, list_presentations, list_votes_to_read
 from bot.facts.meetings import is_signed_up
 from bot.facts.reports import list_groups_without_report, list_reports
-from bot.groups.cards import overview
 from bot.groups.cards.reports import name_state
+from bot.groups.cards.updates import render_body
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Prose, Strong, Style, Text, plain
@@ -24,7 +25,7 @@ from bot.votes.cards.votes import question_title
 
 MOST_NAMED = 3
 """Votes and groups that a summary names."""
-MOST_GROUPS, MOST_UPDATES, ROOM = 10, 3, 2400
+MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 """What fits into one message on every platform: groups, updates of each, and characters of all texts."""
 
 
@@ -116,7 +117,7 @@ def _render_group(
     name = group.name_in(speech.language)
     yield speech.paragraph(f"{name} · {name_state(state, speech)}" if state else name, style=Style.HEADING)
     for update in updates[-most:]:
-        for part in overview.update_body(tx, update, speech):
+        for part in render_body(tx, replace(update, links=(), request=""), speech):
             yield part.cut(lines=6, characters=room) if isinstance(part, Prose) else part
     if earlier := len(updates[:-most]):
         more = speech.count("and {count} earlier update", "and {count} earlier updates", earlier)

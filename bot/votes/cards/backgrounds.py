@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.domain.backgrounds import About, Background, Paper
-from bot.domain.votes.votes import Vote
+from bot.domain.votes.votes import Vote, VoteState
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Element, Link, Text
@@ -29,6 +29,10 @@ def render_papers(papers: Iterable[Paper], speech: Speech) -> list[Text]:
     ]
 
 
+def render_whole(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+    return render_background(tx.backgrounds.get(About.VOTE, vote.id), speech)
+
+
 def render_excerpt(tx: Transaction, vote: Vote, speech: Speech, url: str) -> list[Element]:
     """The beginning of a vote's background, and a link to the rest."""
     background = tx.backgrounds.get(About.VOTE, vote.id)
@@ -40,6 +44,6 @@ def render_excerpt(tx: Transaction, vote: Vote, speech: Speech, url: str) -> lis
         *([excerpt] if background.text else []),
         *render_papers(papers[:MOST_BRIEF], speech),
     ]
-    if excerpt != text or len(papers) > MOST_BRIEF:
+    if (excerpt != text or len(papers) > MOST_BRIEF) and vote.state is not VoteState.DRAFT:
         shown.append(speech.paragraph(Link(speech.words("Read all"), f"{url}/votes/{vote.id}")))
     return shown
