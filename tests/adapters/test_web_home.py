@@ -53,7 +53,8 @@ def test_an_answer_leads_back_to_what_waits_once(site: Website) -> None:
     wei = site.member("Wei Lin Tan")
     answer = wei.says("attend 2 online")
     assert answer.text.count("My to-do list") == 1
-    assert "2 things to do" in wei.press(answer, "My to-do list").text
+    assert '<a class="link" href="/chat">My to-do list</a>' in answer.html
+    assert "2 things to do" in wei.get("/chat").text
 
 
 def test_the_chats_start_and_the_page_agree_on_whether_anything_waits(site: Website) -> None:
