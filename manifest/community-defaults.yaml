@@ -124,3 +124,6 @@ prompts:
   call-over:
     about: call-over
     at: [opening]
+  weekly-news:
+    about: news
+    at: [opening]

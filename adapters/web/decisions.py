@@ -25,10 +25,10 @@ from bot.domain.votes.votes import LIVE_STATES
 from bot.facts.parts import render_part
 from bot.facts.people import find_last_visit
 from bot.facts.votes import find_endorsement, list_endorsed_versions
-from bot.home.cards import catching_up
 from bot.meetings.cards import archive, notes
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Transaction
+from bot.prompts.cards import news
 from bot.views import Card, Element, Link, Spans, plain
 
 AT_ONCE = 10
@@ -203,7 +203,7 @@ def _new(tx: Transaction, visit: Visit) -> Sequence[Element]:
     if visit.member is None or not visit.sees:
         return ()
     since = find_last_visit(tx, visit.member)
-    return catching_up.news(tx, visit.member, since, visit.speech)
+    return news.news(tx, visit.member, since, visit.speech)
 
 
 def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:

@@ -22,13 +22,14 @@ from bot.meetings import prompts as meetings
 from bot.people import prompts as people
 from bot.phrases import Speech
 from bot.ports import Transaction
+from bot.prompts import weekly
 from bot.prompts.cards.reminders import gather_cards
 from bot.views import Card
 from bot.votes import prompts as votes
 
 KINDS: Mapping[str, PromptKind] = {
     kind.name: kind
-    for subject in (votes, groups, calls, meetings, announcements, elections, people)
+    for subject in (votes, groups, calls, meetings, announcements, elections, people, weekly)
     for kind in subject.KINDS
 }
 """All kinds, by their names in the database."""

@@ -30,6 +30,7 @@ from bot.meetings.notes import draft_note
 from bot.ports import Transaction
 from bot.prompts.kinds import KINDS, LETTERS, render_prompt
 from bot.views import Card
+from store.schema.groups import updates
 from store.schema.record import epochs
 from tests.commands.test_examples import WORDS
 from tests.rigs.office import Office
@@ -158,6 +159,11 @@ class World:
         times = {"starts_at": starts_at, "ends_at": starts_at + DAY / 24}
         return self.tx.calls.add(self.group.id, self.ben.id, **times, zone="UTC", link="https://x.test").id
 
+    def post_last_week(self) -> int:
+        posted = self.tx.updates.add(self.group.id, self.ben.id, self.home.id, "The pilot is finished.", None)
+        self.tx.updates._sql.update(updates, posted.id, posted_at=self.tx.now - 7 * DAY)
+        return self.group.id
+
     def dropped(self) -> int:
         self.tx.meetings.drop(self.meeting.id)
         return self.meeting.id
@@ -276,6 +282,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "call": lambda w: w.call(w.meeting.starts_at),
     "call-news": lambda w: w.call(w.meeting.starts_at),
     "call-over": lambda w: w.call(w.tx.now - DAY),
+    "news": World.post_last_week,
     "meeting-dropped": World.dropped,
     "open-at-move": lambda w: (w.vote(VoteState.OPEN), w.move())[1],
     "note": World.note,

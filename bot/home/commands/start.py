@@ -19,10 +19,10 @@ from bot.domain.spelling import fold_text
 from bot.domain.when import wall
 from bot.facts.parts import render_part
 from bot.facts.people import find_claim, find_last_visit, find_voted_for, list_waiting_votes
-from bot.home.cards import catching_up as news
 from bot.home.cards import start as notice
 from bot.home.commands.settings import LANGUAGE, language
 from bot.phrases import Speech, marked
+from bot.prompts.cards import news
 from bot.prompts.commands.desk import build_desk
 from bot.prompts.kinds import OF_OFFICE, list_duties
 from bot.requests import Reply

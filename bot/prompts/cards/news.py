@@ -1,4 +1,4 @@
-"""A short list of what is new for a member."""
+"""Short lists of what is new: since a member's last visit, and in a group's week."""
 
 from __future__ import annotations
 
@@ -12,12 +12,14 @@ from bot.domain.meetings.agenda import ActionPoint, Entry
 from bot.domain.meetings.meetings import Move
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
+from bot.facts.news import Week
 from bot.facts.people import collect_news
 from bot.meetings.cards import decisions
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, plain
 from bot.votes.cards import votes
+from bot.votes.cards.endorsements import not_endorsed
 from bot.votes.cards.results import outcome_name
 
 T = TypeVar("T")
@@ -72,13 +74,43 @@ def news(tx: Transaction, member: Member, at: datetime, speech: Speech) -> list[
     ]
 
 
+def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, is_lead: bool) -> Card | None:
+    """What others have done in a group; None if nothing. Only leads hear of each person who joins."""
+    updates = [update for update in week.updates if update.member_id != reader.id]
+    joined = [held for held in week.joined if held.member_id != reader.id]
+    new = {held.organisation_id for held in joined} - week.earlier - {reader.organisation_id}
+    names = sorted(tx.organisations.get(organisation).name for organisation in new)
+    if is_lead:
+        names += [tx.people.member(held.member_id).name for held in joined if held.organisation_id not in new]
+    if not (updates or week.closed or names):
+        return None
+    have_joined = speech.count(
+        "{names} has joined.",
+        "{names} have joined.",
+        len(names),
+        names=speech.join_some(names[:MOST], len(names)),
+    )
+    return speech.card(
+        speech.words("{group} this week", group=week.group),
+        *_render_lines(updates, lambda update: _describe_posted(tx, update, speech), speech),
+        *_render_lines(week.closed, lambda vote: _describe_closed(vote, speech), speech),
+        speech.paragraph(*have_joined) if names else None,
+        not_endorsed(speech) if updates or week.closed else None,
+        speech.button("Show the group", "show", week.group.slug),
+        speech.button("Fewer messages", "fewer"),
+    )
+
+
 def _render_list(
     heading: str, found: Sequence[T], said: Callable[[T], Spans], speech: Speech
 ) -> list[Element]:
     if not found:
         return []
-    body: list[Element] = [speech.paragraph(heading, style=Style.HEADING)]
-    body += [speech.paragraph(*said(one)) for one in found[:MOST]]
+    return [speech.paragraph(heading, style=Style.HEADING), *_render_lines(found, said, speech)]
+
+
+def _render_lines(found: Sequence[T], said: Callable[[T], Spans], speech: Speech) -> list[Element]:
+    body: list[Element] = [speech.paragraph(*said(one)) for one in found[:MOST]]
     if len(found) > MOST:
         more = speech.count("{count} more.", "{count} more.", len(found) - MOST)
         body.append(speech.paragraph(*more, style=Style.MUTED))
@@ -122,6 +154,11 @@ def _describe_update(tx: Transaction, update: Update, speech: Speech) -> Spans:
     group = tx.groups.get(update.group_id).name_in(speech.language)
     text = _shorten(speech.prose(update.markdown).words) or speech.words("Nothing to report.")
     return (f"{update.id}. ", Strong(group), speech.words(": "), text)
+
+
+def _describe_posted(tx: Transaction, update: Update, speech: Speech) -> Spans:
+    organisation = tx.organisations.get(update.organisation_id).name
+    return (Strong(organisation), speech.words(": "), _shorten(speech.prose(update.markdown).words))
 
 
 def _shorten(text: str) -> str:

@@ -1,0 +1,79 @@
+"""The week's news of a group, for its leads and for people whom its channels do not reach."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime, time, timedelta
+
+from bot.domain.groups.groups import LEADING
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import FRIDAY, Matter, Prompt
+from bot.domain.when import at_wall, wall
+from bot.facts.groups import list_without_channel
+from bot.facts.news import Week, collect_week
+from bot.facts.prompts import Planned, Recipient
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.prompts.cards.news import render_week
+from bot.views import Card
+
+WEEK = timedelta(weeks=1)
+
+
+def _add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
+    return at_wall(wall(at, tx.community.zone) + weeks * WEEK, tx.community.zone)
+
+
+def _list_weeks(tx: Transaction) -> Iterator[Matter]:
+    """A week ends when Friday begins, and its news can be sent until the next one ends."""
+    today = wall(tx.now, tx.community.zone).date()
+    friday = today - timedelta(days=(today.weekday() - FRIDAY) % 7)
+    ended = at_wall(datetime.combine(friday, time()), tx.community.zone)
+    for group in tx.groups.all():
+        if group.id != tx.groups.plenary.id:
+            yield from (
+                Matter(group.id, _add_weeks(tx, ended, n), _add_weeks(tx, ended, n + 1)) for n in (0, 1)
+            )
+
+
+def _collect(tx: Transaction, group_id: int, deadline: datetime) -> Week:
+    return collect_week(tx, group_id, _add_weeks(tx, deadline, -2), _add_weeks(tx, deadline, -1))
+
+
+def _list_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+    week = _collect(tx, matter.subject_id, matter.deadline)
+    if not (week.updates or week.closed or week.joined):
+        return
+    people = {m.member_id for m in tx.groups.memberships(matter.subject_id) if m.since < matter.begins}
+    leads = people & _list_leads(tx, matter.subject_id)
+    for member in map(tx.people.member, sorted(leads | list_without_channel(tx, matter.subject_id, people))):
+        if not member.find_absence_end(tx.now):
+            yield Recipient(member)
+
+
+def _list_leads(tx: Transaction, group_id: int) -> set[int]:
+    return {held.member_id for held in tx.groups.list_officers(group_id) if held.role in LEADING}
+
+
+def _render(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    week, leads = _collect(tx, prompt.subject_id, prompt.deadline), _list_leads(tx, prompt.subject_id)
+    return render_week(tx, week, member, speech, is_lead=member.id in leads)
+
+
+WEEKLY_NEWS = Planned(
+    "news",
+    _render,
+    topic=lambda tx, prompt, speech: speech.words(
+        "{group} this week", group=tx.groups.get(prompt.subject_id)
+    ),
+    matters=_list_weeks,
+    asked=_list_readers,
+    whom="members",
+    why=lambda tx, prompt, _, speech: speech.text(
+        "You lead {group}, or its channel does not reach you.", group=tx.groups.get(prompt.subject_id)
+    ),
+    begins=True,
+    news=True,
+    optional=True,
+)
+KINDS = (WEEKLY_NEWS,)
