@@ -1,0 +1,192 @@
+"""A group's calls: planning, messages, being there, and what follows."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.domain.groups.calls import Call
+from bot.domain.groups.groups import Role
+from bot.domain.groups.standing import Deed
+from bot.meetings.cards import feeds
+from bot.ports import Transaction
+from bot.prompts.kinds import render_prompt
+from bot.views import Card, Form
+from tests.commands.test_examples import WORDS
+from tests.rigs.outgoing import claimed
+from tests.rigs.reading import lines, reads
+from tests.rigs.timely import Timely
+
+LINK = "https://meet.test/j/1?pwd=a&region=b"
+PLAN = f"call training 2026-09-17 15:00 {LINK} Review of the module"
+DAY = timedelta(days=1)
+
+
+@pytest.fixture(autouse=True)
+def training(timely: Timely) -> int:
+    """Ana leads Training, Ben is in it, and Eva is not."""
+    ana, ben, _ = (timely.member(name) for name in ("ana", "ben", "eva"))
+
+    def join(tx: Transaction) -> int:
+        group = next(group for group in tx.groups.all() if group.slug == "training")
+        for member, role in ((ana, Role.LEAD), (ana, Role.REPRESENTATIVE), (ben, Role.REPRESENTATIVE)):
+            tx.groups.join(group.id, member.id, timely.home(tx).id, role)
+        return group.id
+
+    return timely.do(join)
+
+
+def get_call(timely: Timely, number: int = 1) -> Call | None:
+    return timely.do(lambda tx: tx.calls.get(number))
+
+
+def receive(timely: Timely, *kinds: str) -> dict[str, Card]:
+    """Sends all due messages, and returns those of these kinds by reader."""
+
+    def send(tx: Transaction) -> dict[str, Card]:
+        cards = {}
+        for delivery in claimed(tx, 1000, timedelta(0)):
+            member = tx.people.member(delivery.prompt.member_id or 0)
+            tx.deliveries.mark_sent(delivery, member.id, "")
+            card = render_prompt(tx, delivery.prompt, member, WORDS("en"), "")
+            if card and delivery.prompt.kind in kinds:
+                cards[member.name] = card
+        return cards
+
+    timely.later(seconds=1)
+    return timely.do(send)
+
+
+def press(timely: Timely, name: str, card: Card, label: str) -> Card | Form:
+    return timely.chats_form(name, next(button for button in card.buttons if button.label == label))
+
+
+@pytest.mark.parametrize(
+    ("line", "topic", "minutes"),
+    [
+        (PLAN, "Review of the module", 60),
+        (f"call 17 September 3pm {LINK}", "", 60),
+        (
+            f"call training 17 Sept 15:00 “Review, link and date” {LINK} lasts 90 min",
+            "Review, link and date",
+            90,
+        ),
+        (f"llamada training 2026-09-17 15:00 {LINK}", "", 60),
+    ],
+)
+def test_a_lead_plans_a_call_with_one_line_and_only_once(
+    timely: Timely, line: str, topic: str, minutes: int
+) -> None:
+    for _ in range(2):
+        assert "Planned: Training call" in timely.says("ana", line)
+
+    call = get_call(timely)
+    assert call
+    assert (f"{call.starts_at:%F %R}", call.link, call.topic) == ("2026-09-17 15:00", LINK, topic)
+    assert (call.length, call.revision, get_call(timely, 2)) == (timedelta(minutes=minutes), 0, None)
+
+
+@pytest.mark.parametrize(
+    ("name", "line", "answer"),
+    [
+        ("ben", PLAN, "Only for: the lead or co-lead of Training"),
+        ("ana", f"call procurement 2026-09-17 15:00 {LINK}", "Only for"),
+        ("ana", f"call training 2026-09-17 {LINK}", "At what time"),
+        ("ana", f"call training 15h {LINK}", "At what time"),
+        ("ana", f"call training 2020-09-17 15:00 {LINK}", "in the past"),
+        ("ana", "call training 2026-09-17 15:00 ftp://meet.test", "is not a link"),
+        ("ana", f"{PLAN} {'x' * 120}", "too long"),
+        ("ana", "call training", "Plan a call"),
+        ("ana", "cancel call 7", "I cannot find call 7"),
+    ],
+)
+def test_a_wrong_or_incomplete_line_plans_nothing(timely: Timely, name: str, line: str, answer: str) -> None:
+    assert answer in reads(timely, name, line)
+    assert get_call(timely) is None
+
+
+def test_a_call_from_its_announcement_to_the_next_one(timely: Timely, training: int) -> None:
+    timely.says("ana", PLAN)
+    call = get_call(timely)
+    assert call
+    assert receive(timely, "call-news", "call").keys() == {"ben"}  # no channel reaches him
+    assert "not under way" in timely.says("ben", "in call 1")
+
+    timely.now = call.starts_at - DAY
+    assert receive(timely, "call").keys() == {"ana", "ben"}
+    timely.now = call.starts_at
+    assert not receive(timely, "call", "call-over")
+    assert "not in Training" in timely.says("eva", "in call 1")
+    for name in ("ben", "ben", "ana"):
+        assert "counts as taking part" in lines(press(timely, name, timely.chats(name, "calls"), "I am here"))
+    assert [act.deed for act in timely.do(lambda tx: tx.standing.list_acts(training, call.planned_at))] == [
+        Deed.CALL
+    ]
+
+    timely.now = call.ends_at
+    ((name, question),) = receive(timely, "call-over").items()
+    assert (name, question.title) == ("ana", "What came of the Training call?")
+    assert question.asks
+    assert question.asks.text
+    press(timely, "ana", question, "Again in 4 weeks")
+    following = get_call(timely, 2)
+    assert following
+    assert (following.starts_at, following.link) == (call.starts_at + 28 * DAY, LINK)
+
+
+def test_the_group_hears_of_a_move_and_a_cancellation_and_calendars_follow(timely: Timely) -> None:
+    def list_events(name: str) -> list[tuple[str, int, str, bool]]:
+        member = timely.do(lambda tx: tx.people.find_by_name(name)[0])
+        events = timely.do(lambda tx: feeds.list_own(tx, member, WORDS("en"), "", sees=True))
+        return [(e.uid, e.revision, f"{e.starts_at:%F %R}", e.cancelled) for e in events if "call" in e.uid]
+
+    timely.says("ana", PLAN)
+    ((uid, *_),) = list_events("ben")
+    receive(timely)
+
+    timely.confirms("ana", "move call 1 16:00")
+    assert "Before, it was 2026-09-17 15:00" in lines(receive(timely, "call-news")["ben"])
+    assert list_events("ben") == [(uid, 1, "2026-09-17 16:00", False)]
+
+    timely.confirms("ana", "cancel call 1")
+    cancelled = receive(timely, "call-news")["ben"]
+    assert (cancelled.title, cancelled.buttons) == ("Cancelled: Training call", [])
+    assert list_events("ben") == [(uid, 2, "2026-09-17 16:00", True)]
+    assert not list_events("eva")
+    assert LINK not in repr(timely.do(lambda tx: feeds.list_public(tx, WORDS("en"), "")))
+    for _ in range(20):
+        timely.later(days=1)
+        assert not receive(timely, "call", "call-over")
+
+
+def test_a_closed_poll_for_a_date_offers_the_call(timely: Timely) -> None:
+    poll = timely.chats("ana", "poll When? 2026-09-17 15:00, 2026-09-18 10:00", "C1")
+    timely.chats("ben", poll.buttons[1], "C1")
+
+    form = press(timely, "ana", timely.chats("ana", "endpoll 1", "C1"), "Plan the call")
+
+    assert isinstance(form, Form)
+    fields = {field.name: getattr(field, "value", "") for field in form.inputs}
+    assert "2026-09-18T10:00" in timely.fills("ana", form.command, {**fields, "link": LINK})
+
+
+def test_a_call_is_found_and_is_in_the_data_of_who_planned_it(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+
+    assert "Call 1, Training" in reads(timely, "ben", "find review")
+    rows = timely.do(lambda tx: [*tx.keeping.list_rows(tx.people.find_by_name("ana")[0].id)])
+    assert any(row.values.get("topic") == "Review of the module" for row in rows)
+
+
+def test_a_lead_gives_actions_in_the_group_and_they_are_on_no_agenda(timely: Timely) -> None:
+    assert "not in a group that you lead" in timely.says("ana", "action “Book a room” eva 2026-10-01")
+    assert "Only for" in timely.says("ben", "action “Book a room” ana 2026-10-01")
+
+    assert "Action given" in timely.says("ana", "action “Book a room” ben 2026-10-01")
+
+    assert "Book a room" in lines(receive(timely, "action-given")["ben"])
+    meeting = timely.do(
+        lambda tx: tx.meetings.add("Next", tx.now + 9 * DAY, tx.now + 10 * DAY, "UTC", "next")
+    )
+    assert not timely.do(lambda tx: tx.actions.list_carried_over(meeting))
