@@ -76,7 +76,8 @@ def test_somebody_new_chooses_their_groups_at_once(site: Website) -> None:
     nim = site.visitor()
     form = nim.get("/sign-in").form("code")
     page = nim.post(form.action, form.fields | {"code": "ABCDE-FGHJK"})
-    assert "Welcome, Nim Sok You work for Mekong Bridge ." in page.text
+    assert "Welcome, Nim Sok Plenary is where the members of" in page.text
+    assert "You work for Mekong Bridge ." in page.text
 
     chosen = page.form("group-training")
     ticked = {name: value for name, value in chosen.fields.items() if "group-" not in name}

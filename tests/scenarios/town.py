@@ -164,7 +164,7 @@ class Town:
         `among` contains options and rules: “Oak” “Elm” as choice.
         """
         for voter in voters:
-            assert "You are in" in voter.says(f"join {group}")
+            assert "Welcome to" in voter.says(f"join {group}")
         if voters:
             self.settle()
         clerk = next(self._clerks)

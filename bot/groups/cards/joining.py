@@ -128,7 +128,7 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
     elif wished:
         title = speech.words("You will join {group} once {organisation} confirms you", **names)
     else:
-        title = speech.words("{organisation} has not confirmed you yet", **names)
+        title = speech.words("You work for {organisation}: not confirmed yet", **names)
     asked = [one for one in list_confirmers(tx, organisation.id) if "secretary" not in one.community_roles]
     delegate = next((one for one in asked if tx.people.identities(one.id)), None)
     return speech.card(
