@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import datetime
 
 import orjson
@@ -50,6 +51,7 @@ class Workspace:
         self._session: ClientSession | None = None
         self._api: AsyncWebClient | None = None
         self._spoken = Latest[str, Language](MOST_SPOKEN)
+        self._answers = Latest[str, str](MOST_SPOKEN)
 
     def open(self, session: ClientSession) -> None:
         """Sets the session for outgoing calls."""
@@ -119,6 +121,9 @@ class Workspace:
     async def answer_mention(self, mention: Mention, reply: Reply) -> None:
         """Answers in the mention's thread, only for the person who wrote it unless the answer is public."""
         request, thread = mention.request, mention.thread or None
+        if reply.replaces and request.is_edit and request.conversation.personal:
+            await self._replace_answer(reply, request, thread)
+            return
         if reply.posted or reply.replaces:
             return  # the conversation already has a message with the answer
         if reply.public or request.conversation.personal:
@@ -137,10 +142,20 @@ class Workspace:
             )
         )
 
+    async def _replace_answer(self, reply: Reply, request: Request, thread: str | None) -> None:
+        """Changes our answer to an edited message if this process has sent it; otherwise answers again."""
+        content = self.message(reply, request)
+        if answer := self._answers.get(request.origin):
+            with suppress(Undelivered):
+                shown = {"text": content["text"], "blocks": content["blocks"]}
+                await call_slack(self.api().chat_update(channel=request.conversation.id, ts=answer, **shown))
+                return
+        await self.post(reply, request, thread)
+
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
         """Posts a public answer in the conversation in which somebody asked."""
         content = self.message(reply, request)
-        await send(
+        posted = await send(
             lambda: call_slack(
                 self.api().chat_postMessage(
                     channel=request.conversation.id,
@@ -152,6 +167,8 @@ class Workspace:
                 )
             )
         )
+        if request.origin:
+            self._answers[request.origin] = posted["ts"]
 
     async def publish(self, view: View, request: Request) -> None:
         """Shows the view on the person's Home tab."""

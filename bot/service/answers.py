@@ -16,7 +16,7 @@ from bot.domain.policy import can_be_allowed
 from bot.domain.refusal import Refusal
 from bot.domain.votes import ballots
 from bot.phrases import Speech
-from bot.requests import Reply, Request
+from bot.requests import LONGEST_LINE, Reply, Request
 from bot.views import Actions, Button, Card, Element, Style, Text
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.votes import question_words
@@ -41,6 +41,13 @@ def refusal_reply(refusal: Refusal, speech: Speech) -> Reply:
     if buttons:
         body.append(Actions(buttons))
     return Reply(speech.card(title, *body), refused=True, about=refusal.about)
+
+
+def answer_too_long(line: str, speech: Speech) -> Reply:
+    refusal = Refusal(
+        "Too long: {length} characters of {limit}. Make it shorter.", length=len(line), limit=LONGEST_LINE
+    )
+    return refusal_reply(refusal, speech)
 
 
 def answer_unsure(request: Request, speech: Speech) -> Reply:

@@ -14,6 +14,7 @@ from typing import TypeVar
 from bot.commands.access import Asker, find_actor
 from bot.commands.context import Command, Context
 from bot.commands.registry import Registry
+from bot.commands.shaping import note_files
 from bot.domain.people.people import Identity, Platform
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import replace_ids
@@ -24,9 +25,10 @@ from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.people import Caller, KnownPerson, NotIntroduced
 from bot.ports.votes import Seals
 from bot.prompts import previewing
+from bot.reading.edits import read_edit
 from bot.reading.reader import read_line, read_overheard
-from bot.requests import Reply, Request, decode_reply, encode_reply, split_command
-from bot.service.answers import answer_failure, answer_unsure, fill_values, refusal_reply
+from bot.requests import LONGEST_LINE, Reply, Request, decode_reply, encode_reply, split_command
+from bot.service.answers import answer_failure, answer_too_long, answer_unsure, fill_values, refusal_reply
 from bot.service.duties import AFTER_VOTE
 from bot.views import Form
 
@@ -95,6 +97,8 @@ class Dispatcher:
                 word, args = split_command(request.args.source)
                 request = replace(request, command=word, args=args)
             line = request.args.line
+            if len(line) > LONGEST_LINE:
+                return _to_whom_asked(request, answer_too_long(line, self._speech(request)))
             if not self._is_plain(request):
                 understood = await self._understand(request)
                 if isinstance(understood, Outcome):
@@ -125,7 +129,7 @@ class Dispatcher:
 
         A button that opens a form again carries the line that asked for it, which may begin with any word.
         """
-        if request.unasked and not request.args.pressed:
+        if request.is_edit or (request.unasked and not request.args.pressed):
             return False
         command, args = self.registry.resolve(request.command or "home", request.args)
         if command is None:
@@ -150,11 +154,15 @@ class Dispatcher:
 
     def _interpret(self, tx: Transaction, request: Request, *, snapshot: bool) -> Request | Outcome:
         context = self._context(tx, request, self.registry.commands["home"], snapshot=snapshot)
-        if request.args.line and (answer := tx.requests.get_answer(context.request_key)):
+        if (
+            request.args.line
+            and not request.is_edit
+            and (answer := tx.requests.get_answer(context.request_key))
+        ):
             return Outcome(decode_reply(answer))  # sent again, the same words would answer the next question
         try:
             line = request.args.line or " ".join((request.command, *request.args.tokens))
-            command, args = read_line(line, context, self.registry)
+            command, args = (read_edit if request.is_edit else read_line)(line, context, self.registry)
         except Refusal as refusal:
             return Outcome(refusal_reply(refusal, context.speech), stands=False)
         return replace(request, command=command, args=args)
@@ -277,12 +285,13 @@ class Dispatcher:
         if command is None:
             return Outcome(self._unknown(request, context.speech))
         context.prepared, key = prepared, _answer_key(context)
-        if not command.repeatable and (answer := tx.requests.get_answer(key)):
+        keeps_answer = not (command.repeatable or request.is_edit)  # an edit may bring back earlier words
+        if keeps_answer and (answer := tx.requests.get_answer(key)):
             return Outcome(decode_reply(answer))
         outcome = self._fill(context) or self._handle(context)
         if outcome.stands and command.tells and (question := previewing.ask_before_telling(context)):
             return Outcome(question, stands=False)
-        if outcome.stands and not command.repeatable and not context.secret:
+        if outcome.stands and keeps_answer and not context.secret:
             tx.requests.store_answer(key, encode_reply(outcome.reply))
         if outcome.stands and _is_private_message(request):
             asked = Question() if context.secret else find_question(outcome.reply)
@@ -305,7 +314,7 @@ class Dispatcher:
             return Outcome(refusal_reply(refusal, ctx.speech), stands=False)
         if not ctx.asked:
             raise AssertionError(f"{ctx.command.name} did not ask the policy")
-        return Outcome(reply)
+        return Outcome(note_files(ctx, reply))
 
     def _speech(self, request: Request) -> Speech:
         """The language to use when the store is unavailable."""
@@ -332,6 +341,8 @@ def _adapt_to_typing(reply: Reply, request: Request, line: str) -> Reply:
     if isinstance(reply.view, Form):
         pressed = (request.command, *request.args.tokens)
         return replace(reply, opens=pressed if request.args.pressed else (TYPED, line))
+    if request.is_edit:  # the answer to its earlier words can be replaced
+        return reply
     return replace(reply, replaces=False) if reply.replaces and request.conversation.personal else reply
 
 
