@@ -56,6 +56,8 @@ class Speech:
     zones_of: ZonesOf = lambda _: ()
     length: Callable[[timedelta], str] = str
     """a length of time in words: “48 hours”"""
+    weekday: Callable[[date], str] = date.isoformat
+    """writes a near date with its day of the week: “Tue, 6 Oct”"""
     read_markdown: Callable[[str], Lines] = read_plain
 
     def words(self, message: str, **values: str | int | Group | Meeting) -> str:

@@ -47,6 +47,7 @@ def load_speeches() -> Speeches:
             partial(moments.format_month, language=language),
             partial(moments.list_zones, languages=tuple(files)),
             partial(format_length, language=language),
+            partial(moments.format_near_day, language=language),
             read_markdown,
         )
         for language, file in files.items()

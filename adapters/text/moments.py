@@ -125,7 +125,11 @@ def _country_codes(languages: Sequence[Language]) -> Mapping[str, str]:
 
 def format_weekday(at: datetime, zone: str, language: Language) -> str:
     """Formats a day with its name: "Thu, 26 Nov"."""
-    return format_skeleton("MMMEd", at.astimezone(_find_zone(zone)), locale=_find_locale(language))
+    return format_near_day(at.astimezone(_find_zone(zone)).date(), language)
+
+
+def format_near_day(day: date, language: Language) -> str:
+    return format_skeleton("MMMEd", day, locale=_find_locale(language))
 
 
 def format_days(

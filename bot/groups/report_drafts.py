@@ -41,8 +41,8 @@ def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) 
         )
     else:
         hint = speech.count(
-            "The draft has the group’s update since {month}. Change it as you like.",
-            "The draft has the group’s {count} updates since {month}. Change it as you like.",
+            "The draft has {count} update since {month}. Change it as you like.",
+            "The draft has {count} updates since {month}. Change it as you like.",
             len(news),
             month=month,
         )

@@ -8,7 +8,7 @@ from itertools import takewhile
 
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
-from bot.groups.cards import calls, overview
+from bot.groups.cards import calls, updates
 from bot.meetings.cards import agenda, announcements, briefing, decisions, notes
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
@@ -140,7 +140,7 @@ _CARDS: Mapping[str, Callable[[Transaction, int, Speech, str], Card | None]] = {
         calls.render_call(tx, one, speech) if (one := tx.calls.get(id_)) else None
     ),
     "update": lambda tx, id_, speech, url: (
-        overview.render_notice(tx, one, speech, url) if (one := tx.updates.get(id_)) else None
+        updates.render_notice(tx, one, speech, url) if (one := tx.updates.get(id_)) else None
     ),
     "agenda": lambda tx, id_, speech, url: (
         agenda.card(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None

@@ -26,7 +26,7 @@ def named(room: Room, role: Role) -> None:
 def test_whoever_answers_reports_and_names_a_delegate_is_missing_no_more(room: Room) -> None:
     before = missing(room)
     room.says("ana", "attend 1 in")
-    room.says("lead", "update training Two modules are done.")
+    room.reports("lead", "Two modules are done.")
     room.says("clerk", f"delegate “{HOME}” ana")
     after = missing(room)
 

@@ -54,7 +54,7 @@ def test_nothing_waits_only_until_the_plan_asks_for_something_before_the_meeting
     office.now += timedelta(days=195)
     said = office.says("lead", "home")
     assert "Nothing to do" not in said
-    assert "Update needed: Training" in said
+    assert "Training’s report" in said
 
 
 def test_what_waits_for_their_hours_is_shown_to_whoever_looks_before(office: Office) -> None:
@@ -95,7 +95,7 @@ def test_what_waits_fits_a_phone_with_the_first_deadline_first(office: Office) -
     assert update.label in str(office.chats("lead", "home everything").body)
     chosen = office.chats("lead", update)
     assert plain(next(part.spans for part in chosen.body if isinstance(part, Text))).startswith(update.label)
-    assert "Write the update" in [button.label for button in chosen.buttons]
+    assert "Finish the report" in [button.label for button in chosen.buttons]
 
 
 def test_a_channel_is_greeted_in_one_language_and_a_button_changes_it(office: Office) -> None:

@@ -179,8 +179,7 @@ def _prepared(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, to
         assert "First General Assembly" in person.front.whole.text
     office.presses(sol, "Secretariat", "Give a role")
     office.writes(sol, "Send", group="training", person="ana@example.org", role="lead")
-    office.presses(office.sees(ana, "/groups/training"), "Write an update")
-    office.writes(ana, "Send", text="We tested the module in Dakar.")
+    office.writes(office.sees(ana, "/groups/training"), "Post", text="We tested the module in Dakar.")
     assert "We tested the module in Dakar." in tom.opens("/groups/training").whole.text
 
 

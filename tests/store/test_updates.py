@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from bot.domain.groups.publications import ReportState, Statement
 from bot.domain.texts import Wording
+from tests.rigs.room import add_report
 from tests.store.scene import DAY, START, Database, group_id, organisation, person
 
 
@@ -22,16 +24,24 @@ def test_updates_come_newest_first_of_one_group_or_of_all(database: Database) ->
     assert database.read(lambda tx: tx.updates.get(99)) is None
 
 
-def test_an_update_for_a_meeting_is_known(database: Database) -> None:
+def test_only_a_report_is_found_for_a_meeting(database: Database) -> None:
     harbour = database.run(lambda tx: organisation(tx, "Harbour"))
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
     training = database.read(group_id)
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START, START + DAY, "UTC", "glm"))
-    assert not database.read(lambda tx: tx.updates.has_update(training, meeting.id))
+    assert not database.read(lambda tx: tx.updates.has_written(training, harbour.id, START))
+    news = database.run(lambda tx: tx.updates.add(training, ann.id, harbour.id, "Done.", meeting.id))
+    assert database.read(lambda tx: tx.updates.has_written(training, harbour.id, START))
+    assert database.read(lambda tx: tx.updates.find_report(training, meeting.id)) is None
 
-    database.run(lambda tx: tx.updates.add(training, ann.id, harbour.id, "Done.", meeting.id))
+    report = database.run(lambda tx: add_report(tx, training, ann.id, harbour.id, meeting.id))
 
-    assert database.read(lambda tx: tx.updates.has_update(training, meeting.id))
+    assert database.read(lambda tx: tx.updates.find_report(training, meeting.id)) == report
+    assert database.read(lambda tx: tx.updates.list_reports(meeting.id)) == [report]
+    assert database.read(lambda tx: tx.updates.list_news(training, START, 9)) == [news]
+    for draft in (Statement("Half."), Statement("More.", ReportState.STALLED, "Help", ("https://a.test",))):
+        database.run(lambda tx, draft=draft: tx.drafts.save_report(training, meeting.id, draft, ann.id))
+        assert database.read(lambda tx: tx.drafts.get_report(training, meeting.id)) == draft
 
 
 def test_an_edited_update_keeps_what_it_said_and_a_withdrawn_one_its_place(database: Database) -> None:
@@ -61,7 +71,7 @@ def test_an_edited_update_keeps_what_it_said_and_a_withdrawn_one_its_place(datab
     (kept,) = database.read(lambda tx: tx.updates.of_meeting(meeting.id))
     assert (kept.id, kept.withdrawn_at) == (posted.id, START + DAY)
     assert database.read(lambda tx: tx.updates.list_latest(training, 5)) == [kept]
-    assert not database.read(lambda tx: tx.updates.has_update(training, meeting.id))
+    assert not database.read(lambda tx: tx.updates.has_written(training, harbour.id, START))
     assert database.read(lambda tx: tx.updates.since(START - DAY, [training])) == []
 
 

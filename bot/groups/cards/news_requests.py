@@ -16,11 +16,11 @@ from bot.facts import reports
 from bot.facts.groups import find_lead, list_roles
 from bot.facts.meetings import find_meeting_at, find_phases
 from bot.facts.people import mention
-from bot.groups.cards.reports import name_period
+from bot.groups.cards.reports import name_period, offer_nothing
 from bot.groups.cards.updates import render_body, render_notice
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Button, Card, Style, Text, TextAnswer, plain
+from bot.views import Asks, Card, Style, Text, TextAnswer, plain
 from bot.votes.cards import endorsements
 
 
@@ -64,7 +64,7 @@ def render_report_request(
         return None
     nothing = offer_nothing(group, speech)
     card = speech.card(
-        name_deadline(tx, group, meeting, member.zone, speech),
+        _name_deadline(tx, group, meeting, member.zone, speech),
         _describe_draft(tx, group, meeting, speech),
         *endorsements.endorsed_mandates(tx, [group], speech, url),
         *_explain_escalation(tx, prompt, member, held, speech),
@@ -76,16 +76,10 @@ def render_report_request(
     return replace(card, asks=Asks(no=nothing, text=answer))
 
 
-def offer_nothing(group: Group, speech: Speech) -> Button:
-    return speech.button(
-        "Nothing to report", "report", group.slug, speech.name("update", "nothing to report")
-    )
-
-
-def name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, speech: Speech) -> str:
+def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, speech: Speech) -> str:
     """When a report is due: with the papers of the meeting."""
     due = find_phases(tx, meeting)[Phase.PAPERS]
-    day = speech.day(wall(due, zone).date())
+    day = speech.weekday(wall(due, zone).date())
     if due < tx.now:
         return speech.words("{group}’s report was due on {day}", group=group, day=day)
     return speech.words("{group}’s report is due on {day}", group=group, day=day)

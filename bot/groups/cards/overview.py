@@ -23,8 +23,6 @@ from bot.views import Card, Element, Spans, Strong, Style, Table, Text
 from bot.votes.cards import endorsements
 from bot.votes.cards.rule_words import join_facts
 
-update_body, render_updates, render_notice = updates.render_body, updates.render_latest, updates.render_notice
-
 MOST_GOALS = 2
 """How many objectives a phone shows."""
 MOST_STEPS = 8

@@ -13,7 +13,7 @@ from bot.domain.when import wall
 from bot.facts.reports import GroupFacts, collect_facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Choice, Element, Form, Link, Paragraph, Several, Spans, Strong, Style, Text
+from bot.views import Button, Choice, Element, Form, Link, Paragraph, Several, Spans, Strong, Style, Text
 from bot.votes.cards.results import outcome_line
 from bot.votes.cards.votes import question_title
 
@@ -92,6 +92,12 @@ def describe_facts(tx: Transaction, facts: GroupFacts, speech: Speech, url: str)
         yield speech.say(
             "Late since {day}: {title}", day=late.due, title=choose_name(late.titles, speech.language)
         )
+
+
+def offer_nothing(group: Group, speech: Speech) -> Button:
+    return speech.button(
+        "Nothing to report", "report", group.slug, speech.name("update", "nothing to report")
+    )
 
 
 def build_report_form(group: Group, meeting: Meeting, draft: Statement, hint: str, speech: Speech) -> Form:

@@ -11,6 +11,7 @@ from bot.commands.context import AGAIN, Context, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import OWN_GROUP, list_own_groups
 from bot.commands.registry import Router
+from bot.commands.values import resolve_values
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import Group, find_group
 from bot.domain.groups.publications import Statement, Update, UpdateDraft, checked_objective
@@ -109,13 +110,22 @@ def _may_begin_text(ctx: Context, name: str, text: str) -> bool:
 
 
 def _may_misname_group(ctx: Context, text: str) -> bool:
-    """Whether the first word may be meant as a group that Plenary cannot find: “trainng We met”."""
-    word, *rest = ctx.request.args.tokens[:2] or [""]
-    if not ctx.request.args.line or not text.startswith(word):
+    """Whether the first word may be meant as a group that Plenary cannot find.
+
+    If it clearly is, as in “trainng We met”, a refusal offers the nearest groups.
+    """
+    word, following = (*ctx.request.args.tokens, "", "")[:2]
+    if not (ctx.request.args.line and word and text.startswith(word)):
         return False
-    match = find_group([word], ctx.tx.groups.all())
-    is_apart = word.endswith(":") or (word.islower() and "".join(rest)[:1].isupper())
-    return is_apart or (len(word) > 3 and bool(match.several or match.nearest))
+    match, rest = find_group([word], ctx.tx.groups.all()), text.removeprefix(word).strip()
+    is_near = len(word) > 3 and bool(match.several or match.nearest)
+    is_apart = word.islower() and following[:1].isupper()
+    if _OBJECTIVE.match(rest) or (is_near and is_apart):
+        try:
+            resolve_values(ctx, {"group": word, "text": rest})
+        except Refusal as refusal:
+            raise refusal.offer("It is all text", "preview-update", text) from None
+    return is_near or is_apart or word.endswith(":")
 
 
 def list_postable(ctx: Context) -> list[Group]:

@@ -1,0 +1,100 @@
+"""The page on which a lead finishes the group's report, and how far that report is."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from adapters.text.moments import format_weekday
+from adapters.web.site import HERE, Content, Visit
+from bot.domain.community import GroupKind
+from bot.domain.groups.groups import Group, represented_organisations
+from bot.domain.groups.publications import ReportState, Update
+from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST
+from bot.domain.meetings.meetings import Meeting, Phase
+from bot.domain.when import wall
+from bot.facts import reports
+from bot.facts.groups import list_reporting_groups, list_roles
+from bot.facts.meetings import find_phases, list_coming_meetings
+from bot.groups import report_drafts
+from bot.groups.cards import reports as cards
+from bot.phrases import Speech
+from bot.ports import Transaction
+
+TONES: Mapping[ReportState | None, str] = {
+    ReportState.ON_TRACK: "good",
+    ReportState.NEEDS_HELP: "soon",
+    ReportState.STALLED: "wrong",
+}
+"""The look of each state's badge."""
+EXCERPT = 400
+"""Characters of the previous report that the page shows."""
+
+
+def find_working_group(tx: Transaction, slug: str) -> Group | None:
+    return next((g for g in tx.groups.all() if g.slug == slug and g.kind is GroupKind.WORKING), None)
+
+
+def _find_open_meeting(tx: Transaction, group: Group) -> Meeting | None:
+    return next(iter(list_coming_meetings(tx)), None) if group in list_reporting_groups(tx) else None
+
+
+def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | None:
+    """The group's report for the next meeting and the one before; None if there is neither."""
+    speech, meeting = visit.speech, _find_open_meeting(tx, group)
+    past = reports.find_previous_meeting(tx, meeting) if meeting else tx.meetings.last()
+    previous = tx.updates.find_report(group.id, past.id) if past else None
+    earlier = {"previous": previous, "previous_month": _name_month(past, speech) if past else ""}
+    if meeting is None:
+        return earlier if previous else None
+    report, due = tx.updates.find_report(group.id, meeting.id), find_phases(tx, meeting)[Phase.PAPERS]
+    return earlier | {
+        "month": _name_month(meeting, speech),
+        "sent": report,
+        "badge": _name_progress(report, speech),
+        "tone": TONES.get(report.state, "") if report else "",
+        "due": format_weekday(due, visit.zone, speech.language),
+        "is_late": due < tx.now,
+        "writes": visit.member is not None and bool(list_roles(tx, group, visit.member)),
+    }
+
+
+def _name_month(meeting: Meeting, speech: Speech) -> str:
+    return speech.month(wall(meeting.starts_at, meeting.zone))
+
+
+def _name_progress(report: Update | None, speech: Speech) -> str:
+    if report is None:
+        return speech.words("Being written")
+    if report.state:
+        return cards.name_state(report.state, speech)
+    return speech.words("Sent") if report.text else speech.words("Nothing to report")
+
+
+def build_report_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
+    """The form with its draft, for those who may write the report. Others see how far it is."""
+    group, speech = find_working_group(tx, slug), visit.speech
+    if group is None:
+        return None
+    meeting, progress = _find_open_meeting(tx, group), describe_progress(tx, group, visit)
+    page: Content = {"slug": slug, "name": group.title_in(speech.language), "report": progress}
+    if meeting is None or progress is None or not progress["writes"]:
+        return page
+    draft, hint = report_drafts.find_draft(tx, group, meeting, speech)
+    facts, previous = reports.collect_facts(tx, group, meeting), progress["previous"]
+    organisations = represented_organisations(tx.groups.memberships(group.id))
+    asked_at = report_drafts.find_last_request(tx, group)
+    return page | {
+        "meeting": meeting.id,
+        "draft": draft,
+        "hint": hint,
+        "states": [(state.value, cards.name_state(state, speech)) for state in ReportState],
+        "limits": {"text": LONGEST_REPORT, "request": LONGEST_REQUEST},
+        "since": cards.name_period(tx, facts, speech),
+        "facts": list(cards.describe_facts(tx, facts, speech, HERE)),
+        "organisations": len(organisations),
+        "written": sum(tx.updates.has_written(group.id, home, facts.since) for home in organisations),
+        "unheard": len({held.organisation_id for held in report_drafts.list_unheard(tx, group, meeting)}),
+        "asks_again": asked_at + ASKED_APART if asked_at and tx.now < asked_at + ASKED_APART else None,
+        "excerpt": speech.prose(previous.markdown).cut(characters=EXCERPT) if previous else None,
+        "nothing": cards.offer_nothing(group, speech),
+    }
