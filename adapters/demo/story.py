@@ -102,10 +102,10 @@ SCENES: tuple[Scene, ...] = (
     )),
     (_at(4, 9, 9), (
         Said("Omar Haddad", f"output service-provision “{PORTFOLIO_TITLE}” https://example.org/portfolio-2"),
-        Said("Omar Haddad", "update service-provision Version 2 of the standard portfolio is ready: eleven "
-             "common services, each with its minimum standard. Nine organisations reviewed it."),
-        Said("Ana Reyes", "update preparedness Three regional workshops are planned. We look for a host in "
-             "South-East Asia."),
+        Said("Omar Haddad", "report service-provision on track: Version 2 of the standard portfolio is ready: "
+             "eleven common services, each with its minimum standard. Nine organisations reviewed it."),
+        Said("Ana Reyes", "report preparedness needs help: Three regional workshops are planned. "
+             "We look for a host in South-East Asia."),
         *_each("attend {} in", "Omar Haddad", "Lucia Ferrante", "Ingrid Solberg"),
         *_each("attend {} online", "Ana Reyes", "Mamadou Sarr", "Aïssa Moussa", "Grace Wanjiru"),
         Said("Somchai Boonmee", "attend {} online"),
@@ -122,10 +122,10 @@ SCENES: tuple[Scene, ...] = (
     (_at(4, 27, 12), ()),
     (_at(5, 4, 9), (Said("Ingrid Solberg", "certify 1"), Said("Ingrid Solberg", "certify 2"))),
     (_at(9, 8, 9), (
-        Said("Omar Haddad", "update service-provision The endorsed portfolio is in use in four countries. "
-             "A review of the storage standard begins in November."),
-        Said("Ana Reyes", "update preparedness The three regional workshops took place: 41 organisations, "
-             "12 national plans. The calendar for next year is open for comments."),
+        Said("Omar Haddad", "report service-provision on track: The endorsed portfolio is in use in four "
+             "countries. A review of the storage standard begins in November."),
+        Said("Ana Reyes", "report preparedness on track: The three regional workshops took place: "
+             "41 organisations, 12 national plans. The calendar for next year is open for comments."),
         *_each("attend {} in", "Omar Haddad", "Ana Reyes", "Ingrid Solberg"),
         *_each("attend {} online", "Aïssa Moussa", "Grace Wanjiru", "Somchai Boonmee"),
     )),

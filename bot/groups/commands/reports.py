@@ -12,13 +12,14 @@ from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUE
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.spelling import fold_text
 from bot.domain.texts import check_length, check_text
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.prompts import tell
 from bot.groups import prompts, publishing, report_drafts
 from bot.groups.cards import news_requests
-from bot.groups.cards.reports import build_report_form
+from bot.groups.cards.reports import build_report_form, name_state
 from bot.groups.cards.updates import render_update
 from bot.groups.commands.posting import DRAFT, find_draft, is_nothing, list_postable, router, show_posted
 from bot.requests import Reply
@@ -42,12 +43,12 @@ TEXT = Param("text", Takes.TEXT, "What has happened?", optional=True, shaped=Tru
     Action.BASICS,
     Action.REPORT,
     summary="Write your group’s report for the next meeting, or read it",
-    example="report {group}",
+    example="report {group} on track: The module was tested in Dakar.",
     params=(replace(GROUP, optional=True), TEXT),
     title="Finish the report",
 )
 def open_report(ctx: Context) -> Reply:
-    """Opens the form for those who may write the report, and shows the report to everybody else."""
+    """Opens the form, unless state and text are typed. Those who may not write the report get to read it."""
     ctx.authorise(Action.BASICS)
     own = _list_reported_groups(ctx) or [
         g for g in list_reporting_groups(ctx.tx) if g.id in list_own_groups(ctx)
@@ -60,7 +61,22 @@ def open_report(ctx: Context) -> Reply:
     meeting = find_open_meeting(ctx, group)
     if is_nothing(ctx, text):
         return _report_nothing(ctx, group, meeting)
-    return show_report_form(ctx, group, meeting, text)
+    state, rest = _split_state(ctx, text)
+    if not (state and rest):
+        return show_report_form(ctx, group, meeting, rest, state)
+    draft, _ = report_drafts.find_draft(ctx.tx, group, meeting, ctx.speech)
+    return show_posted(
+        ctx, publishing.send_report(ctx, group, meeting, replace(draft, text=rest, state=state))
+    )
+
+
+def _split_state(ctx: Context, text: str) -> tuple[ReportState | None, str]:
+    """The state before a colon, as in “on track: We met”, and the rest of the text."""
+    head, _, rest = text.partition(":")
+    speeches = [ctx.speeches(code) for code in ctx.tx.community.languages]
+    names = {fold_text(name_state(state, speech)): state for state in ReportState for speech in speeches}
+    state = names.get(fold_text(head))
+    return state, rest.strip() if state else text
 
 
 def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
@@ -95,12 +111,16 @@ def find_open_meeting(ctx: Context, group: Group) -> Meeting:
     raise Refusal("No meeting is planned.").offer("Write an update", "update", group.slug)
 
 
-def show_report_form(ctx: Context, group: Group, meeting: Meeting, text: str = "") -> Reply:
+def show_report_form(
+    ctx: Context, group: Group, meeting: Meeting, text: str = "", state: ReportState | None = None
+) -> Reply:
     """The form with the draft, or with another text instead of the draft's."""
     draft, hint = report_drafts.find_draft(ctx.tx, group, meeting, ctx.speech)
     if text:
         draft, hint = replace(draft, text=check_text(text, LONGEST_REPORT)), ""
-    return Reply(build_report_form(group, meeting, draft, hint, ctx.speech))
+    return Reply(
+        build_report_form(group, meeting, replace(draft, state=state or draft.state), hint, ctx.speech)
+    )
 
 
 def _report_nothing(ctx: Context, group: Group, meeting: Meeting) -> Reply:
