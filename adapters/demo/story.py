@@ -102,8 +102,9 @@ SCENES: tuple[Scene, ...] = (
     )),
     (_at(4, 9, 9), (
         Said("Omar Haddad", f"output service-provision “{PORTFOLIO_TITLE}” https://example.org/portfolio-2"),
-        Said("Omar Haddad", "report service-provision on track: Version 2 of the standard portfolio is ready: "
-             "eleven common services, each with its minimum standard. Nine organisations reviewed it."),
+        Said("Omar Haddad", "report service-provision on track: Version 2 of the standard portfolio is "
+             "ready: eleven common services, each with its minimum standard. "
+             "Nine organisations reviewed it."),
         Said("Ana Reyes", "report preparedness needs help: Three regional workshops are planned. "
              "We look for a host in South-East Asia."),
         *_each("attend {} in", "Omar Haddad", "Lucia Ferrante", "Ingrid Solberg"),

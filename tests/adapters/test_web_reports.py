@@ -40,7 +40,8 @@ def test_older_updates_have_pages_of_their_own(site: Website) -> None:
 def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(site: Website) -> None:
     site.member("Ana Reyes").says("update training We can host a course.")
     lead = site.member("Aïssa Moussa")
-    page = lead.says("report training")
+    lead.says("language en")
+    page = lead.get(REPORT)
     assert "Added for you" in page.text
     assert "- We can host a course. (Cordillera Relief)" in page.form("field-text").fields["field-text"]
     assert "field-state" not in page.form("field-text").fields

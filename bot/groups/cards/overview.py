@@ -15,7 +15,6 @@ from bot.facts.groups import (
     list_last_representatives,
     list_vacant_roles,
 )
-from bot.groups.cards import updates
 from bot.groups.cards.mandates import progress_chart, text_or_original
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
