@@ -24,6 +24,8 @@ def check_title(text: str, limit: int, missing: Refusal) -> str:
     return check_length(title, limit, phrase("The title is too long: {length} characters of {limit}."))
 
 
+LONGEST_ARGUMENT = 900
+"""Characters of a text that a button can carry on every platform."""
 LIMIT = 3000
 """Longest text, in code points."""
 

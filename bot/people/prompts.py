@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.facts.prompts import REWRITTEN, PromptKind
-from bot.people.cards import claims, delegates, handover, leaving, own_data, reach, register
+from bot.people.cards import claims, delegates, enquiries, handover, leaving, own_data, reach, register
 
 CLAIM = PromptKind("claim", claims.render_request, answered=claims.render_outcome)
 CONFIRMED = PromptKind("confirmed", claims.render_confirmed)
@@ -54,7 +54,16 @@ ACTION_OWNERLESS = PromptKind(
 TO_BE_FORGOTTEN = PromptKind("to-be-forgotten", own_data.render_erasure_notice)
 ACCOUNT_ENDED = PromptKind("account-ended", leaving.render_account_ended)
 
+ENQUIRY = PromptKind(
+    "enquiry",
+    enquiries.render_enquiry,
+    topic=lambda _, __, speech: speech.words("A message to the secretariat"),
+)
+ENQUIRY_REPLY = PromptKind("enquiry-reply", enquiries.render_reply)
+
 KINDS: tuple[PromptKind, ...] = (
+    ENQUIRY,
+    ENQUIRY_REPLY,
     CLAIM,
     CONFIRMED,
     REFUSED_CLAIM,

@@ -38,6 +38,7 @@ from bot.people.commands import (
     claims,
     delegates,
     directory,
+    enquiries,
     leaving,
     mail,
     organisations,
@@ -75,5 +76,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         joining, links, claims, directory,
         backgrounds,
         calls,
+        enquiries,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -1,0 +1,41 @@
+"""What people write to the secretariat, and its reply."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.forms import ASK
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.people.cards.reach import describe_member
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Asks, Card, Style, TextAnswer
+
+
+def render_enquiry(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    """For the secretariat, until one of its people has replied."""
+    enquiry = tx.enquiries.get(prompt.subject_id)
+    if enquiry is None or not enquiry.text or enquiry.replied_by is not None:
+        return None
+    number, writer = str(enquiry.id), describe_member(tx, tx.people.member(enquiry.member_id))
+    card = speech.card(
+        speech.words("{person} writes to the secretariat", person=writer),
+        speech.paragraph(enquiry.text),
+        speech.button("Reply", "reply", number, style=Style.PRIMARY, form=True),
+    )
+    return replace(card, asks=Asks(text=TextAnswer("reply", "text", (("message", number), (ASK, "first")))))
+
+
+def render_reply(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    enquiry = tx.enquiries.get(prompt.subject_id)
+    if enquiry is None or not enquiry.reply or enquiry.replied_by is None:
+        return None
+    return speech.card(
+        speech.words(
+            "{person} replies for the secretariat", person=tx.people.member(enquiry.replied_by).name
+        ),
+        speech.paragraph(enquiry.reply),
+        speech.text("You wrote: {text}", Style.MUTED, text=enquiry.text),
+        speech.button("Write to the secretariat", "contact", form=True),
+    )

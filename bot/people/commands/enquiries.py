@@ -1,0 +1,85 @@
+"""Commands to write to the secretariat, and to reply."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.forms import ASK
+from bot.commands.registry import Router
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.texts import LONGEST_ARGUMENT, check_text
+from bot.facts.prompts import list_secretary_ids, renew_requests, tell
+from bot.people.prompts import ENQUIRY, ENQUIRY_REPLY
+from bot.requests import Reply
+from bot.views import Style
+
+router = Router()
+
+MOST_A_DAY = 5
+"""Unanswered messages of one person. People who are not confirmed can write too."""
+
+
+@router.command(
+    "contact",
+    Action.BASICS,
+    summary="Write to the secretariat",
+    example="contact Who can confirm me?",
+    params=(Param("text", Takes.TEXT, "Message"),),
+)
+def contact(ctx: Context) -> Reply:
+    ctx.authorise(Action.BASICS)
+    with name_parameter("text"):
+        text = check_text(ctx.text("text"))
+    secretaries = list_secretary_ids(ctx.tx)
+    if not secretaries:
+        raise Refusal("Nobody runs the secretariat at the moment.")
+    recent = ctx.tx.enquiries.list_since(ctx.member.id, ctx.now - timedelta(days=1))
+    waiting = [enquiry.text for enquiry in recent if enquiry.replied_by is None]
+    if text not in waiting:
+        if len(waiting) >= MOST_A_DAY:
+            raise Refusal(
+                "You have written {count} times today.", count=len(waiting), remedy="Please wait for a reply."
+            )
+        enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
+        tell(ctx.tx, f"enquiry:{enquiry.id}", ENQUIRY, enquiry.id, secretaries)
+    return ctx.show(
+        ctx.speech.words("I have passed this on to the secretariat"),
+        ctx.speech.paragraph(text),
+        ctx.muted("I will bring you the reply."),
+    )
+
+
+@router.command(
+    "reply",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Reply",
+    example="reply 3 Your delegate can confirm you.",
+    params=(Param("message", Takes.NUMBER, "Number"), Param("text", Takes.TEXT, "Reply")),
+)
+def reply(ctx: Context) -> Reply:
+    """Words that were typed after the message are shown first, because they may be meant for Plenary."""
+    ctx.authorise(Action.ADMINISTER)
+    enquiry = ctx.tx.enquiries.get(ctx.number("message"))
+    if enquiry is None or not enquiry.text:
+        raise Refusal("I do not have this message any more.")
+    if enquiry.replied_by is not None:
+        raise Refusal("{person} has already replied.", person=ctx.tx.people.member(enquiry.replied_by).name)
+    with name_parameter("text"):
+        text = check_text(ctx.text("text"))
+    writer = ctx.tx.people.member(enquiry.member_id)
+    if ASK in ctx.request.args.fields:
+        if len(text) > LONGEST_ARGUMENT:
+            raise Refusal("Please send such a long reply with the form.").offer(
+                "Reply", "reply", str(enquiry.id)
+            )
+        send = ctx.button("Send", "reply", str(enquiry.id), text, style=Style.PRIMARY)
+        title = ctx.speech.words("Send this to {person}?", person=writer.name)
+        return ctx.show(title, ctx.speech.paragraph(text), send)
+    ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
+    ctx.tell(f"enquiry:{enquiry.id}:reply", ENQUIRY_REPLY, enquiry.id, [writer])
+    renew_requests(ctx.tx, ENQUIRY, enquiry.id)
+    title = ctx.speech.words("{person} gets your reply", person=writer.name)
+    return ctx.show(title, ctx.speech.paragraph(text))
