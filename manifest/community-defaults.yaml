@@ -76,6 +76,9 @@ prompts:
     about: vote
     at: [opening, half-way]
     before: [24h, 3h]
+  news-due:
+    about: any-news
+    before: [10 weeks]
   update-due:
     about: update
     before: [8 weeks, 4 weeks, 2 weeks, 1 week]

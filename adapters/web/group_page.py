@@ -139,7 +139,6 @@ def _describe_update(tx: Transaction, update: Update, visit: Visit, *, runs: boo
 def _describe_output(tx: Transaction, output: Output, visit: Visit) -> Content:
     return {
         "at": output.latest.at,
-        "output": output,
         "about": _format_age(output.latest.at, tx.now, visit),
         "content": endorsements.output_lines(tx, output, visit.speech, HERE),
     }

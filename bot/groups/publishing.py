@@ -58,7 +58,8 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
     """Withdraws an update, or hides it for a reason. Without its report, a group is asked for one again."""
     ctx.tx.updates.withdraw(update.id, hidden)
     ctx.tx.slots.touch(f"update:{update.id}")
-    ctx.log("update-hidden" if hidden else "update-withdrawn", f"update:{update.id}")
+    noun = "report" if update.is_report else "update"
+    ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", f"update:{update.id}")
     if update.is_report:
         renew_requests(ctx.tx, prompts.UPDATE, update.group_id)
         renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
@@ -74,12 +75,12 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
         return before
     is_own = not IN_CHARGE.isdisjoint(list_roles(tx, group, ctx.member))
     home = ctx.own_organisation().id if is_own else _find_reporting_organisation(ctx, group)
-    if before:
-        update = edit_update(ctx, before, statement.text, before.objective)
-    else:
-        update = tx.updates.add(group.id, ctx.member.id, home, statement.text, meeting.id)
+    update = before or tx.updates.add(group.id, ctx.member.id, home, statement.text, meeting.id)
+    if update.markdown != statement.text:
+        tx.updates.edit(update.id, statement.text, update.objective, ctx.member.id)
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
     report = tx.updates.make_report(update.id, statement, kind, ctx.member.id, home)
+    tx.slots.touch(f"update:{report.id}")
     _show_in_channels(ctx, report)
     suggest_items(tx, meeting.id)
     renew_requests(tx, prompts.UPDATE, group.id)
@@ -95,7 +96,7 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
             report.id,
             focal - {ctx.member.id},
         )
-    ctx.log("report-changed" if before else "report-sent", f"update:{report.id}", group=group.slug)
+    ctx.log("report-edited" if before else "report-sent", f"update:{report.id}", group=group.slug)
     return report
 
 

@@ -74,7 +74,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "mandates": Holding(words="content reference"),
     "mandate_drafts": Holding(Kept.WORK, words="content"),
     "deliveries_made": Holding(Kept.WORK),
-    "updates": Holding(Kept.WORK, words="text request links hidden", codes="kind state origin"),
+    "updates": Holding(Kept.WORK, own="origin", words="text request links hidden", codes="kind state"),
     "update_drafts": _erased_with_member(Kept.MESSAGES, words="text", codes="origin"),
     "report_drafts": Holding(Kept.WORK, words="text request links", codes="state"),
     "update_versions": Holding(Kept.WORDINGS, words="text"),

@@ -68,6 +68,20 @@ def every(site: Website, name: str, sees: str = "members", limit: int = 2) -> li
     return found
 
 
+def test_only_members_read_updates_and_reports(read_only: Website) -> None:
+    reports = every(read_only, "reports")
+
+    assert {(report["kind"], report["state"]) for report in reports} == {
+        ("report", "on-track"),
+        ("report", "needs-help"),
+    }
+    assert {report["id"] for report in reports} <= {update["id"] for update in every(read_only, "updates")}
+    assert not any(name in json.dumps(reports) for name in NAMES)
+    for name in ("updates", "reports"):
+        assert every(read_only, name, "public") == []
+        assert get(read_only, f"{name}/{reports[0]['id']}", "public").status == 404
+
+
 @pytest.mark.parametrize("sees", list(TokenScope))
 def test_every_answer_is_as_described(read_only: Website, sees: TokenScope) -> None:
     described = data(get(read_only, "openapi.json"))

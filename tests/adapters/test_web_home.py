@@ -118,7 +118,7 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
     for words in (
         "72 hours",
         "4 of 9 have voted",
-        "Lead Aïssa Moussa, Sahel Supply Union",
+        "Aïssa Moussa Lead · Sahel Supply Union",
         "Its review is late",
         "9 organisations",
     ):

@@ -12,6 +12,7 @@ from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
 from bot.domain.groups import groups as group_rules
 from bot.domain.groups.calls import Call
+from bot.domain.groups.publications import Update
 from bot.domain.meetings import meetings as meeting_rules
 from bot.domain.meetings.agenda import Entry
 from bot.domain.profiles import Body
@@ -138,6 +139,25 @@ def describe_call(reader: Reader, call: Call) -> shapes.Call:
         ends_at=call.ends_at,
         online_url=call.link or None,
         url=f"{reader.url}/calls/{call.id}",
+    )
+
+
+def describe_update(reader: Reader, update: Update) -> shapes.Update:
+    return shapes.Update(
+        id=update.id,
+        kind="report" if update.is_report else "update",
+        group=reader.tx.groups.get(update.group_id).slug,
+        organisation=reader.tx.organisations.get(update.organisation_id).name,
+        meeting=update.meeting_id,
+        posted_at=update.posted_at,
+        version=update.version,
+        text=update.markdown,
+        state=update.state.value if update.state else None,
+        request=update.request or None,
+        links=list(update.links),
+        worth=shapes.Worth.SHARED,
+        notice=reader.notice(shapes.Worth.SHARED),
+        url=f"{reader.url}/updates/{update.id}",
     )
 
 

@@ -13,6 +13,7 @@ from adapters.web.api import content, shapes
 from adapters.web.api.content import Reader
 from bot.domain.community import GroupKind
 from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
+from bot.facts.reports import list_reports
 from bot.ports.record import Place
 
 T = TypeVar("T")
@@ -185,6 +186,28 @@ def _call(reader: Reader, key: str) -> shapes.Call | None:
     return content.describe_call(reader, call) if call and reader.is_member else None
 
 
+def _updates(reader: Reader, params: Narrowing) -> Found[shapes.Update]:
+    return _read(reader, params, lambda _, piece: _update(reader, str(piece.number)), PieceKind.UPDATE)
+
+
+def _update(reader: Reader, key: str) -> shapes.Update | None:
+    update = reader.tx.updates.get(_number(key)) if reader.is_member else None
+    return content.describe_update(reader, update) if update and update.withdrawn_at is None else None
+
+
+def _reports(reader: Reader, params: Paging) -> Found[shapes.Update]:
+    meetings = reader.tx.meetings.all()[::-1] if reader.is_member else ()
+    reports = [
+        report for meeting in meetings for report in list_reports(reader.tx, meeting) if report.is_report
+    ]
+    return _slice_list(reader, reports, params, content.describe_update)
+
+
+def _report(reader: Reader, key: str) -> shapes.Update | None:
+    update = _update(reader, key)
+    return update if update and update.kind == "report" else None
+
+
 RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource("groups", "Groups, with their mandates.", shapes.Group, shapes.Groups, Paging, _groups, _group),
     Resource(
@@ -201,6 +224,16 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
         "results",
         "Votes with their figures, the newest first.",
         shapes.Result, shapes.Results, Narrowing, _results, _result,
+    ),
+    Resource(
+        "updates",
+        "Updates and reports of groups, the newest first. Only for members.",
+        shapes.Update, shapes.Updates, Narrowing, _updates, _update,
+    ),
+    Resource(
+        "reports",
+        "Reports of groups, those for the latest meeting first. Only for members.",
+        shapes.Update, shapes.Updates, Paging, _reports, _report,
     ),
     Resource(
         "calls",

@@ -98,6 +98,23 @@ class Call(Shape):
     url: str
 
 
+class Update(Weighed):
+    """An update of a group, or its report for a meeting. It names the organisation, never the person."""
+
+    id: int
+    kind: str = Field(description="`update` or `report`.")
+    group: str = Field(description="The `id` of a group.")
+    organisation: str
+    meeting: int | None = Field(description="The `id` of the meeting that it is for.")
+    posted_at: Instant
+    version: int = Field(description="Greater than 1 after an edit.")
+    text: str = Field(description="In Markdown. Empty if there is nothing to report.")
+    state: str | None = Field(description="Of a report: `on-track`, `needs-help` or `stalled`.")
+    request: str | None = Field(description="What a report asks of the meeting.")
+    links: list[str] = Field(description="The slides and papers of a report.")
+    url: str
+
+
 class Decision(Weighed):
     """A decision, by a vote that has ended or in the room of a meeting."""
 
@@ -176,6 +193,10 @@ class Meetings(Page[Meeting]):
 
 class Calls(Page[Call]):
     """A part of the calls."""
+
+
+class Updates(Page[Update]):
+    """A part of the updates or reports."""
 
 
 class Decisions(Page[Decision]):

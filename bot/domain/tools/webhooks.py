@@ -24,6 +24,8 @@ class News(StrEnum):
     CLOSED = "closed"
     ENDORSED = "endorsed"
     PUBLISHED = "published"
+    UPDATES = "updates"
+    REPORTS = "reports"
     CALLS = "calls"
 
 
@@ -35,6 +37,8 @@ KINDS: Mapping[str, News | None] = {
     "vote-certified": News.ENDORSED,
     "note-published": News.PUBLISHED,
     **dict.fromkeys(("call-planned", "call-changed", "call-cancelled"), News.CALLS),
+    **dict.fromkeys(("update-posted", "update-edited", "update-withdrawn", "update-hidden"), News.UPDATES),
+    **dict.fromkeys(("report-sent", "report-edited", "report-withdrawn", "report-hidden"), News.REPORTS),
     TRIED: None,
 }
 

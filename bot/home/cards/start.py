@@ -1,4 +1,4 @@
-"""The start page: things to do, the member's profile, groups, the next meeting, and data protection."""
+"""The start page: things to do, news, groups, the next meeting, and the member's settings."""
 
 from __future__ import annotations
 
@@ -11,11 +11,13 @@ from math import ceil
 from bot.domain.community import choose_name
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import EVER
 from bot.domain.votes.votes import Vote
 from bot.elections.cards import nominations
 from bot.facts.parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote, list_waiting_votes
 from bot.groups.cards import joining
+from bot.groups.cards.updates import shorten_update
 from bot.meetings.cards import meetings
 from bot.people.cards import delegates
 from bot.people.cards.delegates import render_vacancy
@@ -27,6 +29,9 @@ from bot.votes.cards import ballots as options
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import ballot_buttons
 
+MOST_NEWS, EXCERPT = 3, 140
+"""How many updates the start page shows, and how many characters of each."""
+
 
 def render_start(
     tx: Transaction, member: Member, speeches: Speeches, speech: Speech, url: str, duties: Sequence[Card]
@@ -37,8 +42,7 @@ def render_start(
         return _greet(tx, member, speeches, speech)
     body: list[Element] = [
         *render_part(lambda: _render_waiting(tx, member, speech, url, duties), []),
-        Divider(),
-        *render_part(lambda: about(tx, member, speech), []),
+        *render_part(lambda: _render_news(tx, member, speech), []),
         Divider(),
         *render_part(lambda: render_groups(tx, member, speech, url), []),
         *render_part(lambda: [*nominations.render_open_nominations(tx, member, speech)], []),
@@ -53,8 +57,37 @@ def render_start(
             *(() if is_asked else meetings.render_participation(tx, member, meeting, speech)),
         ]
     body.append(_build_news_buttons(meeting, speech))
-    body += [Divider(), *render_privacy(tx, speech)]
+    if "secretary" in member.community_roles:
+        body += [Divider(), speech.text("Secretariat", Style.HEADING), _build_office_buttons(speech)]
+    body += [Divider(), *render_part(lambda: about(tx, member, speech), []), *render_privacy(tx, speech)]
     return speech.card(title, *body)
+
+
+def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
+    """The button for an update, and how the latest ones of the member's groups begin."""
+    groups = {held.group_id for held in tx.groups.of_member(member.id)}
+    if not groups:
+        return []
+    news = (update for group_id in groups for update in tx.updates.list_news(group_id, EVER, MOST_NEWS))
+    lines = [
+        speech.paragraph(
+            Strong(tx.groups.get(update.group_id).name_in(speech.language)),
+            f" · {tx.organisations.get(update.organisation_id).name} · ",
+            shorten_update(update, EXCERPT, speech),
+        )
+        for update in sorted(news, key=lambda update: update.id, reverse=True)[:MOST_NEWS]
+    ]
+    read = [speech.button("Read updates", "updates")] if lines else []
+    return [
+        Divider(),
+        speech.text("Latest updates", Style.HEADING),
+        *([*lines, endorsements.not_endorsed(speech)] if lines else [speech.text("No updates yet.")]),
+        Actions((speech.button("Write an update", "update"), *read)),
+    ]
+
+
+def _build_office_buttons(speech: Speech) -> Actions:
+    return Actions((speech.button("Secretariat", "desk"), speech.button("Enter a report", "report")))
 
 
 def _build_news_buttons(meeting: Meeting | None, speech: Speech) -> Actions:

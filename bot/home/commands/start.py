@@ -247,7 +247,7 @@ def _show_short(ctx: Context) -> Reply:
     if led := next((m.group_id for m in groups if m.role in LEADING), None):
         group = ctx.tx.groups.get(led)
         title = ctx.speech.words("You lead {group}", group=group)
-        write = ctx.button("Write the update", "update", group.slug)
+        write = ctx.button("Write an update", "update", group.slug)
         return ctx.show(title, *_lead(ctx.speech, _name_group(ctx, group)), write, everything)
     if voted_for := find_voted_for(ctx.tx, ctx.member):
         title = ctx.speech.words("You vote for {organisation}", organisation=voted_for.name)
@@ -302,7 +302,7 @@ def _voter(ctx: Context) -> Iterator[Text]:
 
 def _lead(speech: Speech, group: str) -> list[Text]:
     return [
-        speech.text("Write the update: {command}", command=to_type("update", group)),
+        speech.text("Write the report: {command}", command=to_type("report", group)),
         speech.text("Prepare a vote: {command}", command=to_type("motion", group)),
         speech.text("Share a link: {command}", command=to_type("output", group)),
         speech.text("Propose an agenda item: {command}", command=to_type("item")),
