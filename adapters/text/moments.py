@@ -136,5 +136,5 @@ def format_days(
     first: datetime, last: datetime, zone: str, language: Language, *, has_year: bool = False
 ) -> str:
     """Formats one or several days: "20–22 Oct", or "20–22 Oct 2026"."""
-    days = (at.astimezone(_find_zone(zone)).date() for at in (first, last))
-    return format_interval(*days, "yMMMd" if has_year else "MMMd", locale=_find_locale(language))
+    begins, ends = (at.astimezone(_find_zone(zone)).date() for at in (first, last))
+    return format_interval(begins, ends, "yMMMd" if has_year else "MMMd", locale=_find_locale(language))

@@ -117,8 +117,8 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile) -> Reply:
         buttons.append(ctx.button("Put it on the agenda", "hand in", number))
     if ctx.tx.lives.rerun_of(vote.id) is None:
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
-    buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
     buttons.append(ctx.button("Keep as a draft", "drafts"))
+    buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
     who = () if opens else (drafts.who_opens(ctx.tx, vote, ctx.speech),)
     discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
     about = (ctx.tx, vote, units, without, ctx.speech, ctx.url)

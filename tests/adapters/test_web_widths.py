@@ -46,6 +46,7 @@ IN_USE = (
     "/votes/3",
     "/votes/5",  # a ranking
     "/meetings/2",
+    "/meetings/2/briefing",
     "/meetings/2/screen",
     "/decisions?q=zebra&kind=vote",  # no results
     "/updates/3",

@@ -84,3 +84,20 @@ def test_a_closed_agenda_takes_nothing_more_but_from_the_secretariat(stage: Town
     assert "On the agenda" in clerk.says("item “Lunch”")
     assert "You can propose items again" in clerk.says(f"freeze {meeting} lift")
     assert ", proposed" in person.says("item “Late”")
+
+
+def test_the_digest_for_the_meeting_reaches_the_last_group(stage: Town) -> None:
+    report = "We delivered the course in twelve field offices and collected feedback. " * 30
+    groups = ("partnerships", "preparedness", "procurement", "service-provision", "training")
+    for group in groups:
+        writer = stage.delegate("slack")
+        writer.says(f"join {group}")
+        assert "update posted" in writer.says(f"update {group} {report} End of {group}.")
+
+    reader = stage.secretary
+    digest = reader.says("digest")
+
+    assert digest.count("We delivered the course") >= len(groups)
+    assert "Training" in digest
+    assert digest.endswith("Shared, not endorsed.")
+    assert "/briefing" in repr(reader.private()[-1].content)

@@ -145,11 +145,9 @@ def _offer_way_back(ctx: Context, about: About, subject_id: int) -> Button:
 def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
-    return [
-        (str(item.id), agenda.title(ctx.tx, item, ctx.speech))
-        for item in items
-        if can_describe(ctx.tx, ctx.actor, item)
-    ]
+    own = (item for item in items if can_describe(ctx.tx, ctx.actor, item))
+    titles = ((str(item.id), agenda.title(ctx.tx, item, ctx.speech)) for item in own)
+    return [("0", ctx.speech.words("A new item")), *titles]
 
 
 @router.command(
@@ -158,16 +156,9 @@ def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
     summary="Hand in a paper for the next meeting",
     example="paper https://files.example.org/customs.pdf “Customs delays”",
     params=(
+        Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_own_items),
         Param("link", Takes.WORD, "Link"),
         Param("title", Takes.LINE, "Title"),
-        Param(
-            "item",
-            Takes.NUMBERED,
-            "Agenda item",
-            optional=True,
-            hint="If you leave it out, the paper becomes an item of its own",
-            options=_list_own_items,
-        ),
     ),
     title="Hand in a paper",
 )
@@ -177,7 +168,7 @@ def paper(ctx: Context) -> Reply:
     meeting = require_planned(ctx.tx.meetings.next())
     with name_parameter("link"):
         handed_in = rules.check_paper(ctx.text("title"), ctx.text("link"))
-    if ctx.text("item"):
+    if ctx.number("item"):
         item = find_item(ctx, ctx.text("item"), meeting)
     else:
         item = add_item(ctx, meeting, check_item_title(handed_in.title), ItemKind.INFORMATION)

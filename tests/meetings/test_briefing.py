@@ -1,0 +1,147 @@
+"""Backgrounds and papers, and the briefing that shows them with the reports."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from bot.domain.backgrounds import About, Background, Paper, read_papers
+from bot.domain.groups.publications import ReportState, Statement, UpdateKind
+from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
+from bot.domain.meetings.meetings import Attendance
+from bot.domain.meetings.sessions import Session, Sitting
+from bot.domain.people.people import Rank
+from bot.domain.refusal import Refusal
+from bot.facts.meetings import list_agenda_items, suggest_items
+from bot.meetings.briefing import Briefing, collect_briefing
+from bot.ports import Transaction
+from tests.commands.test_examples import WORDS
+from tests.rigs.room import Room
+
+LINK = "https://files.example.org/customs.pdf"
+
+
+def report(room: Room, slug: str, text: str, state: ReportState) -> None:
+    def add(tx: Transaction) -> None:
+        group, (lead,) = next(g for g in tx.groups.all() if g.slug == slug), tx.people.find_by_name("lead")
+        author = lead.id, room.office.home(tx).id
+        update = tx.updates.add(group.id, *author, text, room.first.id)
+        tx.updates.make_report(update.id, Statement(text, state), UpdateKind.REPORT, *author)
+        suggest_items(tx, room.first.id)
+
+    room.office.do(add)
+
+
+def read_briefing(room: Room) -> Briefing:
+    return room.office.do(lambda tx: collect_briefing(tx, room.first, WORDS("en"), "http://x.test"))
+
+
+def test_groups_that_need_help_come_first_and_those_without_a_report_last(room: Room) -> None:
+    report(room, "preparedness", "The strategy is ready.", ReportState.ON_TRACK)
+    report(room, "training", "Two donors disagree.", ReportState.NEEDS_HELP)
+    room.says("bob", "update procurement Prices fell.")
+
+    topics = {topic.title: topic for topic in read_briefing(room).reports}
+
+    assert [topic.label for topic in topics.values()][:3] == ["Needs help", "On track", "No report"]
+    assert "1 update by its members" in str(topics["Procurement"].byline)
+    assert "2 reports. Needs help: Training." in room.says("ana", "briefing")
+
+
+def test_a_draft_is_in_the_briefing_only_once_it_is_handed_in(room: Room) -> None:
+    room.says("lead", "motion plenary “Adopt the plan?”")
+    room.says("lead", "background vote 1 It costs nothing.")
+    assert read_briefing(room).votes == []
+    assert "I cannot find vote 1" in room.says("ana", "background vote 1 It costs a lot.")
+
+    room.says("lead", "hand in 1")
+
+    (vote,) = read_briefing(room).votes
+    assert (vote.title, vote.background.text) == ("Adopt the plan?", "It costs nothing.")
+
+
+def test_the_background_of_a_vote_is_fixed_when_it_opens_and_goes_with_it_if_it_runs_again(
+    room: Room,
+) -> None:
+    def sign_up(tx: Transaction) -> None:
+        (ana,), home = tx.people.find_by_name("ana"), room.office.home(tx)
+        tx.organisations.delegate(home.id, ana.id, Rank.DELEGATE, None)
+        tx.meetings.register(room.first.id, home.id, Attendance.IN, ana.id)
+
+    room.office.do(sign_up)
+    room.says("chair", "motion plenary “Adopt the plan?”")
+    form = {
+        "about": "vote",
+        "number": "1",
+        "save": "yes",
+        "text": "It is **free**.",
+        "papers": f"Plan: {LINK}",
+    }
+    room.office.fills("chair", "background", form)
+    room.says("chair", "open 1")
+
+    assert "can no longer change" in room.office.fills("chair", "background", form | {"papers": ""})
+    assert "It is free.\nPlan (files.example.org)" in room.says("ana", "vote 1")
+
+    room.office.fills("chair", "void", {"vote": "1", "reason": "Too early."})
+    room.says("chair", "rerun 1 Now.")
+    kept = room.office.do(lambda tx: tx.backgrounds.get(About.VOTE, 2))
+    assert kept == Background("It is **free**.", (Paper(LINK, "Plan"),))
+
+
+def test_a_paper_becomes_an_item_that_its_proposer_describes_until_the_agenda_closes(room: Room) -> None:
+    for _ in range(2):
+        assert "proposed for the agenda" in room.says("ana", f"paper {LINK} Customs delays")
+    place = len(room.office.do(lambda tx: list_agenda_items(tx, room.first)))
+    room.says("ana", f"background item {place} It takes nine days.")
+    assert "Only for" in room.says("bob", f"background item {place} It does not.")
+    room.office.fills("clerk", "freeze", {"meeting": "1"})
+
+    assert "Too late" in room.says("ana", f"background item {place} Ten days.")
+    assert "Too late" in room.says("ana", f"paper {LINK}2 Fuel prices")
+    (topic,) = read_briefing(room).items
+    assert topic.background == Background("It takes nine days.", (Paper(LINK, "Customs delays"),))
+
+
+def test_the_form_begins_with_what_is_stored_and_can_empty_it(room: Room) -> None:
+    room.says("clerk", "background meeting 1 Welcome to Rome.")
+    assert "Welcome to Rome." in room.says("ana", "briefing")
+    assert "Welcome to Rome." in room.says("clerk", "background meeting 1")
+
+    room.office.fills("clerk", "background", {"about": "meeting", "number": "1", "save": "yes", "text": ""})
+
+    assert not read_briefing(room).words
+
+
+@pytest.mark.parametrize(
+    "papers",
+    ["Slides", f"{LINK} {LINK}2", "Slides ftp://example.org/a", "\n".join(f"{LINK}{n}" for n in range(11))],
+)
+def test_papers_that_cannot_be_kept_as_written_are_refused(papers: str) -> None:
+    with pytest.raises(Refusal):
+        read_papers(papers)
+
+
+def test_the_secretariat_accepts_several_items_at_once_and_gives_one_its_time(room: Room) -> None:
+    for title in ("Fleet", "Fuel", "Customs"):
+        room.says("ana", f"item {title}")
+
+    room.says("clerk", "item 1,3 accept")
+    room.says("clerk", "item 2 lasts 20")
+
+    items = room.office.do(lambda tx: list_agenda_items(tx, room.first))
+    assert [(item.state, item.minutes) for item in items] == [
+        (ItemState.ACCEPTED, None), (ItemState.PROPOSED, 20), (ItemState.ACCEPTED, None),
+    ]  # fmt: skip
+
+
+def test_an_item_that_does_not_fit_begins_the_next_session_and_no_time_is_guessed() -> None:
+    start, hour = datetime(2026, 10, 20, 12, tzinfo=UTC), timedelta(hours=1)
+    sessions = [Session(1, 1, Sitting(at, at + hour, "UTC"), "", 0, at) for at in (start, start + 24 * hour)]
+    items = [
+        Item(number, 1, "", ItemKind.DISCUSSION, ItemState.ACCEPTED, number, start, minutes=minutes)
+        for number, minutes in enumerate((30, 45, None, 10))
+    ]
+
+    assert schedule_items(items, sessions) == {0: start, 1: start + 24 * hour, 2: start + 24.75 * hour}
