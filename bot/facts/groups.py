@@ -92,9 +92,10 @@ def list_without_channel(tx: Transaction, group_id: int, members: Collection[int
 
 
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:
-    """The last representative of each organisation that has none at the moment."""
+    """The last representative of each listed organisation that has none at the moment."""
     recently = tx.groups.ended_memberships(group.id, tx.now - UNREPRESENTED)
-    return unrepresented_since_last([*tx.groups.memberships(group.id), *recently], tx.now)
+    last = unrepresented_since_last([*tx.groups.memberships(group.id), *recently], tx.now)
+    return tuple(one for one in last if not tx.organisations.get(one.organisation_id).unlisted)
 
 
 def list_ended_memberships(tx: Transaction, member: Member, at: datetime) -> list[Membership]:

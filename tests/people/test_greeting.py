@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 from math import ceil
 
+import pytest
+
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
 from bot.domain.prompts.prompts import Prompt
@@ -130,3 +132,17 @@ def test_why_names_what_others_can_do_in_words_and_on_a_phone_only_examples(offi
     assert len(said) == REASONS
     assert said[0].startswith("Only for: the secretariat. Close an agenda and")
     assert "Invite somebody" in str(office.chats("ana", brief.buttons[0]).body)
+
+
+@pytest.mark.parametrize("first", ["hello", "welcome"])
+def test_a_first_message_says_what_plenary_is_for_whom_one_acts_and_what_to_do(
+    office: Office, first: str
+) -> None:
+    office.member("ana")
+    card = office.chats("ana", first)
+
+    what, who = (plain(part.spans) for part in card.body if isinstance(part, Text))
+    assert what.endswith("join groups, post updates and vote.")
+    assert who == "You work for Blue Ridge Relief."
+    assert card.buttons[0].label == "See groups"
+    assert "Plenary is where" not in str(office.chats("ana", "hello"))

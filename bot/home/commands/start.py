@@ -43,6 +43,17 @@ router = Router()
     params=(Param("task", Takes.NUMBER, "Task", optional=True), EVERYTHING),
 )
 def start(ctx: Context) -> Reply:
+    """The to-do list. A greeting leads here too, and the first one is answered with an introduction."""
+    args = ctx.request.args
+    is_greeting = not (args or args.line or args.pressed)
+    return _introduce(ctx) if is_greeting and _is_first_message(ctx) else _show_start(ctx)
+
+
+def _is_first_message(ctx: Context) -> bool:
+    return ctx.in_chat and ctx.request.conversation.personal and not ctx.tx.questions.get(ctx.identity)
+
+
+def _show_start(ctx: Context) -> Reply:
     """People from a workspace that is not admitted learn how to get admitted."""
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, ctx.button("Help", "help"))
@@ -81,7 +92,7 @@ def welcome(ctx: Context) -> Reply:
 
 
 def _introduce(ctx: Context) -> Reply:
-    reply = start(ctx)
+    reply = _show_start(ctx)
     if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE):
         return reply
     has_tasks = reply.view.title != ctx.speech.words("Nothing to do")
@@ -149,8 +160,7 @@ def speak(ctx: Context) -> Reply:
 def thanks(ctx: Context) -> Reply:
     """One line for people who only say thanks or hello. Newcomers get their first step."""
     is_new = ctx.member.organisation_id is None and not ctx.member.community_roles
-    is_first = ctx.request.conversation.personal and not ctx.tx.questions.get(ctx.identity)
-    if (is_new and find_claim(ctx.tx, ctx.member) is None) or (is_first and ctx.in_chat):
+    if (is_new and find_claim(ctx.tx, ctx.member) is None) or _is_first_message(ctx):
         return _introduce(ctx)
     ctx.authorise(Action.HELP)
     return ctx.done("I am here if you need me.")
