@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import TypeVar
 
 from bot.commands.context import Command, Context, Takes
 from bot.domain.groups.groups import find_group
@@ -11,8 +12,26 @@ from bot.domain.people.mail import split_address
 from bot.domain.words import split_texts
 from bot.domain.zones import zones_called
 
+T = TypeVar("T")
 Split = tuple[str, str]
 """The words of a value, and those that are no part of it."""
+
+
+class Watched(Mapping[str, T]):
+    """Values that note which of them a handler looks at."""
+
+    def __init__(self, values: Mapping[str, T], used: set[str]) -> None:
+        self._values, self.used = values, used
+
+    def __getitem__(self, name: str) -> T:
+        self.used.add(name)
+        return self._values[name]
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._values)
+
+    def __len__(self) -> int:
+        return len(self._values)
 
 
 def split_leftovers(

@@ -89,7 +89,7 @@ LOOKED_AT = 50
 
 _DECIDED = (
     elections.NOMINATED, elections.SEAT_OFFERED, people.CLAIM, people.SAME_PERSON, votes.TIE, votes.LOT,
-    votes.CERTIFY, votes.SUSPENDED, votes.SUGGESTED,
+    votes.CERTIFY, votes.SUSPENDED, votes.SUGGESTED, people.ENQUIRY,
 )  # fmt: skip
 """Questions that are asked only once and wait for an answer."""
 QUESTIONS = {kind.name for kind in (*ASKING.values(), *_DECIDED)} - {

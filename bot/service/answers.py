@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import build_form
-from bot.commands.leftovers import split_leftovers
+from bot.commands.leftovers import Watched, split_leftovers
 from bot.commands.params import list_own_groups
 from bot.commands.parsing import place_words
 from bot.commands.shaping import shape_values
@@ -117,8 +117,25 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     ctx.said = raw = shape_values(ctx, raw)
     if not missing and not left:
         ctx.values = resolve_values(ctx, raw)
+        if ctx.request.args.line and not ctx.command.casts:
+            used: set[str] = set()
+            ctx.values, ctx.said = Watched(ctx.values, used), Watched(raw, used)
         return None
     _refuse_form(ctx)
+    return _show_form(ctx, raw, left)
+
+
+def ask_about_unused(ctx: Context) -> Reply | None:
+    """The form, if a handler has changed something without a look at one of the typed values."""
+    if not isinstance(ctx.said, Watched):
+        return None
+    unused = {p.name for p in ctx.command.params if p.takes is not Takes.FLAG} & {*ctx.said} - ctx.said.used
+    left = " ".join(words for name, words in ctx.said.items() if name in unused)
+    kept = {name: words for name, words in ctx.said.items() if name not in unused}
+    return _show_form(ctx, kept, left) if left else None
+
+
+def _show_form(ctx: Context, raw: Mapping[str, str], left: str) -> Reply:
     intro = _describe_vote(ctx, raw.get("vote", ""))
     if left:
         notice = ctx.speech.text(

@@ -19,6 +19,7 @@ from bot.domain.people.people import Identity, Platform
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import replace_ids
 from bot.facts.questions import Question, find_question
+from bot.people.cards.enquiries import offer_secretariat
 from bot.people.identities import identify_sender
 from bot.phrases import Speech, Speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
@@ -27,8 +28,15 @@ from bot.ports.votes import Seals
 from bot.prompts import previewing
 from bot.reading.edits import read_edit
 from bot.reading.reader import read_line, read_overheard
-from bot.requests import LONGEST_LINE, Reply, Request, decode_reply, encode_reply, split_command
-from bot.service.answers import answer_failure, answer_too_long, answer_unsure, fill_values, refusal_reply
+from bot.requests import LONGEST_LINE, Args, Reply, Request, decode_reply, encode_reply, split_command
+from bot.service.answers import (
+    answer_failure,
+    answer_too_long,
+    answer_unsure,
+    ask_about_unused,
+    fill_values,
+    refusal_reply,
+)
 from bot.service.duties import AFTER_VOTE
 from bot.views import Form
 
@@ -144,15 +152,14 @@ class Dispatcher:
                     return await self.store.read(lambda tx: self._overhear(tx, request))
                 return await self.store.read(lambda tx: self._interpret(tx, request, snapshot=True))
         except NotIntroduced:
-            first = await self._write(lambda tx: self._interpret(tx, request, snapshot=False))
-            if isinstance(first, Outcome):
-                return first
-            command, _ = self.registry.resolve(first.command, first.args)
-            return first if command else replace(first, command="home")  # first words that are no command
+            return await self._write(lambda tx: self._interpret(tx, request, snapshot=False))
         except TimeoutError as error:
             raise Busy from error
 
     def _interpret(self, tx: Transaction, request: Request, *, snapshot: bool) -> Request | Outcome:
+        """First words that are no command show the start page."""
+        start = replace(request, command="home", args=Args())
+        is_new = not snapshot and tx.people.get_identity(request.identity) is None
         context = self._context(tx, request, self.registry.commands["home"], snapshot=snapshot)
         if (
             request.args.line
@@ -164,8 +171,9 @@ class Dispatcher:
             line = request.args.line or " ".join((request.command, *request.args.tokens))
             command, args = (read_edit if request.is_edit else read_line)(line, context, self.registry)
         except Refusal as refusal:
-            return Outcome(refusal_reply(refusal, context.speech), stands=False)
-        return replace(request, command=command, args=args)
+            return start if is_new else Outcome(refusal_reply(refusal, context.speech), stands=False)
+        is_unknown = is_new and self.registry.resolve(command, args)[0] is None
+        return start if is_unknown else replace(request, command=command, args=args)
 
     def _overhear(self, tx: Transaction, request: Request) -> Request:
         """The command in what people say to each other. Only somebody who casts a ballot gets an answer."""
@@ -308,12 +316,15 @@ class Dispatcher:
 
     @staticmethod
     def _handle(ctx: Context) -> Outcome:
+        events = ctx.tx.log.appended
         try:
             reply = ctx.command.handler(ctx)
         except Refusal as refusal:
             return Outcome(refusal_reply(refusal, ctx.speech), stands=False)
         if not ctx.asked:
             raise AssertionError(f"{ctx.command.name} did not ask the policy")
+        if ctx.tx.log.appended > events and (form := ask_about_unused(ctx)):
+            return Outcome(form, stands=False)
         return Outcome(note_files(ctx, reply))
 
     def _speech(self, request: Request) -> Speech:
@@ -324,7 +335,7 @@ class Dispatcher:
         refusal = Refusal("I do not know “{word}”.", word=replace_ids(request.command)[:60])
         for command in self.registry.find_nearest(request.command):
             refusal.offer(phrase("{name}", name=speech.name("verb", command.name)), command.name)
-        return refusal_reply(refusal.offer(phrase("Help"), "help"), speech)
+        return refusal_reply(offer_secretariat(refusal.offer("Help", "help"), request.args.line), speech)
 
 
 def _answer_key(ctx: Context) -> str:

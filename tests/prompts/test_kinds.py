@@ -90,6 +90,11 @@ class World:
         self.tx.remarks.hide(said.id, hidden)
         return number, str(said.id)
 
+    def replied(self) -> int:
+        enquiry = self.tx.enquiries.add(self.ana.id, "Who pays?")
+        self.tx.enquiries.add_reply(enquiry.id, "We do.", self.ben.id)
+        return enquiry.id
+
     def counted_late(self) -> int:
         number = self.vote(VoteState.CLOSED, result=Result.PASSED)
         self.tx.votes.extend(number, self.tx.now - DAY)
@@ -304,6 +309,8 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "standing-inactive": lambda w: w.standing(Standing.INACTIVE),
     "standing-said": lambda w: w.standing(Standing.INACTIVE),
     "unrepresented": World.unrepresented,
+    "enquiry": lambda w: w.tx.enquiries.add(w.ben.id, "Who pays?").id,
+    "enquiry-reply": lambda w: w.replied(),
     "claim": World.claim,
     "confirmed": lambda w: w.ana.id,
     "refused-claim": World.refused,
