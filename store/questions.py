@@ -10,6 +10,7 @@ from bot.domain.people.people import Identity
 from store.engine.queries import upsert
 from store.engine.subject import Subject
 from store.schema.outgoing import questions
+from store.schema.people import identities
 
 
 class Questions(Subject):
@@ -18,9 +19,8 @@ class Questions(Subject):
         return "" if row is None else row.question
 
     def put(self, identity: Identity, question: str) -> None:
-        self._sql.run(
-            _put, identity=identity.id, member=identity.member_id, asked=question, now=self._sql.now
-        )
+        """Stores it for the account's present member: the request may have merged the earlier one."""
+        self._sql.run(_put, identity=identity.id, asked=question, now=self._sql.now)
 
 
 def _question() -> Select[Any]:
@@ -30,11 +30,12 @@ def _question() -> Select[Any]:
 
 
 def _put() -> Insert:
+    member = select(identities.c.member_id).where(identities.c.id == bindparam("identity"))
     return upsert(
         questions,
         ["identity_id"],
         identity_id=bindparam("identity"),
-        member_id=bindparam("member"),
+        member_id=member.scalar_subquery(),
         question=bindparam("asked"),
         at=bindparam("now"),
     )
