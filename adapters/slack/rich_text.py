@@ -15,8 +15,8 @@ from adapters.slack.fields import decode_text, insert_names, value_at
 from adapters.slack.render import write_run
 from adapters.text.prose import is_followable, name_file
 from adapters.text.wording import replace_emoji_names
-from bot.domain.prose import BULLET, DEEPEST, Lines, ProseLine, Run, join_lines, split_runs
-from bot.requests import LONGEST_LINE, Written
+from bot.domain.prose import BULLET, DEEPEST, LONGEST_SHAPE, Lines, ProseLine, Run, join_lines, split_runs
+from bot.requests import Written
 
 _MRKDWN = re.compile(
     r"`[^`\n]+`|https?://[^\s<]+|(?P<tag><[^<>\n]+>)"
@@ -28,7 +28,7 @@ _NAMED = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
 def read_message(message: object, said: str, bot: object = None) -> Written:
     """A message in its shape. `said` is its mrkdwn, after the mention of the `bot` if there is one."""
     line, text = decode_text(said), _text_at(message, "text")
-    if len(line) > LONGEST_LINE:
+    if len(line) > LONGEST_SHAPE:
         return Written(line, ())
     blocks = [block for block in _list_at(message, "blocks") if value_at(block, "type") == "rich_text"]
     named = {tag[1]: tag[0] for tag in _NAMED.finditer(text)}
@@ -150,7 +150,7 @@ def write_input(lines: Lines) -> dict[str, Any]:
         group = list(same)
         if not kind:
             runs = [run for line in group for run in (Run("\n\n" if line.gap else "\n"), *line.runs)]
-            parts.append(_write_section(runs[1:]))
+            parts.append(_write_section([Run("\n" * (group[0].gap and bool(parts))), *runs[1:]]))
             continue
         style = (
             {"style": "bullet"}

@@ -5,14 +5,26 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
+from html import escape
 from html.parser import HTMLParser
 
 from adapters.teams.activity import BOT, Json, as_list, as_object, as_text, list_mentions
 from adapters.text.prose import LONGEST_URL, is_followable, name_file, read_markdown
-from bot.domain.prose import BULLET, DEEPEST, Lines, ProseLine, Run, join_lines, mend_paste, split_runs
+from bot.domain.prose import (
+    BULLET,
+    DEEPEST,
+    LONGEST_SHAPE,
+    Lines,
+    ProseLine,
+    Run,
+    join_lines,
+    mend_paste,
+    split_runs,
+)
 from bot.requests import LONGEST_LINE, Written
 
-_BARE_AMPERSAND = re.compile(r"&(?!#?\w+;)")
+_NO_MARKUP = re.compile(r"&(?!#?\w+;)|<(?![^<>]*>)")
+"""Python's parser would read “&region=” as “®ion=”, and is slow with tags that never end."""
 _SHAPE = re.compile(r"<(?!/?(?:div|span|at)\b)")
 """Without such an element the HTML says no more than the text."""
 _BLANKS = re.compile(r"[ \r\n]+")
@@ -33,7 +45,7 @@ def read_activity_text(raw: Json, line: str) -> Written:
     tags = (tag for who, tag in list_mentions(raw) if as_text(who.get("id")).startswith(BOT))
     bots = {re.sub("</?at>", "", tag) for tag in tags}
     files = tuple(_list_files(attachments))
-    if len(line) > LONGEST_LINE:
+    if len(line) > LONGEST_SHAPE:
         return Written(line, ())
     if isinstance(html, str) and _SHAPE.search(html):
         return Written(line, _Reader(bots).read(html), files)
@@ -43,7 +55,7 @@ def read_activity_text(raw: Json, line: str) -> Written:
 def read_chosen_message(message: Json) -> Written:
     """The message whose menu somebody has used."""
     body = as_object(message.get("body"))
-    content = as_text(body.get("content"), 10 * LONGEST_LINE)
+    content = as_text(body.get("content"), LONGEST_LINE)
     reader = _Reader(())
     lines = (
         reader.read(content) if body.get("contentType") == "html" else join_lines(split_runs([Run(content)]))
@@ -75,7 +87,7 @@ class _Reader(HTMLParser):
         self._open: list[tuple[str, dict[str, str]]] = []
 
     def read(self, html: str) -> Lines:
-        self.feed(_BARE_AMPERSAND.sub("&amp;", html.replace("\0", "")))  # “&region=” is no “®ion=”
+        self.feed(_NO_MARKUP.sub(lambda sign: escape(sign[0]), html.replace("\0", "")))
         self.close()
         self._end_line()
         return join_lines(self._lines)

@@ -143,15 +143,10 @@ def _name_host(url: str) -> str:
         return url
 
 
-def has_gap(before: ProseLine | None, line: ProseLine) -> bool:
-    """Whether to leave space above a line in a chat. A list is set off by its markers."""
-    return line.gap and not line.marker and before is not None and not before.marker
-
-
 def draw_lines(lines: Lines) -> Iterator[tuple[Run, ...]]:
     """The lines for places without lists: markers and indents are text, and a gap is an empty line."""
-    for before, line in zip((None, *lines), lines, strict=False):
-        if has_gap(before, line):
+    for at, line in enumerate(lines):
+        if at and line.gap:
             yield ()
         marker = "\u2003" * line.depth + ("◦" if line.depth and line.marker == BULLET else line.marker)
         yield (Run(f"{marker} "), *line.runs) if marker else line.runs

@@ -15,6 +15,8 @@ BULLET = "•"
 DEEPEST = 3
 """Levels of lists. Deeper items join the last level."""
 INDENT = "    "
+LONGEST_SHAPE = 20_000
+"""Characters of a message whose shape is read. No command takes so long a text."""
 
 _MARKUP = re.compile(r"[\\*\[\]]|(?<![^\W_])_|_(?![^\W_])|<(?=[a-zA-Z][\w+.-]+:)")
 _ADDRESS = re.compile(r"(https?)(://\S+)", re.IGNORECASE)
@@ -114,8 +116,8 @@ def mend_paste(markdown: str) -> str:
 def write_markdown(lines: Lines) -> str:
     """The Markdown to store. A line that begins with a dash or a number becomes an item of a list."""
     written: list[str] = []
-    for before, line in zip((None, *lines), lines, strict=False):
-        if before and (line.gap or (before.marker and not line.marker)):
+    for line in lines:
+        if written and line.gap:
             written.append("")
         marker = f"{INDENT * line.depth}{line.marker.replace(BULLET, '-')} " if line.marker else ""
         written.append(marker + _write_line(_unlink_addresses(line.runs)).rstrip())

@@ -11,6 +11,7 @@ from bot.commands.context import AGAIN, Context, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import OWN_GROUP, list_own_groups
 from bot.commands.registry import Router
+from bot.commands.shaping import refuse_edit
 from bot.commands.values import resolve_values
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import Group, find_group
@@ -191,6 +192,8 @@ def read_update(ctx: Context, group: Group, text: str, objective: str) -> tuple[
 
 
 def _post(ctx: Context, group: Group, words: str, objective: str, draft: UpdateDraft | None) -> Reply:
+    if ctx.request.is_edit:
+        return _revise(ctx, words, objective, group)
     text, number = read_update(ctx, group, words, objective)
     awaiting = publishing.find_awaiting_meeting(ctx, group)
     if awaiting and not text:  # also the button of requests that earlier versions have sent
@@ -252,14 +255,34 @@ def preview_update(ctx: Context) -> Reply:
 
 
 def _preview(ctx: Context, text: str, group: Group | None) -> Reply:
+    if ctx.request.is_edit:
+        return _revise(ctx, text, "", group)
     _require_group(ctx, group)
-    draft, own = (
-        ctx.tx.drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None),
-        list_postable(ctx),
+    return _show_draft(
+        ctx, ctx.tx.drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None), group
     )
+
+
+def _show_draft(ctx: Context, draft: UpdateDraft, group: Group | None) -> Reply:
+    own = list_postable(ctx)
     if group is None:
         return Reply(cards.ask_for_group(draft, own, ctx.speech))
     return Reply(cards.render_preview(draft, group, ctx.speech, has_others=len(own) > 1))
+
+
+def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Reply:
+    """Gives an edited message's update the new words, or its preview. The update stays in its group."""
+    update = ctx.tx.updates.find_by_origin(ctx.member.id, ctx.request.origin)
+    if update and update.withdrawn_at is None and not update.is_report:
+        text, number = read_update(ctx, ctx.tx.groups.get(update.group_id), words, objective)
+        posted = show_posted(ctx, publishing.edit_update(ctx, update, text, number or update.objective))
+        return Reply(replace(posted.view, title=ctx.speech.words("Update changed")))
+    draft = ctx.tx.drafts.find_by_origin(ctx.member.id, ctx.request.origin)
+    if update or draft is None or draft.update_id:
+        raise refuse_edit()
+    ctx.tx.drafts.reword(draft.id, check_text(words))
+    preview = _show_draft(ctx, replace(draft, text=words), group)
+    return replace(preview, replaces=ctx.request.conversation.personal)
 
 
 @router.command(
