@@ -87,7 +87,8 @@ class Sense:
             case Takes.MOMENT:
                 is_first = not param.after and self.is_first_day(words)
                 back = fold_text(words) in ctx.list_spellings("choice", "back")
-                return not is_first and (back or self.is_date(words, moves=param.moves))
+                is_call = command.name == "call" and bool(_CLOCK.search(words))  # it sorts its own words
+                return is_call or (not is_first and (back or self.is_date(words, moves=param.moves)))
             case Takes.PERSON:
                 return not any(map(str.isdecimal, words.split()))  # “keep vote 12 open”
             case Takes.LINE if param.name == "name":
@@ -143,6 +144,7 @@ class Sense:
         return find_dates(words, ctx.now, ctx.member.zone, speech.vocabulary, speech.zones_of, planned)
 
 
+_CLOCK = re.compile(r"\d[:h]\d\d|\dh\b|\d ?[ap]m\b")
 _ASKED = re.compile(r"[?”»\"]")
 """What ends a question or an option."""
 _ASKING = ("motion", "poll")

@@ -72,6 +72,8 @@ def press(timely: Timely, name: str, card: Card, label: str) -> Card | Form:
             "Review, link and date",
             90,
         ),
+        (f"plan a call training {LINK} 2026-09-17 15:00-15:45", "", 45),
+        (f"call training 2026-09-17 15:00 {LINK.removeprefix('https://')}", "", 60),
         (f"llamada training 2026-09-17 15:00 {LINK}", "", 60),
     ],
 )
@@ -97,6 +99,7 @@ def test_a_lead_plans_a_call_with_one_line_and_only_once(
         ("ana", f"call training 2020-09-17 15:00 {LINK}", "in the past"),
         ("ana", "call training 2026-09-17 15:00 ftp://meet.test", "is not a link"),
         ("ana", f"{PLAN} {'x' * 120}", "too long"),
+        ("ana", f"call training Monday 15:00 with the donors {LINK}", "Put a topic in quotation marks"),
         ("ana", "call training", "Plan a call"),
         ("ana", "cancel call 7", "I cannot find call 7"),
     ],

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -17,8 +18,9 @@ from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call, check_topic
 from bot.domain.groups.groups import Group, GroupState, require_active
 from bot.domain.groups.publications import checked_link
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.when import instant, length, shift, wall, write_moment
+from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.votes.votes import VoteState
+from bot.domain.when import instant, is_exact, length, shift, wall, write_moment
 from bot.groups.calls import announce_call
 from bot.groups.cards import calls as cards
 from bot.groups.lifecycle import wake_group
@@ -30,6 +32,8 @@ router = Router()
 MOST_LISTED = 5
 _HAS_HOUR = re.compile(r"\d:\d\d|^\D+\d+ ?(?:h|min)")
 """An hour of the day, or hours from now. “15h” alone could be either."""
+_FROM_TO = re.compile(r"(\d\d?)[:h](\d\d) ?[-–] ?(\d\d?)[:h](\d\d)")
+_ADDRESS = re.compile(r"\S*://\S+|\b[\w-]+(?:\.[\w-]+)*\.[a-z]{2,}/\S+")
 
 
 def _list_led(ctx: Context) -> list[tuple[str, str]]:
@@ -49,7 +53,12 @@ def _list_changeable(ctx: Context) -> list[tuple[str, str]]:
 
 CALL = Param("call", Takes.NUMBER, "Call", options=_list_changeable)
 DATE = Param(
-    "date", Takes.MOMENT, "Begins", optional=True, hint="For example Friday 15:00, by your own clock"
+    "date",
+    Takes.MOMENT,
+    "Begins",
+    optional=True,
+    hint="For example Friday 15:00, by your own clock",
+    moves=True,
 )
 LINK = Param("link", Takes.WORD, "Link to join", optional=True)
 TOPIC = Param("topic", Takes.LINE, "Topic", optional=True)
@@ -66,14 +75,34 @@ LASTS = Param("lasts", Takes.LINE, "How long", optional=True, after="lasts", hin
 )
 def plan_call(ctx: Context) -> Reply:
     group = ctx.optional_group() or _guess_group(ctx)
-    ctx.authorise(
-        Action.RUN_GROUP, Target(group_id=group.id if group else min(ctx.actor.leads, default=None))
+    any_led = min(ctx.actor.leads, default=None)
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id if group else any_led))
+    if not ctx.request.args.fields:
+        ctx.values = ctx.said = _sort_words(ctx.said)
+    starts_at = _read_start(ctx) if ctx.text("date") else None
+    if not (group and starts_at) or (ctx.request.args.pressed and not ctx.text("link")):
+        return _ask_for_plan(ctx, group, starts_at)
+    with name_parameter("link"):
+        link = checked_link(ctx.text("link"))
+    lasts = _read_length(ctx, USUAL)
+    return _show_planned(
+        ctx, _add_call(ctx, group, starts_at, lasts, link, ctx.text("topic"), ctx.member.zone)
     )
-    if not (group and ctx.text("date")) or (ctx.request.args.pressed and not ctx.text("link")):
-        return _ask_for_plan(ctx, group)
-    link, topic = _read_link_and_topic(ctx)
-    call = _add_call(ctx, group, _read_start(ctx), _read_length(ctx, USUAL), link, topic, ctx.member.zone)
-    return _show_planned(ctx, call)
+
+
+def _sort_words(said: Mapping[str, str]) -> dict[str, str]:
+    """The values of a typed line, in which the link can be anywhere and the time can have an end."""
+    date, rest = said.get("date", ""), f"{said.get('link', '')} {said.get('topic', '')}"
+    values = {**said, "link": ""}
+    if address := _ADDRESS.search(f"{date} {rest}"):
+        values["link"] = address[0] if "://" in address[0] else f"https://{address[0]}"
+        date, rest = (words.replace(address[0], "", 1) for words in (date, rest))
+    if span := _FROM_TO.search(date):
+        hour, minute, last_hour, last_minute = map(int, span.groups())
+        values["lasts"] = f"{(last_hour - hour) * 60 + last_minute - minute} min"
+        date = date.replace(span[0], f"{span[1]}:{span[2]}")
+    values |= {"date": date.strip(), "topic": rest.strip().strip('“”"«»')}
+    return {name: words for name, words in values.items() if words}
 
 
 def _guess_group(ctx: Context) -> Group | None:
@@ -83,39 +112,33 @@ def _guess_group(ctx: Context) -> Group | None:
     return ctx.tx.groups.get(candidates[0]) if len(candidates) == 1 else None
 
 
-def _ask_for_plan(ctx: Context, group: Group | None) -> Reply:
+def _ask_for_plan(ctx: Context, group: Group | None, starts_at: datetime | None) -> Reply:
     """The form, which begins with the link of the group's latest call."""
     held = ctx.tx.calls.list_held(group.id, group.founded_at) if group else ()
     known = {"link": held[-1].link if held else "", "lasts": "1h", **ctx.said}
     if group:
         known["group"] = group.slug
-    if _HAS_HOUR.search(ctx.text("date")):
-        known["date"] = write_moment(_read_start(ctx), ctx.member.zone)
+    if starts_at:
+        known["date"] = write_moment(starts_at, ctx.member.zone)
     params = (replace(p, optional=p.name not in ("group", "date")) for p in ctx.command.params)
     return Reply(build_form(ctx, replace(ctx.command, params=tuple(params)), known))
 
 
 @name_parameter("date")
 def _read_start(ctx: Context) -> datetime:
-    starts_at = instant(ctx.text("date"), ctx.now, ctx.member.zone)
-    if not _HAS_HOUR.search(ctx.text("date")):
+    words = read_move(ctx, "date", None, ctx.member.zone)
+    if not is_exact(words):
+        raise Refusal(
+            "I cannot read “{words}” as a time.", words=words, remedy="Put a topic in quotation marks."
+        ).offer("Plan a call", "call")
+    if not _HAS_HOUR.search(words):
         raise Refusal("At what time does the call begin?", remedy=DATE.hint)
-    return starts_at
+    return instant(words, ctx.now, ctx.member.zone)
 
 
 @name_parameter("lasts")
 def _read_length(ctx: Context, usual: timedelta) -> timedelta:
     return length(shorten_units(ctx.text("lasts"), ctx.speech.vocabulary)) if ctx.text("lasts") else usual
-
-
-@name_parameter("link")
-def _read_link_and_topic(ctx: Context) -> tuple[str, str]:
-    """In a typed line, the link and the topic can come in any order."""
-    if ctx.request.args.fields:
-        return checked_link(ctx.text("link")), ctx.text("topic")
-    words = f"{ctx.text('link')} {ctx.text('topic')}".split()
-    link = next((word for word in words if "://" in word), "")
-    return checked_link(link), " ".join(word.strip('“”"«»') for word in words if word != link)
 
 
 def _add_call(
@@ -176,7 +199,11 @@ def _list_changes(ctx: Context, call: Call) -> list[Button]:
 def _find_call(ctx: Context) -> Call:
     call = ctx.tx.calls.get(ctx.number("call"))
     if call is None:
-        raise Refusal("I cannot find call {word}.", word=ctx.text("call")).offer("See calls", "calls")
+        refusal = Refusal("I cannot find call {word}.", word=ctx.text("call")).offer("See calls", "calls")
+        vote = ctx.tx.votes.get(ctx.number("call"))
+        if vote and vote.state is VoteState.OPEN and ctx.command.name == "cancel call":  # a consensus call
+            refusal.offer(phrase("Cancel vote {number}", number=vote.id), "void", str(vote.id))
+        raise refusal
     return call
 
 
@@ -197,7 +224,7 @@ def _lock_coming(ctx: Context) -> Call:
     example="move call 1 2027-05-21 16:00",
     params=(
         CALL,
-        replace(DATE, moves=True),
+        DATE,
         replace(LINK, after="link"),
         replace(TOPIC, after="titled"),
         LASTS,
