@@ -23,6 +23,7 @@ from adapters.chat.limits import Limits
 from adapters.seals import Signer
 from adapters.web import (
     briefing,
+    calendars,
     chat,
     decisions,
     desk,
@@ -31,7 +32,7 @@ from adapters.web import (
     groups,
     home,
     meetings,
-    notes,
+    minutes,
     own_data,
     people,
     record,
@@ -129,8 +130,8 @@ async def _page(site: Site, request: HttpRequest, status: int, reference: str) -
 
 PAGES: tuple[Callable[[Site], Sequence[BaseRoute]], ...] = (
     api.routes, chat.routes, decisions.routes, desk.routes, group_list.routes, groups.routes,
-    home.routes, installer.privacy_routes, meetings.routes, notes.feeds_routes,
-    notes.routes, own_data.routes, people.routes, record.routes, signing.letters_routes,
+    home.routes, installer.privacy_routes, meetings.routes, calendars.routes,
+    minutes.routes, own_data.routes, people.routes, record.routes, signing.letters_routes,
     signing.routes, signing.welcome_routes, starting.routes, votes.routes,
     briefing.routes, screen.routes,
 )  # fmt: skip

@@ -11,8 +11,9 @@ from bot.domain.votes.steps import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.meetings import find_phases, list_note_calls
+from bot.facts.minutes import find_note_of
 from bot.facts.prompts import tell
-from bot.meetings.cards.record import Content, Corrections, draft_content, read_content
+from bot.meetings.cards.content import Content, draft_content
 from bot.meetings.prompts import NOTE, NOTE_CORRECTED
 from bot.phrases import Speeches
 from bot.ports import Transaction
@@ -22,9 +23,8 @@ from bot.votes.prompts import certifiers
 
 def draft_note(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Note:
     """Drafts the note from what is recorded now. Corrections of the secretariat stay."""
-    before = tx.notes.get(meeting.id)
-    corrections: Corrections = read_content(before.latest.content).corrections if before else {}
-    return keep_version(tx, meeting.id, draft_content(tx, meeting, corrections, speeches), by)
+    content = draft_content(tx, meeting, tx.notes.get(meeting.id), map(speeches, tx.community.languages))
+    return keep_version(tx, meeting.id, content, by)
 
 
 def keep_version(tx: Transaction, meeting_id: int, content: Content, by: int | None) -> Note:
@@ -73,11 +73,7 @@ def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches:
 
 def ask_next_step(tx: Transaction, vote: Vote) -> None:
     """Asks the secretariat for the next step after a vote about a note has ended."""
-    first = vote.id
-    while before := tx.lives.rerun_of(first):
-        first = before
-    note = tx.notes.find_by_call(first)
-    if note:
+    if note := find_note_of(tx, vote):
         tx.slots.touch(f"note:{note.meeting_id}")
         ask_secretariat(tx, note.meeting_id, f"vote-{vote.id}")
 

@@ -25,6 +25,7 @@ from bot.meetings.commands import (
     agenda,
     attendance,
     backgrounds,
+    corrections,
     decisions,
     feeds,
     items,
@@ -70,7 +71,8 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
     subjects = (
         start, ballots, filling, votes, remarks, updates, agenda, outputs, groups, mandates, amending,
         proposing, group_life, standing, following, meetings, sessions, attendance, items, decisions,
-        feeds, notes, motions, quick_polls, shortcuts, drafts, consensus, elections, nominations, candidacies,
+        feeds, notes, corrections,
+        motions, quick_polls, shortcuts, drafts, consensus, elections, nominations, candidacies,
         ending, restoring, results, recusing, settings, register, desk, leaving, mail, accounts,
         delegates, organisations, own_data, tools, seats, why, sign_ups,
         joining, links, claims, directory,

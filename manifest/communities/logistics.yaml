@@ -506,7 +506,7 @@ profiles:
     election:                         # the pages ask for no seconders and set no cap
       unopposed: declared             # where there are no more candidates than seats
 
-  record-call:                        # by which the Note for the Record is agreed
+  record-call:                        # by which the minutes are agreed
     name: {en: Agreement on the record, fr: Accord sur le compte rendu, es: Acuerdo sobre el acta}
     body: plenary
     for: [plenary]
@@ -543,7 +543,7 @@ calendar:
 
 # What each meeting ends in: NFR 2027/1 is the first of the meetings of 2027.
 record:
-  name: {en: Note for the Record, fr: Compte rendu, es: Acta}
+  name: {en: Minutes, fr: Compte rendu, es: Acta}
   series: NFR
 
 # Who is asked, and when: only those who still have something to do, at a decent hour of theirs, and with one

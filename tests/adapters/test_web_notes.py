@@ -1,9 +1,10 @@
-"""The Note for the Record on the web: its page, its files, and who may read them."""
+"""The minutes on the web: their page, their files, and who may read and edit them."""
 
 from __future__ import annotations
 
 import hashlib
 import io
+import re
 from datetime import timedelta
 from pathlib import Path
 
@@ -11,10 +12,11 @@ import docx
 import pytest
 
 from adapters.demo.cast import CAST
+from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.meetings import Attendance
 from bot.meetings.notes import draft_note
 from bot.ports import Transaction
-from tests.adapters.web_rig import WORDS, Website, website
+from tests.adapters.web_rig import WORDS, Form, Page, Website, website
 
 AUTHOR = "Ana Reyes"
 
@@ -42,6 +44,10 @@ def address(site: Website) -> str:
     return site.note  # type: ignore[attr-defined,no-any-return]
 
 
+def list_files(page: Page) -> set[str]:
+    return {link["href"] for link in page.elements.of("a") if re.search(r"/notes/.*\.\w+$", link["href"])}
+
+
 def test_members_read_the_note_with_names_and_download_both_editions(site: Website) -> None:
     hash_ = noted(site)
     ana = site.member(AUTHOR)
@@ -49,16 +55,13 @@ def test_members_read_the_note_with_names_and_download_both_editions(site: Websi
     page = ana.get(address(site))
 
     assert page.status == 200
-    for words in (
-        "Note for the Record: Dakar",
-        "a draft, not agreed yet",
-        hash_,
-        "Send the list",
-        "Versions",
-    ):
+    for words in ("Minutes: Dakar", "Draft", "Send the list", f"{AUTHOR} (Cordillera Relief)"):
         assert words in page.text
-    assert f"{AUTHOR} (Cordillera Relief)" in page.text.replace(" (", " (")
-    files = {a["href"] for a in page.elements.of("a") if a["href"].startswith(f"{address(site)}/1/")}
+    assert len(list_files(page)) == 2
+    assert all(ana.get(file).status == 200 for file in list_files(page))
+    downloads = ana.get(f"{address(site)}/1/downloads")
+    assert hash_[:16] in downloads.text
+    files = list_files(downloads)
     assert len(files) == 2 * 3 * 3 + 1  # editions, languages, formats, and the content
     for file in files:
         answer = ana.get(file)
@@ -95,11 +98,12 @@ def test_the_public_gets_the_published_edition_only_and_reads_no_person_in_it(si
 
     page = visitor.get(address(site))
 
-    assert "Note for the Record NFR 2026/1: Dakar" in page.text
+    assert "Minutes NFR 2026/1: Dakar" in page.text
     assert "Cordillera Relief" in page.text
     assert hash_ in page.text
-    assert "Versions" not in page.text
-    files = {a["href"] for a in page.elements.of("a") if a["href"].startswith(f"{address(site)}/1/")}
+    downloads = visitor.get(f"{address(site)}/1/downloads")
+    assert "Versions" not in downloads.text
+    files = list_files(downloads)
     assert len(files) == 3 * 3 + 1
     assert not any("members" in file for file in files)
     for name in ("public.en.md", "content.json"):
@@ -111,12 +115,12 @@ def test_the_public_gets_the_published_edition_only_and_reads_no_person_in_it(si
 
 def test_the_board_leads_to_what_is_published(site: Website) -> None:
     noted(site)
-    assert "Records of meetings" not in site.visitor().get("/decisions").text
+    assert "Minutes of meetings" not in site.visitor().get("/decisions").text
 
     site.run(lambda tx: tx.notes.publish(int(address(site).rpartition("/")[2]), 2026))
 
     page = site.visitor().get("/decisions")
-    assert "Records of meetings Note for the Record NFR 2026/1: Dakar" in " ".join(page.text.split())
+    assert "Minutes of meetings Minutes NFR 2026/1: Dakar" in " ".join(page.text.split())
     assert address(site) in {given["href"] for given in page.elements.of("a")}
 
 
@@ -163,4 +167,56 @@ def test_earlier_versions_stay_readable_for_members(site: Website) -> None:
     old = ana.get(f"{address(site)}/1").text
     assert first in old
     assert "Call back" not in old
-    assert second[:16] in old
+    assert second[:16] in ana.get(f"{address(site)}/1/downloads").text
+
+
+def find_box(page: Page, name: str) -> Form:
+    return page.form(f"field-{name}")
+
+
+def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None:
+    noted(site)
+    ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
+    site.run(lambda tx: tx.agenda.propose(int(number), "Fuel", ItemKind.DISCUSSION, 1))
+    ingrid.says(f"decide {number} “We meet in Nairobi.”")
+
+    page = ingrid.get(address(site))
+    assert "Decided We meet in Nairobi. Agreed in the room" in page.text
+    assert "Elections" not in page.text
+    assert page.html.count('class="primary"') == 1
+    box = find_box(page, "text")
+    page = ingrid.post(box.action, box.fields | {"field-text": "Prices have doubled."})
+
+    assert "<h1>Minutes</h1>" in page.html
+    assert find_box(page, "text").fields["field-text"].strip() == "Prices have doubled."
+    assert "Prices have doubled." in ingrid.get(f"{address(site)}/members.en.md").body.decode()
+    assert "<textarea" not in site.member(AUTHOR).get(address(site)).html
+
+
+def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_back(site: Website) -> None:
+    noted(site)
+    ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
+    ingrid.says(f"decide {number} “We meet in Nairobi.”")
+    form = find_box(ingrid.press(ingrid.says(f"note {number}"), "Correct it"), "text-decisions")
+    assert "We meet in Nairobi." in form.fields["field-text-decisions"]
+    ingrid.says(f"decide {number}.1 “We meet in Dakar.”")
+
+    refused = ingrid.post(form.action, form.fields | {"field-text-decisions": "We meet in Nairobi, in May."})
+    assert "has changed while you were writing" in refused.text
+    ingrid.post(form.action, form.fields | {"field-text-attendance": "Everybody came."})
+
+    page = ingrid.get(address(site))
+    assert "Everybody came." in page.text
+    assert "Nairobi" not in page.text
+
+
+def test_a_box_on_the_page_keeps_what_was_refused(site: Website) -> None:
+    noted(site)
+    ingrid, long = site.member("Ingrid Solberg"), "Too long. " * 400
+    box = find_box(ingrid.get(address(site)), "text-attendance")
+
+    page = ingrid.post(box.action, box.fields | {"field-text-attendance": long})
+
+    assert "The text is too long" in page.text
+    assert find_box(page, "text-attendance").fields["field-text-attendance"].strip() == long.strip()
+    assert page.html.count(long.strip()) == 1

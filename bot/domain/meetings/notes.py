@@ -1,15 +1,16 @@
-"""The Note for the Record of a meeting: versions, state, number and hash (RULES §3)."""
+"""The minutes of a meeting, called a note in the code: versions, state, number and hash (RULES §3)."""
 
 from __future__ import annotations
 
 import hashlib
+import json
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
 
 class Part(StrEnum):
-    """The parts of a note, in order."""
+    """The parts of a note, in the order of early versions."""
 
     MEETING = "meeting"
     ATTENDANCE = "attendance"
@@ -69,6 +70,18 @@ class Version:
     def hash(self) -> str:
         """SHA-256 of the content in hexadecimal. It is the same in all editions, languages and formats."""
         return hashlib.sha256(self.content.encode()).hexdigest()
+
+    @property
+    def results(self) -> list[str] | None:
+        """The results of votes and elections that it reports; None in early versions."""
+        results: list[str] | None = json.loads(self.content).get("results")
+        return results
+
+    @property
+    def overturns(self) -> int | None:
+        """The call whose agreement no longer holds, because a result has changed since."""
+        call: int | None = json.loads(self.content).get("overturns")
+        return call
 
 
 @dataclass(frozen=True, slots=True)

@@ -263,6 +263,7 @@ class Need(Enum):
     MEETING = "something is missing before the next meeting"
     ABSENT = "people who are listed have not come"
     RESULTS = "results can be made final"
+    MINUTES = "minutes are not published"
     ROLES = "nobody holds a role"
     ACTIONS = "actions are late"
     TOOLS = "other tools hear nothing more, or cannot read much longer"
@@ -273,6 +274,7 @@ WITHIN: Mapping[Need, timedelta] = {
     Need.ADMISSION: timedelta(days=1),
     Need.UNREACHED: timedelta(days=3),
     Need.RESULTS: timedelta(days=7),
+    Need.MINUTES: timedelta(days=7),
     Need.ACTIONS: timedelta(days=14),
     Need.TOOLS: timedelta(days=14),
 }

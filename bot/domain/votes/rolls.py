@@ -164,4 +164,5 @@ def find_note_state(note: Note, results: Iterable[Result | None]) -> NoteState:
         if result is None:
             return NoteState.CIRCULATED
         last = result
-    return NoteState.AGREED if last in (Result.AGREED, Result.PASSED) else NoteState.DRAFT
+    is_agreed = last in (Result.AGREED, Result.PASSED) and note.latest.overturns not in note.calls[-1:]
+    return NoteState.AGREED if is_agreed else NoteState.DRAFT

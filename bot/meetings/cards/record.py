@@ -1,51 +1,49 @@
-"""The content of a Note for the Record, such as votes and elections with their figures."""
+"""The parts of the minutes, drafted from the facts: agenda, reports, votes, attendance and actions."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from itertools import groupby
+from operator import attrgetter
 
-from bot import requests
 from bot.domain.community import choose_name
-from bot.domain.elections.elections import Election, ElectionState
+from bot.domain.elections.elections import Election
 from bot.domain.groups.publications import Update
 from bot.domain.meetings import attendance
-from bot.domain.meetings.agenda import Entry, EntryKind, Item, SourceKind
+from bot.domain.meetings.agenda import Entry, EntryKind, Item, Source, SourceKind
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.notes import Part, Version
+from bot.domain.meetings.notes import Part
 from bot.domain.people.people import Organisation
-from bot.domain.spelling import canonical_json
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards import elections
 from bot.facts import elections as facts_elections
 from bot.facts.elections import seat_name
-from bot.facts.meetings import list_agenda_items, list_voters_in_hall, list_votes_held
-from bot.meetings.cards import agenda, decisions, persons
+from bot.facts.meetings import list_agenda_items, list_voters_in_hall
+from bot.facts.minutes import list_minuted_elections, list_minuted_votes
+from bot.groups.cards.reports import name_state, render_statement
+from bot.meetings.cards import agenda, decisions
 from bot.meetings.cards.persons import keep_person, mark_persons
-from bot.phrases import Speech, Speeches, marked
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Card, Element, Language, Person, Spans, Strong, Style, Table, Text, plain
+from bot.views import Card, Element, Person, Spans, Strong, Style, Table, Text
 from bot.votes.cards import endorsements, sheets, votes
 from bot.votes.cards.rule_words import vote_name
-
-MOST_ELECTIONS = 100
 
 
 def render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     """The votes of a meeting that are no elections, as on their result sheets."""
     return [
         element
-        for vote in list_votes_held(tx, meeting)
+        for vote in list_minuted_votes(tx, meeting)
         if tx.elections.of_vote(vote.id) is None
-        for element in _render_vote(tx, vote, speech)
+        for element in _render_vote(tx, vote, speech, Style.SUBHEADING)
     ]
 
 
-def _render_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
-    title = speech.paragraph(Strong(vote_name(vote, speech)))
+def _render_vote(tx: Transaction, vote: Vote, speech: Speech, style: Style = Style.NORMAL) -> list[Element]:
+    title = speech.paragraph(Strong(vote_name(vote, speech)), style=style)
     if vote.state is VoteState.OPEN:
         question = speech.paragraph(*votes.question_words(vote.rule, speech))
         return [title, question, speech.text("It is open until {at}.", at=vote.closes_at)]
@@ -54,21 +52,17 @@ def _render_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
 
 
 def _flatten_heading(element: Element) -> Element:
-    """Turns headings into normal text, because they would look like parts of the note."""
+    """Turns headings into normal text, because they would look like parts of the minutes."""
     if not isinstance(element, Text) or element.style is not Style.HEADING:
         return element
     return Text(tuple(Strong(s) if isinstance(s, str) else s for s in element.spans), element.language)
 
 
 def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    states = (ElectionState.VOTING, ElectionState.SETTLED)
-    found = (
-        e for e in tx.elections.list_in_state(*states, limit=MOST_ELECTIONS) if e.meeting_id == meeting.id
-    )
-    held = [(vote, tx.elections.of_vote(vote.id)) for vote in list_votes_held(tx, meeting)]
+    held = [(vote, tx.elections.of_vote(vote.id)) for vote in list_minuted_votes(tx, meeting)]
     body: list[Element] = []
-    for election in sorted(found, key=lambda one: one.id):
-        body.append(speech.paragraph(Strong(elections.election_title(tx, election, speech))))
+    for election in list_minuted_elections(tx, meeting):
+        body.append(speech.paragraph(elections.election_title(tx, election, speech), style=Style.SUBHEADING))
         body.append(_render_seats(tx, election, speech))
         counted = (vote for vote, of in held if of and of.id == election.id)
         shown = [element for vote in counted for element in _render_vote(tx, vote, speech)]
@@ -105,7 +99,7 @@ TITLES = {
     Part.MEETING: marked("The meeting"),
     Part.ATTENDANCE: marked("Attendance"),
     Part.AGENDA: marked("Agenda and discussion"),
-    Part.UPDATES: marked("Updates of the groups"),
+    Part.UPDATES: marked("More from the groups"),
     Part.DECISIONS: marked("Decisions of the room"),
     Part.VOTES: marked("Votes"),
     Part.ELECTIONS: marked("Elections"),
@@ -114,9 +108,8 @@ TITLES = {
 
 
 def render_note_part(tx: Transaction, meeting: Meeting, which: Part, speech: Speech) -> Card:
-    """A part of the note from current data. People are stored by id."""
-    body = _PARTS[which](tx, meeting, speech) or [speech.text("Nothing is recorded.")]
-    return speech.card(speech.words(TITLES[which]), *body)
+    """A part of the minutes from current data; it may be empty. People are stored by id."""
+    return speech.card(speech.words(TITLES[which]), *_PARTS[which](tx, meeting, speech))
 
 
 def _render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
@@ -150,11 +143,14 @@ _PRESENT = {
 }
 
 
-def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+def find_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence | None]:
     """The attendance of each organisation. If nobody was marked, the registrations count."""
-    marks = tx.meetings.attendance(meeting.id)
     answers, voted = tx.meetings.registrations(meeting.id), list_voters_in_hall(tx, meeting)
-    found = attendance.find_recorded_presences(answers, marks, voted)
+    return attendance.find_recorded_presences(answers, tx.meetings.attendance(meeting.id), voted)
+
+
+def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    marks, found = tx.meetings.attendance(meeting.id), find_presences(tx, meeting)
     if not found:
         return []
     counts: list[tuple[str, Spans]] = [
@@ -192,43 +188,77 @@ def _name_kind(tx: Transaction, organisation: Organisation, speech: Speech) -> s
     )
 
 
-def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+@dataclass(frozen=True, slots=True)
+class MinutedItem:
+    item: Item
+    heading: str
+    reports: Sequence[Update]
+    discussion: Sequence[Entry]
+
+
+def list_minuted_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[MinutedItem]:
     points = [e for e in tx.decisions.of_meeting(meeting.id) if e.kind is EntryKind.DISCUSSION]
-    body: list[Element] = []
-    items = [one for one in list_agenda_items(tx, meeting) if _is_for_record(tx, one, points)]
-    for place, item in enumerate(items, 1):
-        purpose = speech.say("for {purpose}", purpose=speech.name("item kind", item.kind.value))
-        title = Strong(agenda.title(tx, item, speech))
-        body.append(speech.paragraph(f"{place}. ", title, " — ", *purpose))
-        body += [speech.paragraph(point.text) for point in points if point.item_id == item.id]
-    return body
+    items = [item for item in list_agenda_items(tx, meeting) if _is_minuted(tx, item, points)]
+    reports = _list_statements(tx, meeting)
+    return [
+        MinutedItem(
+            item,
+            f"{place}. {agenda.title(tx, item, speech)}",
+            [report for report in reports if item.source == Source(SourceKind.GROUP, report.group_id)],
+            [point for point in points if point.item_id == item.id],
+        )
+        for place, item in enumerate(items, 1)
+    ]
 
 
-def _is_for_record(tx: Transaction, item: Item, points: Sequence[Entry]) -> bool:
-    """Whether an item belongs into the note. A draft that was neither opened nor discussed does not."""
+def _list_statements(tx: Transaction, meeting: Meeting) -> list[Update]:
+    """The groups' reports, and the updates of groups that have none."""
+    reports = tx.updates.list_reports(meeting.id)
+    reported = {report.group_id for report in reports}
+    return [*reports, *(news for news in tx.updates.of_meeting(meeting.id) if news.group_id not in reported)]
+
+
+def _is_minuted(tx: Transaction, item: Item, points: Sequence[Entry]) -> bool:
+    """Whether an item belongs in the minutes. A draft that was neither opened nor discussed does not."""
     vote = tx.votes.get(item.source.id) if item.source and item.source.kind is SourceKind.VOTE else None
     return vote is None or vote.state is not VoteState.DRAFT or any(one.item_id == item.id for one in points)
 
 
-def _render_updates(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    updates = sorted(tx.updates.of_meeting(meeting.id), key=lambda one: (one.group_id, one.id))
+def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     body: list[Element] = []
-    for group_id, several in groupby(updates, key=lambda one: one.group_id):
-        body.append(speech.paragraph(Strong(tx.groups.get(group_id).name_in(speech.language))))
-        for update in several:
-            body += _render_update(tx, update, speech)
-    return [*body, endorsements.not_endorsed(speech)] if body else []
+    items = list_minuted_items(tx, meeting, speech)
+    for minuted in items:
+        purpose = speech.words("for {purpose}", purpose=speech.name("item kind", minuted.item.kind.value))
+        body += _render_reports(tx, minuted.heading, purpose, minuted.reports, speech)
+        body += [speech.paragraph(point.text) for point in minuted.discussion]
+    return body
 
 
-def _render_update(tx: Transaction, update: Update, speech: Speech) -> list[Element]:
-    if update.withdrawn_at is not None:
-        return [speech.text("An update was withdrawn.", Style.MUTED)]
-    who = keep_person(tx, update.member_id, update.organisation_id, speech)
-    said = speech.paragraph(update.text) if update.text else speech.text("Nothing to report.")
-    return [
-        said,
-        speech.paragraph(*speech.say("{who}, {at}", who=who, at=update.posted_at), style=Style.MUTED),
-    ]
+def _render_other_reports(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    """The reports that have no item on the agenda."""
+    shown = {report.id for minuted in list_minuted_items(tx, meeting, speech) for report in minuted.reports}
+    others = (report for report in _list_statements(tx, meeting) if report.id not in shown)
+    body: list[Element] = []
+    for group_id, reports in groupby(sorted(others, key=attrgetter("group_id")), attrgetter("group_id")):
+        body += _render_reports(tx, tx.groups.get(group_id).name_in(speech.language), "", [*reports], speech)
+    return body
+
+
+def _render_reports(
+    tx: Transaction, heading: str, purpose: str, reports: Sequence[Update], speech: Speech
+) -> Iterator[Element]:
+    """A heading that ends with the group's state, or with the item's purpose, and the reports below it."""
+    states = (report.state for report in reports if report.withdrawn_at is None)
+    remark = next((name_state(state, speech) for state in states if state), purpose)
+    yield speech.paragraph(heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
+    for report in reports:
+        if report.withdrawn_at is not None:
+            yield speech.text("An update was withdrawn.", Style.MUTED)
+            continue
+        yield from render_statement(report, speech)
+        who = keep_person(tx, report.member_id, report.organisation_id, speech)
+        signed = speech.say("{who}, {at}", who=who, at=report.posted_at)
+        yield speech.paragraph(*signed, " · ", *endorsements.not_endorsed(speech).spans, style=Style.MUTED)
 
 
 def _render_decisions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
@@ -255,59 +285,9 @@ _PARTS: Mapping[Part, Callable[[Transaction, Meeting, Speech], list[Element]]] =
     Part.MEETING: _render_meeting,
     Part.ATTENDANCE: _render_attendance,
     Part.AGENDA: _render_agenda,
-    Part.UPDATES: _render_updates,
+    Part.UPDATES: _render_other_reports,
     Part.DECISIONS: _render_decisions,
     Part.VOTES: render_votes,
     Part.ELECTIONS: render_elections,
     Part.ACTIONS: _render_actions,
 }
-
-
-Corrections = Mapping[tuple[Part, Language], str]
-
-
-@dataclass(frozen=True, slots=True)
-class Content:
-    """The content of a version: drafted parts in each language, and corrections by the secretariat.
-
-    It is stored as text, so that later versions of the software cannot change it. People are stored by id.
-    """
-
-    parts: Mapping[Part, Sequence[Card]]
-    corrections: Corrections
-
-    def to_json(self) -> str:
-        said = {
-            "parts": {part: [requests.to_json(card) for card in cards] for part, cards in self.parts.items()},
-            "corrections": [[*key, text] for key, text in sorted(self.corrections.items())],
-        }
-        return canonical_json(said)
-
-    def part(self, which: Part, language: Language) -> Card:
-        """A part in a language, or in the first one available. A correction replaces its text."""
-        cards = self.parts[which]
-        card = next((one for one in cards if one.language == language), cards[0])
-        correction = self.corrections.get((which, card.language))
-        if correction is None:
-            return card
-        tables = (e for e in card.body if not isinstance(e, Text))
-        words = (Text((line,), card.language) for line in correction.splitlines() if line.strip())
-        return replace(card, body=(*words, *tables))
-
-
-def read_content(content: str) -> Content:
-    said = json.loads(content)
-    parts = {Part(part): requests.from_json(cards) for part, cards in said["parts"].items()}
-    return Content(parts, {(Part(part), language): text for part, language, text in said["corrections"]})
-
-
-def draft_content(tx: Transaction, meeting: Meeting, corrections: Corrections, speeches: Speeches) -> Content:
-    spoken = [speeches(language) for language in tx.community.languages]
-    parts = {which: [render_note_part(tx, meeting, which, speech) for speech in spoken] for which in Part}
-    return Content(parts, corrections)
-
-
-def write_part(version: Version, which: Part, language: Language) -> str:
-    """The text of a part for corrections, one line per paragraph, without tables."""
-    card = read_content(version.content).part(which, language)
-    return "\n".join(plain(e.spans) for e in persons.hide_persons(card.body) if isinstance(e, Text))

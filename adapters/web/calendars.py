@@ -1,0 +1,126 @@
+"""Calendar feeds, and the calendar files of meetings and sessions."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.web.site import Site, Visit
+from bot.commands.access import find_actor
+from bot.domain.calendar import Event
+from bot.domain.community import choose_name
+from bot.domain.people.people import IdentityKey, Member
+from bot.domain.policy import Action, is_allowed
+from bot.groups.cards import calls
+from bot.meetings.cards import feeds
+from bot.ports import Transaction
+
+_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
+_FRESH = 900
+"""Seconds for which calendar programs may reuse a feed."""
+
+
+Feed = tuple[str, list[Event]]
+"""A calendar's name and events."""
+
+
+def routes(site: Site) -> list[Route]:
+    async def public(request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        feed = await site.find(lambda tx: _public(tx, site, visit) if site.board != "off" else None)
+        return _calendar_file(request, feed, "public")
+
+    async def own(request: HttpRequest) -> Response:
+        await site.visit(request)
+        token = request.path_params["token"]
+        return _calendar_file(request, await site.find(lambda tx: _own(tx, site, token)), "private")
+
+    async def session(request: HttpRequest) -> Response:
+        visit, number = await site.visit(request), request.path_params["number"]
+        sees = visit.session is not None or site.board != "off"
+        feed = await site.find(lambda tx: _session(tx, number, visit) if sees else None)
+        return _calendar_file(request, feed, "private")
+
+    async def meeting(request: HttpRequest) -> Response:
+        visit, number = await site.visit(request), request.path_params["number"]
+        sees = visit.session is not None or site.board != "off"
+        feed = await site.find(lambda tx: _meeting(tx, number, visit) if sees else None)
+        return _calendar_file(request, feed, "private")
+
+    async def call(request: HttpRequest) -> Response:
+        visit, number = await site.visit(request), request.path_params["number"]
+        if not visit.sees:
+            return site.refuse(request, visit)
+        return _calendar_file(request, await site.find(lambda tx: _call(tx, number, visit)), "private")
+
+    return [
+        Route("/calendar/calls/{number:int}.ics", call),
+        Route("/calendar/meetings.ics", public),
+        Route("/calendar/meetings/{number:int}.ics", meeting),
+        Route("/calendar/own/{token}.ics", own),
+        Route("/calendar/sessions/{number:int}.ics", session),
+    ]
+
+
+def _public(tx: Transaction, site: Site, visit: Visit) -> Feed:
+    """Uses the community's first language, so that everybody gets the same file."""
+    speech = site.speeches(tx.community.languages[0])
+    return choose_name(tx.community.names, speech.language), feeds.list_public(tx, speech, visit.url)
+
+
+def _own(tx: Transaction, site: Site, token: str) -> Feed | None:
+    """A member's calendar, as far as they may see it today; None if the token is unknown."""
+    member_id = tx.feeds.find_owner(token) if _TOKEN.fullmatch(token) else None
+    if member_id is None:
+        return None
+    member = tx.people.member(member_id)
+    sees = any(_sees(tx, member, identity.key) for identity in tx.people.identities(member.id))
+    speech = site.speeches(member.language)
+    name = choose_name(tx.community.names, speech.language)
+    return f"{name}, {member.name}", feeds.list_own(tx, member, speech, site.url, sees=sees)
+
+
+def _sees(tx: Transaction, member: Member, key: IdentityKey) -> bool:
+    """Whether this account may see what confirmed members see."""
+    return is_allowed(find_actor(tx, key, member), Action.SEE)
+
+
+def _meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
+    meeting = tx.meetings.get(number)
+    if meeting is None:
+        return None
+    events = feeds.list_events(tx, meeting, visit.speech, visit.url, link=visit.sees)
+    return visit.speech.title(meeting), events
+
+
+def _call(tx: Transaction, number: int, visit: Visit) -> Feed | None:
+    call = tx.calls.get(number)
+    if call is None:
+        return None
+    return calls.name_call(tx, call, visit.speech), [calls.build_event(tx, call, visit.speech, visit.url)]
+
+
+def _session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
+    session = tx.meetings.session(number)
+    meeting = tx.meetings.get(session.meeting_id) if session else None
+    if session is None or meeting is None:
+        return None
+    events = feeds.list_events(tx, meeting, visit.speech, visit.url, link=visit.sees)
+    return visit.speech.title(meeting), [event for event in events if event.uid == session.uid]
+
+
+def _calendar_file(request: HttpRequest, feed: Feed, scope: str) -> Response:
+    """Returns the file, or status 304 if the client already has it."""
+    # Importing this library takes long, and most processes never need it.
+    from adapters.feeds import TYPE, write_calendar  # noqa: PLC0415
+
+    content = write_calendar(*feed)
+    tag = f'"{hashlib.sha256(content).hexdigest()[:32]}"'
+    headers = {"etag": tag, "cache-control": f"{scope}, max-age={_FRESH}", "content-type": TYPE}
+    if tag in request.headers.get("if-none-match", ""):
+        return Response(status_code=304, headers=headers)
+    return Response(content, headers=headers)

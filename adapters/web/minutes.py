@@ -1,0 +1,231 @@
+"""The minutes of a meeting: their page, on which the secretariat edits them, and their files."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.chat.asgi import Refused
+from adapters.documents import MEDIA, Document, write_document
+from adapters.web.site import Content, Site, Visit, attach_file
+from bot.domain.community import choose_name
+from bot.domain.groups.publications import ReportState
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.notes import Edition, Note, NoteState, NoteStep, Part, Version, can_take
+from bot.facts.meetings import find_current_note_state
+from bot.groups.cards.reports import name_state
+from bot.meetings.cards import content, notes, outcomes
+from bot.meetings.cards.corrections import digest_text, write_part
+from bot.meetings.cards.record import MinutedItem, list_minuted_items
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Card, Code, Element, Link, Moment, Spans, Style, Table, Text, plain
+
+CONTENT = "content.json"
+"""The file with the exact bytes that are hashed."""
+_FORMATS = {"pdf": "PDF", "docx": "Word", "md": "Markdown"}
+_STATES = {
+    NoteState.DRAFT: (marked("Draft"), "soon"),
+    NoteState.CIRCULATED: (marked("Sent round"), "info"),
+    NoteState.AGREED: (marked("Agreed"), "good"),
+    NoteState.PUBLISHED: (marked("Published"), "good"),
+}
+_FOLDED = (Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE, Part.MEETING)
+
+
+@dataclass(frozen=True, slots=True)
+class Minutes:
+    """The minutes that an address names, as far as the reader may have them."""
+
+    meeting: Meeting
+    note: Note
+    state: NoteState
+    version: Version | None
+    """None for a draft, which follows the facts"""
+    editions: tuple[Edition, ...]
+
+    @property
+    def address(self) -> str:
+        return f"/notes/{self.meeting.id}" + (f"/{self.version.number}" if self.version else "")
+
+    def read_content(self, tx: Transaction, speech: Speech) -> content.Content:
+        if self.version:
+            return content.read_content(self.version.content)
+        return content.draft_content(tx, self.meeting, self.note if self.note.versions else None, (speech,))
+
+
+def routes(site: Site) -> list[Route]:
+    async def show(request: HttpRequest) -> Response:
+        visit, path = await site.visit(request), request.path_params
+        name = path.get("file", "")
+
+        def read(tx: Transaction) -> Content | Document | bytes | None:
+            minutes = _find_minutes(tx, path["meeting"], path.get("version"), site, visit)
+            if minutes is None:
+                return None
+            if name == "downloads":
+                return _build_downloads(tx, minutes, site, visit)
+            return _find_file(tx, minutes, name, site) if name else _build_page(tx, minutes, visit)
+
+        shown = await site.store.read(read)
+        if shown is None and visit.session is None:
+            return site.ask_to_sign_in(request)
+        if shown is None:
+            raise Refused(404, "there is no such page")
+        if isinstance(shown, dict):
+            return await site.page(visit, "minutes_files.html" if name else "minutes.html", page=shown)
+        ending = name.rpartition(".")[2]
+        file = shown if isinstance(shown, bytes) else await asyncio.to_thread(write_document, shown, ending)
+        saved = f"minutes-{path['meeting']}-{path.get('version', 'draft')}-{name}"
+        return attach_file(file, MEDIA.get(ending, "application/json"), saved)
+
+    paths = ("", "/{version:int}", "/{version:int}/{file}", "/{file}")
+    return [Route(f"/notes/{{meeting:int}}{path}", show) for path in paths]
+
+
+def _find_minutes(
+    tx: Transaction, meeting_id: int, number: int | None, site: Site, visit: Visit
+) -> Minutes | None:
+    """The secretariat has a draft from the meeting's start. Visitors only get what is published."""
+    meeting, note = tx.meetings.get(meeting_id), tx.notes.get(meeting_id)
+    if meeting is None or (note is None and not (visit.runs and meeting.starts_at <= tx.now)):
+        return None
+    note = note or Note(meeting_id, ())
+    state = find_current_note_state(tx, note)
+    version = next((version for version in note.versions if version.number == number), None)
+    if number and version is None:
+        return None
+    if not number and state is not NoteState.DRAFT:
+        version = note.latest
+    if visit.sees:
+        return Minutes(meeting, note, state, version, (Edition.MEMBERS, Edition.PUBLIC))
+    is_public = state is NoteState.PUBLISHED and version is note.latest and site.board == "public"
+    return Minutes(meeting, note, state, version, (Edition.PUBLIC,)) if is_public else None
+
+
+@dataclass(slots=True)
+class Section:
+    """A card of the page: an item of the agenda, a report, or a whole part."""
+
+    heading: str
+    remark: str = ""
+    body: list[Element] = field(default_factory=list)
+
+
+def _build_page(tx: Transaction, minutes: Minutes, visit: Visit) -> Content:
+    speech, note, edition = visit.speech, minutes.note, minutes.editions[0]
+    written = minutes.read_content(tx, speech)
+    is_present = minutes.version is None or (
+        minutes.version is note.latest and minutes.state is not NoteState.DRAFT
+    )
+    edits = visit.runs and minutes.version is None
+    corrects = visit.runs and is_present and bool(note.versions) and can_take(NoteStep.DRAFT, minutes.state)
+    overview = written.find_outcomes(speech.language)
+    summary, *decided = notes.show_persons(tx, overview, edition) if overview else (None,)
+    items: list[MinutedItem] = list_minuted_items(tx, minutes.meeting, speech) if edits else []
+    word, tone = _STATES[minutes.state] if is_present else (marked("Earlier version"), "")
+    return {
+        "minutes": minutes,
+        "title": notes.title(tx, note, speech),
+        "heading": f"{notes.name_notes(tx, speech)} {notes.write_number(tx, note)}".strip(),
+        "badge": (speech.words(word), tone),
+        "summary": summary,
+        "decided": [row for table in decided if isinstance(table, Table) for row in table.rows],
+        "tones": _list_tones(speech),
+        "parts": [
+            {
+                "name": part.value,
+                "card": card,
+                "sections": list(_split_part(part, card, notes.show_persons(tx, card, edition))),
+                "is_folded": part in _FOLDED,
+                "text": (text := write_part(card)),
+                "began": {f"{part}-was": digest_text(text)},
+            }
+            for part, card in written.list_parts(speech.language)
+        ],
+        "items": {minuted.heading: minuted for minuted in items},
+        "decisions": [e for e in tx.decisions.of_meeting(note.meeting_id) if e.is_decision] if edits else (),
+        "edits": edits,
+        "corrects": corrects,
+        "step": notes.find_next_step(tx, minutes.meeting, speech) if visit.runs and is_present else None,
+        "call": note.calls[-1] if visit.sees and minutes.state is NoteState.CIRCULATED else None,
+        "files": f"{minutes.address}/{edition}.{_choose_language(visit)}",
+    }
+
+
+def _choose_language(visit: Visit) -> str:
+    return visit.speech.language if visit.speech.language in visit.languages else visit.languages[0]
+
+
+def _list_tones(speech: Speech) -> Mapping[str, str]:
+    """The colour of a badge by its words."""
+    states = {
+        name_state(one, speech): "good" if one is ReportState.ON_TRACK else "soon" for one in ReportState
+    }
+    settled = {speech.words(word): "good" for word in outcomes.SETTLED}
+    return states | settled | {speech.words(word): "soon" for word in outcomes.PENDING}
+
+
+def _split_part(part: Part, card: Card, body: tuple[Element, ...]) -> Iterator[Section]:
+    """Each item of the agenda and each report has a card of its own."""
+    section = Section(card.title)
+    for element in body:
+        if part not in _FOLDED and isinstance(element, Text) and element.style is Style.SUBHEADING:
+            if section.body or section.heading != card.title:
+                yield section
+            section = Section(plain(element.spans[:1]), plain(element.spans[2:]))
+        else:
+            section.body.append(element)
+    yield section
+
+
+def _build_downloads(tx: Transaction, minutes: Minutes, site: Site, visit: Visit) -> Content:
+    speech = visit.speech
+    return {
+        "minutes": minutes,
+        "title": notes.title(tx, minutes.note, speech),
+        "editions": [(edition.value, notes.edition_name(edition, speech)) for edition in minutes.editions],
+        "languages": [(code, site.speeches(code).name("language", code)) for code in visit.languages],
+        "formats": _FORMATS,
+        "versions": _list_versions(tx, minutes.note, speech)
+        if visit.sees and minutes.note.versions
+        else None,
+    }
+
+
+def _list_versions(tx: Transaction, note: Note, speech: Speech) -> Table:
+    rows: list[tuple[Spans, ...]] = []
+    for version in note.versions:
+        by = tx.people.member(version.member_id).name if version.member_id is not None else "–"
+        link = Link(str(version.number), f"/notes/{note.meeting_id}/{version.number}")
+        rows.append(((link,), (Moment(version.at),), (by,), (Code(version.hash[:16]),)))
+    header = (
+        speech.words("Version"),
+        speech.words("When"),
+        speech.words("Who"),
+        speech.words("Hash (SHA-256)"),
+    )
+    return speech.table(header, rows)
+
+
+def _find_file(tx: Transaction, minutes: Minutes, name: str, site: Site) -> Document | bytes | None:
+    if name == CONTENT and minutes.version:
+        return minutes.version.content.encode()
+    for edition in minutes.editions:
+        for language in tx.community.languages:
+            if name in (f"{edition}.{language}.{ending}" for ending in MEDIA):
+                return _build_document(tx, minutes, edition, site.speeches(language))
+    return None
+
+
+def _build_document(tx: Transaction, minutes: Minutes, edition: Edition, speech: Speech) -> Document:
+    note, version = minutes.note, minutes.version
+    card = notes.render_edition(tx, note, minutes.read_content(tx, speech), version, edition, speech)
+    at = note.published_at or (version.at if version else tx.now)
+    author = choose_name(tx.community.names, speech.language)
+    return Document(card, minutes.meeting.zone, at, author, card.title, annex=card.body[-2])

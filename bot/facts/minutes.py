@@ -1,0 +1,55 @@
+"""Questions about the minutes of a meeting: the results in them, and whether these still hold."""
+
+from __future__ import annotations
+
+from bot.domain.elections.elections import Election, ElectionState
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.notes import Note
+from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
+from bot.facts.meetings import list_votes_held, read_meeting
+from bot.ports import Transaction
+
+MOST_ELECTIONS = 100
+
+
+def find_note_of(tx: Transaction, vote: Vote) -> Note | None:
+    """The minutes that a vote is about: as their consensus call, or as a vote that follows from it."""
+    first = vote.id
+    while before := tx.lives.rerun_of(first):
+        first = before
+    return tx.notes.find_by_call(first)
+
+
+def list_open_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """The votes of a meeting that have no result yet. Its minutes wait for them."""
+    votes = (v for v in tx.votes.of_meeting(meeting.id) if v.state in (*LIVE_STATES, VoteState.SCHEDULED))
+    return [vote for vote in votes if not _is_about_own_minutes(tx, vote)]
+
+
+def list_minuted_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    return [vote for vote in list_votes_held(tx, meeting) if not _is_about_own_minutes(tx, vote)]
+
+
+def _is_about_own_minutes(tx: Transaction, vote: Vote) -> bool:
+    note = find_note_of(tx, vote)
+    return note is not None and note.meeting_id == vote.meeting_id
+
+
+def list_minuted_elections(tx: Transaction, meeting: Meeting) -> list[Election]:
+    begun = tx.elections.list_in_state(ElectionState.VOTING, ElectionState.SETTLED, limit=MOST_ELECTIONS)
+    return sorted((election for election in begun if election.meeting_id == meeting.id), key=lambda e: e.id)
+
+
+def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
+    """How each vote has ended and who has each seat, in a form that a version keeps for comparison."""
+    votes = [f"vote {vote.id}: {vote.result or ''}" for vote in list_minuted_votes(tx, meeting)]
+    candidates = (c for one in list_minuted_elections(tx, meeting) for c in tx.elections.candidates(one.id))
+    return sorted(votes + [f"seat {c.seat}: {c.key}" for c in candidates if c.seat])
+
+
+def has_changed_result(tx: Transaction, note: Note) -> bool:
+    """Whether a result differs from the latest version. Early versions only have their time to go by."""
+    meeting, version = read_meeting(tx, note.meeting_id), note.latest
+    if version.results is not None:
+        return version.results != list_results(tx, meeting)
+    return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
