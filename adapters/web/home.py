@@ -20,6 +20,7 @@ from bot.domain.votes.votes import COUNTED_STATES
 from bot.facts.parts import render_part
 from bot.facts.people import find_claim
 from bot.facts.prompts import REWRITTEN
+from bot.facts.reports import DECISIVE
 from bot.facts.votes import list_group_polls
 from bot.groups.cards.joining import render_waiting
 from bot.meetings.cards import meetings
@@ -126,12 +127,18 @@ def _polls(tx: Transaction, member: Member, speech: Speech) -> Iterator[Card]:
         yield quick_polls.card(tx, poll, speech, member.id)
 
 
-def _results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[int, Spans, Spans]]:
-    """Recent results: the vote's number, the outcome and the question."""
+def _results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[int, str, str, Spans]]:
+    """Recent results: the vote's number, the outcome with its colour, and the question."""
     speech = visit.speech
     for vote in tx.votes.list_in_state(states=COUNTED_STATES, limit=most, latest=True):
         if vote.result and tx.now - vote.ended_at < FRESH:
-            yield vote.id, outcome_name(vote.result, speech), question_words(vote.rule, speech)
+            outcome = plain(outcome_name(vote.result, speech)).removesuffix(".")
+            yield (
+                vote.id,
+                outcome,
+                "good" if vote.result in DECISIVE else "",
+                question_words(vote.rule, speech),
+            )
 
 
 def _meeting(
