@@ -148,7 +148,7 @@ def test_groups_can_be_joined_where_they_are_listed(site: Website) -> None:
 
     assert "2 organisations · you are in it" in groups.text
     assert "Join" not in site.visitor().get("/groups").text
-    assert "You are in: Partnerships" in ana.press(groups, "Join").text
+    assert "Welcome to Partnerships" in ana.press(groups, "Join").text
     assert groups.text.count("Join") == ana.get("/groups").text.count("Join") + 1
 
 

@@ -30,6 +30,8 @@ ALWAYS = (
     "/groups/training",
     "/groups/training/standing",
     "/organisations/1/standing",
+    "/organisations/1",
+    "/people",
     "/meetings",
     "/start",
     "/groups",

@@ -229,6 +229,10 @@ class World:
         newcomer = self.tx.people.add("Newcomer", "en", "UTC")
         return self.tx.organisations.claim(newcomer.id, self.home.id, "a hint").id
 
+    def ownerless(self) -> int:
+        self.tx.people.set(self.ben.id, organisation_id=None)
+        return self.tx.actions.add("Share", self.ben.id, self.home.id, self.tx.now, self.ana.id, None).id
+
     def refused(self) -> int:
         self.tx.people.set(self.ana.id, organisation_id=None)
         return 0
@@ -312,6 +316,8 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "enquiry": lambda w: w.tx.enquiries.add(w.ben.id, "Who pays?").id,
     "enquiry-reply": lambda w: w.replied(),
     "claim": World.claim,
+    "joined": lambda w: w.group.id,
+    "action-ownerless": World.ownerless,
     "confirmed": lambda w: w.ana.id,
     "refused-claim": World.refused,
     "connection-cut": World.cut,

@@ -124,7 +124,7 @@ def _admitted(partners: Partners) -> None:
         until(lambda asked=asked: sum(asked in text for text in clerk.reads()) == 1)
     for team, person in partners.people.items():
         assert "take part" in clerk.says(f"admit {team}")
-        assert "You are in: Training" in person.says("join training")
+        assert "Welcome to Training" in person.says("join training")
 
 
 def test_workspaces_install_the_app_and_a_vote_outlives_that_some_leave(partners: Partners) -> None:
