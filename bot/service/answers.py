@@ -13,6 +13,7 @@ from bot.commands.parsing import place_words
 from bot.commands.shaping import shape_values
 from bot.commands.values import measure_names, resolve_values
 from bot.domain.policy import can_be_allowed
+from bot.domain.prose import LONGEST_SHAPE
 from bot.domain.refusal import Refusal
 from bot.domain.votes import ballots
 from bot.phrases import Speech
@@ -114,7 +115,10 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     missing = [p for p in ctx.command.required if not raw.get(p.name, "").strip()]
     if raw and [p.takes for p in missing] == [Takes.GROUP] and (only := _find_only_group(ctx, missing[0])):
         raw[missing.pop().name] = only
-    ctx.said = raw = shape_values(ctx, raw)
+    try:
+        ctx.said = raw = shape_values(ctx, raw)
+    except Refusal as refusal:
+        return _ask_to_shorten(ctx, raw, refusal)
     if not missing and not left:
         ctx.values = resolve_values(ctx, raw)
         if ctx.request.args.line and not ctx.command.casts:
@@ -143,6 +147,20 @@ def _show_form(ctx: Context, raw: Mapping[str, str], left: str) -> Reply:
         )
         intro = (notice, *intro)
     return Reply(build_form(ctx, ctx.command, raw, intro), refused=bool(left))
+
+
+def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> Reply:
+    """The form again with everything in it, because an answer in a chat may take its place."""
+    fields = ctx.request.args.fields
+    if not (ctx.in_chat and fields) or len(raw[too_long.about]) > LONGEST_SHAPE:
+        raise too_long
+    _refuse_form(ctx)
+    ctx.said = raw
+    form = build_form(
+        ctx, ctx.command, raw, (Text(ctx.speech.phrase(too_long.phrase), ctx.language, Style.NOTICE),)
+    )
+    shown = {field.name for field in form.inputs}
+    return Reply(replace(form, args=tuple(pair for pair in fields.items() if pair[0] not in shown)))
 
 
 def _describe_vote(ctx: Context, named: str) -> tuple[Element, ...]:

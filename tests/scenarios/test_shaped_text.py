@@ -240,7 +240,7 @@ def test_a_form_names_its_limit_and_keeps_a_longer_text(stage: Town, members: Me
         if platform == "slack"
         else person.front.seen_by(person.user)
     )
-    assert text in repr(form)
+    assert repr(form).count("word ") == 700
     assert "update posted" in person.fills(text=f"Shorter, {platform}")
 
 
