@@ -79,6 +79,7 @@ def member_of(row: Any) -> Member:  # noqa: ANN401 - a row
         frozenset(row.roles.split(",")) if row.roles else frozenset(),
         row.snoozed_until,
         frozenset(row.own.split(",")) if row.own else frozenset(),
+        bool(row.wants_fewer),
     )
 
 

@@ -150,6 +150,7 @@ def _clear_names(sql: Sql, member_id: int, called: str) -> None:
         snoozed_until=None,
         weekends=None,
         own=None,
+        wants_fewer=None,
     )
     places = select(identities.c.conversation_id).where(identities.c.member_id == member_id)
     nobodys = {"reference": "", "zone": "UTC", "parked": "forgotten"}

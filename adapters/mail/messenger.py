@@ -11,7 +11,6 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from datetime import datetime, timedelta
 from email.message import EmailMessage
-from email.policy import SMTP as ASCII
 from email.policy import SMTPUTF8
 from email.utils import format_datetime
 from urllib.parse import urlsplit
@@ -20,6 +19,7 @@ import aiohttp
 import aiosmtplib
 from aiosmtplib import SMTPAuthenticationError, SMTPException, SMTPResponseException
 
+from adapters.feeds import write_calendar
 from adapters.mail import MICROSOFT, MailServer
 from adapters.mail.render import Writer
 from adapters.text.wording import mark_repeated
@@ -43,6 +43,8 @@ _OURS = re.compile(
 _THEIRS = re.compile(r"\d+ 5\.(1\.([12346]|10)|2\.1)\b|55[013](?! 5\.\d)")
 """The address does not exist, or the mailbox is closed. Many servers leave out the second code."""
 LONGEST_REASON = 200
+_UTF8 = SMTPUTF8.clone(max_line_length=998)  # shorter lines would encode the link in List-Unsubscribe
+_ASCII = _UTF8.clone(utf8=False, cte_type="7bit")
 
 log = logging.getLogger("plenary.mail")
 
@@ -72,7 +74,7 @@ class MailMessenger:
         try:
             async with asyncio.timeout(LONGEST_CALL), self._turns, self._connect() as client:
                 utf8 = await self._set_recipient(client, address.conversation.id)
-                content = message.as_bytes(policy=SMTPUTF8 if utf8 else ASCII.clone(cte_type="7bit"))
+                content = message.as_bytes(policy=_UTF8 if utf8 else _ASCII)
                 handed_over = True
                 await client.data(content)
         except SMTPResponseException as refused:
@@ -102,7 +104,8 @@ class MailMessenger:
     def message(self, address: Address, card: Card, mark: str, *, repeat: bool) -> EmailMessage:
         if repeat:
             card = mark_repeated(card, self._speeches(card.language))
-        letter = Writer(self._speeches, self._url, address.zone).letter(card)
+        writer, envelope = Writer(self._speeches, self._url, address.zone), address.envelope
+        letter = writer.letter(card, envelope)
         message = EmailMessage(policy=SMTPUTF8)
         message["From"] = self._server.sender
         message["To"] = address.conversation.id
@@ -111,11 +114,15 @@ class MailMessenger:
         message["Message-ID"] = self._message_id(address, mark)
         message["Auto-Submitted"] = "auto-generated"
         message["X-Auto-Response-Suppress"] = "OOF, AutoReply"
+        message["List-Unsubscribe"] = f"<{writer.unsubscribe}>"
         message.set_content(letter.text, cte="base64")
         message.add_alternative(letter.html, subtype="html", cte="base64")
-        message["Content-Language"] = (
-            card.language
-        )  # last, because earlier Content headers move to the text's part
+        if envelope.events:
+            calendar = write_calendar(envelope.community, envelope.events)
+            method = {"method": "PUBLISH", "charset": "utf-8"}
+            message.add_attachment(calendar, "text", "calendar", filename="meeting.ics", params=method)
+        # Last, because earlier Content headers move to the text's part.
+        message["Content-Language"] = card.language
         return message
 
     def _message_id(self, address: Address, mark: str) -> str:

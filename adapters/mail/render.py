@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import takewhile
 from types import ModuleType
 from typing import Any, assert_never
 from urllib.parse import quote
@@ -18,8 +19,10 @@ from adapters.text.prose import nest_blocks, write_html, write_plain
 from adapters.text.wording import cut_text, isolate_names, prepare_paragraph
 from bot import views
 from bot.phrases import Speeches
+from bot.ports.messenger import Envelope
 
 LONGEST_SUBJECT = 200
+_PLAIN = Envelope()
 _ADDRESS = re.compile(r"https?://[^\s<>\"\\]+")
 
 
@@ -38,24 +41,35 @@ class Writer:
     url: str
     zone: str
 
-    def letter(self, card: views.Card) -> Letter:
-        """Writes a card, with a footer that says where to find everything else."""
+    def letter(self, card: views.Card, envelope: Envelope = _PLAIN) -> Letter:
+        """Writes a card. The footer says why it came, and has the buttons that few people need."""
         speech = self.speeches(card.language)
-        foot = speech.words("I cannot read answers to this mail. Everything I send you is on your page too:")
-        page = f"{self.url}/chat"
-        blocks = [block for element in card.body for block in self._lines(element)]
-        text = "\n\n".join(filter(None, (isolate_names(card.title), *blocks, f"-- \n{foot} {page}")))
-        made = _macros()
-        html = made.letter(
+        body = [part for part in map(_keep_usual_buttons, card.body) if part]
+        rare = [button for button in card.buttons if _is_rare(button) and button.command != "why"]
+        links = [(button.label, self.link(button)) for button in rare]
+        if not envelope.is_private:
+            links.append((speech.words("Fewer mails"), self.unsubscribe))
+            links.append((speech.words("All messages"), f"{self.url}/chat"))
+        reasons = [self._plain(reason.spans, reason.language) for reason in envelope.reasons]
+        foot = "\n".join(("-- ", *reasons, *(f"{label}: {url}" for label, url in links)))
+        is_headed = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
+        blocks = (block for element in body for block in self._lines(element))
+        text = "\n\n".join(filter(None, ("" if is_headed else isolate_names(card.title), *blocks, foot)))
+        html = _macros().letter(
             title=card.title,
+            is_headed=is_headed,
             lang=card.language,
-            body=[self._html(element) for element in card.body],
-            foot=foot,
-            page=page,
+            community=envelope.community,
+            body=[self._html(element) for element in body],
+            reasons=[self._spans(reason.spans, reason.language) for reason in envelope.reasons],
+            links=links,
         )
-        return Letter(
-            cut_text(isolate_names(" ".join(card.title.split())), LONGEST_SUBJECT), f"{text}\n", html
-        )
+        subject = cut_text(isolate_names(" ".join(card.title.split())), LONGEST_SUBJECT)
+        return Letter(subject, f"{text}\n", html)
+
+    @property
+    def unsubscribe(self) -> str:
+        return f"{self.url}/chat?fewer=mails"
 
     def _lines(self, element: views.Element) -> Iterator[str]:
         match element:
@@ -76,7 +90,9 @@ class Writer:
             case views.Divider():
                 yield "* * *"
             case views.Actions(buttons=buttons):
-                yield "\n".join(f"{button.label}:\n{self.link(button)}" for button in buttons)
+                yield "\n".join(
+                    f"{b.label} <{b.url}>" if b.url else f"{b.label}:\n{self.link(b)}" for b in buttons
+                )
             case _:
                 assert_never(element)
 
@@ -105,7 +121,11 @@ class Writer:
                 assert_never(element)
 
     def link(self, button: views.Button) -> str:
-        """The page that shows what a button would do, and asks for confirmation."""
+        """The page that a button opens, or the one that shows what it would do and asks for confirmation."""
+        if button.url:
+            return button.url
+        if button.page:
+            return f"{self.url}/{button.page}"
         press = json.dumps((button.command, *button.args), ensure_ascii=False, separators=(",", ":"))
         return f"{self.url}/chat?press={quote(press, safe='')}"
 
@@ -151,6 +171,26 @@ class Writer:
                 return made.link(text or url, url) if _ADDRESS.fullmatch(url) else text
             case _:
                 assert_never(span)
+
+
+def _is_rare(button: views.Button) -> bool:
+    return button.style is views.Style.MUTED
+
+
+def _keep_usual_buttons(element: views.Element) -> views.Element | None:
+    if not isinstance(element, views.Actions):
+        return element
+    usual = tuple(button for button in element.buttons if not _is_rare(button))
+    return views.Actions(usual) if usual else None
+
+
+def _is_text(element: views.Element) -> bool:
+    return isinstance(element, views.Text)
+
+
+def _is_heading(element: views.Element) -> bool:
+    """A card that begins with a heading uses its title only as the subject."""
+    return isinstance(element, views.Text) and element.style is views.Style.HEADING
 
 
 @lru_cache(maxsize=1)

@@ -31,6 +31,7 @@ from bot.groups.joining import represent_leads
 from bot.meetings.calendar import plan_calendar
 from bot.people import founding
 from bot.people import identities as introducing
+from bot.people.commands.mail import welcome_secretary
 from bot.phrases import Speeches
 from bot.ports import Transaction
 from bot.sending import PatientStore, Sender
@@ -200,6 +201,8 @@ def _set_up_community(tx: Transaction, settings: Settings, words: Speeches, url:
     for group in tx.groups.all():  # earlier versions named leads without their organisations
         represent_leads(tx, group)
     for member in founding.name_secretaries(tx, settings.secretary_keys(), words):
+        if member.mail and settings.mail_server:
+            welcome_secretary(tx, member.id)
         if member.mail:
             how = "the address" if settings.mail_server else "a code from “plenary invite-secretary”"
             log.warning("first secretary: enter %s at %s/sign-in", how, url)

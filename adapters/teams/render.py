@@ -233,6 +233,9 @@ def _button(button: Button, title: str, *, dialog: bool) -> Block:
         action["style"] = _STYLES[button.style]
     if button.style is Style.MUTED:
         action["mode"] = "secondary"
+    if button.url:
+        del action["associatedInputs"]
+        return {"type": "Action.OpenUrl", **action, "url": button.url}
     data = {"command": button.command, "args": list(button.args)}
     if dialog:
         return _submit_action(action, data)

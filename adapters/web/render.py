@@ -163,9 +163,15 @@ class Renderer:
         """
         if self.keys is None or not buttons:
             return ""
-        is_ballot = kind == "ballot" or sum(button.command in _VOTING for button in buttons) > 1
+        is_chosen = buttons[0].command == "vote" and buttons[0].style is views.Style.PRIMARY  # in a mail
+        is_ballot = kind == "ballot" or (sum(b.command in _VOTING for b in buttons) > 1 and not is_chosen)
         pressed = [
-            (b.label, json.dumps((b.command, *b.args)), "" if is_ballot else self._choose_look(b.style))
+            (
+                b.label,
+                json.dumps((b.command, *b.args)),
+                "" if is_ballot else self._choose_look(b.style),
+                b.url or (b.page and f"{self._root}/{b.page}"),
+            )
             for b in buttons
         ]
         at_once = sum(1 for _ in takewhile(lambda button: button.style is not views.Style.MUTED, buttons))

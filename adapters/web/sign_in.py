@@ -66,7 +66,7 @@ def build_welcome(tx: Transaction, visit: Visit) -> Content:
     }
 
 
-LONGEST_CODE = 100
+LONGEST_CODE, LONGEST_PATH = 100, 1000
 A_YEAR = 365 * 24 * 3600
 COOKIE, LIFETIME = "plenary-answered", 600
 
@@ -186,13 +186,17 @@ def letters_routes(site: Site) -> list[Route]:
         """Looks for the address after the response, which therefore never reveals who is a member."""
         visit = await site.visit(request)
         form = await site.read_form(request, visit)
-        typed, to = form.get("mail", "").strip(), own_path(form.get("to", ""))
+        typed, press = form.get("mail", "").strip(), form.get("press", "")
+        to = own_path(form.get("to") or (f"/chat?{urlencode({'press': press})}" if press else ""))
         address = read_address(typed)
         if not address:
             return answer(site, odd=typed[:LONGEST_CODE], to=to)
         response = answer(site, mailed=address, to=to)
         if not site.letters.take(address.casefold(), "mail"):
-            response.background = BackgroundTask(site.store.run, lambda tx: send_sign_in_link(tx, address))
+            response.background = BackgroundTask(
+                site.store.run,
+                lambda tx: send_sign_in_link(tx, address, to if len(to) < LONGEST_PATH else ""),
+            )
         return response
 
     return [Route("/sign-in/mail", ask, methods=["POST"])] if site.mails else []

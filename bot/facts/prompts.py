@@ -110,6 +110,19 @@ def tell(
     tx.deliveries.plan(prompts)
 
 
+NEWS_FOR = timedelta(days=7)
+"""How long a result, an outcome or published minutes are news."""
+
+
+def list_mail_readers(tx: Transaction, group_id: int) -> list[int]:
+    """The people of a group who have only mail, and therefore do not see its channels."""
+    readers = tx.mailboxes.list_readers()
+    if group_id != tx.groups.plenary.id:
+        return [*{membership.member_id for membership in tx.groups.memberships(group_id)} & {*readers}]
+    tx.read_people(readers)
+    return [reader for reader in readers if tx.people.member(reader).organisation_id is not None]
+
+
 def is_switched_on(tx: Transaction, kind: Planned) -> bool:
     return any(rule.about == kind.name for rule in tx.community.prompts)
 

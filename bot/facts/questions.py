@@ -62,7 +62,7 @@ def find_question(reply: Reply) -> Question:
         return Question(form=TextAnswer(card.command, "", card.args) if is_ready else None)
     ballots = [b for b in card.buttons if b.command in _CASTING and (b.command != "vote" or b.args[1:])]
     votes = {button.args[0] for button in ballots if button.args}
-    buttons = tuple(button for button in card.buttons if button not in ballots)
+    buttons = tuple(button for button in card.buttons if button not in ballots and not button.url)
     asks = card.asks or Asks()
     yes, no = _find_answers(card, buttons, refused=reply.refused, has_ballot=bool(ballots))
     if _count_parts(card) > 1 or (ballots and (no or asks.yes or asks.no)):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from bot.domain.calendar import Event
 from bot.domain.community import PromptRule
@@ -20,11 +20,13 @@ from bot.facts.meetings import (
     read_meeting,
 )
 from bot.facts.prompts import (
+    NEWS_FOR,
     History,
     Planned,
     PromptKind,
     Recipient,
     is_switched_on,
+    list_mail_readers,
     renew_requests,
     replan_prompts,
     tell,
@@ -35,9 +37,6 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.views import Card, Text
-
-FRESH = timedelta(days=7)
-"""How long the outcome and the minutes are news. Later, for example after an upgrade, they are not sent."""
 
 
 def _stamp(at: datetime) -> str:
@@ -150,12 +149,18 @@ BRIEFING = Planned(
     whom="participants",
     why=_explain_coming,
     calendar=_list_events,
+    by_mail=cards.adapt_briefing,
     notice=_build_briefing_key,
     begins=True,
     news=True,
 )
 BRIEFING_NOW = PromptKind(
-    "briefing-now", linked=_render_briefing, topic=_name_briefing, why=_explain_coming, calendar=_list_events
+    "briefing-now",
+    linked=_render_briefing,
+    topic=_name_briefing,
+    why=_explain_coming,
+    calendar=_list_events,
+    by_mail=cards.adapt_briefing,
 )
 """For somebody who has just signed up, and is therefore awake."""
 BRIEFING_AGAIN = PromptKind(
@@ -164,6 +169,7 @@ BRIEFING_AGAIN = PromptKind(
     topic=_name_briefing,
     why=_explain_coming,
     calendar=_list_events,
+    by_mail=cards.adapt_briefing,
 )
 """The copy for the secretary who sends it; see `bot.facts.announcements.AGAIN`."""
 _BRIEFINGS = (BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN)
@@ -214,14 +220,14 @@ def _list_coming(tx: Transaction, matter: Matter, rule: PromptRule, _: History) 
     return _list_readers(tx, coming.keys() - {posted.prompt.member_id for posted in late})
 
 
-def _render_eve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def _render_eve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
     meeting = _find_unmoved(tx, prompt)
-    return cards.render_eve(tx, meeting, member, speech) if meeting else None
+    return cards.render_eve(tx, meeting, member, speech, url) if meeting else None
 
 
 EVE = Planned(
     "eve",
-    _render_eve,
+    linked=_render_eve,
     topic=lambda _, __, speech: speech.words("The meeting begins soon"),
     matters=_list_meetings,
     asked=_list_coming,
@@ -296,8 +302,8 @@ def _list_outcomes(tx: Transaction) -> Iterator[Matter]:
     last = tx.meetings.last()
     for meeting in dict.fromkeys([*([last] if last else []), *tx.meetings.upcoming()]):
         at = facts.find_outcome_time(tx, meeting)
-        if tx.now < at + FRESH:
-            yield Matter(meeting.id, at, at + FRESH)
+        if tx.now < at + NEWS_FOR:
+            yield Matter(meeting.id, at, at + NEWS_FOR)
 
 
 def _list_everybody(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
@@ -336,15 +342,15 @@ OUTCOME = Planned(
 
 def _list_published(tx: Transaction) -> Iterator[Matter]:
     for note in tx.notes.list_latest(3):
-        if note.published_at and tx.now < note.published_at + FRESH:
-            yield Matter(note.meeting_id, note.published_at, note.published_at + FRESH)
+        if note.published_at and tx.now < note.published_at + NEWS_FOR:
+            yield Matter(note.meeting_id, note.published_at, note.published_at + NEWS_FOR)
 
 
 def _list_minutes_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     """Delegates and those who came. People who have only mail do not see it in a channel, and get it too."""
     briefed = list_briefed(tx, read_meeting(tx, matter.subject_id))
     present = list_people_present(tx.meetings.attendance(matter.subject_id))
-    return _list_readers(tx, {*briefed, *present, *tx.mailboxes.list_readers()})
+    return _list_readers(tx, {*briefed, *present, *list_mail_readers(tx, tx.groups.plenary.id)})
 
 
 MINUTES = Planned(

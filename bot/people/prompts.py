@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.facts.prompts import REWRITTEN, PromptKind
-from bot.people.cards import claims, delegates, enquiries, handover, leaving, own_data, reach, register
+from bot.people.cards import claims, delegates, enquiries, handover, leaving, mail, own_data, reach, register
 
 CLAIM = PromptKind("claim", claims.render_request, answered=claims.render_outcome)
 CONFIRMED = PromptKind("confirmed", claims.render_confirmed)
@@ -19,17 +19,32 @@ OFFICE = PromptKind("office", register.render_offices)
 MAIL_CODE = PromptKind(
     "mail-code",
     topic=lambda _, __, speech: speech.words("A code for your mail address"),
+    why=lambda _, __, ___, speech: speech.text(
+        "If you have not asked for it, do nothing: no mail will come here."
+    ),
     letter=True,
     awaited=True,
 )
 MAIL_SIGN_IN = PromptKind(
     "mail-sign-in",
     topic=lambda _, __, speech: speech.words("Your link to sign in"),
+    why=lambda _, __, ___, speech: speech.text(
+        "If you have not asked for it, do nothing: nobody is signed in."
+    ),
     letter=True,
     awaited=True,
 )
 MAIL_INVITATION = PromptKind(
-    "mail-invitation", topic=lambda _, __, speech: speech.words("Your invitation"), letter=True
+    "mail-invitation",
+    topic=lambda _, __, speech: speech.words("Your invitation"),
+    why=mail.explain_invitation,
+    letter=True,
+)
+MAIL_WELCOME = PromptKind(
+    "mail-welcome",
+    topic=lambda _, __, speech: speech.words("Your link to sign in"),
+    why=lambda _, __, ___, speech: speech.text("You get this because Plenary was set up with your address."),
+    letter=True,
 )
 
 DELEGATE = PromptKind("delegate", delegates.render_change)
@@ -73,6 +88,7 @@ KINDS: tuple[PromptKind, ...] = (
     MAIL_CODE,
     MAIL_SIGN_IN,
     MAIL_INVITATION,
+    MAIL_WELCOME,
     DELEGATE,
     AWAY,
     HANDOVER_ORGANISATION,

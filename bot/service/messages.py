@@ -139,7 +139,7 @@ class MessageBuilder:
         notes: list[Note] = []
         for delivery in claimed:
             card = kinds.render_prompt(tx, delivery.prompt, member, self.speeches(member.language), self.url)
-            if card is None:
+            if card is None or (member.wants_fewer and kinds.KINDS[delivery.prompt.kind].optional):
                 notes.append(_settle(delivery, tx.now))
             elif at := _find_later_time(delivery, member, tx.now):
                 notes.append(_put_off(delivery, at))

@@ -10,13 +10,14 @@ from bot.domain.groups.groups import LEADING
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import ASKED, EVER, Matter, Prompt
+from bot.domain.votes.steps import is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.prompts import REWRITTEN, Planned, PromptKind, Recipient, tell
+from bot.facts.prompts import NEWS_FOR, REWRITTEN, Planned, PromptKind, Recipient, list_mail_readers, tell
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import TimerKind
-from bot.votes.cards import asking, commenting
+from bot.votes.cards import asking, commenting, letters
 from bot.votes.cards import officers as deciders
 
 MOST = 1000
@@ -49,7 +50,13 @@ def _voters(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
 
 
 OPENING = PromptKind(
-    "opening", linked=asking.render_reminder, answered=asking.render_answer, topic=_number, waits=True
+    "opening",
+    linked=asking.render_reminder,
+    answered=asking.render_answer,
+    topic=_number,
+    waits=True,
+    by_mail=letters.adapt_request,
+    why=letters.explain_request,
 )
 VOTE = Planned(
     "vote",
@@ -65,6 +72,7 @@ VOTE = Planned(
     ),
     begins=True,
     opening=OPENING,
+    by_mail=letters.adapt_request,
     nudged=lambda _, __: True,
 )
 
@@ -90,6 +98,9 @@ FORECAST = Planned(
 
 EXTENDED = PromptKind("extended", linked=asking.render_extension, topic=_number, waits=True)
 MISSED = PromptKind("missed-close", asking.render_missed_close, topic=_number, waits=True)
+RESULT = PromptKind(
+    "result", letters.render_result, topic=_number, why=letters.explain_result, waits=True, optional=True
+)
 RESERVE = PromptKind("reserve", linked=asking.render_reserve, topic=_number)
 RECORDED = PromptKind("recorded", deciders.render_recorded, topic=_number)
 
@@ -115,6 +126,7 @@ RESUMED = PromptKind("resumed", deciders.render_resumed)
 KINDS: tuple[PromptKind, ...] = (
     OPENING, VOTE, FORECAST, EXTENDED, MISSED, RESERVE, RECORDED, SUGGESTED, CALLED, OBJECTED, RETRACTED,
     UNCLEAR, HIDDEN, TIE, LOT, NO_RESULT, KEY_LOST, CERTIFY, CHALLENGED, RULED, VOIDED, SUSPENDED, RESUMED,
+    RESULT,
 )  # fmt: skip
 
 
@@ -155,6 +167,32 @@ def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
         about = message.number, tx.now, tx.now, "", message.reader_id
         rewritten.append(Prompt(key, REWRITTEN.name, *about))
     tx.deliveries.plan(rewritten)  # at once, because there may be thousands after the close
+
+
+def mail_result(tx: Transaction, vote: Vote) -> None:
+    """Sends a result to the people who have only mail, and so read no channel.
+
+    Votes held at a meeting are in its outcome, so they are only sent when an endorsement becomes final.
+    """
+    is_endorsement = vote.rule.endorses and vote.state is not VoteState.VOID and is_final(vote)
+    if vote.opened_at is None or tx.notes.find_by_call(vote.id):
+        return
+    if is_endorsement or not _is_in_outcome(tx, vote):
+        voters = (one for one in tx.mailboxes.list_readers() if tx.ballots.find_unit_of(vote, one))
+        readers = {*list_mail_readers(tx, vote.group_id), *(() if vote.rule.body == Body.PLENARY else voters)}
+        key = f"result:{vote.id}:{vote.result}{':final' if is_endorsement else ''}"
+        tell(tx, key, RESULT, vote.id, readers, deadline=tx.now + NEWS_FOR)
+
+
+def _is_in_outcome(tx: Transaction, vote: Vote) -> bool:
+    meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id and vote.rule.body == Body.PLENARY else None
+    is_sent = any(rule.about == "outcome" for rule in tx.community.prompts)
+    return (
+        is_sent
+        and meeting is not None
+        and meeting.starts_at <= vote.ended_at
+        and vote.state is not VoteState.VOID
+    )
 
 
 def body_chairs(tx: Transaction, group_id: int) -> list[Member]:

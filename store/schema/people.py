@@ -55,6 +55,7 @@ members = table(
     Column("weekends", Flag),
     instant_if_any("snoozed_until"),
     Column("own", Text),
+    Column("wants_fewer", Flag),
     told=True,
 )
 """Hours are minutes after midnight in the member's own zone; unset weekends are like any day.

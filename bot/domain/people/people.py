@@ -87,6 +87,8 @@ class Member:
     """no reminders until then"""
     own: frozenset[str] = frozenset()
     """which of name, mail, language and zone were set here, so that platforms do not change them"""
+    wants_fewer: bool = False
+    """whether they have asked for fewer messages: no news that needs nothing from them"""
 
     def find_absence_end(self, now: datetime) -> datetime | None:
         """The end of their absence; None if they are not away. Until then their alternates vote."""

@@ -28,7 +28,9 @@ from bot.views import Link, Spans, Strong, Style
 
 router = Router()
 
-PAGES = re.compile(r"my-data|(decisions|groups|meetings|notes|votes)(/[a-z0-9-]+){0,2}")
+PAGES = re.compile(
+    r"my-data|(calendar|calls|decisions|groups|meetings|notes|votes)(/[a-z0-9-]+){0,2}(\.ics)?"
+)
 """Pages that a private link can open, besides the start page."""
 WEB_LINK = timedelta(minutes=10)
 """How long a private link is valid."""

@@ -7,7 +7,7 @@ from datetime import date, datetime
 
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
-from bot.domain.people.people import Member, Rank
+from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.steps import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Vote
@@ -21,11 +21,13 @@ from bot.facts.meetings import (
     read_meeting,
 )
 from bot.facts.people import list_related
+from bot.facts.reports import list_reports
+from bot.groups.cards.reports import name_state
 from bot.meetings.cards import agenda, briefing, meetings, notes
 from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Button, Card, Link, Strong, Style, Text
+from bot.views import Button, Card, Element, Moment, Strong, Style, Text, link_button
 from bot.votes.cards import votes
 from bot.votes.cards.results import outcome_line
 from bot.votes.cards.rule_words import join_sentences
@@ -58,8 +60,29 @@ def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str)
         speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day),
         *briefing.render_summary(tx, meeting, speech),
         build_briefing_button(meeting, speech, Style.PRIMARY),
-        briefing.link_calendar(meeting, speech, url),
+        _build_calendar_button(meeting, speech, url),
     )
+
+
+def _build_calendar_button(meeting: Meeting, speech: Speech, url: str) -> Button:
+    return link_button(speech.words("Add to calendar"), f"{url}/calendar/meetings/{meeting.id}.ics")
+
+
+def adapt_briefing(tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech) -> Card:
+    """A mail has room for the beginning of each report, and its calendar file is attached."""
+    meeting = read_meeting(tx, prompt.subject_id)
+    how = find_own_answer(tx, meeting, member)
+    part = _describe_part(tx, meeting, member, how, speech).spans if how else ()
+    body: list[Element] = [
+        speech.paragraph(*join_sentences((Moment(meeting.starts_at), "."), part)),
+        *briefing.render_summary(tx, meeting, speech),
+    ]
+    for report in [report for report in list_reports(tx, meeting) if report.text][: briefing.MOST_GROUPS]:
+        group = Strong(tx.groups.get(report.group_id).name_in(speech.language))
+        state = f" · {name_state(report.state, speech)}" if report.state else ""
+        opening = speech.prose(report.markdown).cut(lines=1, characters=160).words
+        body.append(speech.paragraph(group, state, "\n", opening))
+    return speech.card(card.title, *body, build_briefing_button(meeting, speech, Style.PRIMARY))
 
 
 def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
@@ -84,10 +107,10 @@ def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Sp
     )
 
 
-def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card | None:
+def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech, url: str) -> Card | None:
     """When the meeting begins, and what the reader does there. None unless they come."""
     how = find_own_answer(tx, meeting, member)
-    if how is None or how is Attendance.NO or member.organisation_id is None:
+    if how is None or how is Attendance.NO:
         return None
     title = speech.words(
         _BEGINS.get(
@@ -97,13 +120,19 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
         day=speech.day(_find_day(meeting.starts_at, member)),
         hour=f"{wall(meeting.starts_at, member.zone):%H:%M}",
     )
-    own = tx.organisations.get(member.organisation_id)
-    has_vote = own.votes and member.id in facts.list_delegates(tx, own.id, Rank.DELEGATE)
-    part = join_sentences(
-        meetings.describe_own_answer(how, speech).spans,
-        speech.say("You vote for {organisation}.", organisation=own.name) if has_vote else (),
+    return speech.card(
+        title,
+        _describe_part(tx, meeting, member, how, speech),
+        build_briefing_button(meeting, speech),
+        _build_calendar_button(meeting, speech, url),
     )
-    return speech.card(title, speech.paragraph(*part), build_briefing_button(meeting, speech))
+
+
+def _describe_part(
+    tx: Transaction, meeting: Meeting, member: Member, how: Attendance, speech: Speech
+) -> Text:
+    part = (meetings.describe_own_answer(how, speech), *briefing.describe_tasks(tx, meeting, member, speech))
+    return speech.paragraph(*join_sentences(*(text.spans for text in part)))
 
 
 def render_session(tx: Transaction, session: Session, reader: Member | None, speech: Speech) -> Card:
@@ -126,7 +155,7 @@ def render_session(tx: Transaction, session: Session, reader: Member | None, spe
     return speech.card(
         speech.words("{session} begins at {hour}", session=name, hour=hour),
         speech.text("First: {items}", items=titles) if titles else None,
-        speech.paragraph(Link(speech.words("Join the call"), meeting.link)) if meeting.link else None,
+        link_button(speech.words("Join the call"), meeting.link, Style.PRIMARY) if meeting.link else None,
         *(
             speech.button(label, "attend", str(meeting.id), how, "session", str(number))
             for how, label in ways.items()

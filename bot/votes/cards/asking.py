@@ -18,7 +18,7 @@ from bot.votes.cards import ballots as options
 from bot.votes.cards import consensus, endorsements, remarks, votes
 from bot.votes.cards.backgrounds import render_excerpt
 from bot.votes.cards.results import outcome_line
-from bot.votes.cards.rule_words import join_sentences, short_secrecy
+from bot.votes.cards.rule_words import join_facts, join_sentences, short_secrecy
 
 
 def render_reminder(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
@@ -127,6 +127,19 @@ def who_decides(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     if vote.rule.straw:
         return speech.say("{group} asks", group=group)
     return speech.say("{group} decides", group=group)
+
+
+def describe_deadline(tx: Transaction, vote: Vote, speech: Speech) -> Text:
+    spans = join_facts(who_decides(tx, vote, speech), speech.say("until {at}", at=vote.closes_at))
+    return Text(spans, speech.language, Style.MUTED)
+
+
+def describe_own_vote(tx: Transaction, vote: Vote, member: Member, speech: Speech) -> list[Text]:
+    acting = tx.ballots.find_unit_of(vote, member.id)
+    ballot = _counting_ballot(tx, vote, acting[0]) if acting else None
+    if acting is None or ballot is None:
+        return []
+    return [Text(voted_words(tx, vote, acting[0], ballot, member, speech), speech.language)]
 
 
 def details(vote: Vote, speech: Speech) -> Button:

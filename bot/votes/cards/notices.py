@@ -98,12 +98,19 @@ def render_result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card
     return speech.card(title, *body, *link)
 
 
-def _news(tx: Transaction, vote: Vote, ended: Result, speech: Speech) -> str:
+def name_endorsement(tx: Transaction, vote: Vote, speech: Speech) -> str:
+    """“Endorsed: …” or “Not endorsed: …”, once a vote has settled that; otherwise nothing."""
     if vote.rule.subject:
         subject = Subject.parse(vote.rule.subject)
         found = facts.find_endorsement(tx, subject)
         if found.vote and found.vote.id == vote.id and found.state in _ENDORSED:
             return speech.words(_ENDORSED[found.state], title=endorsements.subject_title(tx, subject, speech))
-        if ended is Result.PASSED and vote.rule.endorses and is_under_way(vote):
-            return speech.words("Passed, not final yet: vote {number}", number=vote.id)
+    return ""
+
+
+def _news(tx: Transaction, vote: Vote, ended: Result, speech: Speech) -> str:
+    if settled := name_endorsement(tx, vote, speech):
+        return settled
+    if vote.rule.subject and ended is Result.PASSED and vote.rule.endorses and is_under_way(vote):
+        return speech.words("Passed, not final yet: vote {number}", number=vote.id)
     return speech.words(_ENDED[ended], number=vote.id)

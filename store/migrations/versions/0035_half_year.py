@@ -17,6 +17,7 @@ def upgrade() -> None:
     """Each subject has its own step."""
     _add_joining()
     _add_calls()
+    op.add_column("members", sa.Column("wants_fewer", sa.Integer, nullable=True))
     _add_typing()
     _add_meetings()
     _add_reports()
