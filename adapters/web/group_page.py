@@ -84,6 +84,7 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
         **_list_news(tx, group, visit, before, runs=runs),
         "call": call,
         "call_is_in": format_distance(call.starts_at, tx.now, speech.language) if call else "",
+        "call_is_live": bool(call and call.is_live(tx.now)),
         "report": describe_progress(tx, group, visit),
         **_describe_people(tx, people, speech),
         "everybody": overview.render_people(tx, group, speech),
