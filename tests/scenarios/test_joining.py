@@ -1,0 +1,58 @@
+"""A newcomer joins a group from a chat, and the people who are asked see who it is."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.rigs.waiting import until
+from tests.scenarios.slack_person import SlackPerson
+from tests.scenarios.town import Town
+from tests.scenarios.web_person import WebPerson
+
+
+def test_joining_takes_one_press_in_the_list_of_groups(stage: Town, platform: str) -> None:
+    member = stage.delegate(platform)
+    if platform == "web":
+        assert isinstance(member, WebPerson)
+        member.opens("/groups")
+        assert "Welcome to" in member.presses("Join")
+    else:
+        assert "Have organisations train together" in member.says("groups")
+        assert "Welcome to Training" in member.presses("Join Training")
+
+
+@pytest.mark.parametrize("chat", ["slack", "teams"])
+def test_somebody_of_an_unlisted_organisation_is_welcomed_after_one_press(stage: Town, chat: str) -> None:
+    newcomer, organisation = stage.newcomer(chat), f"Atlas {chat}"
+    newcomer.says("groups")
+    assert "Which organisation do you work for?" in newcomer.presses("Join Training")
+    newcomer.presses("My organisation")
+    assert f"once {organisation} is added" in newcomer.fills(unlisted=organisation)
+
+    until(lambda: any(f"Add {organisation}" in message for message in stage.secretary.reads()))
+    stage.secretary.presses(f"Add {organisation}")
+
+    until(lambda: any("Welcome to Training" in message for message in newcomer.reads()))
+
+
+def test_slack_names_the_newcomer_on_the_home_tab_and_the_answer_ends_the_question(stage: Town) -> None:
+    organisation = next(stage.organisations)
+    delegate, newcomer = stage.delegate("slack", organisation), stage.newcomer("teams")
+    assert isinstance(delegate, SlackPerson)
+    newcomer.says(f"organisation {organisation}")
+    question = f"Does {newcomer.name} work for {organisation}?"
+    until(lambda: any(question in message for message in delegate.reads()))
+
+    def read_home() -> str:
+        home = delegate.slack.home(delegate.team, delegate.user)
+        return delegate.slack.text_of(home) if home else ""
+
+    delegate.client.open_home(delegate.user)
+    until(lambda: question in read_home())
+    home = delegate.slack.home(delegate.team, delegate.user)
+    assert home is not None
+    delegate.client.press(delegate.user, home, "Confirm")
+
+    until(lambda: question not in read_home())
+    until(lambda: not any(question in message for message in delegate.reads()))
+    assert any(f"{newcomer.name} is confirmed for" in message for message in delegate.reads())
