@@ -95,6 +95,8 @@ def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site:
     assert list_filled(secretary.get(PAGE)) == ["Accept all"]
     secretary.press(secretary.get(PAGE), "Accept all")
     assert list_filled(secretary.get(PAGE)) == ["Add the link"]
+    assert "The agenda is changed" in secretary.press(secretary.get(PAGE), "Down").text
+    assert "I then send the briefing" in secretary.press(secretary.get(PAGE), "Close the agenda").text
 
     site.clock.step(site.run(lambda tx: tx.votes.of_meeting(2)[0].opens_at) + timedelta(minutes=1))  # type: ignore[operator]
     site.wait(site.duties.tick())
@@ -105,6 +107,5 @@ def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site:
 
     site.clock.step(site.clock.now() + timedelta(days=3))
     site.wait(site.duties.tick())
-    if list_filled(secretary.get(PAGE)) == ["Draft the minutes"]:
-        secretary.press(secretary.get(PAGE), "Draft the minutes")
+    secretary.press(secretary.get(PAGE), "Draft the minutes")
     assert list_filled(secretary.get(PAGE)) == ["Send it round"]

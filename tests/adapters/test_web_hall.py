@@ -42,7 +42,7 @@ def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: We
     helena.press(helena.get(PAGE), "Next item")
     page = omar.get(PAGE)
 
-    assert "Report of Strategic Advisory Group Next: Update of Service Provision" in page.text
+    assert "Report of Strategic Advisory Group Next: Report of Service Provision" in page.text
     assert "1 of 6 voting organisations is here 3 more are needed to decide." in page.text
     assert "you are checked in, in the room" in page.text
     (vote,) = (a for a in page.elements.of("a") if "primary" in a.get("class", ""))
@@ -73,8 +73,8 @@ def test_before_it_the_page_says_what_the_reader_owes_the_meeting(site: Website)
     page = mamadou.get(PAGE)
 
     assert "Are you coming?" in page.text
-    assert "No update of Partnerships yet." in page.text
-    assert "Update of Service Provision" in page.text
+    assert "No report of Partnerships yet." in page.text
+    assert "Report of Service Provision" in page.text
 
 
 def test_the_screen_names_nobody_and_has_nothing_to_press(hall: Website) -> None:

@@ -19,6 +19,7 @@ from bot.facts.people import list_related
 from bot.facts.prompts import renew_requests
 from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
+from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.meeting_choice import (
     MEETING,
@@ -29,9 +30,12 @@ from bot.meetings.meeting_choice import (
 from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.requests import Reply
-from bot.views import Button, Element, Strong, Style, Text
+from bot.views import Button, Element, Form, Strong, Style, Text
 
 router = Router()
+
+SURE = "sure"
+"""The form field that says that the reader has seen the consequence."""
 
 
 def _own_people(ctx: Context) -> list[tuple[str, str]]:
@@ -164,7 +168,6 @@ def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
     example="signoff 1 “Blue Ridge Relief”",
     params=(MEETING, Param("organisation", Takes.ORGANISATION, "Organisation", options=list_organisations)),
     title="Take back sign-up",
-    tells=True,
     helps=_explain_signing_off,
 )
 def sign_off(ctx: Context) -> Reply:
@@ -174,24 +177,38 @@ def sign_off(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)
     was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
     attendees = list_attendees(ctx.tx, meeting, organisation.id)
+    if was_signed_up and SURE not in ctx.request.args.fields:
+        return Reply(_ask_before_signing_off(ctx, meeting, organisation, list(attendees)))
     for member_id in attendees:
         ctx.tx.meetings.answer(meeting.id, organisation.id, Attendance.NO, member_id)
     _register(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
         readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
         ctx.tell(f"signed-off:{ctx.request_key}", SIGNED_OFF, meeting.id, map(ctx.tx.people.member, readers))
-        ctx.final = True
-        ctx.loses = ctx.speech.text(
-            "{organisation} then has no vote at {meeting}, and none of its people is expected.",
-            Style.NOTICE,
-            organisation=Strong(organisation.name),
-            meeting=meeting,
-        )
     return ctx.show(
         ctx.speech.words("{organisation} is no longer signed up", organisation=organisation.name),
         ctx.muted("It is signed up again as soon as one of its people says that they come."),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )
+
+
+def _ask_before_signing_off(
+    ctx: Context, meeting: Meeting, organisation: Organisation, attendees: list[int]
+) -> Form:
+    speech, names = ctx.speech, [ctx.tx.people.member(member).name for member in attendees[:MOST_NAMED]]
+    intro = [
+        speech.text(
+            "{organisation} then has no vote at {meeting}, and none of its people is expected.",
+            Style.NOTICE,
+            organisation=Strong(organisation.name),
+            meeting=meeting,
+        )
+    ]
+    if attendees:
+        intro.append(speech.text("Signed up now: {names}.", names=speech.join_some(names, len(attendees))))
+    args = (("meeting", str(meeting.id)), ("organisation", organisation.name), (SURE, "yes"))
+    title, submit = speech.words("Take back sign-up"), speech.words("I am sure")
+    return Form(title, ctx.command.name, (), submit, ctx.language, args, tuple(intro))
 
 
 def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
