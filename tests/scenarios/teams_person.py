@@ -38,6 +38,8 @@ class TeamsPerson:
     answered: Answer | None = None
     dialog: Dialog | None = None
     """an open dialog in front of everything else"""
+    looked_at: str = ""
+    """the last ranking that was shown in words"""
 
     @property
     def name(self) -> str:
@@ -99,7 +101,12 @@ class TeamsPerson:
         return tidy(text_of(self.dialog.card))
 
     def fills(self, **fields: str) -> str:
-        return self._filled(fields)
+        """Sends the form. A ranking is first shown in words, and is then confirmed."""
+        answer = self._filled(fields)
+        if not (any("#" in name for name in fields) and "Send my vote" in self.offered()):
+            return answer
+        self.looked_at = answer
+        return self.presses("Send my vote")
 
     def forces(self, **texts: str) -> str:
         """Presses the last button of the card without the checks of Teams' client."""

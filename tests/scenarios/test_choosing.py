@@ -93,9 +93,6 @@ def test_a_ranking_is_filled_in_typed_and_changed_and_its_stages_are_shown(
     assert "You vote for" in form
     places = {"a": "1", "b": "2", "c": "2", "d": ""}
     answer = filler.fills(**{f"vote{number}#{key}": place for key, place in places.items()})
-    if platform == "teams":
-        assert "You have not voted yet" in answer
-        answer = filler.presses("Send my vote")
     assert counted(answer, "Dakar > Nairobi = Panama")
     assert counted(typist.says(f"vote {number} C > A = D"), "Panama > Dakar = Amman")
     assert "Nairobi > Panama" in francophone.says(f"voter {number} B > C")
@@ -147,8 +144,6 @@ def test_all_open_ballots_are_cast_in_one_form_and_each_is_answered_for_itself(
             f"vote{opened['order']}#a": "2",
         }
     )
-    if platform == "teams":
-        answer = voter.presses("Send my vote")
 
     assert counted(answer, "Yes")
     assert counted(answer, "Nairobi > Dakar")

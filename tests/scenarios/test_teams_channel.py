@@ -76,10 +76,10 @@ def test_a_ballot_to_fill_in_lies_in_a_dialog_that_no_edit_reaches(
     second.presses("Abstain", "Which towns?")
     until(lambda: "1 of" in text_of(shown))
     places = {"a": "2", "b": "1", "c": ""}
-    ranking = first.fills(**{f"vote{number}#{option}": place for option, place in places.items()})
+    answer = first.fills(**{f"vote{number}#{option}": place for option, place in places.items()})
 
-    assert "1 Nairobi 2 Dakar No rank Panama You have not voted yet." in " ".join(ranking.split())
-    assert counted(first.presses("Send my vote"), "Nairobi > Dakar")
+    assert "1 Nairobi 2 Dakar No rank Panama You have not voted yet." in " ".join(first.looked_at.split())
+    assert counted(answer, "Nairobi > Dakar")
     until(lambda: "2 of" in text_of(shown))
 
 
