@@ -80,7 +80,7 @@ MEETING_DROPPED = PromptKind(
 )
 SIGNED_OFF = PromptKind("signed-off", meetings.render_signed_off)
 SESSION_CHANGED = PromptKind(
-    "session-changed", linked=changes.render_session_change, waits=True, calendar=changes.list_session_events
+    "session-changed", changes.render_session_change, waits=True, calendar=changes.list_session_events
 )
 LINK_CHANGED = PromptKind(
     "link-changed", changes.render_new_link, waits=True, calendar=changes.list_meeting_events

@@ -9,9 +9,11 @@ import pytest
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Role
 from bot.domain.groups.standing import Deed
+from bot.domain.people.people import Rank
 from bot.meetings.cards import feeds
 from bot.ports import Transaction
 from bot.prompts.kinds import render_prompt
+from bot.service.notices import render_notice
 from bot.views import Card, Form
 from tests.commands.test_examples import WORDS
 from tests.rigs.outgoing import claimed
@@ -172,6 +174,19 @@ def test_a_closed_poll_for_a_date_offers_the_call(timely: Timely) -> None:
     assert isinstance(form, Form)
     fields = {field.name: getattr(field, "value", "") for field in form.inputs}
     assert "2026-09-18T10:00" in timely.fills("ana", form.command, {**fields, "link": LINK})
+
+
+def test_a_straw_poll_of_the_organisations_offers_it_too(timely: Timely) -> None:
+    ana = timely.do(lambda tx: tx.people.find_by_name("ana")[0])
+    timely.do(lambda tx: tx.organisations.delegate(timely.home(tx).id, ana.id, Rank.DELEGATE, None))
+    timely.later(days=15)
+    for line in ("poll training When? 1 October 15:00, 2 October 10:00", "open 1", "vote 1 2"):
+        timely.says("ana", line)
+    timely.later(days=8)
+
+    result = timely.do(lambda tx: render_notice(tx, "vote:1", ["en"], WORDS, ""))
+
+    assert ("training", "2026-10-02 10:00 UTC") in [button.args for button in result.buttons]
 
 
 def test_a_call_is_found_and_is_in_the_data_of_who_planned_it(timely: Timely) -> None:

@@ -45,3 +45,10 @@ def test_a_channel_replaces_the_news_except_for_leads_who_also_hear_who_joined(t
 
     assert name == "ana"
     assert "eva has joined." in text
+
+
+def test_fewer_messages_ends_the_news(timely: Timely) -> None:
+    timely.says("ben", "fewer")
+    timely.says("ana", "update training The pilot in Dakar is finished.")
+
+    assert not pass_week(timely)

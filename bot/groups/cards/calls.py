@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.calendar import Event
@@ -10,7 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Button, Card, Link, Span, Strong, Style, Text, TextAnswer
+from bot.views import Asks, Button, Card, Span, Strong, Style, Text, TextAnswer, link_button
 
 
 def name_call(tx: Transaction, call: Call, speech: Speech) -> str:
@@ -28,8 +29,10 @@ def list_buttons(call: Call, now: datetime, speech: Speech) -> list[Button]:
     if not call.is_ahead(now):
         return []
     if call.is_live(now):
-        return [speech.button("I am here", "in call", str(call.id))]
-    return [speech.button("Add to calendar", "web", f"calendar/calls/{call.id}.ics")]
+        join = link_button(speech.words("Join the call"), call.link, Style.PRIMARY)
+        return [*([join] if call.link else []), speech.button("I am here", "in call", str(call.id))]
+    calendar = speech.button("Add to calendar", "web", f"calendar/calls/{call.id}.ics")
+    return [calendar, *([link_button(speech.words("Link to join"), call.link)] if call.link else [])]
 
 
 def render_call(tx: Transaction, call: Call, speech: Speech, *more: Text | None) -> Card:
@@ -41,7 +44,6 @@ def render_call(tx: Transaction, call: Call, speech: Speech, *more: Text | None)
     title = name_call(tx, call, speech)
     if call.is_live(tx.now):
         title = speech.words("Now: {group} call", group=group)
-    lines += [speech.text("Join online: {link}", link=Link(call.link, call.link))] if call.link else []
     return speech.card(title, *lines, *list_buttons(call, tx.now, speech))
 
 
@@ -86,7 +88,7 @@ def render_follow_up(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
         speech.button("Give an action", "action", form=True),
     )
     answer = TextAnswer("preview-update", "text", (("group", group.slug),))
-    return Card(card.title, card.body, card.language, asks=Asks(text=answer))
+    return replace(card, asks=Asks(text=answer))
 
 
 def build_event(tx: Transaction, call: Call, speech: Speech, url: str) -> Event:

@@ -35,9 +35,7 @@ def name_with_meeting(tx: Transaction, session: Session, speech: Speech) -> str:
     return ", ".join(filter(None, (speech.title(read_meeting(tx, session.meeting_id)), name)))
 
 
-def render_session_change(
-    tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str
-) -> Card | None:
+def render_session_change(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     """The prompt's `unit` is the time at which the session was to begin."""
     session, was = tx.meetings.session(prompt.subject_id), datetime.fromisoformat(prompt.unit)
     if session is None or max(was, session.ends_at) <= tx.now:
@@ -52,7 +50,7 @@ def render_session_change(
     return speech.card(
         speech.words("A session has a new time"),
         describe_moved(name, was, session.starts_at, speech),
-        speech.paragraph(Link(speech.words("Add to calendar"), f"{url}/calendar/sessions/{session.id}.ics")),
+        speech.button("Add to calendar", "web", f"calendar/sessions/{session.id}.ics"),
         button,
     )
 

@@ -15,6 +15,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Card, Chart, Element, Link, Own, Style, Text, plain
 from bot.votes.cards import asking, endorsements, votes
 from bot.votes.cards.ballots import ballot_buttons, list_ranked
+from bot.votes.cards.quick_polls import offer_call_after_vote
 from bot.votes.cards.results import outcome_line, render_winners, running_tally
 from bot.votes.cards.rule_words import join_facts, join_sentences, one_vote_words, result_name, short_secrecy
 
@@ -54,6 +55,7 @@ def _result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[E
     yield from votes.render_link(choose_name(vote.rule.question, speech.language), speech)
     yield Text(outcome_line(tx, vote, speech), speech.language)
     yield from render_winners(tx, vote, speech)
+    yield from offer_call_after_vote(tx, vote, speech)
     yield from endorsements.render_subject(tx, vote, speech, url)
     yield Actions((asking.details(vote, speech),))
     worth = [text.spans for text in endorsements.render_worth(vote, speech)]

@@ -2,15 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from string import ascii_uppercase
 
 from bot import views
+from bot.domain.community import choose_name
+from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import NO, YES
+from bot.domain.dates import find_dates
+from bot.domain.prompts.prompts import EVER
 from bot.domain.votes.drafts import LONGEST_QUESTION, split_link
 from bot.domain.votes.quick_polls import QuickPoll, count_answers
+from bot.domain.votes.votes import Vote
+from bot.domain.when import instant
 from bot.facts.people import mention
+from bot.facts.votes import find_shown_figures
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.votes.cards.votes import render_link
@@ -35,22 +42,43 @@ def card(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = 
         body.append(views.Chart("", tuple(zip(_labels(poll), counts, strict=True)), speech.language))
     if poll.is_open(tx.now):
         body.append(_foot(tx, poll, len(answers), speech))
-    return speech.card(split_link(poll.question)[0], *body, *_offer_call(tx, poll, counts, speech))
+    return speech.card(split_link(poll.question)[0], *body, *_offer_best(tx, poll, counts, speech))
+
+
+def _offer_best(
+    tx: Transaction, poll: QuickPoll, counts: Sequence[int], speech: Speech
+) -> list[views.Button]:
+    if not poll.dates or poll.is_open(tx.now):
+        return []
+    rows = zip(_labels(poll), map(datetime.fromisoformat, poll.options), counts, strict=True)
+    best = {letter: at for letter, at, count in rows if 0 < count == max(counts)}
+    return _offer_call(tx, poll.group_id, best, speech)
+
+
+def offer_call_after_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[views.Actions]:
+    """The same for a straw poll whose winner was a day and an hour when it was asked."""
+    figures = find_shown_figures(tx, vote) if vote.rule.straw else None
+    if not isinstance(figures, Contest) or vote.group_id == tx.groups.plenary.id:
+        return []
+    zone, best = tx.people.member(vote.mover_id).zone, {}
+    for option in (one for one in vote.rule.options if one.key in figures.count.winners):
+        name = choose_name(option.names, speech.language)
+        meant = find_dates(name, vote.drafted_at, zone, speech.vocabulary)
+        if len(meant) == 1 and ":" in meant[0]:
+            best[name] = instant(meant[0], EVER, zone)
+    buttons = _offer_call(tx, vote.group_id, best, speech)
+    return [views.Actions(tuple(buttons))] if buttons else []
 
 
 def _offer_call(
-    tx: Transaction, poll: QuickPoll, counts: Sequence[int], speech: Speech
+    tx: Transaction, group_id: int | None, dates: Mapping[str, datetime], speech: Speech
 ) -> list[views.Button]:
-    """After a poll for a date, a button for each date that has won and is not past."""
-    if not poll.dates or poll.is_open(tx.now):
-        return []
-    group = [] if poll.group_id is None else [tx.groups.get(poll.group_id).slug]
-    rows = zip(_labels(poll), map(datetime.fromisoformat, poll.options), counts, strict=True)
-    best = {letter: at for letter, at, count in rows if 0 < count == max(counts) and at > tx.now}
-    label = speech.words("Plan the call")
+    """A button for each date that is not past. After a tie, the buttons name their options."""
+    group, label = [] if group_id is None else [tx.groups.get(group_id).slug], speech.words("Plan the call")
     return [
-        views.Button(f"{label} ({letter})" if len(best) > 1 else label, "call", (*group, f"{at:%F %R} UTC"))
-        for letter, at in best.items()
+        views.Button(f"{label} ({name})" if len(dates) > 1 else label, "call", (*group, f"{at:%F %R} UTC"))
+        for name, at in dates.items()
+        if at > tx.now
     ][:MOST_BUTTONS]
 
 
