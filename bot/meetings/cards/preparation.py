@@ -96,8 +96,12 @@ def _prepare(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task
 
 def _accept_all(proposed: list[Item], speech: Speech) -> Button:
     """The button names the items, so that it accepts nothing that was proposed after it was shown."""
-    label = marked("Accept all") if len(proposed) > 1 else marked("Accept")
-    return speech.button(label, "item", ",".join(str(item.id) for item in proposed), "accept")
+    args = ",".join(str(item.id) for item in proposed), "accept"
+    return (
+        speech.button("Accept all", "item", *args)
+        if len(proposed) > 1
+        else speech.button("Accept", "item", *args)
+    )
 
 
 def _open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:

@@ -90,7 +90,7 @@ def attend(ctx: Context) -> Reply:
         return _check_in(ctx, meeting, choose_session(ctx, meeting, on), how)
     _answer(ctx, meeting, organisation, how)
     return ctx.show(
-        meetings.ask_whether_coming(ctx.speech),
+        ctx.speech.words("{organisation}: are you coming to the meeting?", organisation=organisation.name),
         *meetings.render_answers(ctx.tx, ctx.member, meeting, ctx.speech),
         meetings.render_line(meeting, ctx.speech),
         *(_offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else ()),

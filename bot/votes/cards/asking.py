@@ -150,7 +150,7 @@ def details(vote: Vote, speech: Speech) -> Button:
 def context(tx: Transaction, vote: Vote, speech: Speech, url: str) -> tuple[Element, ...]:
     return (
         *votes.render_link(choose_name(vote.rule.question, speech.language), speech),
-        *endorsements.render_endorsed(tx, vote, speech, url)[:1],
+        *endorsements.render_subject(tx, vote, speech, url)[:1],
         *render_excerpt(tx, vote, speech, url),
         *endorsements.render_circulated_note(tx, vote, speech, url),
         *remarks.render_doubts(tx, vote, speech),
