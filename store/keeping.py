@@ -32,7 +32,7 @@ from store.engine.sql import Sql
 from store.engine.subject import Subject
 from store.requests import KEEP_ANSWERS
 from store.schema import metadata
-from store.schema.groups import absences, memberships, seats, update_versions
+from store.schema.groups import absences, memberships, report_drafts, seats, update_drafts, update_versions
 from store.schema.inventory import HOLDINGS, member_columns
 from store.schema.meetings import minute_versions
 from store.schema.outgoing import deliveries, enquiries, questions, timers
@@ -68,7 +68,7 @@ def _expired_rows(periods: Periods, at: datetime) -> Iterator[tuple[Table, Colum
     yield timers, timers.c.fired_at < sent
     yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < sent))
     dated = (remarks.c.at, update_versions.c.at, minute_versions.c.at, absences.c.until, reads.c.at)
-    for column in dated:
+    for column in (*dated, update_drafts.c.at, report_drafts.c.at):
         kept = HOLDINGS[column.table.name].kept
         assert kept is not None  # noqa: S101 - they are about people
         yield column.table, column < since[kept]

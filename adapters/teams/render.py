@@ -55,6 +55,7 @@ from bot.votes.cards.filling import LOOK, name_look
 
 SAME = 32
 """Titles and rows of buttons to keep, because all voters get the same. Nobody may change these blocks."""
+FEW_CHOICES = 3
 MANY_CHOICES = 12  # with more choices, people can search by typing
 MOST_PLACES = 200  # in all ranking lists of a form; each takes 30 bytes of the card
 
@@ -95,6 +96,8 @@ class _Inputs:
             case Choice(options=options):
                 chosen = field.value if any(field.value == value for value, _ in options) else ""
                 style = "filtered" if len(options) > MANY_CHOICES else "compact"
+                if len(options) <= FEW_CHOICES and not (chosen or field.optional or field.hint):
+                    style = "expanded"  # one press instead of two
                 return [_choices(self._block(field), options, chosen, style=style)]
             case Several(options=options):
                 chosen = ",".join(value for value, _ in options if value in field.values)

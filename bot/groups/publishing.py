@@ -84,6 +84,10 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
     _show_in_channels(ctx, report)
     suggest_items(tx, meeting.id)
     renew_requests(tx, prompts.UPDATE, group.id)
+    if before is None:
+        renew_requests(
+            tx, prompts.NEWS_DUE, meeting.id, [held.member_id for held in tx.groups.memberships(group.id)]
+        )
     renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
     if report.state in TROUBLED:
         focal = {

@@ -76,7 +76,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "deliveries_made": Holding(Kept.WORK),
     "updates": Holding(Kept.WORK, own="origin", words="text request links hidden", codes="kind state"),
     "update_drafts": _erased_with_member(Kept.MESSAGES, words="text", codes="origin"),
-    "report_drafts": Holding(Kept.WORK, words="text request links", codes="state"),
+    "report_drafts": Holding(Kept.WORDINGS, words="text request links", codes="state"),
     "update_versions": Holding(Kept.WORDINGS, words="text"),
     "outputs": Holding(words="title"),
     "output_versions": Holding(Kept.WORK, words="url"),

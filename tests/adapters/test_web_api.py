@@ -24,7 +24,7 @@ from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
 
 CLERK = "Ingrid Solberg"
-LISTS = ("groups", "meetings", "decisions", "results")
+LISTS = ("groups", "meetings", "decisions", "results", "updates", "reports")
 
 
 @pytest.fixture(scope="module")
@@ -79,7 +79,7 @@ def test_only_members_read_updates_and_reports(read_only: Website) -> None:
     assert not any(name in json.dumps(reports) for name in NAMES)
     for name in ("updates", "reports"):
         assert every(read_only, name, "public") == []
-        assert get(read_only, f"{name}/{reports[0]['id']}", "public").status == 404
+        assert get(read_only, f"{name}/{reports[0]['id']}", "public").status == 403
 
 
 @pytest.mark.parametrize("sees", list(TokenScope))
@@ -95,7 +95,7 @@ def test_every_answer_is_as_described(read_only: Website, sees: TokenScope) -> N
             assert list(wrong(data(get(read_only, one, sees)), schema, described)) == [], one
             read += 1
     assert read > 20
-    assert {path.split("/")[1] for path in described["paths"]} == set(LISTS)
+    assert {path.split("/")[1] for path in described["paths"]} == {*LISTS, "calls"}
 
 
 def test_a_list_in_small_parts_is_the_list(read_only: Website) -> None:

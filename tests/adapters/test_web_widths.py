@@ -28,6 +28,7 @@ ALWAYS = (
     "/my-data",
     "/welcome",
     "/groups/training",
+    "/groups/training/report",
     "/groups/training/standing",
     "/organisations/1/standing",
     "/organisations/1",

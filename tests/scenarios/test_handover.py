@@ -63,7 +63,7 @@ def test_a_new_lead_gets_the_groups_mandate_and_people(stage: Town, platform: st
     ):
         assert words in sheet, sheet
     assert "update" in sheet
-    assert "has no update yet" in sheet
+    assert "has no report yet" in sheet
     assert "To start with: Procurement" in lead.says("handover procurement")
     assert f"A draft for {lead.name}?" not in stage.member(platform, next(stage.organisations)).says(
         "handover procurement"

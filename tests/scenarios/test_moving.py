@@ -40,7 +40,7 @@ def _told(person: Person, *words: str) -> str:
 
 
 def _reminded(person: Person) -> int:
-    return sum("Update needed" in text for text in person.reads())
+    return sum("’s report " in text for text in person.reads())
 
 
 def test_only_the_secretariat_moves_a_meeting_and_only_into_the_future(stage: Town) -> None:

@@ -9,19 +9,21 @@ from bot.domain.groups.groups import Group, Role
 from bot.domain.groups.publications import UpdateDraft
 from bot.domain.groups.reports import MOST_UPDATES, TROUBLED
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.people.people import Member
+from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import PATIENCE, Prompt
 from bot.domain.when import wall
 from bot.facts import reports
 from bot.facts.groups import find_lead, list_roles
 from bot.facts.meetings import find_meeting_at, find_phases
 from bot.facts.people import mention
+from bot.facts.prompts import find_private_address
 from bot.groups.cards.reports import name_period, offer_nothing
 from bot.groups.cards.updates import render_body, render_notice
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Asks, Card, Style, Text, TextAnswer, plain
 from bot.votes.cards import endorsements
+from bot.votes.cards.rule_words import join_sentences
 
 
 def render_planned_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
@@ -44,10 +46,19 @@ def _ask_for_news(tx: Transaction, groups: Sequence[Group], member: Member, spee
     names = ", ".join(group.name_in(speech.language) for group in groups)
     slug, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
     who = speech.say("{person} is writing the group’s report.", person=mention(tx, lead.id)) if lead else ()
+    address = find_private_address(tx, member, mails=True)
+    in_chat = (
+        address is not None and address.connection[0] is not Platform.WEB
+    )  # nobody reads answers to mails
+    how = (
+        speech.say("Just answer here; two lines are enough.")
+        if in_chat
+        else speech.say("Two lines are enough.")
+    )
     no_news = speech.button("No news", "no-news", *slug)
     card = speech.card(
         speech.words("Any news from {organisation} for {group}?", organisation=organisation, group=names),
-        speech.paragraph(*who, " " if who else "", *speech.say("Just answer here; two lines are enough.")),
+        speech.paragraph(*join_sentences(who, how)),
         speech.button("Write an update", "update", *slug),
         no_news,
     )

@@ -1,0 +1,96 @@
+"""A newcomer joins a group, members post news from every platform, and the lead sends the report."""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import timedelta
+
+from tests.rigs.waiting import until
+from tests.scenarios.people import Person, sure
+from tests.scenarios.slack_person import SlackPerson
+from tests.scenarios.town import CHANNEL, TEAM, Town
+from tests.scenarios.web_person import WebPerson
+
+
+def waits_for(person: Person, words: str) -> str:
+    return until(lambda: next((message for message in person.reads() if words in message), ""))
+
+
+def found_group(stage: Town) -> tuple[SlackPerson, SlackPerson, WebPerson]:
+    """Training has a lead, two more members and a channel. The meeting is in twenty days."""
+    lead, slack, web = (stage.delegate(platform) for platform in ("slack", "slack", "web"))
+    assert isinstance(slack, SlackPerson)
+    assert isinstance(web, WebPerson)
+    assert isinstance(lead, SlackPerson)
+    for member in (lead, slack, web):
+        member.says("join training")
+    stage.makes_lead(lead, "training")
+    lead.says("follow training", channel=CHANNEL)
+    sure(
+        stage.secretary,
+        stage.secretary.says(f"meeting new “Spring” date {(stage.now + timedelta(days=20)).date()} 15:00"),
+    )
+    return lead, slack, web
+
+
+def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town) -> None:
+    presses: Counter[str] = Counter()
+
+    def press(step: str, person: Person, button: str, containing: str = "") -> str:
+        presses[step] += 1
+        return person.presses(button, containing)
+
+    lead, slack, web = found_group(stage)
+    newcomer = stage.member("teams", next(stage.organisations))
+    press("join", newcomer, "See groups")
+    assert "Welcome to Training" in press("join", newcomer, "Join Training")
+
+    assert "update posted" in newcomer.says("update We can host a course in Goma.")
+    web.opens("/groups/training")
+    presses["update on the web"] += 1
+    web.fills(text="The French module is ready.")
+
+    stage.later(days=1)
+    assert "I have a draft for you" in waits_for(lead, "Training’s report is due")
+    assert "I ask 1 person" in sure(lead, lead.presses("Ask for news"))
+    waits_for(slack, "Any news from")
+    stage.rests()
+    slack.client.say(slack.user, "The pilot in Dakar is finished.")
+    waits_for(slack, "Post this to Training?")
+    assert "update posted" in press("update as an answer", slack, "Post it")
+
+    press("report", lead, "Finish the report")
+    presses["report"] += 2  # the state, and “Send the report”
+    assert "report sent" in lead.fills(state="on-track")
+
+    def read_channel() -> list[str]:
+        return [stage.slack.text_of(message) for message in stage.slack.messages(TEAM, CHANNEL)]
+
+    report = until(lambda: next((text for text in read_channel() if "report: on track" in text), ""))
+    for news in (
+        "We can host a course in Goma.",
+        "The French module is ready.",
+        "The pilot in Dakar is finished.",
+    ):
+        assert news in report
+        assert any(f"Training: {news}" in text for text in read_channel())
+    assert "Training’s report: on track" in web.opens("/groups/training").whole.text
+    until(lambda: not any("report is due" in message for message in lead.reads()))
+    assert presses == {"join": 2, "update on the web": 1, "update as an answer": 1, "report": 3}
+
+
+def test_a_plain_answer_to_the_request_for_the_report_leads_to_the_report(stage: Town) -> None:
+    lead = stage.delegate("slack")
+    assert isinstance(lead, SlackPerson)
+    lead.says("join procurement")
+    stage.makes_lead(lead, "procurement")
+    stage.clerks[0].says(f"meeting new “Spring call” date {(stage.now + timedelta(days=9)).date()} 15:00")
+    stage.later(days=3)
+    waits_for(lead, "Procurement’s report")
+    stage.rests()
+
+    lead.client.say(lead.user, "The pilot in Dakar is finished and two more are planned.")
+
+    assert "Post as update" in waits_for(lead, "Use this for Procurement’s report?")
+    lead.presses("Finish the report", "Use this for")
+    assert "two more are planned" in lead.fills(state="on-track")
