@@ -179,6 +179,20 @@ def test_nothing_to_report_ends_the_requests_and_gets_no_agenda_item(room: Room,
     assert "training" not in [g.slug for g in room.office.do(lambda tx: find_missing(tx, room.first)).updates]
 
 
+def test_a_typed_report_is_sent_only_if_it_has_a_state_before_a_colon(room: Room) -> None:
+    assert (
+        read_draft(open_form(room, typed="report Stalled talks go on: we met"))
+        == "Stalled talks go on: we met"
+    )
+    assert list_sent(room) == []
+
+    room.says("lead", "rapport formation besoin d’aide : Il manque des formateurs.")
+
+    assert [(r.text, r.state) for r in list_sent(room)] == [
+        ("Il manque des formateurs.", ReportState.NEEDS_HELP)
+    ]
+
+
 def test_an_old_button_for_nothing_does_not_replace_a_report(room: Room) -> None:
     send(room, state="on-track", text="All is well.")
 

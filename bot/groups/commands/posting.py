@@ -33,6 +33,8 @@ router = Router()
 
 ANSWERED_WITHIN = timedelta(weeks=2)
 """For this long, an update without a group answers the latest request for news."""
+FEWEST_WORDS = 3
+"""A shorter text without a group or a capital letter is shown before it is posted."""
 DRAFT_FIELD = "draft"
 _OBJECTIVE = re.compile(r"#([1-9][0-9]?)[:.,)–-]*\s+")
 
@@ -79,7 +81,7 @@ def write_update(ctx: Context) -> Reply:
         return _preview(
             ctx, f"{name} {text}", group if group in list_postable(ctx) else _find_usual_group(ctx)
         )
-    if group is None and _may_misname_group(ctx, text):
+    if group is None and (_may_misname_group(ctx, text) or _may_be_a_wish(ctx, text)):
         return _preview(ctx, text, _find_usual_group(ctx))
     if (group := group or _find_usual_group(ctx)) is None:
         return _preview(ctx, f"#{objective} {text}" if objective else text, None)
@@ -102,12 +104,21 @@ def _split_group(ctx: Context) -> tuple[Group | None, str, str]:
 def _may_begin_text(ctx: Context, name: str, text: str) -> bool:
     """Whether a group's name may be the first word of the text: “Training of trainers took place”."""
     _, _, after = ctx.request.args.source.partition(name)
-    if not (name[-1].isalnum() and after[:1] == " " and after.lstrip(" ")[:1].islower()) or is_nothing(
-        ctx, text
-    ):
+    first = after.lstrip(" ")[:1]
+    if not (name.removesuffix(",")[-1:].isalnum() and after[:1] == " ") or is_nothing(ctx, text):
         return False
+    if name[0].isupper():
+        return first.islower() or first.isdecimal()
     word = fold_text(text.split(maxsplit=1)[0])
-    return name[0].isupper() or word in ctx.list_spellings("update", "of") or word.endswith("ed")
+    return first.islower() and (word in ctx.list_spellings("update", "of") or word.endswith("ed"))
+
+
+def _may_be_a_wish(ctx: Context, text: str) -> bool:
+    """Whether the words may be for Plenary and not for a group: “update my time zone”, “update 12”."""
+    words = text.split()
+    if not ctx.request.args.line or text[0].isupper() or is_nothing(ctx, text):
+        return False
+    return len(words) < FEWEST_WORDS or fold_text(words[0]) in ctx.list_spellings("update", "my")
 
 
 def _may_misname_group(ctx: Context, text: str) -> bool:

@@ -93,6 +93,7 @@ def _show_report(ctx: Context, group: Group) -> Reply:
     for meeting in meetings:
         if report := ctx.tx.updates.find_report(group.id, meeting.id):
             return Reply(render_update(ctx.tx, report, ctx.speech, ctx.url))
+    _require_reporting(ctx, group)
     return ctx.show(
         ctx.speech.words("{group} has no report yet", group=group),
         ctx.speech.text("Its leads write it from the group’s updates."),
@@ -101,11 +102,16 @@ def _show_report(ctx: Context, group: Group) -> Reply:
     )
 
 
+def _require_reporting(ctx: Context, group: Group) -> None:
+    if group not in list_reporting_groups(ctx.tx):
+        refusal = Refusal("{group} writes no reports.", group=group.title_in(ctx.language))
+        raise refusal.offer("Read updates", "updates", group.slug)
+
+
 def find_open_meeting(ctx: Context, group: Group) -> Meeting:
     """The meeting for which the reader can write a group's report now."""
     ctx.authorise(Action.REPORT, Target(group_id=group.id))
-    if group not in list_reporting_groups(ctx.tx):
-        raise Refusal("{group} writes no reports.", group=group).offer("Read updates", "updates", group.slug)
+    _require_reporting(ctx, group)
     for meeting in list_coming_meetings(ctx.tx):
         return meeting
     raise Refusal("No meeting is planned.").offer("Write an update", "update", group.slug)
