@@ -19,6 +19,7 @@
   )
   show heading.where(level: 1): set text(size: 15pt, fill: green)
   show heading.where(level: 2): set text(size: 12pt)
+  show heading: set text(hyphenate: false)
   show heading: set block(above: 1.5em, below: 0.8em)
   show std.title: set text(size: 22pt, hyphenate: false)
   show link: it => underline(text(fill: green, it))

@@ -225,7 +225,12 @@ def _find_file(tx: Transaction, minutes: Minutes, name: str, site: Site) -> Docu
 
 def _build_document(tx: Transaction, minutes: Minutes, edition: Edition, speech: Speech) -> Document:
     note, version = minutes.note, minutes.version
-    card = notes.render_edition(tx, note, minutes.read_content(tx, speech), version, edition, speech)
+    written = minutes.read_content(tx, speech)
+    card = notes.render_edition(tx, note, written, version, edition, speech)
+    # The details begin a new page, and the hash follows them. Early versions have no such order.
+    details = {part.title for which, part in written.list_parts(speech.language) if which in _FOLDED}
+    headings = [part for part in card.body if isinstance(part, Text) and part.style is Style.HEADING]
+    annex = next((one for one in headings if written.outcomes and plain(one.spans) in details), headings[-1])
     at = note.published_at or (version.at if version else tx.now)
     author = choose_name(tx.community.names, speech.language)
-    return Document(card, minutes.meeting.zone, at, author, card.title, annex=card.body[-2])
+    return Document(card, minutes.meeting.zone, at, author, card.title, annex)

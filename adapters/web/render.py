@@ -23,7 +23,7 @@ from adapters.text.moments import format_near
 from adapters.text.prose import nest_blocks, read_markdown, write_html
 from adapters.text.wording import add_limit, isolate_spans, prepare_paragraph
 from bot import views
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.votes.cards.filling import name_look
 
 MOST_OPTIONAL = 2
@@ -42,6 +42,11 @@ _ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*
 
 _VOTING = ("vote", "answer")
 """Commands whose buttons are the answers of a ballot, which all look alike."""
+_WARNINGS = {
+    "certify": marked("A final result can no longer be challenged or changed."),
+    "discard": marked("The draft is deleted. You cannot undo this."),
+}
+"""Commands that cannot be undone and do not ask by themselves."""
 
 _DAY = r"\d{4}-\d\d-\d\d"
 _PICKERS = {
@@ -171,6 +176,7 @@ class Renderer:
                 json.dumps((b.command, *b.args)),
                 "" if is_ballot else self._choose_look(b.style),
                 b.url or (b.page and f"{self._root}/{b.page}"),
+                self.warn(b.command),
             )
             for b in buttons
         ]
@@ -187,6 +193,10 @@ class Renderer:
         was_filled, self._is_filled = self._is_filled, True
         return "" if was_filled else "primary"
 
+    def warn(self, command: str) -> str:
+        """What a button says before it sends a command that cannot be undone; otherwise empty."""
+        return self._reader.speech.words(_WARNINGS[command]) if command in _WARNINGS else ""
+
     def _choose_look(self, style: str) -> str:
         return self.fill() if style == views.Style.PRIMARY else style
 
@@ -196,8 +206,8 @@ class Renderer:
             return ""
         press = json.dumps((command, *map(str, args)))
         return self._call(
-            "button", label=label, press=press, style=self._choose_look(style), described_by=described_by,
-            keys=self.keys, root=self._root,
+            "button", label=label, value=press, style=self._choose_look(style), described_by=described_by,
+            warning=self.warn(command), keys=self.keys, root=self._root,
         )  # fmt: skip
 
     def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:
@@ -239,6 +249,7 @@ class Renderer:
             lang=self._lang(form.language),
             level=level,
             root=self._root,
+            fill=self.fill(),
             look=name_look(form, self._reader.speech),
             words=self._reader.speech.words,
         )

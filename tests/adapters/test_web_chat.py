@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from bot.ports import Transaction
 from tests.adapters.web_rig import Website
 
@@ -16,9 +18,40 @@ def test_pressing_a_button_casts_the_ballot(site: Website) -> None:
 
     answer = ana.press(page, "Yes")
 
-    assert answer.elements.of("h1") == [{"dir": "auto"}]
+    assert "What else you can do" in answer.text  # back on the home page
     assert "You voted Yes" in answer.text
     assert "5 of 9 have voted" in answer.text
+
+
+def test_a_form_leads_back_to_the_page_whose_button_opened_it(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    asked = ana.press(ana.get("/me"), "Time zone")
+    assert "/me" in [link["href"] for link in asked.elements.of("a") if link.get("class") == "link"]
+
+    form = asked.form("field-zone")
+    answer = ana.post(form.action, form.fields | {"field-zone": "Nairobi"})
+
+    assert "<h1>About you</h1>" in answer.html
+    assert "Nairobi" in answer.text
+    assert answer.headers["content-encoding"] == "gzip"
+
+
+@pytest.mark.parametrize("back", ["//example.org", "https://example.org", "/votes/999"])
+def test_the_answer_is_shown_even_if_there_is_no_page_to_go_back_to(site: Website, back: str) -> None:
+    ana = site.member("Ana Reyes")
+    page = ana.get("/chat")
+    page.body = page.body.replace(b'name="back" value="/chat"', f'name="back" value="{back}"'.encode())
+
+    assert back in page.html
+    assert "You voted Yes" in ana.press(page, "Yes").text
+
+
+def test_a_number_of_any_length_in_an_address_is_no_error(site: Website) -> None:
+    ingrid, long = site.member("Ingrid Solberg"), "9" * 5000
+    pages = ("votes", "drafts", "meetings", "notes", "notes/1", "updates", "outputs")
+
+    assert {ingrid.get(f"/{page}/{long}").status for page in pages} == {404}
+    assert ingrid.get(f"/decisions?when={long}&page={long}").status == 200
 
 
 def test_typing_casts_it_too_in_the_members_language(site: Website) -> None:
