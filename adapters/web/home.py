@@ -58,7 +58,8 @@ def list_messages(tx: Transaction, visit: Visit) -> list[Content]:
             found[key] = {
                 "sent": speech.say("Sent {at}", at=at),
                 "about": kinds.name_topic(tx, prompt, speech),
-                "card": render_part(partial(kinds.render_prompt, tx, prompt, member, speech, HERE), None),
+                "card": render_part(partial(kinds.render_prompt, tx, prompt, member, speech, HERE), None)
+                or render_part(partial(kinds.render_answer, tx, prompt, member, speech, HERE), None),
             }
     return list(found.values())
 

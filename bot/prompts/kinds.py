@@ -14,15 +14,16 @@ from bot.facts.announcements import list_delegates
 from bot.facts.meetings import is_asked_for
 from bot.facts.parts import render_part
 from bot.facts.people import find_open_duties
-from bot.facts.prompts import Planned, PromptKind
+from bot.facts.prompts import RECENT, Planned, PromptKind, build_rewriting
 from bot.groups import calls
 from bot.groups import prompts as groups
 from bot.meetings import announcements
 from bot.meetings import prompts as meetings
 from bot.people import prompts as people
-from bot.phrases import Speech
+from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.prompts import weekly
+from bot.prompts.cards.endings import ENDINGS
 from bot.prompts.cards.reminders import gather_cards
 from bot.views import Card
 from bot.votes import prompts as votes
@@ -64,7 +65,10 @@ def name_topic(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
 def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
     """What became of a question that an old message asks."""
     kind = KINDS[prompt.kind]
-    return kind.answered(tx, prompt, member, speech, url) if kind.answered else None
+    card = kind.answered(tx, prompt, member, speech, url) if kind.answered else None
+    if card is None and prompt.kind in ENDINGS:
+        return render_part(partial(ENDINGS[prompt.kind], tx, prompt, member, speech), None)
+    return card
 
 
 def adapt_for_mail(tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech) -> Card:
@@ -96,6 +100,19 @@ QUESTIONS = {kind.name for kind in (*ASKING.values(), *_DECIDED)} - {
     votes.VOTE.name,
     announcements.LAST_CALL.name,
 }
+
+
+_OF_FEW = QUESTIONS - {name for name, kind in PLANNED.items() if kind.whom in ("everybody", "members")}
+"""Questions to so few people that each planning can check whether they are still open."""
+
+
+def list_rewritings(tx: Transaction, speeches: Speeches, url: str) -> Iterator[Prompt]:
+    """Edits for the messages whose question has been settled, in whatever way."""
+    for message in tx.deliveries.list_messages(tx.now - RECENT, _OF_FEW):
+        reader = tx.people.member(message.reader_id)
+        for prompt in message.prompts:
+            if render_prompt(tx, prompt, reader, speeches(reader.language), url) is None:
+                yield build_rewriting(message, f"over:{prompt.kind}:{prompt.subject_id}", tx.now)
 
 
 OF_OFFICE = frozenset(

@@ -14,7 +14,7 @@ from bot.prompts.planning import Case, find_history, list_cases
 from bot.views import plain
 
 _LABELS = {
-    "news": marked("Request for news"),
+    "any-news": marked("Request for news"),
     "update": marked("Report due"),
     "registration": marked("“Are you coming?”"),
     "briefing": marked("Briefing"),

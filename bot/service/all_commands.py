@@ -47,7 +47,7 @@ from bot.people.commands import (
     register,
 )
 from bot.phrases import Speech
-from bot.prompts.commands import desk
+from bot.prompts.commands import briefing, desk
 from bot.tools.commands import tools
 from bot.votes.commands import (
     ballots,
@@ -73,7 +73,7 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         proposing, group_life, standing, following, meetings, sessions, attendance, items, decisions,
         feeds, notes, corrections,
         motions, quick_polls, shortcuts, drafts, consensus, elections, nominations, candidacies,
-        ending, restoring, results, recusing, settings, register, desk, leaving, mail, accounts,
+        ending, restoring, results, recusing, settings, register, desk, briefing, leaving, mail, accounts,
         delegates, organisations, own_data, tools, seats, why, sign_ups,
         joining, links, claims, directory,
         backgrounds,

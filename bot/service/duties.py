@@ -23,6 +23,7 @@ from bot.ports.outgoing import Timer, TimerKind
 from bot.ports.record import Occurrences
 from bot.ports.votes import Seals
 from bot.prompts import planning
+from bot.prompts.kinds import list_rewritings
 from bot.sending import Couriers, PatientStore, Sender, log_failure
 from bot.service.delivery import Deliverer
 from bot.service.messages import MessageBuilder
@@ -153,6 +154,8 @@ class Duties:
             chunk = plan.prompts[start : start + CHUNK]
             await self.patient.run(lambda tx, chunk=chunk: tx.deliveries.plan(chunk))  # type: ignore[misc]
         await self.patient.run(lambda tx: planning.finish_planning(tx, plan))
+        if edits := await self.patient.read(lambda tx: [*list_rewritings(tx, self.speeches, self.url)]):
+            await self.patient.run(lambda tx: tx.deliveries.plan(edits))
 
     async def destroy_keys(self) -> None:
         """Destroys the keys of sealed votes whose result is committed."""

@@ -82,7 +82,7 @@ def rewrite_message(tx: Transaction, message: Message, reader: Member, speech: S
     if current or answered:
         return kinds.join_cards(current, speech, answered)
     topics = dict.fromkeys(kinds.KINDS[prompt.kind].topic(tx, prompt, speech) for prompt in message.prompts)
-    return speech.card("; ".join(topics), speech.text("This is over."))
+    return speech.card("; ".join(topics), speech.text("Nothing is needed from you any more."))
 
 
 AT_ONCE = 100

@@ -28,7 +28,8 @@ from bot.facts.announcements import find_briefing_time, find_outcome_time
 from bot.facts.prompts import REWRITTEN, Planned
 from bot.meetings.notes import draft_note
 from bot.ports import Transaction
-from bot.prompts.kinds import KINDS, LETTERS, render_prompt
+from bot.prompts.cards.endings import ENDINGS
+from bot.prompts.kinds import KINDS, LETTERS, QUESTIONS, render_answer, render_prompt
 from bot.views import Card
 from store.schema.groups import updates
 from store.schema.record import epochs
@@ -246,6 +247,8 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "forecast": lambda w: w.vote(VoteState.OPEN),
     "extended": lambda w: w.vote(VoteState.OPEN, StepKind.EXTENDED),
     "missed-close": lambda w: w.counted_late(),
+    "result": lambda w: w.vote(VoteState.CLOSED, result=Result.PASSED),
+    "election-called": lambda w: w.election(ElectionState.NOMINATING),
     "reserve": lambda w: w.vote(VoteState.OPEN),
     "recorded": lambda w: w.vote(VoteState.OPEN),
     "suggested": lambda w: w.vote(VoteState.DRAFT, StepKind.DRAFTED),
@@ -373,12 +376,20 @@ def test_what_a_kind_says_can_be_read_in_every_language(office: Office, name: st
         assert all(kind.topic(tx, prompt, speech) for speech in said)
         assert kind.why or not isinstance(kind, Planned)
         assert all(kind.why(tx, prompt, reader, speech) for speech in said if kind.why)
+        assert name not in ENDINGS or all(render_answer(tx, prompt, reader, speech, "") for speech in said)
         raise Shown([render_prompt(tx, prompt, reader, speech, "http://x.test") for speech in said])
 
     with pytest.raises(Shown) as shown:
         office.do(happens)
 
     assert [one and one.language for one in shown.value.cards] == [*languages()]
+
+
+def test_every_request_can_say_what_became_of_it() -> None:
+    silent = {name for name in QUESTIONS if not KINDS[name].answered and name not in ENDINGS}
+
+    assert silent <= {"any-news", "call-over", "enquiry", "same-person", "suspended"}
+    assert ENDINGS.keys() <= KINDS.keys()
 
 
 def test_nothing_is_stored_under_a_kind_that_has_no_entry() -> None:

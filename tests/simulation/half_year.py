@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.simulation.announcing import assert_announced
 from tests.simulation.checking import assert_as_reckoned
 from tests.simulation.script import half_year
 from tests.simulation.society import society
@@ -25,6 +26,7 @@ def test_every_prompt_of_the_half_year_comes_once_and_to_whom_it_ought(seed: int
     asyncio.run(stage.play())
 
     expected = assert_as_reckoned(stage)
+    assert_announced(stage)
     kinds = Counter(thing.split()[0] for one in expected for thing in one.things)
     assert len(people) >= 90
     assert kinds["vote"] > 500

@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 from tests.simulation.society import ROLES, Person
 
+SECOND = timedelta(seconds=1)
 HOUR, DAY, WEEK = timedelta(hours=1), timedelta(days=1), timedelta(weeks=1)
 
 
@@ -66,15 +67,24 @@ OUTAGE = Down(utc("2026-12-13 02:00"), utc("2026-12-16 02:30"))
 JUMP = Down(utc("2027-02-01 09:20"), utc("2027-02-01 12:20"), back=True)
 RESTARTS = tuple(map(utc, ("2026-10-25 00:59", "2026-11-24 18:59", "2027-02-02 08:30", "2027-03-28 01:00")))
 MEETING, MOVED = utc("2027-04-20 12:00"), utc("2027-04-27 12:00")
-MOVES = utc("2027-03-03 10:00")
+MOVES, PUBLISHED = utc("2027-03-03 10:00"), utc("2027-05-18 10:00")
+MISSED = Down(utc("2027-04-28 11:30"), utc("2027-04-28 12:10"))
+"""An outage across the beginning of the second session."""
 
 
 def half_year(chance: random.Random, people: list[Person]) -> Script:
-    """From the end of the autumn meeting to the start of the next."""
+    """From the end of the autumn meeting to the minutes of the next."""
     start = utc("2026-10-23 06:00")
     acts = [*_votes(chance, people, VOTES, {OUTAGE, JUMP}), *_meeting(chance, people), *_absences(people)]
     acts.append(Act(MOVES, "clerk", f"meeting 1 date {MOVED:%Y-%m-%d %H:%M} UTC", "moves", "", MOVED))
-    return Script(start, MOVED, _sorted(acts, (OUTAGE, JUMP)), (OUTAGE, JUMP), RESTARTS, MEETING)
+    acts += [
+        Act(MOVED + HOUR, "clerk", "decide “We meet in Nairobi”", "decides"),
+        Act(MOVED + 9 * DAY, "clerk", "note 1 draft", "drafts minutes"),
+        Act(MOVED + 9 * DAY + HOUR, "clerk", "note 1 circulate", "circulates"),
+        Act(PUBLISHED, "clerk", "note 1 publish", "publishes"),
+    ]
+    downs, restarts = (OUTAGE, JUMP, MISSED), (*RESTARTS, MOVED - WEEK + SECOND, MOVED - DAY + SECOND)
+    return Script(start, PUBLISHED + WEEK, _sorted(acts, downs), downs, restarts, MEETING)
 
 
 def fortnight(chance: random.Random, people: list[Person]) -> Script:
@@ -121,7 +131,7 @@ def _meeting(chance: random.Random, people: list[Person]) -> list[Act]:
     for group, weeks in zip(ROLES, (0.5, 3, 5, 9), strict=True):
         officer = next(person for person in people if person.group == group)
         at = MOVED - weeks * WEEK + timedelta(minutes=chance.randrange(600))
-        acts.append(Act(at, officer.name, f"update {group} Nothing to report", "updates", group))
+        acts.append(Act(at, officer.name, f"report {group} on track: All is well", "updates", group))
     return acts
 
 
