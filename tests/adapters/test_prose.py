@@ -94,3 +94,10 @@ def test_storing_changes_no_word_and_loses_no_link(runs: list[Run]) -> None:
 )
 def test_an_excerpt_ends_after_a_line_and_never_inside_a_link(markdown: str, excerpt: str) -> None:
     assert write_plain(Prose(read_markdown(markdown), "en").cut(lines=3, characters=24).lines) == excerpt
+
+
+@pytest.mark.parametrize(
+    ("markdown", "headline"), [("**Done**\n- A", "Done"), ("Done:\n- A", ""), ("- A", ""), (AWKWARD[0], "")]
+)
+def test_only_a_plain_first_line_is_a_headline(markdown: str, headline: str) -> None:
+    assert Prose(read_markdown(markdown), "en").split_headline(80)[0] == headline

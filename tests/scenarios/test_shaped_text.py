@@ -207,9 +207,21 @@ def test_the_channel_shows_the_lines_of_an_update(stage: Town, members: Members)
 
     until(
         lambda: any(
-            "• module A\nNot done:\n" in stage.slack.text_of(m) for m in stage.slack.messages(TEAM, CHANNEL)
+            "Done:\n• module A\nNot done:\n" in stage.slack.text_of(m)
+            for m in stage.slack.messages(TEAM, CHANNEL)
         )
     )
+
+
+def test_a_shortened_update_links_to_the_whole_address_or_not_at_all(stage: Town, members: Members) -> None:
+    link = "https://docs.example.org/document/d/1AbCdEfGhIjKlMnOpQrStUvWxYz0123456789abcdefg/edit"
+    members.slack.says(f"update training {link} is our report")
+
+    for command in ("updates", "updates training"):
+        members.slack.says(command)
+        assert re.findall(r"'url': '(https://docs[^']*)'", repr(members.slack.private()[-1].content)) == [
+            link
+        ]
 
 
 def test_a_text_that_begins_with_a_number_is_no_list_in_teams(stage: Town, members: Members) -> None:

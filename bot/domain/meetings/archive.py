@@ -127,4 +127,7 @@ def _choose_window(line: str, hit: tuple[int, int], longest: int) -> tuple[int, 
         return start, len(line)
     whole, words = (line.rfind(mark, hit[1], start + longest) for mark in (". ", " "))
     is_sentence = whole > start and not line[start:whole].isdecimal()  # “1. Mai”
-    return start, whole + 1 if is_sentence else max(words, 0) or start + longest
+    end = whole + 1 if is_sentence else max(words, 0) or start + longest
+    if "://" in line[start:end].rpartition(" ")[2]:  # a part of an address would be a link to nowhere
+        end = f"{line} ".index(" ", end)
+    return start, end
