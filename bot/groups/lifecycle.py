@@ -144,7 +144,7 @@ DECISION = Param(
     Takes.LINE,
     "Under which decision",
     after="under",
-    hint="The number of a vote, or what the record calls it",
+    hint="The number of a vote, or what the minutes call it",
 )
 REPORT = Param(
     "report", Takes.TEXT, "Final report", after="report", hint="What was achieved, and where the outputs went"

@@ -81,7 +81,7 @@ class Meeting(Shape):
     zone: str = Field(description="Time zone of the meeting (IANA).")
     sessions: list[Session]
     online_url: str | None = Field(description="The link to take part online. Only for members.")
-    note_url: str | None = Field(description="Its published Note for the Record.")
+    note_url: str | None = Field(description="Its published minutes.")
     url: str
 
 
