@@ -16,7 +16,9 @@ from bot.groups.commands import (
     links,
     mandates,
     outputs,
+    posting,
     proposing,
+    reports,
     standing,
     updates,
 )
@@ -79,5 +81,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         backgrounds,
         calls,
         enquiries,
+        posting, reports,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.params import GROUP, list_own_groups
+from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.publications import ReportState, Statement
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST, check_links
@@ -21,9 +22,11 @@ from bot.groups import prompts, publishing, report_drafts
 from bot.groups.cards import news_requests
 from bot.groups.cards.reports import build_report_form, name_state
 from bot.groups.cards.updates import render_update
-from bot.groups.commands.posting import DRAFT, find_draft, is_nothing, list_postable, router, show_posted
+from bot.groups.commands.posting import DRAFT, find_draft, is_nothing, list_postable, show_posted
 from bot.requests import Reply
 from bot.views import Actions, Button, Style, plain
+
+router = Router()
 
 
 def _list_reported_groups(ctx: Context) -> list[Group]:
@@ -172,7 +175,7 @@ def send_report(ctx: Context) -> Reply:
     if ctx.text("keep"):
         ctx.tx.drafts.save_report(group.id, meeting.id, statement, ctx.member.id)
         finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
-        return ctx.done("Draft kept", ctx.muted("Nothing is sent yet."), finish)
+        return ctx.show(ctx.speech.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
     with name_parameter("state"):
         if statement.state is None:
             raise Refusal("Say how the group is doing.")
