@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from bot.domain.backgrounds import About, Background, Paper
 from bot.domain.meetings.meetings import Attendance, Move
 from bot.domain.votes.votes import VoteState
-from tests.store.scene import DAY, RULE, START, Database, group_id, organisation, person, unit_of
+from bot.ports import Transaction
+from tests.store.scene import DAY, RULE, START, Database, group_id, on_both, organisation, person, unit_of
 
 
 def test_the_same_occurrence_is_stored_once(database: Database) -> None:
@@ -106,3 +108,24 @@ def test_moves_are_known_from_an_instant_on(database: Database) -> None:
 
     assert database.read(lambda tx: tx.meetings.moves_since(START - DAY)) == [move]
     assert database.read(lambda tx: tx.meetings.moves_since(START)) == []
+
+
+@on_both
+def test_own_answers_and_backgrounds_replace_the_earlier_ones(database: Database) -> None:
+    papers = (Paper("https://example.org/a", "Two words"), Paper("https://example.org/b"))
+
+    def change(tx: Transaction) -> None:
+        meeting = tx.meetings.add("GLM", START, START + DAY, "UTC", "glm")
+        home, other = (tx.organisations.add(name, "ngo", votes=True) for name in ("Home", "Other"))
+        ana = tx.people.add("Ana", "en", "UTC")
+        tx.people.set(ana.id, organisation_id=home.id)
+        for how in (Attendance.IN, Attendance.ONLINE):
+            tx.meetings.answer(meeting.id, home.id, how, ana.id)
+            tx.backgrounds.set(About.MEETING, meeting.id, Background(how.value, papers), ana.id)
+
+        assert tx.backgrounds.get(About.MEETING, meeting.id) == Background("online", papers)
+        assert tx.meetings.answers(meeting.id) == {ana.id: Attendance.ONLINE}
+        tx.people.set(ana.id, organisation_id=other.id)
+        assert tx.meetings.answers(meeting.id) == {}
+
+    database.run(change)
