@@ -10,10 +10,12 @@ from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Role
 from bot.domain.groups.standing import Deed
 from bot.domain.people.people import Rank
+from bot.domain.tools.webhooks import News
 from bot.meetings.cards import feeds
 from bot.ports import Transaction
 from bot.prompts.kinds import render_prompt
 from bot.service.notices import render_notice
+from bot.tools.webhook_calls import describe_event
 from bot.views import Card, Form
 from tests.commands.test_examples import WORDS
 from tests.rigs.outgoing import claimed
@@ -195,6 +197,22 @@ def test_a_call_is_found_and_is_in_the_data_of_who_planned_it(timely: Timely) ->
     assert "Call 1, Training" in reads(timely, "ben", "find review")
     rows = timely.do(lambda tx: [*tx.keeping.list_rows(tx.people.find_by_name("ana")[0].id)])
     assert any(row.values.get("topic") == "Review of the module" for row in rows)
+
+
+def test_a_webhook_hears_of_a_call_without_its_link(timely: Timely) -> None:
+    def describe(tx: Transaction) -> object:
+        tx.log.sequence(100)
+        claim = tx.webhooks.claim(1, DAY)
+        return describe_event(tx, claim, "") if claim else None
+
+    timely.do(lambda tx: tx.webhooks.add("https://tools.test/news", [News.CALLS], "sealed", 1))
+    timely.says("ana", PLAN)
+
+    assert timely.do(describe) == {
+        "type": "call.planned",
+        "timestamp": "2026-09-01T09:00:00Z",
+        "data": {"id": 1, "url": "/calls/1", "api_url": "/api/v1/calls/1"},
+    }
 
 
 def test_a_lead_gives_actions_in_the_group_and_they_are_on_no_agenda(timely: Timely) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from bot.domain.calendar import Event
 from bot.domain.groups.calls import Call
@@ -22,7 +22,10 @@ def describe_call(call: Call, speech: Speech) -> Text:
     """Its time, topic and length."""
     spans: list[Span] = [*speech.say("{at}", at=call.starts_at)]
     spans += [" · ", Strong(call.topic)] if call.topic else []
-    return speech.paragraph(*spans, " · ", speech.length(call.length))
+    minutes = call.length // timedelta(minutes=1)
+    if minutes % 60:
+        return speech.paragraph(*spans, " · ", *speech.count("{count} minute", "{count} minutes", minutes))
+    return speech.paragraph(*spans, " · ", *speech.count("{count} hour", "{count} hours", minutes // 60))
 
 
 def list_buttons(call: Call, now: datetime, speech: Speech) -> list[Button]:
@@ -56,7 +59,7 @@ def render_reminder(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) 
 def render_news(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     """A new, changed or cancelled call. After a change, the prompt's `unit` is its earlier start."""
     call = tx.calls.get(prompt.subject_id)
-    if call is None or call.ends_at <= tx.now:
+    if call is None or call.ends_at <= tx.now or (call.revision and not prompt.unit):
         return None
     if not prompt.unit or call.cancelled_at:
         return render_call(tx, call, speech)

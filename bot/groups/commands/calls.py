@@ -243,9 +243,9 @@ def move_call(ctx: Context) -> Reply:
     if call.starts_at == before.starts_at:
         return _show_planned(ctx, call)
     name = Strong(cards.name_call(ctx.tx, call, ctx.speech))
-    times = {"was": before.starts_at, "at": call.starts_at}
-    ctx.ask_first(ctx.speech.text("{name} would begin {at} instead of {was}.", name=name, **times))
-    return _show_planned(ctx, call, ctx.muted("Before, it was {was}.", was=before.starts_at))
+    was, at = before.starts_at, call.starts_at
+    ctx.ask_first(ctx.speech.text("{name} would begin {at} instead of {was}.", name=name, was=was, at=at))
+    return _show_planned(ctx, call, ctx.muted("Before, it was {was}.", was=was))
 
 
 def _read_change(ctx: Context, before: Call) -> Call:
