@@ -26,6 +26,8 @@ TITLES = ("Briefing", "cannot vote", "begins", "decided")
 class Coming(Prompted):
     """Ana and Ben are delegates. Ana joins online, her colleague Al in the room, and Ben says nothing."""
 
+    wants_fewer = False
+
     def __init__(self, folder: Path, begins: datetime = BEGINS) -> None:
         super().__init__(folder)
         self.person("ana", "A", "delegate", zone="Europe/Rome")
@@ -86,7 +88,7 @@ def test_the_outcome_waits_for_the_last_vote(bot: Coming) -> None:
     bot.says("clerk", "open 1")
     bot.says("ana", "vote 1 yes")
     bot.until(BEGINS + 3 * DAY + HOUR / 2)
-    bot.says("clerk", "extend 1 +1d Because of the holiday yes")
+    bot.confirms("clerk", "extend 1 by 1 day because Of the holiday")
     bot.until(BEGINS + 9 * DAY)
 
     closes_at = bot.do(lambda tx: tx.votes.get(1).ended_at)  # type: ignore[union-attr]
