@@ -68,9 +68,9 @@ def _list_claims(tx: Transaction, visit: Visit) -> list[Claim]:
 def _describe_claim(tx: Transaction, claim: Claim, visit: Visit) -> Content:
     return {
         "name": tx.people.member(claim.member_id).name,
-        "about": plain(claims.describe_claim(tx, claim, visit.speech)),
-        "notes": claims.render_notes(tx, claim, visit.speech),
-        "buttons": claims.build_answers(tx, claim, visit.speech, named=True),
+        "about": claims.describe_claim(tx, claim, visit.speech),
+        "notes": " · ".join(plain(note.spans) for note in claims.render_notes(tx, claim, visit.speech)),
+        "buttons": claims.build_answers(tx, claim, visit.speech),
     }
 
 

@@ -29,7 +29,7 @@ LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a
     Action.RUN_GROUP,
     summary="The links of a group; its leads can add and change them",
     example="links {group} Shared folder https://example.org/folder",
-    params=(GROUP, LINKS),
+    params=(GROUP, replace(LINKS, rare=True)),
     title="Links of a group",
 )
 def links(ctx: Context) -> Reply:

@@ -96,7 +96,7 @@ def render_line(entry: Entry, speech: Speech) -> Text:
 def build_upkeep_buttons(organisation: Organisation, speech: Speech) -> tuple[Button, ...]:
     """What the secretariat can do with an organisation."""
     return (
-        speech.button("Invite a person", "invite", organisation.name),
+        speech.button("Invite a person", "invite", organisation.name, style=Style.PRIMARY),
         speech.button("Name a delegate", "delegate", organisation.name),
         speech.button("Change name or class", "rename", organisation.name, form=True),
         speech.button("End membership", "end membership", organisation.name, style=Style.MUTED),

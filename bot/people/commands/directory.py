@@ -138,8 +138,8 @@ def rename(ctx: Context) -> Reply:
     ctx.authorise(Action.ADMINISTER)
     organisation, organisations = ctx.organisation(), ctx.tx.organisations
     assert organisation is not None  # noqa: S101 - required
-    if not ctx.text("name") and not ctx.text("class"):
-        present = {"name": organisation.name, "class": organisation.kind}
+    if ctx.request.args.pressed or not (ctx.text("name") or ctx.text("class")):  # a button shows no new name
+        present = {"name": ctx.text("name") or organisation.name, "class": organisation.kind}
         form = build_form(ctx, replace(ctx.command, params=(NAME, CLASS)), present)
         return Reply(replace(form, args=(("organisation", organisation.name),)))
     name = check_organisation_name(ctx.text("name") or organisation.name)
