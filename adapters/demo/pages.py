@@ -15,6 +15,7 @@ from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
 from adapters.demo.cast import ANSWER, CAST, FORM, PARTS, Persona
+from adapters.demo.slack import write_editable
 from adapters.demo.stage import Chat, Stage, Step
 from adapters.demo.story import list_channels
 from adapters.demo.teams import read_markdown
@@ -93,6 +94,7 @@ class Demo(Stage):
                 place=place, private=self.find_private(chat), channels=list_channels(), answer=ANSWER,
                 form=FORM, moment=lambda at: (Moment(datetime.fromisoformat(at)),), people=PEOPLE,
                 date=lambda part: _write_date(part, persona), markdown=read_markdown,
+                editable=write_editable,
             )  # fmt: skip
 
         async def press(request: HttpRequest) -> Response:

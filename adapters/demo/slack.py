@@ -11,13 +11,15 @@ import orjson
 
 from adapters.chat.asgi import Refused
 from adapters.demo.cast import ANSWER, ChatPerson, Persona
-from adapters.slack import COMMAND, SlackConnection
+from adapters.slack import COMMAND, SlackConnection, rich_text
 from adapters.slack.handlers import Handlers
 from adapters.slack.payloads import read_act
 from adapters.slack.people import People
 from adapters.slack.render import render_message
 from adapters.slack.summary import Place
 from adapters.slack.workspace import Workspace
+from adapters.text.prose import read_markdown
+from bot.domain.prose import write_markdown
 from bot.phrases import Speeches
 from bot.ports import Address
 from bot.requests import Hints, Reply, Request
@@ -37,6 +39,11 @@ _CHOSEN = {
 def write_message(card: Card, address: Address, speeches: Speeches) -> Payload:
     """The message that Slack receives for a card."""
     return render_message(card, Place(address.conversation.tenant, speeches, address.zone))
+
+
+def write_editable(value: Payload | str) -> str:
+    """The first value of an input. Rich text is edited as Markdown, because the page has no script."""
+    return value if isinstance(value, str) else write_markdown(rich_text.read_input(value))
 
 
 class _KnownPeople(People):
@@ -154,6 +161,8 @@ def _read_input(element: Payload, fields: Mapping[str, str], persona: Persona) -
     match kind:
         case "plain_text_input" | "number_input":
             return {"type": kind, "value": value}
+        case "rich_text_input":
+            return {"type": kind, "rich_text_value": value and rich_text.write_input(read_markdown(value))}
         case "radio_buttons" | "static_select":
             return {"type": kind, "selected_option": value and {"value": value}}
         case "checkboxes" | "multi_static_select":

@@ -148,9 +148,11 @@ def write_input(lines: Lines) -> dict[str, Any]:
     parts: list[dict[str, Any]] = []
     for (kind, depth), same in groupby(lines, lambda line: (line.marker[-1:], line.depth)):
         group = list(same)
+        if parts and group[0].gap:
+            parts.append(_write_section([Run("\n")]))
         if not kind:
             runs = [run for line in group for run in (Run("\n\n" if line.gap else "\n"), *line.runs)]
-            parts.append(_write_section([Run("\n" * (group[0].gap and bool(parts))), *runs[1:]]))
+            parts.append(_write_section(runs[1:]))
             continue
         style = (
             {"style": "bullet"}

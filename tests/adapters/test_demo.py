@@ -95,6 +95,8 @@ def test_a_form_opens_over_the_chat_and_its_ballot_counts(demo: Website, program
     send = next(given["value"] for _, given in form.buttons if given.get("name") == "press")
 
     page = browser.post("/demo/press", {**form.fields, **ranks, "press": send})
+    if program == "teams":
+        page = browser.press(page, "Send my vote")
 
     assert "for Cordillera Relief" in page.text
     assert demo.run(lambda tx: tx.ballots.turnout(5)).cast == 4
@@ -106,7 +108,7 @@ def test_a_text_in_a_form_is_not_taken_for_a_typed_line(demo: Website) -> None:
     form = browser.post(typed.action, {**typed.fields, "text": "update"}).form("text")
     filled = {**form.fields, "group": "training", "text": "All well.", "press": "{}"}
 
-    assert "It goes to Global Logistics Meeting" in browser.post(form.action, filled).text
+    assert "update posted" in browser.post(form.action, filled).text
 
 
 def test_people_who_have_only_a_browser_read_short_answers_in_the_chat(demo: Website) -> None:

@@ -6,6 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from adapters.slack import rich_text
 from adapters.text.prose import nest_blocks, read_markdown, write_html, write_plain
 from bot.domain.prose import ProseLine, Run, join_lines, mend_paste, quote_plain, write_markdown
 from bot.views import Prose
@@ -101,3 +102,9 @@ def test_an_excerpt_ends_after_a_line_and_never_inside_a_link(markdown: str, exc
 )
 def test_only_a_plain_first_line_is_a_headline(markdown: str, headline: str) -> None:
     assert Prose(read_markdown(markdown), "en").split_headline(80)[0] == headline
+
+
+def test_a_text_comes_back_from_slacks_input_as_it_went_in() -> None:
+    markdown = f"One\n\n**Two**\n\n- a\n    - _b_\n3. [c](<{AWKWARD[0]}>)\n4. d\n\nEnd"
+
+    assert write_markdown(rich_text.read_input(rich_text.write_input(read_markdown(markdown)))) == markdown

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from adapters.slack.installation import write_manifest
-from adapters.slack.payloads import PUT_TO_VOTE
+from adapters.slack.payloads import POST_AS_UPDATE, PUT_TO_VOTE
 
 SCOPES = {
     "app_mentions:read",
@@ -55,7 +55,8 @@ def test_it_hears_of_these_events_and_of_no_others(app: dict[str, Any]) -> None:
 
 
 def test_any_message_can_be_put_to_a_vote(app: dict[str, Any]) -> None:
-    (shortcut,) = app["features"]["shortcuts"]
+    shortcut, update = app["features"]["shortcuts"]
+    assert (update["type"], update["callback_id"]) == ("message", POST_AS_UPDATE)
     assert (shortcut["type"], shortcut["callback_id"]) == ("message", PUT_TO_VOTE)
     assert len(shortcut["name"]) <= 24
     assert len(shortcut["description"]) <= 150
