@@ -29,6 +29,7 @@ from bot.meetings.meeting_choice import (
 )
 from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.people.commands.delegates import can_name_delegate, name_delegate
+from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Button, Element, Form, Strong, Style, Text
 
@@ -141,7 +142,11 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
     if not is_signed_up(ctx.tx, meeting, organisation.id):
         return []
     stays = ctx.speech.text(
-        "{organisation} stays signed up, so it can vote. Its delegate or alternate can take that back.",
+        marked(
+            "{organisation} stays signed up, so it can vote. Its delegate or alternate can take that back."
+        )
+        if organisation.votes
+        else marked("{organisation} stays signed up. Its delegate or alternate can take that back."),
         organisation=organisation.name,
     )
     if not ctx.is_allowed(Action.SIGN_OFF, _build_target(ctx, organisation)):
