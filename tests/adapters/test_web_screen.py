@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 
 import segno
 
+from bot.domain.profiles import Secrecy
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
 from tests.adapters.test_web_hall import NUMBER, PAGE, hall  # noqa: F401 - a fixture
@@ -14,10 +16,13 @@ from tests.adapters.web_rig import Website
 SCREEN = f"{PAGE}/screen"
 
 
-def ask_room(site: Website) -> tuple[int, list[str]]:
+def ask_room(site: Website, secrecy: Secrecy = Secrecy.OPEN) -> tuple[int, list[str]]:
     """Opens a show of hands; returns its number and who votes in it."""
     chair = site.member("Helena Brandt")
-    chair.press(chair.says("motion plenary “Meet in Nairobi?” as show-of-hands"), "Open the vote")
+    preview = chair.says("motion plenary “Meet in Nairobi?” as show-of-hands")
+    draft = site.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1])
+    site.run(lambda tx: tx.votes.redraft(draft.id, replace(draft.rule, secrecy=secrecy)))
+    chair.press(preview, "Open the vote")
 
     def read(tx: Transaction) -> tuple[int, list[str]]:
         vote = tx.votes.of_meeting(NUMBER)[-1]
@@ -57,3 +62,16 @@ def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> 
     assert "Two seats are vacant." in secretary.get(SCREEN).text
     hall.clock.step(hall.clock.now() + timedelta(minutes=8, seconds=30))
     assert "1 minute over" in secretary.get(SCREEN).text
+
+
+def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: Website) -> None:  # noqa: F811
+    chair, (number, voters) = hall.member("Helena Brandt"), ask_room(hall, Secrecy.SEALED)
+    for name in voters[:4]:
+        hall.member(name).says(f"vote {number} yes")
+    assert "4 of 6 voting organisations are here" in chair.get(SCREEN).text
+    assert "By name" not in chair.get(PAGE).text.partition("Who is here")[2].partition("Signed up")[0]
+
+    hall.clock.step(hall.clock.now() + timedelta(minutes=11))
+    hall.wait(hall.duties.tick())
+
+    assert "Meet in Nairobi? Passed Vote and read along" in chair.get(SCREEN).text
