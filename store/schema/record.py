@@ -15,7 +15,7 @@ from sqlalchemy import (
     text,
 )
 
-from bot.domain.tools.webhooks import TokenScope
+from bot.domain.tools.webhooks import KINDS, TokenScope
 from store.schema.types import Id, Json, instant, instant_if_any, number, partial_index, table, words
 
 # No foreign keys: events stay when the rows that they are about are deleted.
@@ -182,5 +182,11 @@ webhooks = table(
 `next_at` the webhook is paused. The secret is sealed."""
 
 
-NEWS = text("kind IN ('note-published', 'vote-certified', 'vote-closed', 'vote-opened', 'webhook-tried')")
-partial_index("ix_events_news", events.c.number, where=NEWS)
+NEWS = text(f"kind IN {tuple(sorted(KINDS))}")
+"""Entries that webhooks can get. A new kind needs a new index."""
+partial_index("ix_events_news_2", events.c.number, where=NEWS)
+partial_index(  # for the previous version
+    "ix_events_news",
+    events.c.number,
+    where=text("kind IN ('note-published', 'vote-certified', 'vote-closed', 'vote-opened', 'webhook-tried')"),
+)

@@ -25,6 +25,7 @@ from bot.ports import Transaction
 from bot.ports.people import CallFailed
 from bot.tools.webhook_calls import WebhookCaller
 from tests.rigs.office import Office
+from tests.rigs.room import Room
 from tests.rigs.waiting import PATIENCE, comes
 
 SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"
@@ -97,7 +98,9 @@ class Tools:
     def __init__(self, office: Office, *receivers: Receiver) -> None:
         self.office, self.receivers = office, receivers
         self.calling = WebhookCaller(office.store, caller(*receivers), "https://x.test")
-        clerk = office.member("clerk", "secretary")
+        (clerk,) = office.do(lambda tx: tx.people.find_by_name("clerk")) or [
+            office.member("clerk", "secretary")
+        ]
 
         def added(tx: Transaction) -> None:
             for one in receivers:
@@ -158,6 +161,26 @@ def test_news_come_signed_small_and_in_their_order(office: Office) -> None:
         assert headers["webhook-signature"] == sign_message(SECRET, headers["webhook-id"], at, body)
         assert headers["content-type"] == "application/json"
     assert len(ids) == 3
+
+
+def test_updates_and_reports_are_news_without_their_text(office: Office) -> None:
+    with receiving(Receiver()) as tool:
+        room, tools = Room(office), Tools(office, tool)
+        room.says("ana", "update We met in Dakar.")
+        room.says("lead", "hide update 1 It is wrong.")
+        room.reports("lead", "We met in Goma.")
+        room.reports("lead", "We met in Goma twice.")
+        tools.happens()
+        tools.round()
+
+    assert [news["type"] for news in tool.heard] == [
+        "update.posted",
+        "update.hidden",
+        "report.sent",
+        "report.edited",
+    ]
+    assert tool.heard[-1]["data"]["api_url"] == "https://x.test/api/v1/updates/2"
+    assert "We met" not in str(tool.heard)
 
 
 def test_each_hears_only_what_was_chosen_for_it_and_its_own_tests(office: Office) -> None:

@@ -256,3 +256,42 @@ def test_ten_weeks_before_a_meeting_members_are_asked_once_for_all_their_groups(
     room.says("ana", "update After it.")
 
     assert room.office.do(forecast) == [("bob", 10), ("eve", 10)]
+
+
+def test_reports_and_drafts_are_in_my_data_and_lose_the_name_of_somebody_who_is_erased(room: Room) -> None:
+    def list_own(name: str) -> dict[str, str]:
+        rows = room.office.do(lambda tx: [*tx.keeping.list_rows(members[name].id)])
+        return {row.table: str(row.values) for row in rows}
+
+    members = {"lead": room.office.do(lambda tx: tx.people.find_by_name("lead")[0])}
+    members["Zanele Dube"] = room.office.member("Zanele Dube")
+    room.says("Zanele Dube", "join training")
+    room.says("Zanele Dube", "update Training of trainers took place")
+    send(room, state="on-track", text="Zanele Dube taught.", request="Thank Zanele Dube.")
+    send(room, text="Zanele Dube taught twice.", keep="yes")
+    assert "Training of trainers" in list_own("Zanele Dube")["update_drafts"]
+    assert "Thank Zanele" in list_own("lead")["updates"]
+    assert "twice" in list_own("lead")["report_drafts"]
+
+    room.office.do(
+        lambda tx: tx.keeping.request_erasure(members["Zanele Dube"].id, members["lead"].id, tx.now)
+    )
+    room.office.forget()
+
+    assert "update_drafts" not in list_own("Zanele Dube")
+    assert "Zanele" not in str(list_own("lead"))
+
+
+def test_the_start_page_has_the_news_of_ones_groups_and_settings_last(room: Room) -> None:
+    room.says("lead", "update The **pilot** is finished.")
+    room.says("bob", "update Elsewhere.")
+
+    start = room.office.chats("ana", "home everything")
+
+    lines = words(start.body)
+    assert lines.index("Training · Blue Ridge Relief · The pilot is finished.") < lines.index("About you")
+    assert "Elsewhere" not in str(lines)
+    assert {"Write an update", "Secretariat"} & {button.label for button in start.buttons} == {
+        "Write an update"
+    }
+    assert "Secretariat" in [button.label for button in room.office.chats("clerk", "home everything").buttons]

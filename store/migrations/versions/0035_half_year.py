@@ -22,6 +22,7 @@ def upgrade() -> None:
     _add_meetings()
     _add_reports()
     _count_updates_as_reports()
+    _index_news_of_groups()
 
 
 def _add_joining() -> None:
@@ -203,3 +204,14 @@ def _add_typing() -> None:
         ("enquiries", "replied_by"),
     ):
         op.create_index(f"ix_{table}_{column}", table, [column])
+
+
+def _index_news_of_groups() -> None:
+    """Webhooks also get calls, reports and updates."""
+    news = sa.text(
+        "kind IN ('call-cancelled', 'call-changed', 'call-planned', 'note-published', 'report-edited', "
+        "'report-hidden', 'report-sent', 'report-withdrawn', 'update-edited', 'update-hidden', "
+        "'update-posted', 'update-withdrawn', 'vote-certified', 'vote-closed', 'vote-opened', "
+        "'webhook-tried')"
+    )
+    op.create_index("ix_events_news_2", "events", ["number"], sqlite_where=news, postgresql_where=news)
