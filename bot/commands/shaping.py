@@ -91,7 +91,9 @@ def note_files(ctx: Context, reply: Reply) -> Reply:
     has_text = any(param.shaped and param.name in ctx.said for param in ctx.command.params)
     linked = [file.text for file in written.files if file.url and has_text]
     lost = [
-        file.text or ctx.speech.words("a picture") for file in written.files if not (file.url and has_text)
+        file.text or ctx.speech.words("an attachment")
+        for file in written.files
+        if not (file.url and has_text)
     ]
     notes = []
     if linked:

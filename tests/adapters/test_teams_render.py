@@ -13,7 +13,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from adapters.teams.render import LARGEST_CARD, LONGEST_LABEL, LONGEST_SUMMARY, render_view, summarise_view
-from adapters.teams.writing import LINE, Reader, escape_markdown
+from adapters.teams.writing import LINE, Reader, Writing
 from adapters.text.moments import format_moment
 from bot.views import (
     Actions,
@@ -340,7 +340,8 @@ def test_members_words_are_literal() -> None:
 
 @pytest.mark.parametrize("start", ["# x", "- x", "+ x", "1. x", "12) x", "> x", "* x"])
 def test_a_line_cannot_begin_markup(start: str) -> None:
-    assert re.match(r"\d*\\", escape_markdown(start))
+    for spans in ((start,), (start[:1], start[1:])):
+        assert re.match(r"\d*\\", Writing(Reader("UTC", "")).markdown(spans, "en"))
 
 
 @pytest.mark.parametrize(("count", "whole"), [(50, True), (2000, False)])

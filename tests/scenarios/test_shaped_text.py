@@ -188,7 +188,7 @@ def test_files_are_linked_or_said_to_be_left_out(stage: Town, members: Members) 
     }
     picture = {"contentType": "image/*", "contentUrl": "https://example.org/v3/attachments/1"}
     answer = members.teams.says("update training Our plan", activity={"attachments": [plan, picture]})
-    assert "I left out a picture" in answer
+    assert "I left out an attachment" in answer
     assert members.list_updates()[-1].text == "Our plan\n\n[Plan.docx](https://example.org/Our%20plan.docx)"
 
 
