@@ -130,7 +130,7 @@ def test_terms_begin_with_the_meeting_and_end_with_another_wherever_it_moves(fou
     meeting = harbour.do(lambda tx: tx.meetings.next())
     assert meeting is not None
     moved = (meeting.starts_at + timedelta(days=7)).strftime("%Y-%m-%d %H:%M")
-    assert "moved" in harbour.says("clerk", f"meeting {meeting.id} date {moved} UTC").casefold()
+    assert "moved" in harbour.confirms("clerk", f"meeting {meeting.id} date {moved} UTC").casefold()
 
     harbour.later(days=60)
     assert harbour.seats() == {}

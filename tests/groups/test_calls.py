@@ -13,6 +13,7 @@ from bot.domain.people.people import Rank
 from bot.domain.tools.webhooks import News
 from bot.meetings.cards import feeds
 from bot.ports import Transaction
+from bot.prompts.envelopes import build_envelope
 from bot.prompts.kinds import render_prompt
 from bot.service.notices import render_notice
 from bot.tools.webhook_calls import describe_event
@@ -165,6 +166,17 @@ def test_the_group_hears_of_a_move_and_a_cancellation_and_calendars_follow(timel
     for _ in range(20):
         timely.later(days=1)
         assert not receive(timely, "call", "call-over")
+
+
+def test_a_mail_about_a_call_has_its_calendar_event(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+
+    def list_attached(tx: Transaction) -> list[tuple[str, str]]:
+        (prompt,) = (delivery.prompt for delivery in claimed(tx) if delivery.prompt.kind == "call-news")
+        envelope = build_envelope(tx, [prompt], tx.people.member(prompt.member_id or 0), WORDS("en"), "")
+        return [(event.title, event.place) for event in envelope.events]
+
+    assert timely.do(list_attached) == [("Training call: Review of the module", LINK)]
 
 
 def test_a_closed_poll_for_a_date_offers_the_call(timely: Timely) -> None:
