@@ -28,6 +28,7 @@ from bot.meetings.meeting_choice import (
     find_coming_meeting,
 )
 from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
+from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.phrases import marked
 from bot.requests import Reply
@@ -274,6 +275,8 @@ def _name_delegate(ctx: Context, organisation: Organisation) -> None:
 
 
 def _who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
+    if not any(related.votes for related in list_related(ctx.tx, organisation)):
+        return [render_limited_vote(ctx.tx, organisation, ctx.speech)]
     names = [ctx.tx.people.member(member).name for member in _list_voters(ctx, organisation)]
     rename = ctx.button("Name a delegate", "delegate", organisation.name)
     able = [rename] if can_name_delegate(ctx, organisation) else []
