@@ -136,7 +136,7 @@ PARTS = (
         "Wei Lin Tan",
         {number: persona for number, persona in _ALL.items() if not persona.office and not persona.leads},
         marked("Answer the two votes that wait for you."),
-        marked("Say if your organisation comes to the meeting."),
+        marked("Say if you come to the meeting."),
         marked("Step the clock to the next close, and see the result."),
     ),
     _part(

@@ -153,4 +153,5 @@ def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Ta
     else:
         steps = () if still_open else notes.build_step_buttons(tx, note, speech)
         forward = (step for step in steps if step.args[-1] in (NoteStep.CIRCULATE, NoteStep.PUBLISH))
-        yield Task(speech.words(_MINUTES[find_current_note_state(tx, note)]), buttons=tuple(forward))
+        state = find_current_note_state(tx, note)
+        yield Task(speech.words(_MINUTES[state]), buttons=tuple(forward))
