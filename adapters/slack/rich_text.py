@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
-from adapters.slack.fields import decode_text, insert_names, value_at
+from adapters.slack.fields import decode_text, insert_names, list_unnamed, value_at
 from adapters.slack.render import write_run
 from adapters.text.prose import is_followable, name_file
 from adapters.text.wording import replace_emoji_names
@@ -34,7 +34,7 @@ def read_message(message: object, said: str, bot: object = None) -> Written:
     named = {tag[1]: tag[0] for tag in _NAMED.finditer(text)}
     lines = [line for block in blocks for line in _read_block(block, named)]
     if lines and text != said:
-        lines = _drop_mention(lines, f"<@{bot}>" if isinstance(bot, str) else "<@")
+        lines = _drop_mention(lines, f"<@{bot}|" if isinstance(bot, str) else "<@")
     files = (
         name_file(_text_at(file, "name"), _text_at(file, "permalink")) for file in _list_at(message, "files")
     )
@@ -46,10 +46,10 @@ def read_input(block: object) -> Lines:
 
 
 def add_names(written: Written, names: Mapping[str, str]) -> Written:
-    lines = tuple(
-        replace(line, runs=tuple(replace(run, text=insert_names(run.text, names)) for run in line.runs))
-        for line in written.lines
-    )
+    def name_people(run: Run) -> Run:
+        return replace(run, text=insert_names(run.text.replace("|…>", ">"), names))
+
+    lines = tuple(replace(line, runs=tuple(map(name_people, line.runs))) for line in written.lines)
     return replace(written, line=insert_names(written.line, names), lines=lines)
 
 
@@ -78,7 +78,7 @@ def _read_mrkdwn(text: str, look: Run) -> Iterator[Run]:
 def _read_tag(tag: str, look: Run) -> Run:
     """A link, or the words for a person or a channel."""
     if tag[1] in "@#!":
-        return replace(look, text=decode_text(tag))
+        return replace(look, text=decode_text(insert_names(tag, dict.fromkeys(list_unnamed(tag), "…"))))
     url, _, words = tag[1:-1].partition("|")
     return _link(decode_text(words), url.replace("&amp;", "&"), look)
 
@@ -115,7 +115,7 @@ def _read_runs(section: object, named: Mapping[str, str]) -> Iterator[Run]:
 def _read_words(element: object, named: Mapping[str, str]) -> str:
     match element:
         case {"type": "user", "user_id": str(user)}:
-            return f"<@{user}>"
+            return f"<@{user}|…>"
         case {"type": "channel", "channel_id": str(channel)}:
             return decode_text(named.get(channel, "#…"))
         case {"type": "usergroup", "usergroup_id": str(group)}:

@@ -17,7 +17,8 @@ from bot.views import Actions, Card
 
 _WORD = re.compile(r"\s*\S+\s*")
 _NO_LETTERS = re.compile(r"[\W_]+")
-_UNKNOWN_PERSON = re.compile(r"<@\w+>")
+_UNNAMED = re.compile(r"<@\w+\|…>")
+"""A mention for which the platform gave no name."""
 
 
 def shape_values(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
@@ -35,7 +36,8 @@ def shape_words(ctx: Context, words: str) -> str:
     if written := ctx.request.written:
         words = _find_shape(written, words) or words
         words = _add_files(words, written.files)
-    return _UNKNOWN_PERSON.sub("@…", replace_mentions(ctx, replace_ids(mend_paste(words)))).strip()
+    named = _UNNAMED.sub(lambda mention: f"@{replace_mentions(ctx, mention[0])}", words)
+    return replace_ids(mend_paste(named)).strip()
 
 
 def _add_files(markdown: str, files: tuple[Run, ...]) -> str:

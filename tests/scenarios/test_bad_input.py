@@ -340,10 +340,10 @@ def _can_press(person: Person, question: str) -> bool:
 
 
 HOSTILE = (
-    "<!channel> <!here> <@U0SECRET1> <#C0GENERAL> <!subteam^S1> <https://evil.example|click> *bold* _it_ "
-    "~no~ `x` <b>fat</b> <script>alert(1)</script> [a](https://evil.example) ![i](https://evil.example/i) "
-    "<at>Sol</at> **B** # H 🎉 \u202elive\u202c ='1'+1"
+    "<!channel> <!here> <@U0SECRET1> <#C0GENERAL> <!subteam^S1> <evil:x|click> ~no~ `x` <b>fat</b> "
+    "<script>alert(1)</script> [a](evil:x) <at>Sol</at> # H 🎉 \u202elive\u202c ='1'+1"
 )
+"""An update gives a meaning only to lists, emphasis and links to the web."""
 ENTITIES = "&lt;i&gt; &amp;amp;"
 """Not used in Teams, which may send typed text as entities."""
 
@@ -380,8 +380,7 @@ def test_an_update_shows_its_text_as_it_was_typed_and_calls_nobody(stage: Town, 
         page = reader.opens(path).html
         assert "<script>alert(1)" not in page
         assert "<b>fat" not in page
-    latest = next(address for _, _, address in reader.front.links if "/updates/" in address)
-    assert typed in reader.opens(latest).whole.text
+    assert typed in reader.front.whole.text
     assert typed in reader.says("updates training")
 
 
