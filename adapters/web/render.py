@@ -45,8 +45,9 @@ _VOTING = ("vote", "answer")
 _WARNINGS = {
     "certify": marked("A final result can no longer be challenged or changed."),
     "discard": marked("The draft is deleted. You cannot undo this."),
+    "note publish": marked("Published minutes get their number and can no longer change."),
 }
-"""Commands that cannot be undone and do not ask by themselves."""
+"""Commands, or their steps, that cannot be undone and do not ask by themselves."""
 
 _DAY = r"\d{4}-\d\d-\d\d"
 _PICKERS = {
@@ -176,7 +177,7 @@ class Renderer:
                 json.dumps((b.command, *b.args)),
                 "" if is_ballot else self._choose_look(b.style),
                 b.url or (b.page and f"{self._root}/{b.page}"),
-                self.warn(b.command),
+                self.warn(b.command, *b.args),
             )
             for b in buttons
         ]
@@ -193,9 +194,10 @@ class Renderer:
         was_filled, self._is_filled = self._is_filled, True
         return "" if was_filled else "primary"
 
-    def warn(self, command: str) -> str:
+    def warn(self, command: str, *args: object) -> str:
         """What a button says before it sends a command that cannot be undone; otherwise empty."""
-        return self._reader.speech.words(_WARNINGS[command]) if command in _WARNINGS else ""
+        warning = _WARNINGS.get(f"{command} {args[-1]}" if args else "") or _WARNINGS.get(command)
+        return self._reader.speech.words(warning) if warning else ""
 
     def _choose_look(self, style: str) -> str:
         return self.fill() if style == views.Style.PRIMARY else style
@@ -207,7 +209,7 @@ class Renderer:
         press = json.dumps((command, *map(str, args)))
         return self._call(
             "button", label=label, value=press, style=self._choose_look(style), described_by=described_by,
-            warning=self.warn(command), keys=self.keys, root=self._root,
+            warning=self.warn(command, *args), keys=self.keys, root=self._root,
         )  # fmt: skip
 
     def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:

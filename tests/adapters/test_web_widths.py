@@ -62,6 +62,7 @@ FULL = (
     "/votes/9",
     "/votes/11",
     "/notes/1",
+    "/notes/1/downloads",
     "/desk",
 )
 VISITORS = ("/", "/sign-in", "/meetings/1")
@@ -198,6 +199,8 @@ def _wrong_on(
             yield from (f"{path} breaks a word at {width}: {one}" for one in page.evaluate(BROKEN))
         if "</" in page.inner_text("body"):
             yield f"{path} shows markup"
+        if page.locator("main .primary").count() > 1:
+            yield f"{path} has several filled buttons"
         yield from (f"{path} too low: {one}" for one in page.evaluate(LOW))
         for scheme in schemes:
             page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]

@@ -47,8 +47,10 @@ class Content:
             "corrections": [[*key, text] for key, text in sorted(self.corrections.items())],
         }
         if self.outcomes:
-            outcomes = requests.to_json(tuple(self.outcomes))
-            stored |= {"outcomes": outcomes, "results": self.results, "overturns": self.overturns}
+            outcomes = {card.language: requests.to_json(card) for card in self.outcomes}
+            stored |= {"outcomes": outcomes, "results": self.results}
+        if self.overturns:
+            stored["overturns"] = self.overturns
         return canonical_json(stored)
 
     def find_outcomes(self, language: Language) -> Card | None:
@@ -81,7 +83,7 @@ def read_content(content: str) -> Content:
     return Content(
         {Part(part): requests.from_json(cards) for part, cards in stored["parts"].items()},
         {(Part(part), language): text for part, language, text in stored["corrections"]},
-        requests.from_json(stored.get("outcomes", [])),
+        tuple(map(requests.from_json, stored.get("outcomes", {}).values())),
         stored.get("results"),
         stored.get("overturns"),
     )

@@ -357,6 +357,7 @@ async def _exports(browser: Browser, dispatcher: Any, clock: Any) -> Tree:
     await browser.fill("/sign-in", code=link[1])
     await browser.fill("/chat", text="note 1 draft")
     _, note = await browser.ask("GET", "/notes/1")
+    note += (await browser.ask("GET", "/notes/1/1/downloads"))[1]  # later versions list the files there
     _, content = await browser.ask("GET", "/notes/1/1/content.json")
     _, pressed = await browser.ask("GET", f"/chat?{urlencode({'press': MAILED})}")
     held = json.loads(content.partition("\n\n")[2])
