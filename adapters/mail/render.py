@@ -22,6 +22,8 @@ from bot.phrases import Speeches
 from bot.ports.messenger import Envelope
 
 LONGEST_SUBJECT = 200
+_IN_FOOTER = ("why", "fewer")
+"""Buttons whose job the footer of every mail does."""
 _PLAIN = Envelope()
 _ADDRESS = re.compile(r"https?://[^\s<>\"\\]+")
 
@@ -45,7 +47,7 @@ class Writer:
         """Writes a card. The footer says why it came, and has the buttons that few people need."""
         speech = self.speeches(card.language)
         body = [part for part in map(_keep_usual_buttons, card.body) if part]
-        rare = [button for button in card.buttons if _is_rare(button) and button.command != "why"]
+        rare = [button for button in card.buttons if _is_rare(button) and button.command not in _IN_FOOTER]
         links = [(button.label, self.link(button)) for button in rare]
         if not envelope.is_private:
             links.append((speech.words("Fewer mails"), self.unsubscribe))
@@ -174,7 +176,7 @@ class Writer:
 
 
 def _is_rare(button: views.Button) -> bool:
-    return button.style is views.Style.MUTED
+    return button.style is views.Style.MUTED or button.command == "fewer"
 
 
 def _keep_usual_buttons(element: views.Element) -> views.Element | None:

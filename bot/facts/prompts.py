@@ -179,7 +179,7 @@ def build_mail_address(to: str, member: Member, person: IdentityKey | None = Non
 def find_private_address(
     tx: Transaction, member: Member, *, mails: bool = False, first: Connection | None = None
 ) -> Address | None:
-    """The address for private messages: the account used last, or mail for people who have only a browser.
+    """The address for private messages: the chat used last, or mail for people who have only a browser.
 
     Another one is used if it cannot be reached or its connection is cut. `first` is where an earlier attempt
     may have gone, so that it can be looked up there.
@@ -190,8 +190,11 @@ def find_private_address(
 
 
 def _list_ways(tx: Transaction, member: Member, *, mails: bool) -> Iterator[Address]:
-    """All addresses that may work, the one used last first."""
-    identities = tx.people.identities(member.id)
+    """All addresses that may work, the one used last first.
+
+    The web comes last, because it notifies nobody: a look at a page must not end the messages in a chat.
+    """
+    identities = sorted(tx.people.identities(member.id), key=lambda one: one.key.platform is Platform.WEB)
     to = tx.mailboxes.get(member.id).address if mails else ""
     only_browser = all(identity.key.platform is Platform.WEB for identity in identities)
     if to and only_browser and not any(identity.unreachable for identity in identities):

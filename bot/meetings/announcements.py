@@ -213,9 +213,9 @@ LAST_CALL = Planned(
 
 
 def _list_coming(tx: Transaction, matter: Matter, rule: PromptRule, _: History) -> Iterator[Recipient]:
-    """Those who come. If the briefing has just told them when, they need no reminder."""
+    """Those who come. If the briefing or the last call has just told them when, they need no reminder."""
     lately = matter.deadline - max(rule.before) - facts.SAME / 2
-    late = tx.deliveries.list_recent([BRIEFING_NOW.name], matter, lately)
+    late = tx.deliveries.list_recent([BRIEFING_NOW.name, LAST_CALL.name], matter, lately)
     coming = list_attendees(tx, read_meeting(tx, matter.subject_id))
     return _list_readers(tx, coming.keys() - {posted.prompt.member_id for posted in late})
 

@@ -114,6 +114,8 @@ def town(
             if getattr(request.module, "REAL", False)
             else NursedServer(folder, url, given, CLOCKED, nursery=hatchery)
         )
+        if "PLENARY_SMTP_URL" in given:
+            server.settings = {**given, "PLENARY_URL": server.url}
         with server:
             made = Town(server, slack, teams, folder / "clock")
             made.admit()

@@ -47,6 +47,13 @@ def found(host: MailHost, pattern: str) -> str:
 def test_a_secretary_with_only_a_mailbox_signs_in_and_is_written_to_once_though_an_answer_is_lost(
     server: Server, host: MailHost
 ) -> None:
+    until(lambda: host.received)
+    assert host.received[0]["Subject"].startswith("Plenary is ready for")
+    welcomed = Browser(server.url)
+    welcome = found(host, rf"{re.escape(server.url)}(/sign-in\?code=\S+)>")
+    assert "Sign out" in welcomed.press(welcomed.get(welcome), "Sign in").text
+    host.received.clear()
+
     sol = Browser(server.url)
     form = sol.get("/sign-in").form("mail")
     sol.post(form.action, {**form.fields, "mail": SOL})

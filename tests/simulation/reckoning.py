@@ -19,6 +19,7 @@ MINUTE, HALF_AN_HOUR = timedelta(minutes=1), timedelta(minutes=30)
 LONG_AGO, FOREVER = datetime(1, 1, 1, tzinfo=UTC), datetime(9999, 1, 1, tzinfo=UTC)
 
 
+WEEKENDS = {"Africa/Cairo": (5, 6), "Asia/Kathmandu": (6,)}
 LADDER = ("lead", "co-lead", "focal-point")
 Asked = dict[tuple[str, datetime, str], list[datetime]]
 """When somebody got prompts about a subject with this deadline."""
@@ -60,7 +61,7 @@ def decent(at: datetime, person: Person) -> bool:
     declined.
     """
     here = at.astimezone(ZoneInfo(person.zone))
-    if here.isoweekday() > 5 and not person.weekends:
+    if here.isoweekday() in WEEKENDS.get(person.zone, (6, 7)) and not person.weekends:
         return False
     minutes, start, end = (t.hour * 60 + t.minute for t in (here, person.start, person.end))
     return start <= minutes < end if start < end else minutes >= start or minutes < end

@@ -184,6 +184,7 @@ def unsubscribe(ctx: Context) -> Reply:
         "You lead {groups}. If you leave, somebody else has to lead.", groups=", ".join(led)
     )
     buttons = [ctx.button("Pause 3 days", "snooze", "3d"), ctx.button("Pause 4 weeks", "snooze", "28d")]
+    buttons.append(ctx.button("Only what needs me", "fewer"))
     for group in dict.fromkeys(group for group, _ in groups):
         label = ctx.speech.words("Leave {group}", group=group)
         buttons.append(Button(label, "leave", (group.slug,), Style.MUTED))

@@ -103,7 +103,9 @@ def _render_ballot(
         yield speech.card(title, speech.text("This vote has closed.", Style.NOTICE), *buttons)
     own = asking.own_view(tx, vote, acting[0], member, speech, url)
     texts = (part for part in own.body if not isinstance(part, Actions))
-    yield speech.card(title, asking.describe_deadline(tx, vote, speech), *texts, *buttons)
+    yield speech.card(
+        title, speech.paragraph(*asking.who_decides(tx, vote, speech), style=Style.MUTED), *texts, *buttons
+    )
 
 
 def _name_ballot(vote: Vote, button: Button, organisation: str, speech: Speech) -> str:

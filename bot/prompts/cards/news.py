@@ -82,7 +82,10 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
     names = sorted(tx.organisations.get(organisation).name for organisation in new)
     if is_lead:
         names += [tx.people.member(held.member_id).name for held in joined if held.organisation_id not in new]
-    if not (updates or week.closed or names):
+    # Voters have seen their request turn into the result, and people with only mail have got it by mail.
+    is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_readers()
+    closed = [vote for vote in week.closed if not is_mailed and not tx.ballots.find_unit_of(vote, reader.id)]
+    if not (updates or closed or names):
         return None
     have_joined = speech.count(
         "{names} has joined.",
@@ -93,9 +96,9 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
     return speech.card(
         speech.words("{group} this week", group=week.group),
         *_render_lines(updates, lambda update: _describe_posted(tx, update, speech), speech),
-        *_render_lines(week.closed, lambda vote: _describe_closed(vote, speech), speech),
+        *_render_lines(closed, lambda vote: _describe_closed(vote, speech), speech),
         speech.paragraph(*have_joined) if names else None,
-        not_endorsed(speech) if updates or week.closed else None,
+        not_endorsed(speech) if updates or closed else None,
         speech.button("Show the group", "show", week.group.slug),
         speech.button("Fewer messages", "fewer"),
     )

@@ -18,7 +18,7 @@ from bot.votes.cards import ballots as options
 from bot.votes.cards import consensus, endorsements, remarks, votes
 from bot.votes.cards.backgrounds import render_excerpt
 from bot.votes.cards.results import outcome_line
-from bot.votes.cards.rule_words import join_facts, join_sentences, short_secrecy
+from bot.votes.cards.rule_words import join_sentences, short_secrecy
 
 
 def render_reminder(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
@@ -127,11 +127,6 @@ def who_decides(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     if vote.rule.straw:
         return speech.say("{group} asks", group=group)
     return speech.say("{group} decides", group=group)
-
-
-def describe_deadline(tx: Transaction, vote: Vote, speech: Speech) -> Text:
-    spans = join_facts(who_decides(tx, vote, speech), speech.say("until {at}", at=vote.closes_at))
-    return Text(spans, speech.language, Style.MUTED)
 
 
 def describe_own_vote(tx: Transaction, vote: Vote, member: Member, speech: Speech) -> list[Text]:

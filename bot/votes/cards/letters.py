@@ -20,7 +20,7 @@ def adapt_request(tx: Transaction, prompt: Prompt, _: Member, card: Card, speech
     more = speech.button("Read more first", "web", f"votes/{vote.id}")
     return speech.card(
         speech.words("{group}: {question}", group=group, question=card.title),
-        asking.describe_deadline(tx, vote, speech),
+        speech.paragraph(*asking.who_decides(tx, vote, speech), style=Style.MUTED),
         Text((card.title,), speech.language, Style.HEADING),
         *(part for part in card.body if not isinstance(part, Actions)),
         Actions(tuple(button for button in card.buttons if button != details)),

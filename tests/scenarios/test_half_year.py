@@ -1,0 +1,195 @@
+"""From January to the published minutes, for a member in Slack, one in Teams, one with only mail, and a
+secretary who only presses buttons. `pytest -s` prints every message that each of them gets.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from email.message import EmailMessage
+
+import pytest
+
+from tests.rigs.waiting import until
+from tests.scenarios.people import Person, counted, sure, tidy
+from tests.scenarios.slack_person import SlackPerson
+from tests.scenarios.town import CHANNEL, Town
+from tests.scenarios.web_person import WebPerson
+from tests.standins.mail import MailHost, MailServerHere
+
+pytestmark = pytest.mark.lab
+SETTINGS: dict[str, str] = {"PLENARY_MAIL_FROM": "Plenary <bot@example.org>"}
+MEETING = datetime(2027, 4, 20, 12, tzinfo=UTC)
+HOUR, DAY = timedelta(hours=1), timedelta(days=1)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def host() -> Iterator[MailHost]:
+    mails = MailHost()
+    with MailServerHere(mails) as here:
+        SETTINGS["PLENARY_SMTP_URL"] = f"smtp://127.0.0.1:{here.port}"
+        yield mails
+
+
+def read_text(mail: EmailMessage) -> str:
+    body = mail.get_body(("plain",))
+    assert body
+    return str(body.get_content()).replace("\r\n", "\n")
+
+
+@dataclass
+class MailPerson(WebPerson):
+    host: MailHost = field(default_factory=MailHost)
+
+    def list_mails(self, subject: str = "") -> list[EmailMessage]:
+        return [mail for mail in self.host.received if mail["To"] == self.mail and subject in mail["Subject"]]
+
+    def reads(self) -> list[str]:
+        return [tidy(f"{mail['Subject']} | {read_text(mail)}") for mail in self.list_mails()]
+
+    def follows(self, button: str, subject: str) -> str:
+        """Opens the page behind a button of the latest mail with this subject."""
+        text = read_text(until(lambda: self.list_mails(subject))[-1])
+        link = re.search(rf"^{button}(?::\n| <)http://[^/]+([^\s>]+)", text, re.MULTILINE)
+        assert link, text
+        return self.opens(link[1]).whole.text
+
+    def signs_in_by_mail(self) -> str:
+        """Asks for a link on the sign-in page, and opens it in a browser that knows nothing."""
+        known = len(self.list_mails("Your link"))
+        self.sends(next(form for form in self.front.forms if form.action == "/sign-in/mail"), mail=self.mail)
+        until(lambda: self.list_mails("Your link")[known:])
+        self.jar.clear()
+        self.follows("Sign in", "Your link")
+        return enter(self)
+
+
+def enter(person: WebPerson) -> str:
+    """Presses “Sign in” on the page of a private link."""
+    return person.sends(next(form for form in person.front.forms if "code" in form.fields)).whole.text
+
+
+@dataclass
+class Diary:
+    """Lets time pass, and notes every message as it reads when it comes."""
+
+    stage: Town
+    people: dict[str, Person]
+    entries: dict[str, list[tuple[datetime, str]]] = field(default_factory=dict)
+
+    def note(self) -> None:
+        self.stage.rests()
+        for role, person in self.people.items():
+            known = self.entries.setdefault(role, [])
+            known += [(self.stage.now, text) for text in person.reads()[len(known) :]]
+
+    def waits(self, at: datetime) -> None:
+        """Goes on in steps of a day, which end at the hour of `at`."""
+        while (left := at - self.stage.now) > timedelta(0):
+            self.note()
+            self.stage.later(
+                seconds=((left - HOUR) % DAY + HOUR if left > DAY else left).total_seconds() + 60
+            )
+        self.note()
+
+    def show(self) -> None:
+        for role, entries in self.entries.items():
+            print(f"\n## {role}", *(f"- {at:%a %d %b}: {text}" for at, text in entries), sep="\n")
+
+    def list_days(self, role: str, words: str) -> list[str]:
+        return [f"{at:%d %b}" for at, text in self.entries[role] if words in text]
+
+
+def found_community(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPerson, mekong: str) -> None:
+    """A colleague of the secretary types what needs words."""
+    stage, clerk = diary.stage, diary.stage.clerks[0]
+    assert "I am mailing the invitation" in clerk.says(f"invite “{mekong}” {mail.name} {mail.mail}")
+    mail.follows("Accept the invitation", "invites you to")
+    enter(mail)
+    clerk.says(f"delegate “{mekong}” {mail.mail}")
+    for person in (slack, teams, mail):
+        person.says("join training")
+    stage.makes_lead(slack, "training")
+    slack.says("follow training", channel=CHANNEL)
+    clerk.says("follow GLM", channel=CHANNEL)
+    sure(clerk, clerk.says("meeting 1 link https://call.example.org/glm"))
+
+
+def prepare_meeting(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPerson, mekong: str) -> None:
+    stage = diary.stage
+    diary.waits(MEETING - 69 * DAY)
+    teams.says("update We can host a course in Goma.")
+    stage.opens("training", "Adopt the common vocabulary?")
+    diary.note()
+    mail.jar.clear()
+    mail.follows("No", "Training: Adopt the common vocabulary?")
+    assert f"Vote No for {mekong}" in mail.signs_in_by_mail()
+    assert counted(mail.presses(f"Vote No for {mekong}"), "No")
+    assert all(counted(person.presses("Yes", "Adopt the common"), "Yes") for person in (slack, teams))
+
+    diary.waits(MEETING - 27 * DAY)
+    slack.presses("Finish the report")
+    slack.fills(state="on-track")
+    slack.presses("In the room")
+    assert "Are you coming" in mail.follows("Online", "Are you coming")
+    assert "You join online" in mail.presses("Online")
+
+    diary.waits(MEETING - 6 * DAY)
+    assert "1 report" in slack.reads()[-1]
+    assert not any("sign-in" in repr(message.content) for message in slack.direct())
+    slack.presses("Read the briefing")
+    browser = WebPerson(stage.server.url, slack.name, slack.mail)
+    browser.opens(re.findall(r"/sign-in\?code=[^\s'\"]+", repr(slack.private()[-1].content))[0])
+    assert "course in Goma" in enter(browser)
+    assert "course in Goma" in mail.follows("Read the briefing", "Briefing for")
+
+
+def hold_meeting(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPerson, mekong: str) -> None:
+    stage, clerk, secretary = diary.stage, diary.stage.clerks[0], diary.stage.secretary
+    diary.waits(MEETING - DAY)
+    teams.presses("Online", "cannot vote tomorrow")
+    diary.waits(MEETING - HOUR / 4)
+    diary.waits(MEETING + HOUR)
+    stage.opens("GLM", "Meet once a year in the field?", closes="in 3d")
+    clerk.says("decide “The next meeting is in Nairobi.”")
+    diary.note()
+    for person in (slack, teams):
+        assert counted(person.presses("Yes", "once a year"))
+    mail.follows("Yes", "once a year")
+    mail.presses(f"Vote Yes for {mekong}")
+    for day in (1, 2):
+        diary.waits(MEETING + day * DAY - HOUR / 4)
+
+    diary.waits(MEETING + 17 * DAY)
+    sure(secretary, secretary.presses("Send it round"))
+    diary.waits(MEETING + 28 * DAY)
+    sure(secretary, secretary.presses("Publish"))
+    diary.waits(MEETING + 30 * DAY)
+
+
+@pytest.mark.timeout(900)
+def test_everybody_hears_what_they_need_from_joining_to_the_minutes(stage: Town, host: MailHost) -> None:
+    slack, teams, mekong = stage.delegate("slack"), stage.delegate("teams"), next(stage.organisations)
+    mail = MailPerson(stage.server.url, "Sok Dara", "sok@web.example", host=host)
+    assert isinstance(slack, SlackPerson)
+    diary = Diary(stage, {"slack": slack, "teams": teams, "mail": mail, "secretary": stage.secretary})
+
+    try:
+        for play in (found_community, prepare_meeting, hold_meeting):
+            play(diary, slack, teams, mail, mekong)
+    finally:
+        diary.show()
+
+    for role in ("slack", "teams", "mail"):
+        assert diary.list_days(role, "Briefing for") == ["13 Apr"]
+        assert diary.list_days(role, "What the global meeting decided") == ["24 Apr"]
+        assert diary.list_days(role, "are published") == ["18 May"]
+    assert diary.list_days("mail", "begins at 14:00") == ["20 Apr", "21 Apr", "22 Apr"]
+    assert diary.list_days("slack", "begins at 14:00") == diary.list_days("teams", "begins tomorrow") == []
+    assert diary.list_days("slack", "begins tomorrow") == ["19 Apr"]  # although they have been on the web
+    assert "You voted No" in read_text(*mail.list_mails("Passed: Adopt the common vocabulary?"))
+    (briefing,) = mail.list_mails("Briefing for")
+    assert [part.get_filename() for part in briefing.iter_attachments()] == ["meeting.ics"]
+    assert all(letter["List-Unsubscribe"] for letter in mail.list_mails())
