@@ -146,7 +146,8 @@ def test_groups_can_be_joined_where_they_are_listed(site: Website) -> None:
     ana = site.member("Ana Reyes")
     groups = ana.get("/groups")
 
-    assert "2 organisations · you are in it" in groups.text
+    assert "Preparedness You are in it" in groups.text
+    assert "2 organisations" in groups.text
     assert "Join" not in site.visitor().get("/groups").text
     assert "Welcome to Partnerships" in ana.press(groups, "Join").text
     assert groups.text.count("Join") == ana.get("/groups").text.count("Join") + 1

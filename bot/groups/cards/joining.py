@@ -82,7 +82,9 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
     memberships = [m for m in tx.groups.memberships(group.id) if m.role is Role.REPRESENTATIVE]
     own = next((m for m in memberships if m.member_id == member.id), None)
     if own is None:
-        return speech.say("You take part without a vote.")
+        assert member.organisation_id is not None  # noqa: S101 - they are in the group
+        name = tx.organisations.get(member.organisation_id).name
+        return speech.say("You represent {organisation} as an observer, without a vote.", organisation=name)
     organisations, wait = tx.organisations.by_id(), tx.community.founding_period
     organisation = organisations[own.organisation_id]
     if group.kind is not GroupKind.WORKING:
