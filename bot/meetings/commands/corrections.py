@@ -151,7 +151,8 @@ def _keep(ctx: Context, note: Note, content: Content, language: str, changes: Ma
     content = replace(content, corrections={k: text for k, text in corrections.items() if text != AS_DRAFTED})
     kept = keep_version(ctx.tx, note.meeting_id, content, ctx.member.id)
     shown: list[Element] = []
-    if typed := ctx.text("text") and content.part(next(iter(changes)), language):
+    if ctx.text("text"):  # a typed correction is shown as it reads now
+        typed = content.part(next(iter(changes)), language)
         shown = [
             ctx.speech.paragraph(typed.title, style=Style.HEADING),
             *persons.name_persons(ctx.tx, typed.body),
