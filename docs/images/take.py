@@ -70,7 +70,7 @@ def ask_poll(browser: Browser, url: str) -> None:
 
 def main(url: str) -> None:
     """Looks at the demonstration as several people, votes, and steps the clock to the close."""
-    path = shutil.which("chromium")
+    path = shutil.which("chromium-headless-shell") or shutil.which("chromium")
     with (
         sync_playwright() as play,
         play.chromium.launch(executable_path=path, args=["--no-sandbox"]) as browser,

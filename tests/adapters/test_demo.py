@@ -45,6 +45,7 @@ def weight(browser: Browser, page: Page) -> int:
 def test_the_first_page_asks_who_one_wants_to_be_and_one_press_later_one_votes(demo: Website) -> None:
     browser = demo.visitor()
     page = browser.get("/")
+    assert "Plenary Working groups, updates and votes in Slack and Microsoft Teams" in page.text
     assert "Open vote:" in page.text
     assert all(persona.name in page.text for persona in CAST)
 
