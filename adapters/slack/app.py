@@ -194,21 +194,21 @@ class SlackApp:
             if payload.get("type") == "event_callback":
                 return _acknowledge()  # Slack still sends events for a while after an app was removed
             raise
-        workspace, talk = self._workspaces[ours.team], is_message(payload)
-        act: Act | None = private_message(payload, ours) if talk else None
-        if act is None:
-            act = read_thread_reply(payload, ours) if talk else read_act(payload, ours)
-        else:
-            talk = False
+        workspace = self._workspaces[ours.team]
+        act, talk = _read_payload(payload, ours)
         if act is None:
             return _acknowledge()
         self._count(act, ours)
-        kept = {} if isinstance(act, Press) else payload
+        kept = {} if payload.get("type") == "block_actions" else payload
         return self._carry_out(workspace, act, kept, talk=talk, enterprise=is_enterprise(payload))
 
     async def _carry_out(
         self, workspace: Workspace, act: Act, payload: Payload, *, talk: bool, enterprise: bool
     ) -> Answer:
+        if payload and is_deeper_than(payload, DEEPEST):
+            raise Refused(400, "too deep")
+        if payload and await workspace.channels.add_names(payload):
+            act = _read_payload(payload, workspace.connection)[0] or act
         try:
             if enterprise:
                 act = await _redirect_home(act, workspace)
@@ -216,8 +216,6 @@ class SlackApp:
                 return await self.handlers.press(workspace, act)
             if talk and isinstance(act, Mention):
                 return await self.handlers.hear(workspace, act)
-            if is_deeper_than(payload, DEEPEST):
-                raise Refused(400, "too deep")
             bolt = await self._bolt()
             return await bolt(payload, workspace, act)
         except Busy:
@@ -239,6 +237,14 @@ class SlackApp:
         person = ours.team if identity is None else (identity.tenant, identity.user)
         if wait := self._limits.take(person, ours.team):
             raise Refused(429, "too many requests", wait)
+
+
+def _read_payload(payload: Payload, ours: SlackConnection) -> tuple[Act | None, bool]:
+    """The act, and whether it is talk between people."""
+    if not is_message(payload):
+        return read_act(payload, ours), False
+    private = private_message(payload, ours)
+    return (private, False) if private else (read_thread_reply(payload, ours), True)
 
 
 async def _acknowledge() -> Answer:

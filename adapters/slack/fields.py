@@ -80,7 +80,7 @@ def _match_text(pattern: re.Pattern[str], source: object, path: tuple[str | int,
 
 
 _LINK = re.compile(r"<(?:mailto:)?([^<>|@#!][^<>|]*)(?:\|[^<>]*)?>")
-_CALLED = re.compile(r"<(#)\w+(?:\|([^<>]*))?>|<!(\w+)[^<>|]*(?:\|@?([^<>]+))?>")
+_CALLED = re.compile(r"<(#)\w+(?:\|([^<>]*))?>|<!(\w+)[^<>|]*(?:\|@?([^<>]*))?>")
 _UNNAMED = re.compile(r"<@(\w+)>")
 _TAIL = re.compile(r"&\w{0,4}$")
 
@@ -94,7 +94,9 @@ def decode_text(text: str) -> str:
 def _name_mention(found: re.Match[str]) -> str:
     """A channel's name, or the name of a group such as @here."""
     is_channel, channel, everybody, group = found.groups()
-    return f"#{channel or '…'}" if is_channel else f"@{group or everybody}"
+    if is_channel:
+        return f"#{channel or '…'}"
+    return f"@{group or ('…' if everybody == 'subteam' else everybody)}"
 
 
 def list_unnamed(text: str) -> tuple[str, ...]:

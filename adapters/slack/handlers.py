@@ -91,7 +91,9 @@ class Handlers:
 
     async def press(self, workspace: Workspace, press: Press) -> Answer:
         """Carries out a button press. It does nothing slow, because ballots are button presses."""
-        request = press.request
+        request = workspace.channels.correct(press.request)
+        if request is not press.request:
+            press = replace(press, request=request)
         asking = asyncio.ensure_future(self._dispatch(request))
         if await is_late(asking, WAITS):
             if press.response_url:
@@ -261,7 +263,10 @@ class Handlers:
 
     async def _ask(self, workspace: Workspace, request: Request) -> tuple[Request, Reply]:
         """Dispatches a request with the person's profile; returns both the request and the reply."""
-        request = replace(request, hints=await workspace.people.hints(request.identity.user))
+        hints = asyncio.create_task(workspace.people.hints(request.identity.user))
+        if not request.origin:  # we only get messages from our own direct messages
+            await workspace.channels.identify(request)
+        request = replace(workspace.channels.correct(request), hints=await hints)
         return request, await workspace.add_invite_hint(await self._dispatch(request), request)
 
     async def _update_home(self, workspace: Workspace, pressed: Request) -> None:

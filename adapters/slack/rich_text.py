@@ -117,7 +117,7 @@ def _read_words(element: object, named: Mapping[str, str]) -> str:
         case {"type": "user", "user_id": str(user)}:
             return f"<@{user}|…>"
         case {"type": "channel", "channel_id": str(channel)}:
-            return decode_text(named.get(channel, "#…"))
+            return decode_text(named.get(channel) or f"#{_text_at(element, 'name') or '…'}")
         case {"type": "usergroup", "usergroup_id": str(group)}:
             return decode_text(named.get(group, "@…"))
         case {"type": "broadcast"}:

@@ -18,13 +18,15 @@ from adapters.chat.limits import Latest
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
 from adapters.slack.api import call_slack, make_client, retry_after
+from adapters.slack.channels import DIRECT, Channels
 from adapters.slack.messenger import SlackMessenger
 from adapters.slack.modals import home_view, modal_view, opener_card
 from adapters.slack.people import People
 from adapters.slack.render import Json, render_message
 from adapters.slack.summary import Place
+from bot.domain.refusal import to_type
 from bot.phrases import Speech, Speeches
-from bot.ports import Gone, Undelivered
+from bot.ports import Undelivered
 from bot.requests import Reply, Request
 from bot.views import Card, Code, Form, Language, View
 
@@ -46,6 +48,7 @@ class Workspace:
         self.connection = connection
         self.messenger = SlackMessenger(connection, self.api, speeches)
         self.people = People(connection.team, self.api, now)
+        self.channels = Channels(self.api, now)
         self._speeches = speeches
         self._api_origin = URL(connection.api_url).origin()
         self._session: ClientSession | None = None
@@ -228,15 +231,23 @@ class Workspace:
             or isinstance(reply.view, Form)
         ):
             return reply
-        call = self.api().conversations_history(channel=request.conversation.id, limit=1)
         try:
             async with asyncio.timeout(LONGEST_LOOK):
-                await call_slack(call)
-        except Gone:
-            return Reply(self._invite_card(reply.view))
+                if await self.channels.is_joined(request.conversation.id):
+                    return reply
         except (Undelivered, TimeoutError) as unknown:
             log.info("whether we are in a channel is not known: %s", unknown)
-        return reply
+            return reply
+        if not request.conversation.id.startswith(DIRECT):
+            return Reply(self._invite_card(reply.view))
+        if request.written:  # nobody can invite us here, but both people see the answer to a slash command
+            return Reply(reply.view, public=True)
+        speech = self._speeches(reply.view.language)
+        title = speech.words("I cannot write in a conversation between two people")
+        remedy = speech.text(
+            "Ask in a channel or a group chat where I am: {command}", command=to_type("poll")
+        )
+        return Reply(Card(title, (remedy,), speech.language))
 
     def _invite_card(self, card: Card) -> Card:
         speech = self._speeches(card.language)

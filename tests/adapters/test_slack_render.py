@@ -498,6 +498,7 @@ def test_where_no_modal_can_open_a_button_asks_again() -> None:
         ("invite roof Ann <mailto:ann@x.org|ann@x.org>", "invite roof Ann ann@x.org"),
         ("show <https://x.org|x.org> now", "show https://x.org now"),
         ("see <#C1|coordination>, <!here>, <!subteam^S1|@crew>", "see #coordination, @here, @crew"),
+        ("<#C1|>, <#C1>, <!subteam^S1>, <!subteam^S1|>", "#…, #…, @…, @…"),
         (":truck: late :thumbsup::skin-tone-3:", "🚚 late 👍🏼"),
         ("at 12:100:30 in :our-logo: a:x:b", "at 12:100:30 in :our-logo: a:x:b"),
         ("say &lt;@U1&gt; &amp;lt;", "say <@U1> &lt;"),

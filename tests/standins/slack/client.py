@@ -311,11 +311,11 @@ class Client:
         return stack[-1]
 
     def _escaped(self, text: str) -> str:
-        """Like `should_escape`: entities, and people and channels as ids."""
+        """Like `should_escape`: entities, and people and channels as ids. Channels have no name."""
         text = html.escape(text, quote=False)
         people = {f"@{user.name}": f"<@{user.id}|{user.name}>" for user in self._workspace.users.values()}
         public = [channel for channel in self._workspace.channels.values() if channel.kind == "public"]
-        places = {f"#{channel.name}": f"<#{channel.id}|{channel.name}>" for channel in public}
+        places = {f"#{channel.name}": f"<#{channel.id}|>" for channel in public}
         for typed, token in sorted((people | places).items(), reverse=True):
             text = text.replace(typed, token)
         return text

@@ -114,6 +114,11 @@ class FakeSlack:
         self.world.workspaces[team].users[user_id] = user
         return user
 
+    def add_direct_message(self, team: str, channel_id: str, first: str, second: str) -> None:
+        """Adds a conversation of two people. Its id and name look like those of a chat with the bot."""
+        direct = Channel(channel_id, "directmessage", {first, second}, "im")
+        self.world.workspaces[team].channels[channel_id] = direct
+
     def add_channel(
         self,
         team: str,
