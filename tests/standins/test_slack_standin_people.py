@@ -124,7 +124,7 @@ def test_a_command_carries_what_slacks_does(slack: FakeSlack, people: Client, pr
     fields = product.payload()
 
     assert (fields["team_id"], fields["channel_id"], fields["user_id"]) == ("T1", "C1", "U1")
-    assert (fields["command"], fields["text"]) == ("/wg", "join <@U2|ben> &amp; <#C1|general>")
+    assert (fields["command"], fields["text"]) == ("/wg", "join <@U2|ben> &amp; <#C1|>")
     assert fields["api_app_id"] == slack.app.id
     assert fields["is_enterprise_install"] == "false"
     assert fields["response_url"].startswith(slack.url)
