@@ -40,6 +40,7 @@ _BEGINS = {
     1: marked("{meeting} begins tomorrow at {hour}"),
 }
 """By the number of days until then."""
+_BEGINS_LATER = marked("{meeting} begins on {day} at {hour}")
 
 
 def _count_days(tx: Transaction, at: datetime, member: Member) -> int:
@@ -99,12 +100,17 @@ def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Sp
         title = speech.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
     else:
         title = speech.words("{organisation} cannot vote unless it signs up", organisation=own.name)
-    when = marked("{meeting} begins {at}.") if tx.now < meeting.starts_at else marked("{meeting} began {at}.")
     return speech.card(
         title,
-        speech.text(when, meeting=tx.groups.plenary.title_in(speech.language), at=meeting.starts_at),
+        describe_start(tx, meeting, tx.groups.plenary.title_in(speech.language), speech),
         meetings.build_registration_buttons(meeting, speech),
     )
+
+
+def describe_start(tx: Transaction, meeting: Meeting, name: str, speech: Speech) -> Text:
+    if tx.now < meeting.starts_at:
+        return speech.text("{meeting} begins {at}.", meeting=name, at=meeting.starts_at)
+    return speech.text("{meeting} began {at}.", meeting=name, at=meeting.starts_at)
 
 
 def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech, url: str) -> Card | None:
@@ -112,10 +118,9 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
     how = find_own_answer(tx, meeting, member)
     if how is None or how is Attendance.NO:
         return None
+    days = _count_days(tx, meeting.starts_at, member)
     title = speech.words(
-        _BEGINS.get(
-            _count_days(tx, meeting.starts_at, member), marked("{meeting} begins on {day} at {hour}")
-        ),
+        _BEGINS.get(days, _BEGINS_LATER),
         meeting=tx.groups.plenary.title_in(speech.language),
         day=speech.day(_find_day(meeting.starts_at, member)),
         hour=f"{wall(meeting.starts_at, member.zone):%H:%M}",
@@ -151,20 +156,19 @@ def render_session(tx: Transaction, session: Session, reader: Member | None, spe
     coming = [item for item in list_agenda_items(tx, meeting) if item.begun_at is None][:2]
     is_known = number == 1 or any(item.begun_at for item in list_agenda_items(tx, meeting))
     titles = "; ".join(agenda.title(tx, item, speech) for item in coming) if is_known else ""
-    ways = {"online": marked("I am here")} if reader else _WAYS
+    ways = {"online": speech.words("I am here")}
+    if reader is None:
+        ways = {"in": speech.words("I am in the room"), "online": speech.words("I am online")}
     return speech.card(
         speech.words("{session} begins at {hour}", session=name, hour=hour),
         speech.text("First: {items}", items=titles) if titles else None,
         link_button(speech.words("Join the call"), meeting.link, Style.PRIMARY) if meeting.link else None,
         *(
-            speech.button(label, "attend", str(meeting.id), how, "session", str(number))
+            Button(label, "attend", (str(meeting.id), how, "session", str(number)))
             for how, label in ways.items()
         ),
         see_agenda,
     )
-
-
-_WAYS = {"in": marked("I am in the room"), "online": marked("I am online")}
 
 
 def render_outcome(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card | None:

@@ -11,6 +11,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.votes import COUNTED_STATES, VoteState
 from bot.facts.meetings import find_meeting_at, read_meeting
 from bot.facts.votes import read_vote
+from bot.meetings.cards.announcements import describe_start
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Text
@@ -40,11 +41,11 @@ def _end_sign_up(tx: Transaction, prompt: Prompt, member: Member, speech: Speech
 
 def _end_report(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card:
     title = speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id))
-    is_past = prompt.deadline <= tx.now
-    return speech.card(title, speech.text(marked("The meeting began without it.") if is_past else _MOVED_ON))
-
-
-_MOVED_ON = marked("I no longer ask you for it, because the meeting or the group has changed.")
+    if prompt.deadline <= tx.now:
+        return speech.card(title, speech.text("The meeting began without it."))
+    return speech.card(
+        title, speech.text("I no longer ask you for it, because the meeting or the group has changed.")
+    )
 
 
 def _end_missing(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card:
@@ -117,11 +118,10 @@ def _end_nomination(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) 
 
 def _end_eve(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card:
     meeting = read_meeting(tx, prompt.subject_id)
-    when = marked("{meeting} begins {at}.") if tx.now < meeting.starts_at else marked("{meeting} began {at}.")
-    fate = speech.text("This meeting is cancelled.") if meeting.dropped_at else None
-    return speech.card(
-        speech.title(meeting), fate or speech.text(when, meeting=meeting, at=meeting.starts_at)
-    )
+    title = speech.title(meeting)
+    if meeting.dropped_at:
+        return speech.card(title, speech.text("This meeting is cancelled."))
+    return speech.card(title, describe_start(tx, meeting, title, speech))
 
 
 ENDINGS: Mapping[str, Ending] = {

@@ -23,6 +23,7 @@ router = Router()
     Action.ADMINISTER,
     summary="Send the briefing now, or again after a change",
     example="brief 1",
+    title="Briefing",
     params=(MEETING, Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes")),
     writes_if=lambda ctx: "yes" in ctx.values,
 )
