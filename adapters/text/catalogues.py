@@ -67,8 +67,10 @@ def _find_files() -> dict[Language, Traversable]:
 
 def _read_vocabulary(language: Language) -> Vocabulary:
     """Returns the vocabulary of a language. Without one, the bot only understands exact commands."""
-    file = files("bot") / "locales" / f"{language}.toml"
-    return read_vocabulary(tomllib.loads(file.read_text("utf-8"))) if file.is_file() else Vocabulary()
+    folder = files("bot") / "locales"
+    both = (folder / f"{language}.toml", folder / "examples" / f"{language}.toml")
+    words, examples = (tomllib.loads(file.read_text("utf-8")) if file.is_file() else {} for file in both)
+    return read_vocabulary(words, examples)
 
 
 def _read_catalogue(file: Traversable) -> Texts:

@@ -18,7 +18,7 @@ Wish = tuple[frozenset[str], ...]
 """Words that a line must all contain, in any order. Each is a set of alternatives."""
 
 
-_BESIDE_DATES = ("acknowledging", "nothing", "moving", "earlier", "clock", "own clock", "no place")
+_NEVER_MENDED = ("because", "acknowledging", "nothing", "moving", "earlier", "clock", "own clock", "no place")
 
 
 @dataclass(frozen=True, eq=False)
@@ -36,6 +36,8 @@ class Vocabulary:
     """names of the weekdays, from Monday"""
     own: frozenset[str] = frozenset()
     """the words of the first language, if there are several"""
+    examples: frozenset[tuple[str, str]] = frozenset()
+    """intentions with sentences that have them"""
 
     def split_line(self, line: str) -> tuple[Word, ...]:
         """The words of a line. “im” and “jai” are split, as if they had their apostrophe."""
@@ -105,8 +107,8 @@ class Vocabulary:
 
     @cached_property
     def known(self) -> frozenset[str]:
-        """All its words except those that only occur next to a date."""
-        classes = (phrases for name, phrases in self.classes.items() if name not in _BESIDE_DATES)
+        """All its words except those that only count in one place, such as next to a date."""
+        classes = (phrases for name, phrases in self.classes.items() if name not in _NEVER_MENDED)
         phrases = chain(*classes, *self.values.values())
         wishes = (one for _, several in (*self.wants, *self.tells) for one in several)
         said = (word for phrase in phrases for word in phrase)
@@ -121,7 +123,9 @@ class Vocabulary:
 NO_WORDS = Vocabulary()
 
 
-def read_vocabulary(source: Mapping[str, Mapping[str, str]]) -> Vocabulary:
+def read_vocabulary(
+    source: Mapping[str, Mapping[str, str]], examples: Mapping[str, str] | None = None
+) -> Vocabulary:
     values = {name: _parse_numbers(text) for name, text in source.get("values", {}).items()}
     return Vocabulary(
         {
@@ -139,6 +143,9 @@ def read_vocabulary(source: Mapping[str, Mapping[str, str]]) -> Vocabulary:
         ),
         _list_first_names(source, "months")[1:],
         _list_first_names(source, "weekdays"),
+        examples=frozenset(
+            (name, line) for name, text in (examples or {}).items() for line in text.splitlines()
+        ),
     )
 
 
@@ -158,6 +165,7 @@ def join_vocabularies(own: Vocabulary, *others: Vocabulary) -> Vocabulary:
         own.months,
         own.weekdays,
         own.known,
+        frozenset(chain(*(one.examples for one in every))),
     )
 
 

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.commands.context import Context
+from bot.commands.line import Line
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.words import split_texts
 from bot.facts.questions import Question, find_question, load_question
 from bot.prompts.kinds import render_prompt
-from bot.reading.line import Line
-from bot.reading.sense import Meant
-from bot.requests import Args, Reply
+from bot.requests import Args, Meant, Reply
 from bot.views import Button
 from bot.votes.options import motion_reader
 

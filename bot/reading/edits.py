@@ -9,8 +9,7 @@ from bot.commands.registry import Registry
 from bot.commands.shaping import refuse_edit
 from bot.domain.refusal import Refusal
 from bot.reading.reader import read_line
-from bot.reading.sense import Meant
-from bot.requests import Args
+from bot.requests import Args, Meant
 from bot.votes.remarks import find_place
 
 

@@ -9,11 +9,14 @@ import re
 from collections.abc import Iterator
 
 from bot.commands.context import Command, Context, Takes
+from bot.commands.fitting import FREE, NUMBERED, Sense
 from bot.commands.leftovers import split_leftovers
+from bot.commands.line import LONGEST_READ, OPENING, Line
 from bot.commands.parsing import place_words
 from bot.commands.registry import Registry
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.profiles import Kind
+from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.votes.ballots import number_with_stamp
 from bot.domain.votes.remarks import is_discussed, shorten_comment
@@ -21,39 +24,33 @@ from bot.facts.questions import Question
 from bot.reading.answers import read_answer, read_text_answer, recall_question
 from bot.reading.ballots import (
     ask_to_confirm,
-    find_answered_vote,
-    guess_choice,
-    is_awaited,
+    find_named_vote,
     is_choice_in,
     read_asked_ballot,
     read_ballot,
     read_comment,
-    read_thread_answer,
-    show_named_vote,
 )
-from bot.reading.line import LONGEST_READ, OPENING, Line
-from bot.reading.sense import FREE, NUMBERED, Meant, Sense, put_deadline_last
-from bot.reading.wishes import (
-    ask_to_move,
-    guess_wish,
-    list_offers,
-    read_question,
-    read_text,
-    read_wish,
-)
-from bot.requests import Args, split_command
+from bot.reading.deadlines import put_deadline_last
+from bot.reading.guesses import SURE, Guess
+from bot.reading.wishes import ask_to_move, read_likely_wish, read_question, read_text, read_wish
+from bot.requests import Args, Meant, split_command
 from bot.votes.remarks import find_discussed_vote, find_place
+from bot.votes.replies import find_answered_vote, is_awaited, read_reply
 
+LONGEST_WISH = 9
+"""A line with more words after a command that takes a text is that text."""
 _OPENING = (*OPENING, "#", "@", "<")
 
 
 def read_command(line: Line, sense: Sense) -> Meant | None:
     """The command, if every word fits. Polite words around it and one wrong letter are ignored."""
-    for text in dict.fromkeys((line.text, _strip_courtesy(line, sense))):
+    plain = _strip_courtesy(line, sense)
+    for text in dict.fromkeys((line.text, plain)):
         word, args = split_command(text)
         for verb in _list_verbs(word, line, sense):
             command, rest = sense.registry.resolve(verb, args)
-            if command and sense.fits(command, rest):
+            is_search = command and command.reads and _has_text(command)  # “find pumps please”
+            if command and sense.fits(command, rest) and not (is_search and text != plain):
                 return command.name, rest
     return None
 
@@ -74,7 +71,11 @@ def _strip_courtesy(line: Line, sense: Sense) -> str:
     start, end = line.words[kept[0]].start, len(line.text)
     command, _ = sense.registry.resolve(*split_command(line.text[start:]))
     whole = len(line.text) <= LONGEST_READ
-    if whole and kept[-1] + 1 < len(line.words) and not (command and _has_text(command)):
+    if (
+        whole
+        and kept[-1] + 1 < len(line.words)
+        and not (command and _has_text(command) and not command.reads)
+    ):
         end = line.words[kept[-1] + 1].start
     while start and line.text[start - 1] in _OPENING:
         start -= 1
@@ -104,13 +105,8 @@ def read_refusable(line: Line, sense: Sense) -> Meant | None:
     if command is None:
         return None
     values, left = place_words(command, args, sense.registry.keywords, sense.names)
-    named = [param for param in command.params if param.takes in (Takes.GROUP, Takes.NUMBER, Takes.MEETING)]
-    if any(
-        param.takes is Takes.NUMBER and sense.is_spelt_number(values.get(param.name, "")) for param in named
-    ):
-        return meant  # there is no vote “½”
     numbered = [param for param in command.params if param.name in NUMBERED and param.name in values]
-    if command.reads or not all(sense.accepts(command, param, values[param.name]) for param in numbered):
+    if not all(sense.accepts(command, param, values[param.name]) for param in numbered):
         return None
     values, rest = split_leftovers(sense.ctx, command, values, left)
     given = [param for param in command.params if values.get(param.name)]
@@ -119,8 +115,7 @@ def read_refusable(line: Line, sense: Sense) -> Meant | None:
         param.takes in (*FREE, Takes.MOMENT) and not param.after for param in wrong
     ):
         return None
-    known = all(sense.accepts(command, param, values[param.name]) for param in named if param.name in values)
-    return meant if known else None
+    return meant
 
 
 def read_invitation(line: Line, sense: Sense) -> Meant | None:
@@ -182,6 +177,7 @@ _CODE = re.compile(r"\W*([A-HJ-NP-Z2-9]{5}[-–—][A-HJ-NP-Z2-9]{5})\W*", re.IG
 """An invitation code, pasted alone."""
 _RECEIPT = re.compile(r"\W*([A-Z0-9]{4}(?:[-–—][A-Z0-9]{4}){2})\W*", re.IGNORECASE)
 """The receipt of a vote, pasted alone."""
+_STRAW = re.compile(r"^\s*straw[ -](?=poll\b)", re.IGNORECASE)
 _SAYS_SOMETHING = re.compile(r"\w|[\U0001f000-\U0001ffff]")
 """A word or a picture, not only signs."""
 SURELY = (read_ballot, read_invitation, read_text, read_wish)
@@ -191,13 +187,13 @@ SURELY = (read_ballot, read_invitation, read_text, read_wish)
 def read_line(said: str, ctx: Context, registry: Registry) -> Meant:
     """The command and its arguments. Raises a refusal if several are equally likely."""
     sense = Sense(ctx, registry)
-    line = put_deadline_last(Line(said, ctx), sense)
+    line = put_deadline_last(Line(_STRAW.sub("", said), ctx), sense)
     question = recall_question(ctx)
     if found := _read_courtesy(line, question):
         return found
     if said.lstrip().startswith(">"):  # a quotation, as in mails
-        return show_named_vote(line, sense) or ask_what_is_meant(line, sense)
-    if found := read_thread_answer(said, ctx):
+        raise Guess(line, said).ask()
+    if ctx.request.answers and not line.is_unclear and (found := read_reply(said, ctx)):
         return found
     for command, pattern in (("link", _CODE), ("receipt", _RECEIPT)):
         if code := pattern.fullmatch(said):
@@ -218,61 +214,75 @@ def _read_courtesy(line: Line, question: Question) -> Meant | None:
 
 
 def _read_sentence(said: str, line: Line, question: Question, sense: Sense) -> Meant:
-    ctx, registry = sense.ctx, sense.registry
     ask_to_move(line, sense)
     exact = read_command(line, sense)
-    if exact and question.text and _reads_as_prose(line, exact, sense):
-        exact = None
-    if len(said) > LONGEST_READ:
-        found = exact or read_text(line, sense) or read_text_answer(said, line, question)
-        return found or read_comment(line, sense) or split_command(said)
-    is_complete = exact and (exact[1].tokens or not registry.commands[exact[0]].params)
-    if not is_complete and (
-        found := read_answer(line, question) or read_asked_ballot(line, question.vote, ctx)
+    told = None if any(map(line.is_quoted, range(len(line.words)))) and exact else read_text(line, sense)
+    if exact and _is_only_text(exact, sense) and (told or _is_sentence(said, line, exact, question)):
+        return (
+            told
+            or read_wish(line, sense)
+            or read_text_answer(said, line, question)
+            or _guess(said, line, sense)
+        )
+    if not (exact and (exact[1].tokens or not sense.registry.commands[exact[0]].params)) and (
+        answer := read_answer(line, question) or read_asked_ballot(line, question.vote, line.ctx)
     ):
-        return found
+        return answer
     if exact and not (line.is_unclear and may_be_a_question(exact, sense)):
-        told = read_text(line, sense) if not any(map(line.is_quoted, range(len(line.words)))) else None
         return told if told and told[0] == exact[0] else exact  # “poll in Training: …”
     mistaken = read_attendance(line, sense) or read_wrong_value(line, sense) or read_question(line, sense)
     if mistaken and not question.text:
         return mistaken
     # Spelling mistakes are corrected only if the words make no sense as they are.
-    lines = (line, Line(line.text, ctx, mended=True))
-    ways = [(way, one) for one in lines for way in SURELY]
-    found = next((meant for way, one in ways if (meant := way(one, sense))), None)
-    found = found or read_text_answer(said, line, question) or mistaken
-    if found := found or read_comment(Line(said, ctx), sense) or exact:
-        return found
-    if refused := read_refusable(line, sense):
+    lines = (line, Line(line.text, line.ctx, mended=True)) if len(said) <= LONGEST_READ else ()
+    found = next((meant for one in lines for way in SURELY if (meant := way(one, sense))), told)
+    found = found or read_text_answer(said, line, question) or mistaken or read_comment(said, line.ctx)
+    return found or exact or _guess(said, line, sense)
+
+
+def _is_only_text(meant: Meant, sense: Sense) -> bool:
+    """Whether the command takes all words as one text, so that any sentence with this first word fits it."""
+    command, args = sense.registry.commands[meant[0]], meant[1]
+    values, _ = place_words(command, args, sense.registry.keywords, sense.names)
+    given = [param for param in command.params if param.name in values]
+    return len(given) == 1 and given[0].takes in FREE and not given[0].after and not args.is_quoted(0)
+
+
+def _is_sentence(said: str, line: Line, meant: Meant, question: Question) -> bool:
+    """Whether a line only begins like a command: “update my address”, “Note that the course is full”."""
+    if question.text and meant[0] != "update" and said[0].isupper() and len(line.words) > 3:
+        return True
+    is_short = len(line.words) <= LONGEST_WISH and not line.is_separated(1)
+    intention = Guess(line, said).find_best(SURE) if is_short else ""
+    return intention not in ("", "news", f"/{meant[0]}", *{meant[0]} - {"contact", "report"})
+
+
+def _guess(said: str, line: Line, sense: Sense) -> Meant:
+    """Raises the question of what is meant, unless the answer can show it or say what is wrong."""
+    guess = Guess(line, said)
+    best = guess.find_best()
+    if shown := _guess_vote(line, guess) or read_likely_wish(line, sense, guess.find_command()):
+        return shown
+    is_command = len(line.words) < 3 or line.is_quoted(1) or guess.find_best(SURE) in ("", "other")
+    if refused := (read_refusable(line, sense) if is_command else None) or guess.find_unknown_name():
         return refused
-    unsure = (
-        (way, one) for way in (ask_to_confirm, guess_wish, show_named_vote, guess_choice) for one in lines
-    )
-    return next((meant for way, one in unsure if (meant := way(one, sense))), None) or ask_what_is_meant(
-        line, sense
-    )
+    if guess.may_be_news and (best == "news" or len(said) > LONGEST_READ):
+        return "preview-update", Args.from_form({"text": said})
+    if not best and len(line.words) < 3 and not any(map(line.vocabulary.is_known, line.said)):
+        return " ".join(said.casefold().split()), Args(line=said)  # the answer offers similar commands
+    raise guess.ask()
 
 
-def _reads_as_prose(line: Line, meant: Meant, sense: Sense) -> bool:
-    """Whether a sentence only begins like a command with a text: “Note that the course is full”."""
-    is_quoted = any(map(meant[1].is_quoted, range(len(meant[1].tokens))))
-    is_sentence = line.text[:1].isupper() and len(meant[1].tokens) > 2 and not is_quoted
-    return is_sentence and meant[0] != "update" and _has_text(sense.registry.commands[meant[0]])
-
-
-def ask_what_is_meant(line: Line, sense: Sense) -> Meant:
-    """Offers the commands that the line may ask for. Without any, the answer says that the first word is
-    unknown.
-    """
-    wished = list_offers(line, sense)
-    if not wished or len(line.words) < 2:
-        return split_command(line.text)
-    refusal = Refusal("I do not understand that.", remedy=phrase("Did you mean one of these?"))
-    for name, said in (*wished, ("help", ())):
-        verb = sense.ctx.speech.name("verb", name)
-        refusal.offer(phrase("{name}", name=" ".join((verb, *said))), name, *said)
-    raise refusal
+def _guess_vote(line: Line, guess: Guess) -> Meant | None:
+    """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
+    best, named = guess.find_best(), find_named_vote(line)
+    has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
+    ask_to_confirm(line, loosely=best == "ballot" or has_options)
+    is_short = line.vote and len(line.words) < MOST_WORDS and not guess.find_best(SURE)
+    if named and (best in ("ballot", "vote", "votes") or is_short):
+        return "vote", Args.from_button(number_with_stamp(named))
+    is_unknown = line.votes and best in ("ballot", "vote")
+    return ("vote", Args.from_button(line.vote.value)) if line.vote and is_unknown else None
 
 
 MOST_WORDS = 5
@@ -290,7 +300,8 @@ def read_overheard(said: str, ctx: Context, registry: Registry) -> Meant | None:
             if said.strip()
             else ("unsay", Args.from_button(str(known.id)))
         )
-    return read_thread_answer(said, ctx) or _read_short_ballot(said, ctx, registry) or _read_remark(said, ctx)
+    reply = None if Line(said, ctx).is_unclear else read_reply(said, ctx)
+    return reply or _read_short_ballot(said, ctx, registry) or _read_remark(said, ctx)
 
 
 def _read_remark(said: str, ctx: Context) -> Meant | None:

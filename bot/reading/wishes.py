@@ -7,22 +7,19 @@ from dataclasses import dataclass
 from typing import NoReturn
 
 from bot.commands.context import Command, Param, Takes
+from bot.commands.fitting import Sense
 from bot.commands.forms import ASK
+from bot.commands.line import Line, Named
 from bot.commands.parsing import place_words, write_tokens
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.when import is_by
 from bot.domain.words import cache_names
-from bot.reading.line import Line, Named
-from bot.reading.sense import Meant, Sense
-from bot.requests import Args, split_command
+from bot.requests import Args, Meant, split_command
 
-MOST_UNKNOWN = 3
-"""Most words that may be an unknown name, or be ignored if the command only shows something."""
-MOST_OFFERED = 3
+MOST_LEFT = 3
 LONGEST_VALUE = 8
 """Most words in a date, in hours or in a time zone."""
-_UNKNOWN = (Takes.GROUP, Takes.ORGANISATION, Takes.WORD)
 _PARSED = (Takes.MOMENT, Takes.ZONE, Takes.HOURS)
 
 
@@ -35,7 +32,7 @@ class _Wish:
     left: Sequence[int]
     lacks: Sequence[Param]
     explained: int
-    """how many words ask for it or are its values"""
+    """how many words ask for it"""
 
     @property
     def meant(self) -> Meant:
@@ -52,18 +49,11 @@ def read_wish(line: Line, sense: Sense) -> Meant | None:
     return None
 
 
-def guess_wish(line: Line, sense: Sense) -> Meant | None:
-    """The most likely command, if it only shows something or refuses an unknown name."""
-    one = next(iter(_list_wishes(line, sense)), None)
-    if one is None or len(one.left) > MOST_UNKNOWN:
-        return None
-    if sense.only_shows(one.command):
-        return None if one.lacks else one.meant
-    unknown = one.lacks[0] if one.left and one.lacks and not line.is_unclear else None
-    called = line.between(one.left)
-    if unknown and unknown.takes in _UNKNOWN and not called.isdecimal():
-        return one.command.name, Args.from_form({**one.values, unknown.name: called})
-    return None
+def read_likely_wish(line: Line, sense: Sense, guessed: str) -> Meant | None:
+    """The command that the examples suggest too, if it only shows something and few words are left."""
+    wish = next((one for one in _list_wishes(line, sense) if one.command.name == guessed), None)
+    is_likely = wish and sense.only_shows(wish.command) and not wish.lacks and len(wish.left) <= MOST_LEFT
+    return wish.meant if wish and is_likely else None
 
 
 def ask_to_move(line: Line, sense: Sense) -> None:
@@ -79,27 +69,12 @@ def ask_to_move(line: Line, sense: Sense) -> None:
     others = {line.plain[at] for at in range(start) if at not in taken} - known.words("small")
     when = line.between(at for at in range(start, len(line.words)) if line.plain[at])
     number = numbers[0].value if numbers else str(meeting.id) if meeting else ""
-    if number and others <= {None} and sense.is_date(when) and ctx.is_allowed(Action.ADMINISTER):
+    if number and others <= {None} and sense.is_date(when, moves=True) and ctx.is_allowed(Action.ADMINISTER):
         later = sense.find_dates(f"by {when}")  # “postpone it a week” counts from its date
         needs_by = later and is_by(later[0]) and later != sense.find_dates(when)
-        said = (number, "date", f"by {when}" if needs_by else when)
-        label = phrase("{name}", name=" ".join((ctx.speech.name("verb", "meeting"), *said)))
-        asked = Refusal("Shall I move the meeting?").offer(label, "meeting", *said)
+        when, label = f"by {when}" if needs_by else when, phrase("Move it: {when}", when=when)
+        asked = Refusal("Shall I move the meeting?").offer(label, "meeting", number, "date", when)
         raise asked.offer("See the meeting", "meeting", number)
-
-
-def list_offers(line: Line, sense: Sense) -> list[tuple[str, tuple[str, ...]]]:
-    """The most likely commands, with the values that the line gives."""
-    found: dict[str, tuple[str, ...]] = {}
-    for one in _list_wishes(line, sense):
-        found.setdefault(one.command.name, () if one.lacks else tuple(write_tokens(one.command, one.values)))
-    if not found:  # “create a poll” has no question yet
-        found = {name: () for name, _ in line.tells if _is_allowed(sense.registry.commands[name], sense)}
-    return list(found.items())[:MOST_OFFERED]
-
-
-def _is_allowed(command: Command, sense: Sense) -> bool:
-    return any(map(sense.ctx.is_allowed, command.actions))
 
 
 def _list_wishes(line: Line, sense: Sense) -> list[_Wish]:
@@ -107,17 +82,17 @@ def _list_wishes(line: Line, sense: Sense) -> list[_Wish]:
     found = []
     for name, places in line.wants:
         command = sense.registry.commands[name]
-        if not command.reads or _is_allowed(command, sense):
-            values, left, explained = _fill_params(line, command, places, sense)
+        if not command.reads or any(map(sense.ctx.is_allowed, command.actions)):
+            values, left = _fill_params(line, command, places, sense)
             lacks = [param for param in command.required if param.name not in values]
-            found.append(_Wish(command, values, left, lacks, explained))
+            found.append(_Wish(command, values, left, lacks, len(places)))
     return sorted(found, key=lambda one: (len(one.left), -one.explained))
 
 
 def _fill_params(
     line: Line, command: Command, said: frozenset[int], sense: Sense
-) -> tuple[dict[str, str], Sequence[int], int]:
-    """The values of a command, the places of words that have no meaning for it, and how many others have."""
+) -> tuple[dict[str, str], Sequence[int]]:
+    """The values of a command, and the places of words that have no meaning for it."""
     values: dict[str, str] = {}
     taken = set(said)
     for param in command.params:
@@ -135,7 +110,7 @@ def _fill_params(
     plain = [at for at, word in enumerate(line.plain) if word]
     left = _find_parsed(line, command, values, [at for at in plain if at not in taken], sense)
     left = [at for at in left if not _is_small(line, at, command, sense)]
-    return values, left, len(plain) - len(left)
+    return values, left
 
 
 def _is_small(line: Line, at: int, command: Command, sense: Sense) -> bool:
@@ -195,27 +170,16 @@ def _refuse_several(line: Line, command: Command, param: Param, found: Sequence[
     speech, named = line.ctx.speech, {one.value for one in found}
     for group in line.ctx.tx.groups.all():
         if group.slug in named:
-            label = f"{speech.name('verb', command.name)} {group.name_in(speech.language)}"
+            label = f"{speech.name('verb', command.name).capitalize()} {group.name_in(speech.language)}"
             refusal.offer(
                 phrase("{name}", name=label), command.name, *write_tokens(command, {param.name: group.slug})
             )
     raise refusal
 
 
-_BEFORE = " :,;.…–—-\u00a0"
-"""Characters between the introduction and the text."""
-
-
 def read_text(line: Line, sense: Sense) -> Meant | None:
     """A command with a text for others, which follows a colon, a dash, a quotation mark or “that”."""
-    that = line.vocabulary.words("that")
-    starts = (
-        at
-        for at in range(1, len(line.words))
-        if line.is_separated(at) or line.is_quoted(at) or line.said[at - 1] in that
-    )
-    at = next(starts, 0)
-    told, known = line.text[line.words[at - 1].end :].lstrip(_BEFORE) if at else "", line.vocabulary
+    (at, told), known = line.split_text(), line.vocabulary
     opening = Line(line.text[: line.words[at].start], line.ctx)
     group = opening.groups[0] if opening.groups else None
     for name in dict.fromkeys(name for name, _ in opening.tells) if told else ():

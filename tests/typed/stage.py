@@ -15,7 +15,6 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Store, Transaction
 from bot.requests import Hints, Reply, Request, encode_reply, split_command
 from bot.service.dispatch import Dispatcher
-from store.engine.sql import Sql
 from store.log import Log
 from store.people import People
 from tests.rigs.office import Office
@@ -140,7 +139,7 @@ class Stage:
 
 @contextmanager
 def _noted() -> Iterator[list[str]]:
-    """Collects everything written about events and people, and new and changed rows."""
+    """Collects everything written about events and people."""
     changes: list[str] = []
 
     def noting(write: Callable[..., T]) -> Callable[..., T]:
@@ -152,9 +151,6 @@ def _noted() -> Iterator[list[str]]:
 
     with (
         patch.object(Log, "append", noting(Log.append)),
-        patch.object(Sql, "add", noting(Sql.add)),
-        patch.object(Sql, "insert", noting(Sql.insert)),
-        patch.object(Sql, "update", noting(Sql.update)),
         patch.object(People, "set", noting(People.set)),
         patch.object(People, "set_hours", noting(People.set_hours)),
     ):

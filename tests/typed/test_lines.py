@@ -4,17 +4,18 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pytest
 
 from bot.requests import Args, Reply, encode_reply
-from bot.views import Actions, Card
+from bot.views import Card
 from tests.rigs.office import REGISTRY
 from tests.typed.stage import Stage
 
 LINES = sorted(Path(__file__).parent.glob("lines*.txt"))
+RELEASED = sorted(Path(__file__).parent.glob("5c10c10/lines*.txt"))
 UNDERSTOOD = 0.95
 """The share of lines that must be understood. For others the bot asks or refuses."""
 
@@ -62,23 +63,19 @@ class Judge:
     def verdict(self, line: Line) -> str:
         """“understood”, “asked” if nothing has changed, or “misread”."""
         answer = self._stage.types(line.who, line.typed)
-        if line.is_offered:
-            understood = not answer.changed and self._told(line) in self._press_buttons(
-                line.who, answer.reply
-            )
-        elif line.command:
-            understood = _told(answer.text) == self._told(line)
+        if line.command:
+            meant = self._told(line)
+            is_done = _told(answer.text) == meant
+            pressed = self._press_buttons(line.who, answer.reply, None if line.is_offered else 1)
+            understood = is_done or (not answer.changed and meant in pressed)
         else:
             text = answer.text.casefold()
             understood = not answer.changed and all(name.casefold() in text for name in line.names)
         return "understood" if understood else "misread" if answer.changed else "asked"
 
-    def _press_buttons(self, who: str, reply: Reply) -> Iterator[str]:
-        """The answers to the buttons of an answer."""
-        body = reply.view.body if isinstance(reply.view, Card) else ()
-        for button in (
-            button for element in body if isinstance(element, Actions) for button in element.buttons
-        ):
+    def _press_buttons(self, who: str, reply: Reply, most: int | None) -> Iterator[str]:
+        """The answers to the first buttons of an answer."""
+        for button in reply.view.buttons[:most] if isinstance(reply.view, Card) else ():
             pressed = self._stage.office.asks(who, button.command, Args.from_button(*button.args))
             yield _told(encode_reply(pressed))
 
@@ -91,7 +88,7 @@ class Judge:
 
 def _told(text: str) -> str:
     """An answer without repeated input and without the receipt of a ballot."""
-    return re.sub(r"“[^”]*”|\b\w{4}-\w{4}-\w{4}\b", "“”", text)
+    return re.sub(r"“[^”]*”|\?q=[^\"]*|\b\w{4}-\w{4}-\w{4}\b", "“”", text)
 
 
 @pytest.mark.parametrize("file", LINES, ids=lambda file: file.stem)
@@ -104,6 +101,14 @@ def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path
     assert len(asked) <= (1 - UNDERSTOOD) * len(found), "\n".join(
         f"{one.typed} (= {one.command})" for one in asked
     )
+
+
+@pytest.mark.parametrize("file", RELEASED, ids=lambda file: file.stem)
+def test_a_line_of_5c10c10_does_what_it_did_or_has_that_as_its_first_button(stage: Stage, file: Path) -> None:
+    """The words of answers to doubtful lines may change."""
+    judge = Judge(stage)
+
+    assert [line for line in lines(file) if judge.verdict(replace(line, names=())) != "understood"] == []
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from bot.domain.vocabulary import Vocabulary
 from bot.domain.words import Mention, cache_names, split_texts
 
 _SIGNS = re.compile(r"<(?![@#!])|=(?!>)|/|(?<!<)>")
+_CLAUSE = re.compile(r"[,;:.!(]|\s[-–—]\s")
 _STEM = 5
 _AROUND = ("small", "it", "us", "choosing", "courtesy")
 
@@ -93,6 +94,53 @@ class BallotReader:
             self._write_choice(named, self._leftover_words(left, self._plain if plain else self._ignored)),
             named,
         )
+
+    def guess(self, line: str) -> str:
+        """The choice in the first clause that has one: “no, it is too dear”, “the second option”."""
+        clauses = [line] if self._says is not BallotForm.ONE else _CLAUSE.split(line)
+        choices = (self._guess_clause(split_texts(clause)) for clause in clauses)
+        return next(filter(None, choices), "")
+
+    def _guess_clause(self, words: Sequence[str]) -> str:
+        known = self._vocabulary
+        reasons = (at for at, word in enumerate(words) if word in known.words("because"))
+        spelt = (self._names.correct_word(word) if len(word) > 7 else word for word in words)
+        said = known.write_digits(spelt)[: next(reasons, len(words))]
+        every = self._find_mentions(said, said)
+        mentions = [m for m in every if m.end - m.start > 1 or said[m.start] not in self._weak]
+        named = tuple(dict.fromkeys(key for m in mentions if len(m.keys) == 1 for key in m.keys))
+        is_all = not known.words("everything").isdisjoint(said[:1]) or said[1:] == [str(len(self._keys))]
+        if self._says is BallotForm.ANY and is_all:
+            return "=".join(key for key in sorted(self._keys) if key not in named)
+        inside = {at for m in mentions for at in range(m.start, m.end)}
+        rest = [word for at, word in enumerate(said) if at not in inside]
+        if not (self._doubts - known.words("but")).isdisjoint(rest):
+            return ""
+        if len(named) == 2 and self._says is BallotForm.ONE and said[mentions[-1].start - 1] == "to":
+            return named[1]  # “from no to yes”
+        if not named and self._says is BallotForm.ONE:
+            return self._guess_place(said)
+        after = [said[m.end] for m in mentions if m.end < len(said) and said[m.end - 1] in ("no", "non")]
+        if not known.words("before a vote", "courtesy").issuperset(after):  # “no objection”
+            return ""
+        return self._write_choice(named, []) if named else ""
+
+    def _guess_place(self, said: Sequence[str]) -> str:
+        """An option by its place or letter: “the 3rd one”, “option b”."""
+        others = self._vocabulary.words("small", "courtesy", "choosing") - {*self._keys}
+        words = [word for word in said if word not in others or word == "option"]
+        if "option" not in words and "opcion" not in words and len(words) > 2:
+            return ""
+        places = (
+            self._places.get((word,), int(word) if word.isdecimal() else 0)
+            for word in words
+            if word not in self._vocabulary.words("order")
+        )
+        keys = [
+            *(self._keys[at - 1] for at in places if 0 < at <= len(self._keys)),
+            *(w for w in words[1:] if w in self._keys),
+        ]
+        return keys[0] if keys else ""
 
     def _begins_noun(self, mentions: Iterable[Mention], said: Sequence[str]) -> bool:
         """Whether a yes or a no belongs to the next word: “no vote on 12”."""

@@ -1,9 +1,8 @@
-"""Checks whether words fit a parameter now, and where a line says when a vote ends."""
+"""Checks whether typed words fit the parameters of a command."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import cached_property
@@ -13,20 +12,18 @@ from bot.commands.leftovers import split_leftovers
 from bot.commands.parsing import Longest, place_words
 from bot.commands.registry import Registry
 from bot.commands.values import measure_names
-from bot.domain.dates import find_dates, read_hours, shorten_units
+from bot.domain.dates import find_dates, read_hours
 from bot.domain.groups.groups import find_group
 from bot.domain.spelling import fold_text
 from bot.domain.when import is_exact
 from bot.domain.words import split_texts
 from bot.domain.zones import zones_called
-from bot.reading.line import LONGEST_READ, Line
 from bot.requests import Args, split_command
-
-Meant = tuple[str, Args]
-"""The name of a command, and its arguments."""
 
 _ONLY_SHOW = frozenset({"vote", "meeting", "my data", "note", "left"})
 """Commands that change nothing if they get only a number or a person."""
+
+_CLOCK = re.compile(r"\d[:h]\d\d|\dh\b|\d ?[ap]m\b")
 
 FREE = (Takes.TEXT, Takes.LINES, Takes.LINE)
 """Kinds of parameters that can have any words."""
@@ -113,11 +110,6 @@ class Sense:
         said, known = split_texts(words), self.ctx.speech.vocabulary
         return not known.words("beginning").isdisjoint(said) and known.words("ending").isdisjoint(said)
 
-    def is_spelt_number(self, words: str) -> bool:
-        """Whether it is a number without digits: “½”, “one”. The numbers of votes have digits."""
-        spelt = (fold_text(words),) in self.ctx.speech.vocabulary.values.get("numbers", {})
-        return spelt or (words.isnumeric() and not words.isdecimal())
-
     def _is_group(self, words: str) -> bool:
         """Whether it is a full name, or one word at the beginning of a name."""
         if self.names[Takes.GROUP].measure(words.split()):
@@ -142,75 +134,3 @@ class Sense:
         ctx, speech = self.ctx, self.ctx.speech
         planned = ctx.now + timedelta(days=365) if moves else None
         return find_dates(words, ctx.now, ctx.member.zone, speech.vocabulary, speech.zones_of, planned)
-
-
-_CLOCK = re.compile(r"\d[:h]\d\d|\dh\b|\d ?[ap]m\b")
-_ASKED = re.compile(r"[?”»\"]")
-"""What ends a question or an option."""
-_ASKING = ("motion", "poll")
-
-
-def put_deadline_last(line: Line, sense: Sense) -> Line:
-    """The line with the end of a vote as in a command, if it says one: “start a vote until Friday: …”."""
-    said = line.said if len(line.text) <= LONGEST_READ else ()
-    if line.vocabulary.words("deadline", "lasting").isdisjoint(said) or not _starts_vote(line, sense):
-        return line
-    for settings in _list_settings(line):
-        for at in settings[1:]:
-            ends, when = _find_deadline_word(line, at), range(at, settings.stop)
-            if _is_deadline(line, ends, when, sense):
-                first = _find_sentence(line, settings.start, ends, sense)
-                before, rest = line.text[: line.words[first].start], line.text[line.words[when[-1]].end :]
-                text = f"{before.rstrip(' ,(')}{rest}".rstrip(" .!)")
-                return Line(f"{text} closes {line.between(when)}", line.ctx)
-    return line
-
-
-def _starts_vote(line: Line, sense: Sense) -> bool:
-    """Whether it asks for a vote or a poll. An endorsement has an “until” of its own."""
-    command, args = sense.registry.resolve(*split_command(line.text))
-    if command and command.name in (*_ASKING, "update"):
-        values, _ = place_words(command, args, sense.registry.keywords, sense.names)
-        return command.name in _ASKING and "on" not in values
-    said = (places for name, places in line.tells if name in _ASKING)
-    opening = next((at for at in range(1, len(line.words)) if line.is_separated(at)), len(line.words))
-    return any(min(places) < opening for places in said)  # “tell Training: the poll is open” does not
-
-
-def _list_settings(line: Line) -> Iterator[range]:
-    """Where a line can say when a vote ends: before the colon, and after the question and its options."""
-    marks = [found.start() for found in _ASKED.finditer(line.text)] or [len(line.text)]
-    first, last = (sum(word.start < mark for word in line.words) for mark in (marks[0], marks[-1]))
-    parted = (at for at in range(1, first) if line.is_separated(at) and not line.said[at].isdecimal())
-    yield range(next(parted, 0))
-    yield range(last, len(line.words))
-
-
-def _find_sentence(line: Line, start: int, at: int, sense: Sense) -> int:
-    """Where the words before a deadline begin: “It ends on Friday”, but not “as choice closes on Friday”."""
-    words, own = line.said[start:at], line.vocabulary.words("small", "it", "vote", "deadline")
-    has_rules = any(sense.registry.keywords.get(word) == "as" for word in words)
-    return start if own.issuperset(words) and not has_rules else at
-
-
-def _find_deadline_word(line: Line, at: int) -> int:
-    """The place of “deadline” in “the deadline is Friday”, or of the word before the date."""
-    known, at = line.vocabulary, at - 1
-    ends = known.words("deadline", "lasting")
-    while at > 1 and line.said[at] not in ends and line.said[at] in known.words("small", "it"):
-        at -= 1
-    return at
-
-
-def _is_deadline(line: Line, at: int, places: range, sense: Sense) -> bool:
-    """Whether words say when a vote ends: “until Friday”, “for 3 days”. After a comma they are an option."""
-    known, when, before = line.vocabulary, line.between(places), line.text[: line.words[at].start].rstrip()
-    if line.text[: line.words[places.start].start].endswith(("-", "−")):
-        return False  # “in -3 days”
-    if line.said[at] in known.words("lasting") and "?" not in before:
-        return is_exact(shorten_units(when, known))
-    if "?" in before and (before.endswith(",") or line.said[at - 1] in known.words("or", "and")):
-        return False
-    ends = known.words("deadline")
-    single = line.said[at] in ends and ends.isdisjoint(line.said[places.start : places.stop])
-    return single and sense.is_date(when)

@@ -11,6 +11,7 @@ from itertools import islice, pairwise
 from bot.commands.context import Context
 from bot.commands.values import name_meetings
 from bot.domain.community import GroupKind
+from bot.domain.dates import find_dates
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Member
 from bot.domain.vocabulary import Wish
@@ -91,6 +92,20 @@ class Words:
     def is_quoted(self, at: int) -> bool:
         return bool(_QUOTED.search(self.text[: self.words[at].start]))
 
+    def split_text(self) -> tuple[int, str]:
+        """A text for others and the place of its first word: after a colon, a dash, a mark or “that”."""
+        that = self.vocabulary.words("that")
+        places = range(1, len(self.words))
+        at = next(
+            (at for at in places if self.is_separated(at) or self.is_quoted(at) or self.said[at - 1] in that),
+            0,
+        )
+        return at, self.text[self.words[at - 1].end :].lstrip(" :,;.…–—-\u00a0") if at else ""
+
+    def find_dates(self, words: str) -> tuple[str, ...]:
+        ctx = self.ctx
+        return find_dates(words, ctx.now, ctx.member.zone, self.vocabulary, ctx.speech.zones_of)
+
     def between(self, places: Iterable[int]) -> str:
         """The text from the first to the last of some words."""
         at = sorted(places)
@@ -169,10 +184,15 @@ class Line(Words):
 
     @cached_property
     def numbers(self) -> Sequence[Named]:
-        """Numbers written with digits, except in “3 days” and “3pm”."""
+        """Numbers, except in “3 days” and “3pm”. They are only spelt after a word such as “vote”."""
+        digits, votes = self.vocabulary.write_digits(self.said), self.vocabulary.words("vote")
+        spelt = [
+            digits[at] if at and self.said[at - 1] in votes and word not in ("un", "une", "una") else word
+            for at, word in enumerate(self.plain)
+        ]
         return [
             Named(word, range(at, at + 1))
-            for at, word in enumerate(self.plain)
+            for at, word in enumerate(spelt)
             if word and word.isdecimal() and not any(map(self._is_time, self.said[at + 1 : at + 2]))
             if at == 0 or self.vocabulary.find_number("months", self.said[at - 1]) is None
         ]

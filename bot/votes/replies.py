@@ -1,0 +1,85 @@
+"""Reads a choice in words that reply to a vote or a poll."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from bot.commands.context import Context
+from bot.domain.profiles import BallotForm, Kind
+from bot.domain.spelling import fold_text
+from bot.domain.votes.ballots import number_with_stamp
+from bot.domain.votes.votes import Vote
+from bot.facts.votes import find_open_vote, find_silent_unit
+from bot.requests import Args, Meant
+from bot.votes.options import ballot_reader
+
+_THUMBS = {"+1": "👍", "-1": "👎", ":+1:": "👍", ":-1:": "👎"}
+_MARKED = re.compile(r"\W*(\w{1,2})[.):]\s+(\S.*)", re.DOTALL)
+"""“B. Nairobi”, “2) Nairobi”"""
+_GOES_ON = re.compile(r"[,;:.!?–—]\s*\w")
+"""A sentence after the first words."""
+
+
+def _find_answered(ctx: Context) -> tuple[str, str]:
+    """The kind and the number of what is shown in the message that the typed words answer."""
+    request = ctx.request
+    shown = ctx.tx.slots.find_key(request.conversation, request.answers) if request.answers else ""
+    kind, _, number = shown.partition(":")
+    return kind, number
+
+
+def find_answered_vote(ctx: Context) -> Vote | None:
+    """The open vote whose notice the typed words answer."""
+    kind, number = _find_answered(ctx)
+    return find_open_vote(ctx.tx, int(number)) if kind == "vote" else None
+
+
+def is_awaited(vote: Vote | None, ctx: Context) -> bool:
+    """Whether somebody has not voted yet. Later, “yes” may answer another question."""
+    acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id) if vote else None
+    return bool(vote and acting and find_silent_unit(ctx.tx, vote, acting[0].id))
+
+
+def read_reply(said: str, ctx: Context) -> Meant | None:
+    """The answer to the vote or poll that the words reply to, if they are one choice and nothing else."""
+    (kind, number), words = _find_answered(ctx), _THUMBS.get(said.strip(), said.strip())
+    if kind == "poll":
+        return _read_poll_answer(words, int(number), ctx)
+    vote = find_answered_vote(ctx)
+    choice = read_lone_choice(words, vote, ctx) if vote and is_awaited(vote, ctx) else ""
+    return ("vote", Args.from_button(number_with_stamp(vote), choice)) if vote and choice else None
+
+
+def read_lone_choice(words: str, vote: Vote, ctx: Context) -> str:
+    reader, is_motion = ballot_reader(ctx, vote.rule), vote.rule.kind is Kind.MOTION
+    is_private = ctx.request.conversation.personal
+    if marked := _MARKED.fullmatch(words):
+        letter, choice = (reader.read(part, mended=False).choice for part in marked.groups())
+        return choice if letter in (choice, "") else ""
+    if _GOES_ON.search(words) and not is_private:
+        return ""  # “Yes, that is what Ana told me too” is said to the others
+    read = reader.read(words, mended=False, plain=is_private and is_motion)
+    if read.choice or read.unsure or is_motion or vote.rule.kind.ballot_form is not BallotForm.ONE:
+        return read.choice
+    return _pick(words, [option.key for option in vote.rule.options])
+
+
+def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Meant | None:
+    poll = ctx.tx.quick_polls.get(poll_id)
+    if poll is None or not poll.is_open(ctx.now):
+        return None
+    if marked := _MARKED.fullmatch(words):
+        words = marked[2]
+    numbers = [str(number) for number in range(1, len(poll.options) + 1)]
+    by_name = {fold_text(option): number for option, number in zip(poll.options, numbers, strict=True)}
+    number = by_name.get(fold_text(words)) or _pick(words, numbers)
+    for key in ("yes", "no"):  # 👍 is a yes
+        if not number and fold_text(words) in (spoken := ctx.list_spellings("choice", key)):
+            number = next((found for name, found in by_name.items() if name in spoken), "")
+    return ("answer", Args.from_button(str(poll.id), number)) if number else None
+
+
+def _pick(words: str, keys: Sequence[str]) -> str:
+    """The option with this number in the list."""
+    return keys[int(words) - 1] if words.isdecimal() and 0 < int(words) <= len(keys) else ""

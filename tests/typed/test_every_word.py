@@ -1,0 +1,90 @@
+"""Every typed word has a place, or nothing changes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import UTC, datetime
+
+import pytest
+
+from bot.commands.params import write_example
+from bot.requests import split_command
+from bot.views import Form
+from tests.commands.test_examples import WORDS
+from tests.rigs.office import REGISTRY
+from tests.rigs.timely import Timely
+from tests.typed.stage import Stage
+
+ODD = "xyzzy"
+
+
+@pytest.fixture(scope="module")
+def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
+    made = Stage(tmp_path_factory.mktemp("words"))
+    yield made
+    made.office.close()
+
+
+def add_word(line: str) -> Iterator[str]:
+    """The line with one more word, at each place after the command."""
+    word, args = split_command(line)
+    for start in (*args.starts, len(args.source)):
+        yield f"{word} {args.source[:start]} {ODD} {args.source[start:]}"
+
+
+@pytest.mark.parametrize("name", [name for name, command in REGISTRY.commands.items() if not command.reads])
+def test_a_word_that_is_added_to_an_example_is_stored_or_stops_the_command(stage: Stage, name: str) -> None:
+    example = stage.office.do(lambda tx: write_example(WORDS("en"), REGISTRY.commands[name], tx.community))
+    lines = add_word(example.replace(" 12", " 1"))
+
+    answers = {(who, line): stage.types(who, line) for line in lines for who in ("lead", "secretary")}
+
+    assert [
+        typed
+        for typed, answer in answers.items()
+        if answer.changed and ODD not in answer.written + answer.text
+    ] == []
+
+
+@pytest.mark.parametrize(
+    ("line", "rest"),
+    [
+        ("delegate “Blue Ridge Relief” ana@example.org deputy", "deputy"),
+        ("delegate “Blue Ridge Relief” ana@example.org from 1 March", "from 1 March"),
+        ("delegate “Blue Ridge Relief” ana@example.org alternate from March", "from March"),
+        ("delegate “Blue Ridge Relief” ana@example.org in training until May", "until May"),
+        ("timezone Paris, Texas", "Texas"),
+    ],
+)
+def test_the_form_has_what_was_understood_and_names_the_rest(stage: Stage, line: str, rest: str) -> None:
+    answer = stage.types("secretary", line)
+
+    assert isinstance(answer.reply.view, Form)
+    assert f"“{rest}”" in answer.text.replace('","', "")
+    assert not answer.changed
+
+
+@pytest.mark.parametrize(
+    "text",
+    ['“Send the "final" list to all”', '"Send the "final" list to all"', "“Send the “final” list to all”"],
+)
+def test_a_quoted_text_may_contain_quotation_marks(stage: Stage, text: str) -> None:
+    answer = stage.types("secretary", f"action {text} ana@example.org in 9d")
+
+    assert answer.changed
+    assert text[1:-1] in answer.text.replace("\\", "")
+
+
+def test_an_absence_may_begin_later(timely: Timely) -> None:
+    ana = timely.member("Ana")
+
+    def find_end() -> datetime | None:
+        return timely.do(lambda tx: tx.people.member(ana.id).find_absence_end(tx.now))
+
+    assert "2027-02-01 00:00" in timely.reads("Ana", "away from 1 February until 10 February")
+    timely.reads("Ana", "away from 3 September until 10 September")
+    assert find_end() is None
+    timely.later(days=2)
+    assert find_end() == datetime(2026, 9, 10, 17, tzinfo=UTC)
+    timely.later(days=153)
+    assert find_end() is None

@@ -1,0 +1,83 @@
+"""A sentence that is no command changes nothing, and gets buttons in plain words."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+
+from bot.home.cards.guesses import OFFERS
+from bot.views import Card
+from tests.commands.test_examples import REGISTRY, WORDS
+from tests.typed.stage import Stage
+
+SECRETARIAT = "Write to the secretariat"
+
+
+@pytest.fixture(scope="module")
+def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
+    made = Stage(tmp_path_factory.mktemp("guesses"))
+    yield made
+    made.office.close()
+
+
+def ask(stage: Stage, line: str) -> Card:
+    answer = stage.types("delegate", line)
+    assert not answer.changed
+    assert isinstance(answer.reply.view, Card)
+    return answer.reply.view
+
+
+def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirms() -> None:
+    assert {intention for intention, _ in WORDS("en").vocabulary.examples} == OFFERS.keys()
+    for offer in (offer for offers in OFFERS.values() for offer in offers):
+        assert offer.command in REGISTRY.commands
+        assert "yes" not in offer.args.split()
+        assert offer.command != "vote" or offer.args == "{number}"
+
+
+@pytest.mark.parametrize(
+    ("line", "labels"),
+    [
+        ("who else is in the training wg", ["Who is in Training", "Show Training"]),
+        ("I'd rather not be in training any longer", ["Leave Training"]),
+        ("heading to the field until 15 March", ["Away until 15 March"]),
+        ("absente du 3 au 10 septembre", ["Away from 3 September until 10 September"]),
+        ("update my email address", ["My mail address"]),
+        ("no objection", ["Help"]),
+        ("is there money for my flight?", []),
+    ],
+)
+def test_guesses_name_the_group_and_the_date(stage: Stage, line: str, labels: list[str]) -> None:
+    card = ask(stage, line)
+
+    assert card.title == "What would you like to do?"
+    assert [button.label for button in card.buttons][: len(labels)] == labels
+    assert (card.buttons[-1].label, card.buttons[-1].args) == (SECRETARIAT, (line,))
+
+
+@pytest.mark.parametrize(
+    "line", ["no entiendo", "no objection to 1", "no pings for 3 days", "we have no trucks"]
+)
+def test_a_sentence_with_a_no_is_no_ballot(stage: Stage, line: str) -> None:
+    assert ask(stage, line).title != "Is this your vote?"
+
+
+def test_a_statement_is_shown_as_an_update(stage: Stage) -> None:
+    assert ask(stage, "We ran three courses in Goma last month.").title == "Post this to Training?"
+
+
+@pytest.mark.parametrize(
+    ("who", "line", "first"),
+    [
+        ("delegate", "vote no 1", "Yes"),
+        ("secretary", "show me the desk", ""),
+        ("lead", "straw poll Tea or coffee?", ""),
+    ],
+)
+def test_these_short_forms_are_understood(stage: Stage, who: str, line: str, first: str) -> None:
+    card = stage.types(who, line).reply.view
+
+    assert isinstance(card, Card)
+    assert card.title != "What would you like to do?"
+    assert card.buttons[0].label.startswith(first)
