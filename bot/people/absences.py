@@ -16,7 +16,8 @@ def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> N
     """Makes somebody absent from now on, or present without `until`."""
     tx.people.set(member_id, away_until=until)
     tx.standing.set_absence(member_id, until or tx.now)
-    tell(tx, f"away:{member_id}:{tx.now.isoformat()}", AWAY, member_id, list_mandate_partners(tx, member_id))
+    partners = (partner.id for partner in list_mandate_partners(tx, member_id))
+    tell(tx, f"away:{member_id}:{tx.now.isoformat()}", AWAY, member_id, partners)
     replan_prompts(tx)
     payload = {"until": until.isoformat()} if until else {}
     tx.log.append("away" if until else "back", f"member:{member_id}", payload, member_id)
