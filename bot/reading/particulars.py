@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from itertools import groupby
 
 from bot.commands.line import Line, Named
+from bot.commands.shaping import shape_words
 from bot.domain.dates import read_hours
 from bot.domain.refusal import Refusal
 from bot.domain.texts import LONGEST_ARGUMENT
@@ -46,11 +47,12 @@ class Particulars:
 
     def _take_text(self) -> None:
         line, ctx = self._line, self._ctx
-        if len(self.said) <= LONGEST_ARGUMENT:
-            self.values["text"] = (self.said, "")
+        text = shape_words(ctx, self.said)
+        if len(text) <= LONGEST_ARGUMENT:
+            self.values["text"] = (text, "")
             at, told = line.split_text()
             if len(told.split()) > 2 and any(group.places.stop <= at for group in line.groups):
-                self._take("told", range(at, len(line.words)), told)
+                self._take("told", range(at, len(line.words)), shape_words(ctx, told))
         if meeting := ctx.tx.meetings.next():
             self.values["meeting"] = (str(meeting.id), "")
         latest = ctx.tx.updates.list_latest(None, LATEST_UPDATES)

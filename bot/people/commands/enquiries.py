@@ -40,7 +40,7 @@ def contact(ctx: Context) -> Reply:
     if text not in waiting:
         if len(waiting) >= MOST_A_DAY:
             raise Refusal(
-                "You have written {count} times today.", count=len(waiting), remedy="Please wait for a reply."
+                "You have written {count} times today.", count=len(waiting), remedy="Wait for a reply first."
             )
         enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
         tell(ctx.tx, f"enquiry:{enquiry.id}", ENQUIRY, enquiry.id, secretaries)
@@ -72,9 +72,7 @@ def reply(ctx: Context) -> Reply:
     writer = ctx.tx.people.member(enquiry.member_id)
     if ASK in ctx.request.args.fields:
         if len(text) > LONGEST_ARGUMENT:
-            raise Refusal("Please send such a long reply with the form.").offer(
-                "Reply", "reply", str(enquiry.id)
-            )
+            raise Refusal("Send such a long reply with the form.").offer("Reply", "reply", str(enquiry.id))
         send = ctx.button("Send", "reply", str(enquiry.id), text, style=Style.PRIMARY)
         title = ctx.speech.words("Send this to {person}?", person=writer.name)
         return ctx.show(title, ctx.speech.paragraph(text), send)
