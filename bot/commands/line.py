@@ -92,6 +92,10 @@ class Words:
     def is_quoted(self, at: int) -> bool:
         return bool(_QUOTED.search(self.text[: self.words[at].start]))
 
+    @property
+    def has_quotes(self) -> bool:
+        return any(map(self.is_quoted, range(len(self.words))))
+
     def split_text(self) -> tuple[int, str]:
         """A text for others and the place of its first word: after a colon, a dash, a mark or “that”."""
         that = self.vocabulary.words("that")

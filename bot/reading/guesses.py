@@ -86,8 +86,10 @@ class Guess:
     def may_be_news(self) -> bool:
         line, (best, top) = self._line, self._ranked[0]
         is_vague = top < VAGUE or dict(self._ranked).get("news", 0) >= top * CLOSE
-        is_statement = is_vague and len(line.words) >= STATEMENT and not line.is_unclear
-        is_news = (is_statement or (best == "news" and top >= LEAST)) and not line.text.endswith("?")
+        is_personal = not line.vocabulary.words("personal").isdisjoint(line.said)
+        is_statement = is_vague and len(line.words) >= STATEMENT and not (is_personal or line.is_unclear)
+        least = SURE if is_personal else VAGUE if line.is_unclear else LEAST
+        is_news = (is_statement or (best == "news" and top >= least)) and not line.text.endswith("?")
         return is_news and bool(list_own_groups(self._ctx))
 
     def ask(self) -> Refusal:
@@ -97,18 +99,15 @@ class Guess:
             buttons.setdefault(self._write_press(offer), self._write_label(offer))
         for press, label in [*buttons.items()][:MOST_GUESSES]:
             question.offer(phrase("{name}", name=label), *press)
-        return offer_secretariat(
-            question, "" if self.find_best() == "contact" and not self.has_more else self._particulars.said
-        )
-
-    @property
-    def has_more(self) -> bool:
-        """Whether the line says more than that somebody wants a person."""
-        return self._ranked[0][1] < SURE or len(self._line.words) > 2 * STATEMENT
+        return offer_secretariat(question, self._particulars.said)
 
     def _list_offers(self) -> Iterator[Offer]:
         best, top = self._ranked[0]
-        close = [name for name, score in self._ranked if score >= max(LEAST, top * CLOSE)]
+        close = [
+            name
+            for name, score in self._ranked
+            if score >= max(LEAST if name == best else VAGUE, top * CLOSE)
+        ]
         if best in ("other", "contact"):
             close = []
         # Only the best guess may change something at a press.
@@ -132,7 +131,7 @@ class Guess:
             label = command.title or command.summary
             is_harmless = command.reads or command.required
             return Offer(label, command.name) if is_harmless else Offer(label, "help", command.name)
-        if intention == "news" and not list_own_groups(self._ctx):
+        if intention == "news" and not self.may_be_news:
             return None
         values = self._particulars.values
         needs = (

@@ -111,11 +111,9 @@ def read_refusable(line: Line, sense: Sense) -> Meant | None:
     values, rest = split_leftovers(sense.ctx, command, values, left)
     given = [param for param in command.params if values.get(param.name)]
     wrong = [param for param in given if not sense.accepts(command, param, values[param.name])]
-    if (rest and (wrong or not given)) or any(
-        param.takes in (*FREE, Takes.MOMENT) and not param.after for param in wrong
-    ):
-        return None
-    return meant
+    is_sentence = any(not param.after for param in wrong) and len(line.words) > 3 and not line.has_quotes
+    takes_anything = any(param.takes in (*FREE, Takes.MOMENT) and not param.after for param in wrong)
+    return None if is_sentence or takes_anything or (rest and (wrong or not given)) else meant
 
 
 def read_invitation(line: Line, sense: Sense) -> Meant | None:
@@ -216,7 +214,7 @@ def _read_courtesy(line: Line, question: Question) -> Meant | None:
 def _read_sentence(said: str, line: Line, question: Question, sense: Sense) -> Meant:
     ask_to_move(line, sense)
     exact = read_command(line, sense)
-    told = None if any(map(line.is_quoted, range(len(line.words)))) and exact else read_text(line, sense)
+    told = None if line.has_quotes and exact else read_text(line, sense)
     if exact and _is_only_text(exact, sense) and (told or _is_sentence(said, line, exact, question)):
         return (
             told
@@ -254,7 +252,13 @@ def _is_sentence(said: str, line: Line, meant: Meant, question: Question) -> boo
         return True
     is_short = len(line.words) <= LONGEST_WISH and not line.is_separated(1)
     intention = Guess(line, said).find_best(SURE) if is_short else ""
-    return intention not in ("", "news", f"/{meant[0]}", *{meant[0]} - {"contact", "report"})
+    is_text = meant[0] in ("update", "contact", "decide")
+    return intention not in (
+        "",
+        "news" if is_text else "",
+        f"/{meant[0]}",
+        *{meant[0]} - {"contact", "report"},
+    )
 
 
 def _guess(said: str, line: Line, sense: Sense) -> Meant:
@@ -263,7 +267,7 @@ def _guess(said: str, line: Line, sense: Sense) -> Meant:
     best = guess.find_best()
     if shown := _guess_vote(line, guess) or read_likely_wish(line, sense, guess.find_command()):
         return shown
-    is_command = len(line.words) < 3 or line.is_quoted(1) or guess.find_best(SURE) in ("", "other")
+    is_command = len(line.words) < 3 or line.has_quotes or guess.find_best(SURE) in ("", "other")
     if refused := (read_refusable(line, sense) if is_command else None) or guess.find_unknown_name():
         return refused
     if guess.may_be_news and (best == "news" or len(said) > LONGEST_READ):
@@ -276,6 +280,8 @@ def _guess(said: str, line: Line, sense: Sense) -> Meant:
 def _guess_vote(line: Line, guess: Guess) -> Meant | None:
     """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
     best, named = guess.find_best(), find_named_vote(line)
+    if best != "ballot" and guess.may_be_news:
+        return None
     has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
     ask_to_confirm(line, loosely=best == "ballot" or has_options)
     is_short = line.vote and len(line.words) < MOST_WORDS and not guess.find_best(SURE)

@@ -43,7 +43,7 @@ class _Wish:
 def read_wish(line: Line, sense: Sense) -> Meant | None:
     """The command in which every word has a meaning. A question changes nothing."""
     for one in _list_wishes(line, sense):
-        shows = sense.only_shows(one.command)
+        shows = sense.only_shows(one.command) and one.command.name != "find"  # “where do I find …”
         if not one.left and not (one.lacks and shows) and (shows or not line.is_unclear):
             return one.meant
     return None

@@ -53,7 +53,6 @@ def test_a_word_that_is_added_to_an_example_is_stored_or_stops_the_command(stage
         ("delegate “Blue Ridge Relief” ana@example.org from 1 March", "from 1 March"),
         ("delegate “Blue Ridge Relief” ana@example.org alternate from March", "from March"),
         ("delegate “Blue Ridge Relief” ana@example.org in training until May", "until May"),
-        ("timezone Paris, Texas", "Texas"),
     ],
 )
 def test_the_form_has_what_was_understood_and_names_the_rest(stage: Stage, line: str, rest: str) -> None:
@@ -88,3 +87,7 @@ def test_an_absence_may_begin_later(timely: Timely) -> None:
     assert find_end() == datetime(2026, 9, 10, 17, tzinfo=UTC)
     timely.later(days=153)
     assert find_end() is None
+
+
+def test_a_city_with_another_place_after_it_sets_no_time_zone(stage: Stage) -> None:
+    assert not stage.types("secretary", "timezone Paris, Texas").changed

@@ -57,7 +57,7 @@ def test_guesses_name_the_group_and_the_date(stage: Stage, line: str, labels: li
 
 
 @pytest.mark.parametrize(
-    "line", ["no entiendo", "no objection to 1", "no pings for 3 days", "we have no trucks"]
+    "line", ["no entiendo", "no me opongo", "no objection to 1", "no pings for 3 days", "we have no trucks"]
 )
 def test_a_sentence_with_a_no_is_no_ballot(stage: Stage, line: str) -> None:
     assert ask(stage, line).title != "Is this your vote?"

@@ -26,7 +26,7 @@ _MEETING = Offer(marked("See the meeting"), "meeting")
 _SIGN_UP = Offer(marked("Sign up"), "attend")
 _ME = Offer(marked("My profile"), "me")
 _UPDATES = (
-    Offer(marked("Updates of {group}"), "updates", "{group}"),
+    Offer(marked("Updates: {group}"), "updates", "{group}"),
     Offer(marked("Read updates"), "updates"),
 )
 _WRITE = Offer(marked("Write an update"), "update")
@@ -69,18 +69,18 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "join": (Offer(marked("Join {group}"), "join", "{group}"), Offer(marked("Join a group"), "join")),
     "leave": (Offer(marked("Leave {group}"), "leave", "{group}"), Offer(marked("Leave a group"), "leave")),
     "mandate": (
-        Offer(marked("Mandate of {group}"), "mandate", "{group}"),
+        Offer(marked("Mandate: {group}"), "mandate", "{group}"),
         Offer(marked("See a mandate"), "mandate"),
     ),
     "propose": (Offer(marked("Propose a group"), "propose"),),
     "role": (
-        Offer(marked("Make {person} {role} of {group}"), "role", "{group} {person} as {role}"),
+        Offer(marked("Make {person} {role} in {group}"), "role", "{group} {person} as {role}"),
         Offer(marked("Give a role"), "role"),
     ),
     "outputs": (Offer(marked("See outputs"), "outputs"),),
     "output": (Offer(marked("Publish an output"), "output"),),
     "links": (
-        Offer(marked("Links of {group}"), "links", "{group}"),
+        Offer(marked("Links: {group}"), "links", "{group}"),
         Offer(marked("Links of a group"), "links"),
     ),
     # updates, reports and calls
@@ -104,11 +104,11 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Ask for news"), "ask for news"),
     ),
     "calls": (
-        Offer(marked("Calls of {group}"), "calls", "{group}"),
+        Offer(marked("Calls: {group}"), "calls", "{group}"),
         Offer(marked("See the next calls"), "calls"),
     ),
     "call": (
-        Offer(marked("Plan a call of {group}"), "call", "{group}"),
+        Offer(marked("Plan a call: {group}"), "call", "{group}"),
         Offer(marked("Plan a call"), "call"),
     ),
     # meetings
@@ -131,7 +131,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "find": (Offer(marked("Search"), "find"),),
     # people
     "people": (
-        Offer(marked("People of {organisation}"), "people", "{organisation}"),
+        Offer(marked("People at {organisation}"), "people", "{organisation}"),
         Offer(marked("People"), "people"),
     ),
     "organisation": (
