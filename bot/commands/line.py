@@ -96,6 +96,11 @@ class Words:
     def has_quotes(self) -> bool:
         return any(map(self.is_quoted, range(len(self.words))))
 
+    @property
+    def has_odd_number(self) -> bool:
+        """“½” is not the number of a vote, and must not be ignored either."""
+        return any(c.isnumeric() and not c.isdecimal() for c in self.text[:LONGEST_READ])
+
     def split_text(self) -> tuple[int, str]:
         """A text for others and the place of its first word: after a colon, a dash, a mark or “that”."""
         that = self.vocabulary.words("that")

@@ -26,10 +26,8 @@ from bot.votes.replies import find_answered_vote, read_lone_choice
 
 def read_ballot(line: Line, sense: Sense) -> Meant | None:
     """A ballot, if its vote is clear and every other word belongs to one choice."""
-    if line.is_unclear or "?" in line.text or sense.begins_a_text(line.text):
+    if line.is_unclear or line.has_odd_number or "?" in line.text or sense.begins_a_text(line.text):
         return None
-    if any(c.isnumeric() and not c.isdecimal() for c in line.text):
-        return None  # “½” is not the number of a vote, and must not be ignored either
     if line.vote and not line.said[line.vote.places.start].isdecimal():
         return None  # “vote one no” may count something else
     if line.vote is None:
@@ -44,7 +42,7 @@ def read_ballot(line: Line, sense: Sense) -> Meant | None:
 def ask_to_confirm(line: Line, *, loosely: bool = False) -> None:
     """Asks if the line is a choice, but does not name its vote. `loosely`, it may say more than that."""
     ctx, numbers = line.ctx, {named.value for named in line.numbers}
-    if line.is_unclear or (numbers and not loosely):
+    if line.is_unclear or line.has_odd_number or (numbers and not loosely):
         return
     opened, asked = ctx.tx.votes.list_in_state(states=(VoteState.OPEN,)), _find_by_question(line)
     votes = [vote for vote in opened if str(vote.id) in numbers] if numbers else [asked] if asked else opened

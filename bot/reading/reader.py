@@ -250,7 +250,10 @@ def _is_sentence(said: str, line: Line, meant: Meant, question: Question) -> boo
     """Whether a line only begins like a command: “update my address”, “Note that the course is full”."""
     if question.text and meant[0] != "update" and said[0].isupper() and len(line.words) > 3:
         return True
-    is_short = len(line.words) <= LONGEST_WISH and not line.is_separated(1)
+    is_set_off = line.is_separated(1) or (
+        meant[0] != "update" and said[0].islower() and meant[1].source[0].isupper()
+    )
+    is_short = len(line.words) <= LONGEST_WISH and not is_set_off
     intention = Guess(line, said).find_best(SURE) if is_short else ""
     is_text = meant[0] in ("update", "contact", "decide")
     return intention not in (
@@ -263,6 +266,8 @@ def _is_sentence(said: str, line: Line, meant: Meant, question: Question) -> boo
 
 def _guess(said: str, line: Line, sense: Sense) -> Meant:
     """Raises the question of what is meant, unless the answer can show it or say what is wrong."""
+    if line.has_odd_number and (refused := read_refusable(line, sense)):
+        return refused
     guess = Guess(line, said)
     best = guess.find_best()
     if shown := _guess_vote(line, guess) or read_likely_wish(line, sense, guess.find_command()):
@@ -272,18 +277,19 @@ def _guess(said: str, line: Line, sense: Sense) -> Meant:
         return refused
     if guess.may_be_news and (best == "news" or len(said) > LONGEST_READ):
         return "preview-update", Args.from_form({"text": said})
-    if not best and len(line.words) < 3 and not any(map(line.vocabulary.is_known, line.said)):
-        return " ".join(said.casefold().split()), Args(line=said)  # the answer offers similar commands
+    is_unknown = not best and len(line.words) < 3 and not any(map(line.vocabulary.is_known, line.said))
+    if is_unknown and sense.registry.resolve(*split_command(said))[0] is None:
+        return split_command(said)  # the answer offers similar commands
     raise guess.ask()
 
 
 def _guess_vote(line: Line, guess: Guess) -> Meant | None:
     """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
     best, named = guess.find_best(), find_named_vote(line)
-    if best != "ballot" and guess.may_be_news:
-        return None
     has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
     ask_to_confirm(line, loosely=best == "ballot" or has_options)
+    if best != "ballot" and guess.may_be_news:
+        return None
     is_short = line.vote and len(line.words) < MOST_WORDS and not guess.find_best(SURE)
     if named and (best in ("ballot", "vote", "votes") or is_short):
         return "vote", Args.from_button(number_with_stamp(named))
