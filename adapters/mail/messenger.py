@@ -19,7 +19,6 @@ import aiohttp
 import aiosmtplib
 from aiosmtplib import SMTPAuthenticationError, SMTPException, SMTPResponseException
 
-from adapters.feeds import write_calendar
 from adapters.mail import MICROSOFT, MailServer
 from adapters.mail.render import Writer
 from adapters.text.wording import mark_repeated
@@ -118,6 +117,8 @@ class MailMessenger:
         message.set_content(letter.text, cte="base64")
         message.add_alternative(letter.html, subtype="html", cte="base64")
         if envelope.events:
+            from adapters.feeds import write_calendar  # noqa: PLC0415
+
             calendar = write_calendar(envelope.community, envelope.events)
             method = {"method": "PUBLISH", "charset": "utf-8"}
             message.add_attachment(calendar, "text", "calendar", filename="meeting.ics", params=method)
