@@ -115,5 +115,5 @@ def describe_event(tx: Transaction, call: Call, url: str) -> Mapping[str, object
         return None
     read = {"note": "meetings", "vote": "results"}.get(about, f"{about}s")
     data = {"id": number, "url": f"{url}/{about}s/{number}", "api_url": f"{url}/api/v1/{read}/{number}"}
-    kind = f"{about}.{news}" if about == "vote" else entry.kind.replace("-", ".")
+    kind = f"{about}.{news}" if about in {"vote", "note"} else entry.kind.replace("-", ".")
     return {**happened, "type": kind, "data": data}
