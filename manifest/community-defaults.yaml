@@ -127,6 +127,7 @@ prompts:
   call-over:
     about: call-over
     at: [opening]
+    then: []
   weekly-news:
     about: news
     at: [opening]
