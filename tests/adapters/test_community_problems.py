@@ -97,7 +97,7 @@ NAMES = [
     ("  due: {about: vote, before: [24h, 3h]}", "  [due]", "prompts: `key: value` lines", "indent them"),
 ]
 VALUES = [
-    ("votes: yes", "votes: perhaps}  #!\n#", "neither yes nor no", "write `yes` or `no`"),
+    ("votes: yes", "votes: perhaps}  #!\n#", "neither yes nor no", "write `yes`, `no` or `nowhere`"),
     ("Europe/Rome", "Europe/Roma  #!", "`Europe/Roma` is not a time zone", "did you mean `Europe/Rome`?"),
     ("Europe/Rome", "../../etc/passwd  #!", "is not a time zone", "an IANA zone"),
     ("Europe/Rome", "America/Argentina  #!", "is not a time zone", "America/Argentina/"),

@@ -62,7 +62,7 @@ def test_the_chats_start_and_the_page_agree_on_whether_anything_waits(site: Webs
     assert heading(ingrid) == "5 things to do"
     said = ingrid.says("home").text
     assert "Nothing to do" not in said
-    assert "4 things for the secretariat" in said
+    assert "5 things for the secretariat" in said
 
 
 def test_somebody_new_chooses_their_groups_at_once(site: Website) -> None:
