@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import cached_property
+from itertools import chain
 
 from bot.commands.context import Command, Context, Param, Takes
 from bot.commands.leftovers import split_leftovers
@@ -99,9 +100,10 @@ class Sense:
                 dated = any(map(self.find_dates, words.split()))  # “I'm in Paris tomorrow”
                 return not dated and bool(zones_called(words, ctx.now, ctx.speech.zones_of))
             case _ if param.options and (command.reads or (param.takes is Takes.WORD and not param.after)):
-                return fold_text(words) in {
-                    fold_text(word) for option in param.options(ctx) for word in option
-                }
+                # An option can be typed in any language of the community.
+                others = (replace(ctx, speech=ctx.speeches(code)) for code in ctx.tx.community.languages)
+                options = chain.from_iterable(map(param.options, chain([ctx], others)))
+                return any(fold_text(words) in map(fold_text, option) for option in options)
             case _:
                 return True
 
