@@ -65,13 +65,13 @@ class Years(Harbour):
             if self.random.random() < 0.5:
                 self.says("a", f"object {vote.id} I would rather not.")
         else:
-            self.cast(opened)
+            self.cast(opened, mover)
         self.sequence()
         self.later(days=16)
         self.sequence()
         self.settle(vote.id)
 
-    def cast(self, vote: Vote) -> None:
+    def cast(self, vote: Vote, opener: str) -> None:
         """Most members vote, some twice. One may recuse their organisation, and the vote may be extended."""
         letters = self.random.sample(LETTERS, self.random.choice([3, 6, 7, 8, 8]))
         for letter in [*letters, *letters[:2]]:
@@ -80,7 +80,7 @@ class Years(Harbour):
         if self.random.random() < 0.3:
             self.fills(letters[0], "recuse", {"vote": str(vote.id)})
         if self.random.random() < 0.3:
-            self.confirms("clerk", f"extend {vote.id} by 2 days because Some are travelling.")
+            self.confirms(opener, f"extend {vote.id} by 2 days because Some are travelling.")
 
     def choice(self, vote: Vote) -> str:
         """A ballot as people could type it."""
