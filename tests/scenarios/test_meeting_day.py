@@ -10,6 +10,24 @@ from tests.scenarios.town import Town
 DATABASES = ("sqlite", "postgres")
 
 
+def test_a_colleague_who_cannot_come_does_not_sign_off_the_organisation_unnoticed(stage: Town) -> None:
+    """This comes first: once the next test has begun the meeting, people check in instead."""
+    organisation = next(stage.organisations)
+    delegate = stage.delegate("slack", organisation)
+    colleague = stage.member("slack", organisation)
+    delegate.says("meeting")
+    assert "in the room" in delegate.presses("In the room")
+    stage.rests()
+    before = len(delegate.reads())
+
+    colleague.says("meeting")
+    colleague.presses("Not coming")
+    stage.rests()
+
+    is_told = any(colleague.name in text for text in delegate.reads()[before:])
+    assert is_told or "Your organisation said: in the room" in delegate.says("meeting")
+
+
 def test_who_checks_in_or_is_called_is_there_whatever_they_use(stage: Town) -> None:
     clerk = stage.secretary
     home = next(stage.organisations)
@@ -33,20 +51,3 @@ def test_who_checks_in_or_is_called_is_there_whatever_they_use(stage: Town) -> N
         assert re.search(r"Organisations present\W+2", shown), shown
         assert "Europe/Rome" in shown
         assert "Agenda freeze" in shown
-
-
-def test_a_colleague_who_cannot_come_does_not_sign_off_the_organisation_unnoticed(stage: Town) -> None:
-    organisation = next(stage.organisations)
-    delegate = stage.delegate("slack", organisation)
-    colleague = stage.member("slack", organisation)
-    delegate.says("meeting")
-    assert "in the room" in delegate.presses("In the room")
-    stage.rests()
-    before = len(delegate.reads())
-
-    colleague.says("meeting")
-    colleague.presses("Not coming")
-    stage.rests()
-
-    is_told = any(colleague.name in text for text in delegate.reads()[before:])
-    assert is_told or "Your organisation said: in the room" in delegate.says("meeting")
