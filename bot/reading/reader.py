@@ -171,6 +171,26 @@ def read_wrong_value(line: Line, sense: Sense) -> Meant | None:
     return meant if wrong and not left and (is_named or is_dated) else None
 
 
+def read_wrong_word(line: Line, sense: Sense) -> Meant | None:
+    """A command that changes something by its number, with one wrong word: “tiebreak 2 abstain”.
+
+    Its texts must be quoted or begin with a capital, because “cancel two of the sessions” is a sentence.
+    """
+    meant = split_command(line.text)
+    command, args = sense.registry.resolve(*meant)
+    if command is None or command.reads or command.name == "vote" or len(line.words) < 2:
+        return None
+    if not line.vocabulary.write_digits(line.said)[1].isdecimal():
+        return None
+    values, left = place_words(command, args, sense.registry.keywords, sense.names)
+    given = [param for param in command.params if values.get(param.name)]
+    if left or not given or given[0].takes is not Takes.NUMBER:
+        return None
+    wrong = [param for param in given if not sense.accepts(command, param, values[param.name])]
+    is_set_off = line.has_quotes or all(values[p.name][0].isupper() for p in given if p.takes in FREE)
+    return meant if is_set_off and [p.takes for p in wrong] in ([Takes.NUMBER], [Takes.WORD]) else None
+
+
 _CODE = re.compile(r"\W*([A-HJ-NP-Z2-9]{5}[-–—][A-HJ-NP-Z2-9]{5})\W*", re.IGNORECASE)
 """An invitation code, pasted alone."""
 _RECEIPT = re.compile(r"\W*([A-Z0-9]{4}(?:[-–—][A-Z0-9]{4}){2})\W*", re.IGNORECASE)
@@ -267,6 +287,8 @@ def _is_sentence(said: str, line: Line, meant: Meant, question: Question) -> boo
 def _guess(said: str, line: Line, sense: Sense) -> Meant:
     """Raises the question of what is meant, unless the answer can show it or say what is wrong."""
     if line.has_odd_number and (refused := read_refusable(line, sense)):
+        return refused
+    if refused := read_wrong_word(line, sense):
         return refused
     guess = Guess(line, said)
     best = guess.find_best()
