@@ -24,7 +24,8 @@ def _partners(stage: Town, people: int) -> list[TeamsPerson]:
 
 
 def _asks(stage: Town, person: TeamsPerson, what: str) -> None:
-    stage.secretary.says(f"action “{what}” “{person.name}” in 5d")
+    """Causes one message. An action that is due within a week would also cause its reminder."""
+    stage.secretary.says(f"action “{what}” “{person.name}” in 20d")
 
 
 def _reads(person: TeamsPerson, what: str) -> bool:
