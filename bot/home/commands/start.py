@@ -17,6 +17,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
 from bot.domain.when import wall
+from bot.facts.meetings import list_coming_meetings
 from bot.facts.parts import render_part
 from bot.facts.people import find_claim, find_last_visit, find_voted_for, list_waiting_votes
 from bot.home.cards import start as notice
@@ -259,7 +260,7 @@ def _show_short(ctx: Context) -> Reply:
         group = ctx.tx.groups.get(led)
         title = ctx.speech.words("You lead {group}", group=group)
         write = ctx.button("Write an update", "update", group.slug)
-        return ctx.show(title, *_lead(ctx.speech, _name_group(ctx, group)), write, everything)
+        return ctx.show(title, *_lead(ctx, _name_group(ctx, group)), write, everything)
     if voted_for := find_voted_for(ctx.tx, ctx.member):
         title = ctx.speech.words("You vote for {organisation}", organisation=voted_for.name)
         return ctx.show(title, *islice(_voter(ctx), AT_MOST), mine, everything)
@@ -311,9 +312,12 @@ def _voter(ctx: Context) -> Iterator[Text]:
     yield speech.text("Read updates: {command}", command=to_type("updates"))
 
 
-def _lead(speech: Speech, group: str) -> list[Text]:
+def _lead(ctx: Context, group: str) -> list[Text]:
+    speech = ctx.speech
     return [
-        speech.text("Write the report: {command}", command=to_type("report", group)),
+        speech.text("Write the report: {command}", command=to_type("report", group))
+        if list_coming_meetings(ctx.tx)
+        else speech.text("Read updates: {command}", command=to_type("updates", group)),
         speech.text("Prepare a vote: {command}", command=to_type("motion", group)),
         speech.text("Share a link: {command}", command=to_type("output", group)),
         speech.text("Propose an agenda item: {command}", command=to_type("item")),
