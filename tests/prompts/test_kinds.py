@@ -181,6 +181,11 @@ class World:
             self.tx.notes.add_call(self.meeting.id, self.vote(VoteState.OPEN, **call))
         return self.meeting.id
 
+    def past_note(self) -> int:
+        """The draft of the minutes of a meeting that ended yesterday."""
+        past = self.tx.meetings.add("Past", self.tx.now - 2 * DAY, self.tx.now - DAY, "UTC", "past")
+        return replace(self, meeting=past).note()
+
     def action(self) -> int:
         return self.tx.actions.add("Write it up", self.ana.id, None, self.tx.now, self.ben.id, None).id
 
@@ -297,7 +302,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "news": World.post_last_week,
     "meeting-dropped": World.dropped,
     "open-at-move": lambda w: (w.vote(VoteState.OPEN), w.move())[1],
-    "note": World.note,
+    "note": World.past_note,
     "note-corrected": lambda w: w.note(**CALL),
     "action-given": World.action,
     "action-due": World.action,
