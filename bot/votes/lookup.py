@@ -16,6 +16,7 @@ from bot.domain.votes.ballots import StampMatch, number_with_stamp
 from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.meetings import was_discarded_unseen, was_on_agenda
+from bot.phrases import marked
 from bot.ports import Transaction
 from bot.votes.cards.votes import question_words
 
@@ -71,19 +72,19 @@ def find_vote(ctx: Context) -> Vote:
     return found
 
 
-def find_visible_vote(ctx: Context) -> Vote:
-    """The same for a member who only wants to read. Refuses drafts of others."""
+def find_visible_vote(ctx: Context, kind: type[Refusal] = Refusal) -> Vote:
+    """The same for a member who only wants to read. Refuses drafts of others with a `kind` of refusal."""
     found = find_vote(ctx)
     unseen = was_discarded_unseen(ctx.tx, found) and not may_change(ctx.tx, ctx.actor, found)
     if unseen or not may_see(ctx.tx, ctx.actor, found):
-        raise _unknown_refusal(ctx)
+        raise _unknown_refusal(ctx, kind)
     return found
 
 
-def _unknown_refusal(ctx: Context) -> Refusal:
-    return Refusal("I cannot find vote {word}.", word=ballots.without_stamp(ctx.text("vote"))).offer(
-        "See votes", "votes"
-    )
+def _unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refusal:
+    """A hidden draft gets the same words as a number that does not exist."""
+    word = ballots.without_stamp(ctx.text("vote"))
+    return kind(marked("I cannot find vote {word}."), word=word).offer("See votes", "votes")
 
 
 def _match_vote(ctx: Context, vote: Vote) -> StampMatch:

@@ -11,7 +11,7 @@ from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, check_item_title
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Body
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import NotAllowed, Refusal, name_parameter
 from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.briefing import can_describe, locate_background
@@ -70,7 +70,7 @@ def _find_subject(ctx: Context) -> tuple[About, int, str]:
             meeting = find_meeting(ctx)
             return about, meeting.id, ctx.speech.title(meeting)
         case About.VOTE:
-            return _check_vote(ctx, find_visible_vote(ctx))
+            return _check_vote(ctx, find_visible_vote(ctx, NotAllowed))
         case About.ITEM:
             return _check_item(ctx, find_item(ctx, ctx.text("number"), ctx.tx.meetings.next()))
 
