@@ -12,6 +12,7 @@ import orjson
 from adapters.chat.asgi import Refused
 from adapters.demo.cast import ANSWER, ChatPerson, Persona
 from adapters.slack import COMMAND, SlackConnection, rich_text
+from adapters.slack.channels import Channels
 from adapters.slack.handlers import Handlers
 from adapters.slack.payloads import read_act
 from adapters.slack.people import People
@@ -53,12 +54,23 @@ class _KnownPeople(People):
         return Hints()
 
 
+class _KnownChannels(Channels):
+    """The only direct message is the chat with the bot, and there is no Slack to ask for names."""
+
+    async def identify(self, request: Request) -> None:
+        """Does nothing."""
+
+    async def add_names(self, payload: object) -> bool:  # noqa: ARG002
+        return False
+
+
 class _Workspace(Workspace):
     """Keeps what the bot would send to Slack for one person. `views` are their open modals."""
 
     def __init__(self, tenant: str, speeches: Speeches, now: Callable[[], datetime], views: list[Payload]):
         super().__init__(SlackConnection(tenant, "", "demo", "demo"), speeches, now)
         self.people = _KnownPeople(tenant, self.api, now)
+        self.channels = _KnownChannels(self.api, now)
         self.views = views
         self.note: Payload | None = None
 
