@@ -354,12 +354,17 @@ class Asset:
     version: str
 
 
+def _compact_css(source: bytes) -> bytes:
+    """Removes comments and the spaces that only help readers."""
+    return re.sub(rb"/\*.*?\*/\s*|\s+(?=[{}>])|(?<=[{};:,>])\s+", b"", source, flags=re.DOTALL)
+
+
 def load_assets() -> Mapping[str, Asset]:
     found = {}
     for file in (files("adapters.web") / "static").iterdir():
         kind = file.name.rpartition(".")[2]
         if kind in _TYPES:
-            content = file.read_bytes()
+            content = _compact_css(file.read_bytes()) if kind == "css" else file.read_bytes()
             found[file.name] = Asset(content, _TYPES[kind], hashlib.sha256(content).hexdigest()[:8])
     return found
 
