@@ -105,10 +105,10 @@ def test_another_text_in_the_same_form_is_another_request(site: Website) -> None
 def test_what_was_sent_is_there_as_it_reads_now(site: Website) -> None:
     aissa = site.member("Aïssa Moussa")
     page = aissa.get("/chat")
-    assert "Actualité attendue" in page.text
+    assert "rapport attendu" in page.text
 
-    aissa.says("actualiser formation Le module est prêt.")
-    assert "Actualité attendue" not in aissa.get("/chat").text
+    aissa.says("rapport formation en bonne voie: Le module est prêt.")
+    assert "rapport attendu" not in aissa.get("/chat").text
 
 
 def test_somebody_who_does_not_vote_is_told_and_may_ask_why(site: Website) -> None:
