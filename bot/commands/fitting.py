@@ -101,8 +101,8 @@ class Sense:
                 return not dated and bool(zones_called(words, ctx.now, ctx.speech.zones_of))
             case _ if param.options and (command.reads or (param.takes is Takes.WORD and not param.after)):
                 # An option can be typed in any language of the community.
-                others = (replace(ctx, speech=ctx.speeches(code)) for code in ctx.tx.community.languages)
-                options = chain.from_iterable(map(param.options, chain([ctx], others)))
+                readers = (replace(ctx, speech=ctx.speeches(code)) for code in ctx.tx.community.languages)
+                options = chain.from_iterable(map(param.options, chain([ctx], readers)))
                 return any(fold_text(words) in map(fold_text, option) for option in options)
             case _:
                 return True
