@@ -236,6 +236,8 @@ class Dispatcher:
             async with asyncio.timeout(NOTING):
                 if identity := await self.store.read(find_outdated):
                     await self.store.run(lambda tx: tx.questions.put(identity, question))
+        except TimeoutError:
+            log.warning("the last question was not stored, because the store is busy")
         except Exception:  # the reader gets the answer anyway
             log.warning("the last question was not stored", exc_info=True)
 
