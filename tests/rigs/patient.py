@@ -23,6 +23,7 @@ LIMITS: dict[str, object] = {
     "adapters.teams.messenger.TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.teams.tokens.FETCH_TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.webhooks.TIMEOUT": ClientTimeout(total=SECONDS),
+    "bot.service.dispatch.NOTING": SECONDS,
     "bot.service.dispatch.PATIENCE": SECONDS,
     "store.engine.jobs.PATIENCE": SECONDS,
     "store.engine.writer.PATIENCE": SECONDS,
