@@ -107,9 +107,10 @@ def _may_begin_text(ctx: Context, name: str, text: str) -> bool:
     first = after.lstrip(" ")[:1]
     if not (name.removesuffix(",")[-1:].isalnum() and after[:1] == " ") or is_nothing(ctx, text):
         return False
-    if name[0].isupper():
-        return first.islower() or first.isdecimal()
     word = fold_text(text.split(maxsplit=1)[0])
+    if name[0].isupper():
+        begins_sentence = first.isupper() and word in ctx.list_spellings("update", "we")
+        return first.isalnum() and not begins_sentence
     return first.islower() and (word in ctx.list_spellings("update", "of") or word.endswith("ed"))
 
 
