@@ -233,6 +233,7 @@ def show_posted(ctx: Context, update: Update, offer: Button | None = None) -> Re
         if meeting
         else ctx.muted("It is in {group}.", group=group),
         ctx.speech.text("{group}’s report is still missing.", group=group) if offer else None,
+        *endorsements.endorsed_mandates(ctx.tx, [group], ctx.speech, ctx.url),
         endorsements.not_endorsed(ctx.speech),
         offer,
         *offer_changes(ctx, update),
