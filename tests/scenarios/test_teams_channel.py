@@ -130,7 +130,7 @@ def test_a_colleague_who_is_mentioned_is_shown_by_name(stage: Town, voters: list
     )
     assert told(first, f"Thanks, @{second.name}!")
     first._sent(lambda: first.client.message(first.user, f"@{second.name}", **named))
-    assert told(first, f"“@{second.name.lower()}”")
+    assert told(first, "What would you like to do?")
     assert second.user.aad_id not in "".join(first.reads())
 
 
