@@ -49,7 +49,8 @@ def read_command(line: Line, sense: Sense) -> Meant | None:
         word, args = split_command(text)
         for verb in _list_verbs(word, line, sense):
             command, rest = sense.registry.resolve(verb, args)
-            is_search = command and command.reads and _has_text(command)  # “find pumps please”
+            # “find pumps please”; the name of one's own organisation is no courtesy there
+            is_search = command and command.reads and _has_text(command) and not line.organisations
             if command and sense.fits(command, rest) and not (is_search and text != plain):
                 return command.name, rest
     return None
@@ -171,6 +172,10 @@ def read_wrong_value(line: Line, sense: Sense) -> Meant | None:
     return meant if wrong and not left and (is_named or is_dated) else None
 
 
+_STEPPED = ("correct", "discussion", "group", "note")
+"""Commands that begin with a meeting, an item or a group, and explain a wrong part or step themselves."""
+
+
 def read_wrong_word(line: Line, sense: Sense) -> Meant | None:
     """A command that changes something by its number, with one wrong word: “tiebreak 2 abstain”.
 
@@ -180,11 +185,12 @@ def read_wrong_word(line: Line, sense: Sense) -> Meant | None:
     command, args = sense.registry.resolve(*meant)
     if command is None or command.reads or command.name == "vote" or len(line.words) < 2:
         return None
-    if not line.vocabulary.write_digits(line.said)[1].isdecimal():
+    is_step = command.name == "group" and len(args.tokens) == 2
+    if not (is_step or line.vocabulary.write_digits(line.said)[1].replace(".", "").isdecimal()):
         return None
     values, left = place_words(command, args, sense.registry.keywords, sense.names)
     given = [param for param in command.params if values.get(param.name)]
-    if left or not given or given[0].takes is not Takes.NUMBER:
+    if left or not given or not (given[0].takes is Takes.NUMBER or command.name in _STEPPED):
         return None
     wrong = [param for param in given if not sense.accepts(command, param, values[param.name])]
     is_set_off = line.has_quotes or all(values[p.name][0].isupper() for p in given if p.takes in FREE)
@@ -235,7 +241,12 @@ def _read_sentence(said: str, line: Line, question: Question, sense: Sense) -> M
     ask_to_move(line, sense)
     exact = read_command(line, sense)
     told = None if line.has_quotes and exact else read_text(line, sense)
-    if exact and _is_only_text(exact, sense) and (told or _is_sentence(said, line, exact, question)):
+    if (
+        exact
+        and len(line.words) > 1
+        and _is_only_text(exact, sense)
+        and (told or _is_sentence(said, line, exact, question))
+    ):
         return (
             told
             or read_wish(line, sense)

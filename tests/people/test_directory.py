@@ -105,7 +105,7 @@ def test_old_results_keep_the_old_name_which_still_finds_the_organisation(town: 
 
     assert f"formerly {HOME}" in town.reads("clerk", f"rename {HOME} to Blue River")
 
-    result = town.says("ana", "result 1 everything")
+    result = town.says("ana", "result 1")
     assert (HOME in result, "Blue River" in result) == (True, False)
     assert "Blue River" in town.reads("clerk", f"delegates {HOME}")
     assert "0 organisations would be new" in re.sub(
@@ -128,7 +128,7 @@ def test_ending_a_membership_asks_first_and_keeps_what_was_voted(town: Timely) -
     assert "does not work" in town.reads("bo", f"link {code}")
     assert "Nobody represents" not in town.reads("clerk", "show training")
     town.later(days=6)
-    assert HOME in town.says("clerk", "result 1 everything")
+    assert HOME in town.says("clerk", "result 1")
     assert "is added" in town.reads("clerk", f"add organisation {HOME} as ngo")
 
 
