@@ -172,8 +172,8 @@ def read_wrong_value(line: Line, sense: Sense) -> Meant | None:
     return meant if wrong and not left and (is_named or is_dated) else None
 
 
-_STEPPED = ("correct", "discussion", "group", "note")
-"""Commands that begin with a meeting, an item or a group, and explain a wrong part or step themselves."""
+_STEPPED = ("correct", "discussion", "group", "note", "seat")
+"""Commands that begin with no number, and explain a wrong word themselves."""
 
 
 def read_wrong_word(line: Line, sense: Sense) -> Meant | None:
@@ -185,7 +185,7 @@ def read_wrong_word(line: Line, sense: Sense) -> Meant | None:
     command, args = sense.registry.resolve(*meant)
     if command is None or command.reads or command.name == "vote" or len(line.words) < 2:
         return None
-    is_step = command.name == "group" and len(args.tokens) == 2
+    is_step = command.name in ("group", "seat") and len(args.tokens) == 2
     if not (is_step or line.vocabulary.write_digits(line.said)[1].replace(".", "").isdecimal()):
         return None
     values, left = place_words(command, args, sense.registry.keywords, sense.names)

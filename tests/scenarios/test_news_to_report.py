@@ -17,7 +17,7 @@ def waits_for(person: Person, words: str) -> str:
 
 
 def found_group(stage: Town) -> tuple[SlackPerson, SlackPerson, WebPerson]:
-    """Training has a lead, two more members and a channel. The meeting is in twenty days."""
+    """Training has a lead, two more members and a channel."""
     lead, slack, web = (stage.delegate(platform) for platform in ("slack", "slack", "web"))
     assert isinstance(slack, SlackPerson)
     assert isinstance(web, WebPerson)
@@ -26,11 +26,15 @@ def found_group(stage: Town) -> tuple[SlackPerson, SlackPerson, WebPerson]:
         member.says("join training")
     stage.makes_lead(lead, "training")
     lead.says("follow training", channel=CHANNEL)
+    return lead, slack, web
+
+
+def plan_meeting(stage: Town) -> None:
+    """It is in twenty days, so the lead is asked for the report at once."""
     sure(
         stage.secretary,
         stage.secretary.says(f"meeting new “Spring” date {(stage.now + timedelta(days=20)).date()} 15:00"),
     )
-    return lead, slack, web
 
 
 def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town) -> None:
@@ -50,6 +54,7 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
     presses["update on the web"] += 1
     web.fills(text="The French module is ready.")
 
+    plan_meeting(stage)
     stage.later(days=1)
     assert "I have a draft for you" in waits_for(lead, "Training’s report is due")
     assert "I ask 1 person" in sure(lead, lead.presses("Ask for news"))
