@@ -199,7 +199,7 @@ def test_slacks_codes_for_people_and_channels_become_words_that_notify_nobody(
         f"update training Ask <@{members.slack.user}> in <#C0GENERAL|> or <#C1|depot> <!here>"
     )
 
-    assert members.list_updates()[-1].text == f"Ask @{members.slack.name} in #… or #depot @here"
+    assert members.list_updates()[-1].text == f"Ask @{members.slack.name} in #general or #depot @here"
 
 
 def test_the_channel_shows_the_lines_of_an_update(stage: Town, members: Members) -> None:
