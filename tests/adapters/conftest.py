@@ -13,6 +13,7 @@ from playwright.sync_api import Browser, sync_playwright
 
 from tests.adapters.web_rig import Website, website
 from tests.rigs.patient import lengthen
+from tests.rigs.waiting import PATIENCE
 
 
 def pytest_make_parametrize_id(val: object) -> str | None:
@@ -75,7 +76,7 @@ def chromium() -> Iterator[Browser]:
         browser = playwright.chromium.launch(
             executable_path=path,
             args=["--no-sandbox", "--in-process-gpu", f"--disable-features={unused}"],
-            timeout=0,  # it takes minutes if other programs use all cores
+            timeout=PATIENCE * 1000,
         )
         yield browser
         browser.close()

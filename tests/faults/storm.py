@@ -29,7 +29,6 @@ from tests.faults.stage import Stage, stage
 from tests.faults.tables import Tables
 from tests.rigs.nursery import Nursery, nursery
 from tests.rigs.server import ROOT
-from tests.rigs.waiting import PATIENCE
 
 SERVING = (sys.executable, str(ROOT / "tests" / "faults" / "serving.py"))
 SECONDS = 8.5
@@ -220,7 +219,7 @@ class Storm:
                 left, moved = tables.unsent, now
             if _at_rest(tables):
                 return tables
-            if self.rested > PATIENCE:
+            if self.rested > LONGEST:
                 self.violations.append(f"did not come to rest: {self._left(tables)}")
                 return tables
             if now - moved > STUCK:

@@ -9,7 +9,6 @@ import signal
 import socket
 import subprocess
 import sys
-import time
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from http.client import HTTPConnection, HTTPException
@@ -17,7 +16,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import Self
 
-from tests.rigs.waiting import PATIENCE
+from tests.rigs.waiting import PATIENCE, until
 
 ROOT = Path(__file__).parents[2]
 SERVE = (sys.executable, "-m", "bot", "serve")
@@ -105,9 +104,8 @@ class Server:
 
     def wait_ready(self) -> None:
         """Waits until /readyz answers 200, as long as the process runs."""
-        while self.status("/readyz") != 200:
-            assert self.running(), f"the server ended:\n{self.log_text()}"
-            time.sleep(0.05)
+        until(lambda: self.status("/readyz") == 200 or not self.running())
+        assert self.running(), f"the server ended:\n{self.log_text()}"
 
     def running(self) -> bool:
         """Whether the process is running."""

@@ -1,13 +1,14 @@
-"""Waits for a condition, however busy the machine is."""
+"""Waits for a condition on a busy machine, and names the condition if it never comes true."""
 
 import asyncio
+import inspect
 import time
 from collections.abc import Callable
 from typing import TypeVar
 
 T = TypeVar("T")
-PATIENCE = 1200.0
-"""Seconds. This is longer than the time-out of pytest, so that only a hanging test fails."""
+PATIENCE = 90.0
+"""Seconds. This is shorter than the time-out of pytest, which cannot say what a test waited for."""
 
 
 def until(condition: Callable[[], T], seconds: float = PATIENCE) -> T:
@@ -19,13 +20,19 @@ def until(condition: Callable[[], T], seconds: float = PATIENCE) -> T:
         if value:
             return value
         now = time.monotonic()
-        assert now < end, "it did not come true in time"
-        time.sleep(min(max(0.05, 2 * (now - asked)), 0.5))  # frequent checks would slow down the bot
+        assert now < end, _describe_wait(condition, seconds)
+        time.sleep(min(max(0.02, 2 * (now - asked)), 0.5))  # frequent checks would slow down the bot
 
 
 async def comes(condition: Callable[[], T], seconds: float = PATIENCE) -> T:
     """The same on a running event loop, which continues in the meantime."""
-    async with asyncio.timeout(seconds):
-        while not (value := condition()):  # noqa: ASYNC110 - there is no event for this
-            await asyncio.sleep(0.01)
+    end = time.monotonic() + seconds
+    while not (value := condition()):
+        assert time.monotonic() < end, _describe_wait(condition, seconds)
+        await asyncio.sleep(0.01)
     return value
+
+
+def _describe_wait(condition: Callable[[], object], seconds: float) -> str:
+    source = inspect.getsource(condition).strip() if inspect.isfunction(condition) else repr(condition)
+    return f"waited {seconds:g} s in vain for: {source}"
