@@ -122,13 +122,13 @@ def find_next_runner_up(tx: Transaction, seat: Seat) -> rules.Candidate | None:
     known = find_voting_units(tx)
     holders = {other.holder_id for other in tx.seats.all() if other.group_id == seat.group_id}
     taken = Counter(known[o] for o in _list_seated(tx, seat.group_id, (seat.slug,)))
-    for one in runners_up(tx.elections.candidates(election.id)):
-        organisation = tx.organisations.get(one.organisation_id)
+    for candidate in runners_up(tx.elections.candidates(election.id)):
+        organisation = tx.organisations.get(candidate.organisation_id)
         is_full = election.rules.cap and taken[known[organisation.id]] >= election.rules.cap
-        if not (has_withdrawn(tx, one) or one.member_id in holders or is_full) and rules.is_in_constituency(
-            organisation, entry.constituency
-        ):
-            return one
+        if not (
+            has_withdrawn(tx, candidate) or candidate.member_id in holders or is_full
+        ) and rules.is_in_constituency(organisation, entry.constituency):
+            return candidate
     return None
 
 

@@ -57,7 +57,7 @@ def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
 def list_updates(tx: Transaction, meeting: Meeting) -> Mapping[Group, Sequence[Update]]:
     """The updates for a meeting by group. Groups that could write one are included without any."""
     posted = tx.updates.of_meeting(meeting.id)
-    by_group = {g: [one for one in posted if one.group_id == g.id] for g in tx.groups.all()}
+    by_group = {g: [update for update in posted if update.group_id == g.id] for g in tx.groups.all()}
     return {
         group: own
         for group, own in by_group.items()
@@ -87,7 +87,9 @@ def list_without_channel(tx: Transaction, group_id: int, members: Collection[int
     return {
         member
         for member in members
-        if workspaces.isdisjoint((one.key.platform, one.key.tenant) for one in tx.people.identities(member))
+        if workspaces.isdisjoint(
+            (identity.key.platform, identity.key.tenant) for identity in tx.people.identities(member)
+        )
     }
 
 
@@ -198,8 +200,10 @@ def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, rules.En
     steps = _group_by(tx.standing.steps(group_id), lambda step: step.organisation_id)
     absences = tx.standing.absences(group_id)
     return {
-        one: _build_engagement(members, _list_units(members, organisations), done, steps[one], absences)
-        for one, members in _group_by(representatives, lambda m: m.organisation_id).items()
+        organisation_id: _build_engagement(
+            members, _list_units(members, organisations), done, steps[organisation_id], absences
+        )
+        for organisation_id, members in _group_by(representatives, lambda m: m.organisation_id).items()
     }
 
 
@@ -215,7 +219,9 @@ def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> rul
         above = ancestors[above].parent_id
     units = _list_units(members, ancestors)
     since = tx.now - LOOKED_BACK * tx.community.standing.within
-    attended = _list_attendances(tx, since, lambda one: tx.meetings.list_marks_of(one, organisation_id))
+    attended = _list_attendances(
+        tx, since, lambda meeting_id: tx.meetings.list_marks_of(meeting_id, organisation_id)
+    )
     done = _group_by((*tx.standing.list_acts(group_id, since, units), *attended), lambda act: act.unit)
     steps = tx.standing.steps(group_id, organisation_id)
     return _build_engagement(members, units, done, steps, tx.standing.absences(group_id))

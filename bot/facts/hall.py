@@ -38,7 +38,7 @@ def is_complete(tx: Transaction, vote: Vote) -> bool:
 def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
     """Who was marked or has checked in, and who has voted openly during a session without that."""
     marks, sessions = list(tx.meetings.attendance(meeting.id)), tx.meetings.sessions(meeting.id)
-    said = {(mark.session_id, mark.member_id): mark.presence for mark in marks}
+    presences = {(mark.session_id, mark.member_id): mark.presence for mark in marks}
     in_room = {
         r.organisation_id for r in tx.meetings.registrations(meeting.id) if r.attendance is Attendance.IN
     }
@@ -47,7 +47,7 @@ def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
         session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
         if session is None or ballot.is_recorded or not ballot.unit.startswith("o"):
             continue
-        if (session.id, ballot.member_id) not in said:
+        if (session.id, ballot.member_id) not in presences:
             organisation, member = int(ballot.unit[1:]), ballot.member_id
             how = Presence.IN if organisation in in_room else Presence.ONLINE
             marks.append(Mark(session.id, organisation, how, member, member, ballot.cast_at))

@@ -169,14 +169,14 @@ def find_current_note_state(tx: Transaction, note: Note) -> NoteState:
 
 def list_note_calls(tx: Transaction, note: Note) -> list[Vote]:
     """The last consensus call about a note, followed by the motion made from it and its repetitions."""
-    found: list[Vote] = []
+    calls: list[Vote] = []
     number = note.calls[-1] if note.calls else None
     while number is not None:
         vote = tx.votes.get(number)
         assert vote is not None  # noqa: S101 - votes are never deleted
-        found.append(vote)
+        calls.append(vote)
         number = tx.lives.rerun_as(number)
-    return found
+    return calls
 
 
 def _find_final_result(vote: Vote) -> Result | None:

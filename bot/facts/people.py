@@ -42,9 +42,14 @@ def list_confirmers(tx: Transaction, organisation_id: int) -> list[rules.Member]
         for held in tx.organisations.delegations(organisation_id)
         if held.group_id is None and held.rank is rules.Rank.DELEGATE
     ]
-    if any(one.find_absence_end(tx.now) is None and tx.people.identities(one.id) for one in delegates):
+    if any(
+        person.find_absence_end(tx.now) is None and tx.people.identities(person.id) for person in delegates
+    ):
         return delegates
-    return [*delegates, *(one for one in tx.people.list_with_role("secretary") if one not in delegates)]
+    return [
+        *delegates,
+        *(person for person in tx.people.list_with_role("secretary") if person not in delegates),
+    ]
 
 
 def name_voting_rights(
@@ -102,8 +107,8 @@ def list_people_of(tx: Transaction, organisation: rules.Organisation) -> list[ru
     known = tx.organisations.by_id()
     return [
         member
-        for one in sorted(rules.find_subtree(organisation.id, known))
-        for member in tx.people.list_confirmed(one)
+        for organisation_id in sorted(rules.find_subtree(organisation.id, known))
+        for member in tx.people.list_confirmed(organisation_id)
     ]
 
 

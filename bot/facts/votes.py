@@ -104,7 +104,7 @@ def list_voters(tx: Transaction, vote: Vote, unit: str) -> Iterator[tuple[Member
     for member_id, _ in tx.ballots.voters(vote, unit):
         member = tx.people.member(member_id)
         if not before or not member.find_absence_end(tx.now):
-            heard = any(is_reachable(tx, one) for one in before)
+            heard = any(is_reachable(tx, voter) for voter in before)
             yield member, vote.closes_at - LAST_DAY if heard else opened
         before.append(member)
 

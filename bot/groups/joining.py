@@ -35,7 +35,7 @@ def represent_leads(tx: Transaction, group: Group) -> None:
     """Makes a lead the representative of their organisation if it has none in the group."""
     if group.kind not in JOINABLE or group.state in ENDED_STATES:
         return
-    for lead in (one for one in tx.groups.list_officers(group.id) if one.role in LEADING):
+    for lead in (officer for officer in tx.groups.list_officers(group.id) if officer.role in LEADING):
         if not tx.groups.list_representatives(group.id, lead.organisation_id):
             join_group(tx, group, lead.member_id, lead.organisation_id, Role.REPRESENTATIVE)
 

@@ -175,12 +175,12 @@ def read_decision(ctx: Context, group: rules.Group) -> str:
 
 def find_named_vote(ctx: Context, words: str) -> Vote | None:
     """The vote that the name of a decision refers to, if any. Refuses an unknown number."""
-    found = _VOTE.fullmatch(words)
-    if found is None or fold_text(found[1]) not in ctx.list_spellings("decision", "vote"):
+    match = _VOTE.fullmatch(words)
+    if match is None or fold_text(match[1]) not in ctx.list_spellings("decision", "vote"):
         return None
-    vote = ctx.tx.votes.get(int(found[2]))
+    vote = ctx.tx.votes.get(int(match[2]))
     if vote is None:
-        raise Refusal("I cannot find vote {word}.", word=found[2])
+        raise Refusal("I cannot find vote {word}.", word=match[2])
     return vote
 
 

@@ -36,7 +36,10 @@ def _ask_in_turn(tx: Transaction, matter: Matter, rule: PromptRule, history: His
     yield from map(Recipient, leads)
     unanswered = max((history.get(member.id, ()) for member in leads), key=len)
     for sent, (_, rung) in zip(unanswered[PATIENCE - 1 :], rungs, strict=False):
-        was = max((one.at for one in list_occasions(rule, matter) if one.at <= sent + AHEAD), default=sent)
+        was = max(
+            (occasion.at for occasion in list_occasions(rule, matter) if occasion.at <= sent + AHEAD),
+            default=sent,
+        )
         yield from (Recipient(member, since=was + timedelta(minutes=1)) for member in rung)
 
 

@@ -30,7 +30,7 @@ def list_entries(tx: Transaction, organisation: Organisation | None = None) -> l
         for organisation_id in {m.organisation_id for m in tx.groups.memberships(group.id)}:
             groups[organisation_id].append(group)
     listed = [organisation] if organisation else tx.organisations.all()
-    return [Entry(one, people[one.id], groups[one.id]) for one in listed]
+    return [Entry(entry, people[entry.id], groups[entry.id]) for entry in listed]
 
 
 def search_entries(

@@ -101,8 +101,10 @@ def move_mail(tx: Transaction, member: Member) -> bool:
         key = f"{MAIL_INVITATION.name}:{member.id}:{tx.now.isoformat()}"
         tell(tx, key, MAIL_INVITATION, member.id, [member.id], deadline=tx.now + INVITATION)
         return True
-    accounts = [one for one in tx.people.identities(member.id) if one.key.platform is Platform.WEB]
-    if not (tx.mailboxes.get(member.id).address or any("@" in one.key.user for one in accounts)):
+    accounts = [
+        identity for identity in tx.people.identities(member.id) if identity.key.platform is Platform.WEB
+    ]
+    if not (tx.mailboxes.get(member.id).address or any("@" in identity.key.user for identity in accounts)):
         return False
     tx.mailboxes.confirm(member.id, member.mail)
     for account in accounts:
@@ -116,8 +118,8 @@ def start_mandates(tx: Transaction, member_id: int) -> None:
     if not tx.people.identities(member_id):
         return
     for held in tx.organisations.take_over(member_id):
-        said = {"member": member_id, "rank": held.rank.value}
-        tx.log.append("delegate-arrived", f"organisation:{held.organisation_id}", said, member_id)
+        details = {"member": member_id, "rank": held.rank.value}
+        tx.log.append("delegate-arrived", f"organisation:{held.organisation_id}", details, member_id)
         tell_about_delegate(tx, held, {member_id})
 
 

@@ -76,13 +76,13 @@ def leave_organisation(
 
 def refuse_ending(tx: Transaction, organisation: Organisation) -> None:
     """Refuses to end a membership on which other organisations or the whole secretariat depend."""
-    if parts := [one.name for one in tx.organisations.all() if one.parent_id == organisation.id]:
+    if parts := [other.name for other in tx.organisations.all() if other.parent_id == organisation.id]:
         raise Refusal(
             "Other organisations are part of {organisation}.",
             organisation=organisation.name,
             remedy=phrase("End their membership first: {names}.", names=", ".join(parts)),
         )
-    if {one.organisation_id for one in tx.people.list_with_role("secretary")} == {organisation.id}:
+    if {other.organisation_id for other in tx.people.list_with_role("secretary")} == {organisation.id}:
         raise _build_last_refusal()
 
 
@@ -135,7 +135,7 @@ def schedule_erasure(tx: Transaction, person: Member, by: int | None, after: tim
 
 def reschedule_erased(tx: Transaction, gone: Iterable[int]) -> bool:
     """Schedules the erasure of people who were erased after the backup. Returns whether there are any."""
-    back = [one for one in sorted(gone) if tx.keeping.is_known(one)]
+    back = [erased_id for erased_id in sorted(gone) if tx.keeping.is_known(erased_id)]
     for member_id in back:
         tx.keeping.cancel_erasure(member_id)
         tx.keeping.request_erasure(member_id, member_id, tx.now)
@@ -191,7 +191,7 @@ def erase_expired(tx: Transaction) -> None:
     """Deletes data that is too old, and warns people who have been inactive for too long."""
     more = tx.keeping.prune(tx.community.keep, MANY)
     unseen = () if more else tx.keeping.list_inactive(tx.now - tx.community.keep[Kept.PEOPLE])
-    for member_id in (one for one in unseen if tx.keeping.get_erasure(one) is None):
+    for member_id in (unseen_id for unseen_id in unseen if tx.keeping.get_erasure(unseen_id) is None):
         schedule_erasure(tx, tx.people.member(member_id), None, WARNING)
     again = tx.now if more else tx.now + timedelta(days=1)
     tx.timers.set(TimerKind.RETENTION, TimerKind.RETENTION, 0, again)

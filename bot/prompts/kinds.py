@@ -126,9 +126,9 @@ def list_duties(
 ) -> list[tuple[datetime, Card]]:
     """The open questions to a member with their deadlines, the first deadline first, without some kinds."""
     every = render_part(lambda: [*_list_prompts(tx, member)], [])
-    found = {(prompt.kind, prompt.subject_id): prompt for prompt in every if prompt.kind not in besides}
-    prompts = sorted(found.values(), key=lambda prompt: prompt.deadline)
-    cards = (render_part(partial(render_prompt, tx, one, member, speech, url), None) for one in prompts)
+    latest = {(prompt.kind, prompt.subject_id): prompt for prompt in every if prompt.kind not in besides}
+    prompts = sorted(latest.values(), key=lambda prompt: prompt.deadline)
+    cards = (render_part(partial(render_prompt, tx, duty, member, speech, url), None) for duty in prompts)
     return [(prompt.deadline, card) for prompt, card in zip(prompts, cards, strict=True) if card]
 
 

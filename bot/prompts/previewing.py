@@ -42,10 +42,10 @@ def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[Message]:
     for prompt in prompts:
         if prompt.member_id not in (None, ctx.member.id):
             about.setdefault((prompt.kind, prompt.subject_id), []).append(prompt)
-    found = ((alike, _card(ctx, alike[0])) for alike in about.values())
+    previews = ((alike, _card(ctx, alike[0])) for alike in about.values())
     return [
         Message(card, tuple(dict.fromkeys(p.member_id for p in alike if p.member_id is not None)))
-        for alike, card in found
+        for alike, card in previews
         if card
     ]
 
@@ -74,11 +74,11 @@ def ask_before_telling(ctx: Context) -> Reply | None:
     if count:
         title = plain(ctx.speech.count("Tell {count} person?", "Tell {count} people?", count))
         submit = ctx.speech.words("Yes, tell them")
-    said = {name: value for name, value in {**args.fields, **ctx.said}.items() if name != ASK}
-    long = [param for param in ctx.command.params if len(said.get(param.name, "")) > LONGEST_CARRIED]
-    shown = (Paragraph(p.name, ctx.speech.words(p.label), said.pop(p.name)) for p in long)
+    fields = {name: value for name, value in {**args.fields, **ctx.said}.items() if name != ASK}
+    long = [param for param in ctx.command.params if len(fields.get(param.name, "")) > LONGEST_CARRIED]
+    shown = (Paragraph(p.name, ctx.speech.words(p.label), fields.pop(p.name)) for p in long)
     intro = (*([ctx.loses] if ctx.loses else ()), *describe_messages(ctx, told, named=True))
-    return build_question(ctx, title, submit, said, intro, *shown)
+    return build_question(ctx, title, submit, fields, intro, *shown)
 
 
 def offer_sending(

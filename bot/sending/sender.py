@@ -172,14 +172,16 @@ class Sender:
         if parcel.reference:
             await self._in_time(until, lambda: messenger.edit(address, parcel.reference, card))
             return parcel.reference
-        found: str | None = ""
+        message_id: str | None = ""
         if parcel.attempts > 1:
-            found = await self._in_time(until, lambda: messenger.find(address, mark))
-        if found:
+            message_id = await self._in_time(until, lambda: messenger.find(address, mark))
+        if message_id:
             if parcel.live:
-                await self._in_time(until, lambda: messenger.edit(address, found, card))
-            return found
-        return await self._in_time(until, lambda: messenger.post(address, card, mark, repeat=found is None))
+                await self._in_time(until, lambda: messenger.edit(address, message_id, card))
+            return message_id
+        return await self._in_time(
+            until, lambda: messenger.post(address, card, mark, repeat=message_id is None)
+        )
 
     async def _in_time(self, until: float, call: Callable[[], Awaitable[T]]) -> T:
         """Makes a call only if the lease is certain to last until its end."""

@@ -149,7 +149,7 @@ class Duties:
 
     async def plan(self) -> None:
         """Calculates the prompts on a snapshot and stores them. Until then the timer stays due."""
-        plan = await self.patient.read(planning.reckon)
+        plan = await self.patient.read(planning.compute_plan)
         for start in range(0, len(plan.prompts), CHUNK):
             chunk = plan.prompts[start : start + CHUNK]
             await self.patient.run(lambda tx, chunk=chunk: tx.deliveries.plan(chunk))  # type: ignore[misc]

@@ -19,13 +19,12 @@ from bot.ports import Address, Gone, Spoilt, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
 from bot.ports.outgoing import Delivery, Slot
 from bot.prompts import kinds
-from bot.prompts.cards import reminders as gathering
+from bot.prompts.cards import reminders as reminder_cards
 from bot.prompts.envelopes import build_envelope
 from bot.prompts.planning import find_delivery_time
 from bot.requests import Reply
 from bot.sending import Parcel
-from bot.service import erasure
-from bot.service import notices as showing
+from bot.service import erasure, notices
 from bot.views import Card
 from bot.votes.prompts import REQUESTS, check_sent_request
 
@@ -70,9 +69,9 @@ class MessageBuilder:
         """None until the message that it answers is posted. Raises Refusal if there is nothing to show."""
         if not slot.reference and is_too_late(tx, slot.key):
             raise TooLate
-        card = showing.render_notice(tx, slot.key, slot.languages, self.speeches, self.url)
+        card = notices.render_notice(tx, slot.key, slot.languages, self.speeches, self.url)
         address = slot.address
-        if answered := showing.find_parent_notice(tx, slot.key):
+        if answered := notices.find_parent_notice(tx, slot.key):
             under = tx.slots.get_reference(answered, slot.conversation_id)
             if under == "":
                 return None
@@ -114,8 +113,8 @@ class MessageBuilder:
         if address.connection != connection and address.connection in self.connections:
             # They have written from another account since the prompt became due.
             return PreparedMessage(notes=(*notes, _reroute(sent, address.connection), _give_back(sent)))
-        if tried is None and (rest := sent[gathering.MOST_PARTS :]):
-            asking, sent = asking[: gathering.MOST_PARTS], sent[: gathering.MOST_PARTS]
+        if tried is None and (rest := sent[reminder_cards.MOST_PARTS :]):
+            asking, sent = asking[: reminder_cards.MOST_PARTS], sent[: reminder_cards.MOST_PARTS]
             notes = (*notes, _give_back(rest))
         speech, cards = self.speeches(member.language), [(one.prompt, card) for one, card in asking]
         if address.connection == BY_MAIL:

@@ -59,9 +59,11 @@ def create_draft(
 ) -> Vote:
     """Creates a draft of the reader, or for another mover. A second press finds the draft of the first."""
     plan = plan_draft(ctx, profile, rule)
-    for one in ctx.tx.votes.drafts_of(mover_id or ctx.member.id):
-        if (one.group_id, one.rule) == (group.id, plan.rule) and abs(plan.closes_at - one.closes_at) < AGAIN:
-            return one
+    for draft in ctx.tx.votes.drafts_of(mover_id or ctx.member.id):
+        if (draft.group_id, draft.rule) == (group.id, plan.rule) and abs(
+            plan.closes_at - draft.closes_at
+        ) < AGAIN:
+            return draft
     vote = ctx.tx.votes.add_draft(
         group.id,
         mover_id or ctx.member.id,
@@ -161,7 +163,7 @@ def list_offers(tx: Transaction, actor: Actor, door: rules.Door) -> list[Offer]:
     if door is rules.Door.ASK:
         return [Offer(group, ()) for group in list_askable_groups(tx, actor)]
     meets = tx.meetings.next() is not None
-    found = []
+    offers = []
     for group in tx.groups.all():
         fit = tuple(
             profile
@@ -172,8 +174,8 @@ def list_offers(tx: Transaction, actor: Actor, door: rules.Door) -> list[Offer]:
             and is_allowed(actor, rules.MAY_DRAFT[profile.body], Target(group_id=group.id))
         )
         if fit and group.state in ACTIVE_STATES:
-            found.append(Offer(group, fit))
-    return found
+            offers.append(Offer(group, fit))
+    return offers
 
 
 def list_askable_groups(tx: Transaction, actor: Actor) -> list[Group]:
@@ -191,13 +193,13 @@ def list_askable_groups(tx: Transaction, actor: Actor) -> list[Group]:
 
 
 def start_form(
-    tx: Transaction, actor: Actor, door: rules.Door, speech: Speech, said: Mapping[str, str] | None = None
+    tx: Transaction, actor: Actor, door: rules.Door, speech: Speech, fields: Mapping[str, str] | None = None
 ) -> Form | None:
     """The form for a new vote, with the values in `said`. None if the member may start none."""
     open_to = list_offers(tx, actor, door)
     if not open_to:
         return None
-    values = said or {}
+    values = fields or {}
     groups = [offer.group for offer in open_to]
     if door is rules.Door.ASK:
         return drafts.quick_form(groups, values, speech)
@@ -249,7 +251,7 @@ def can_be_repeated(tx: Transaction, vote: Vote) -> bool:
 
 def _field_values(vote: Vote, language: str) -> dict[str, str]:
     rule = vote.rule
-    said = {
+    fields = {
         "question": choose_name(rule.question, language),
         "profile": rule.profile,
         "seats": str(rule.seats) if rule.seats > 1 else "",
@@ -258,26 +260,26 @@ def _field_values(vote: Vote, language: str) -> dict[str, str]:
         "withdrawing": "withdrawing" if rule.withdraws else "",
     }
     if rules.door_of(rule) is not rules.Door.DECIDE:
-        said["options"] = "\n".join(choose_name(option.names, language) for option in rule.options)
-    return said
+        fields["options"] = "\n".join(choose_name(option.names, language) for option in rule.options)
+    return fields
 
 
 def _inputs(
-    tx: Transaction, door: rules.Door, open_to: Iterable[Offer], said: Mapping[str, str], speech: Speech
+    tx: Transaction, door: rules.Door, open_to: Iterable[Offer], fields: Mapping[str, str], speech: Speech
 ) -> Iterable[Input]:
     """All inputs except the group, those that can be collapsed last."""
-    asked = sorted(open_to, key=lambda offer: offer.group.slug != said.get("group"))
+    asked = sorted(open_to, key=lambda offer: offer.group.slug != fields.get("group"))
     profiles = [profile for offer in asked for profile in offer.profiles]
     meant = [rules.usual_profile(offer.profiles, door) for offer in asked]
-    yield drafts.question_input(said.get("question", ""), speech)
+    yield drafts.question_input(fields.get("question", ""), speech)
     if door is not rules.Door.DECIDE:
-        yield drafts.options_input(said.get("options", ""), speech)
-    yield drafts.closes_input(said.get("closes", ""), [p.window for p in meant if p], speech)
+        yield drafts.options_input(fields.get("options", ""), speech)
+    yield drafts.closes_input(fields.get("closes", ""), [p.window for p in meant if p], speech)
     if door is not rules.Door.ASK:
         # Without explicit rules, a vote without options would become one on yes or no.
         first = next((p for p in meant if p), None) if door is rules.Door.CHOOSE else None
-        yield drafts.rules_input(said.get("profile", ""), profiles, speech, first)
+        yield drafts.rules_input(fields.get("profile", ""), profiles, speech, first)
     if door is rules.Door.CHOOSE:
-        yield Line("seats", speech.words("How many win"), said.get("seats", ""), optional=True)
+        yield Line("seats", speech.words("How many win"), fields.get("seats", ""), optional=True)
     if any(profile.endorses for profile in profiles):
-        yield from drafts.endorsement_inputs(said, list_endorsable(tx, speech), speech)
+        yield from drafts.endorsement_inputs(fields, list_endorsable(tx, speech), speech)

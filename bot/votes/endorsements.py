@@ -47,16 +47,16 @@ def refuse_moot(tx: Transaction, rule: Rule, but: int = 0) -> None:
                 remedy="Another can follow once that one is final or cancelled.",
             )
             raise _offer_vote(refusal, other)
-    found = find_endorsement(tx, Subject.parse(rule.subject))
-    if rule.withdraws and not found.is_endorsed:
+    endorsement = find_endorsement(tx, Subject.parse(rule.subject))
+    if rule.withdraws and not endorsement.is_endorsed:
         raise Refusal("This version is not endorsed, so there is nothing to withdraw.")
-    if found.is_endorsed and found.vote and not (rule.withdraws or found.vote.rule.expires):
+    if endorsement.is_endorsed and endorsement.vote and not (rule.withdraws or endorsement.vote.rule.expires):
         refusal = Refusal(
             "This version is endorsed already, by vote {number}.",
-            number=found.vote.id,
+            number=endorsement.vote.id,
             remedy="To end that, prepare the vote with “withdrawing”.",
         )
-        raise _offer_vote(refusal, found.vote)
+        raise _offer_vote(refusal, endorsement.vote)
 
 
 def _offer_vote(refusal: Refusal, vote: Vote) -> Refusal:
@@ -154,19 +154,23 @@ def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datet
         _refuse_given(ctx)
         return rule
     withdraws = bool(ctx.text("withdrawing"))
-    said = replace(
+    endorsing = replace(
         rule,
         subject=str(_subject(ctx, withdraws=withdraws)),
         withdraws=withdraws,
         expires=_expiry(ctx, closes_at, withdraws=withdraws),
     )
-    refuse_moot(ctx.tx, said)
-    return said
+    refuse_moot(ctx.tx, endorsing)
+    return endorsing
 
 
 def _refuse_given(ctx: Context) -> None:
     if any(ctx.text(param.name) for param in PARAMS):
-        names = [choose_name(one.names, ctx.language) for one in ctx.tx.community.profiles if one.endorses]
+        names = [
+            choose_name(profile.names, ctx.language)
+            for profile in ctx.tx.community.profiles
+            if profile.endorses
+        ]
         raise Refusal(
             "These rules endorse nothing, so leave out “on”, “until” and “withdrawing”.",
             remedy=phrase(
@@ -180,15 +184,15 @@ def _refuse_given(ctx: Context) -> None:
 def _subject(ctx: Context, *, withdraws: bool) -> Subject:
     """The version that “on” names: to withdraw an endorsement, an endorsed one; otherwise the latest."""
     words, every = ctx.text("on"), _candidates(ctx.tx, ctx.speech)
-    meant = [one for one in every if (one.endorsed if withdraws else one.latest)]
+    meant = [candidate for candidate in every if (candidate.endorsed if withdraws else candidate.latest)]
     if not words:
         refusal = Refusal(
             "These rules endorse an output or a mandate. Say which one after “on”.", remedy=_remedy(meant)
         )
         raise _offer_candidates(ctx, refusal, meant)
     wanted = fold_text(words.lstrip("#"))
-    called = [one for one in every if wanted in one.called]
-    fits = [one for one in called if one in meant] or called
+    called = [candidate for candidate in every if wanted in candidate.called]
+    fits = [candidate for candidate in called if candidate in meant] or called
     if len(fits) == 1:
         return fits[0].subject
     close = fits or _near(wanted, meant) or meant
@@ -215,12 +219,12 @@ def _remedy(offered: Sequence[Candidate]) -> Phrase:
 
 
 def _offer_candidates(ctx: Context, refusal: Refusal, offered: Sequence[Candidate]) -> Refusal:
-    said = {
+    fields = {
         name: value.slug if isinstance(value, Group) else str(value) for name, value in ctx.values.items()
     }
-    for one in offered[:MOST_OFFERED]:
-        args = write_tokens(ctx.command, {**said, "on": str(one.subject)})
-        refusal.offer(phrase("{name}", name=one.label), ctx.command.name, *args)
+    for candidate in offered[:MOST_OFFERED]:
+        args = write_tokens(ctx.command, {**fields, "on": str(candidate.subject)})
+        refusal.offer(phrase("{name}", name=candidate.label), ctx.command.name, *args)
     return refusal
 
 

@@ -60,25 +60,25 @@ def find_vote(ctx: Context) -> Vote:
 
     People who may open a meeting's votes can also use the number of a draft that its mover gave them.
     """
-    found = ctx.tx.votes.get(ballots.parse_vote_number(ctx.text("vote")))
-    if found is None or (
-        found.mover_id != ctx.member.id
-        and may_open(ctx.actor, found)
-        and not can_be_handed_in(ctx.tx, found)
-        and is_private(ctx.tx, found)
+    vote = ctx.tx.votes.get(ballots.parse_vote_number(ctx.text("vote")))
+    if vote is None or (
+        vote.mover_id != ctx.member.id
+        and may_open(ctx.actor, vote)
+        and not can_be_handed_in(ctx.tx, vote)
+        and is_private(ctx.tx, vote)
     ):
         raise _unknown_refusal(ctx)
-    refuse_other_vote(ctx, found)
-    return found
+    refuse_other_vote(ctx, vote)
+    return vote
 
 
 def find_visible_vote(ctx: Context, kind: type[Refusal] = Refusal) -> Vote:
     """The same for a member who only wants to read. Refuses drafts of others with a `kind` of refusal."""
-    found = find_vote(ctx)
-    unseen = was_discarded_unseen(ctx.tx, found) and not may_change(ctx.tx, ctx.actor, found)
-    if unseen or not may_see(ctx.tx, ctx.actor, found):
+    vote = find_vote(ctx)
+    unseen = was_discarded_unseen(ctx.tx, vote) and not may_change(ctx.tx, ctx.actor, vote)
+    if unseen or not may_see(ctx.tx, ctx.actor, vote):
         raise _unknown_refusal(ctx, kind)
-    return found
+    return vote
 
 
 def _unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refusal:

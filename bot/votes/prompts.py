@@ -18,7 +18,7 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import TimerKind
 from bot.votes.cards import asking, commenting, letters
-from bot.votes.cards import officers as deciders
+from bot.votes.cards import officers as officer_cards
 
 MOST = 1000
 """Maximum number of open votes to check, those that close first."""
@@ -102,7 +102,7 @@ RESULT = PromptKind(
     "result", letters.render_result, topic=_number, why=letters.explain_result, waits=True, optional=True
 )
 RESERVE = PromptKind("reserve", linked=asking.render_reserve, topic=_number)
-RECORDED = PromptKind("recorded", deciders.render_recorded, topic=_number)
+RECORDED = PromptKind("recorded", officer_cards.render_recorded, topic=_number)
 
 SUGGESTED = PromptKind("suggested", asking.render_suggestion, answered=asking.render_over, topic=_number)
 CALLED = PromptKind("called", linked=asking.render_call, topic=_number, waits=True)
@@ -112,16 +112,18 @@ RETRACTED = PromptKind("retracted", linked=asking.render_retraction, topic=_numb
 UNCLEAR = PromptKind("unclear", commenting.render_doubt, topic=_number)
 HIDDEN = PromptKind("hidden", commenting.render_hidden, topic=_number)
 
-TIE = PromptKind("tie", deciders.render_tie, topic=_number)
-LOT = PromptKind("lot", deciders.render_lot, topic=_number)
-NO_RESULT = PromptKind("no-result", deciders.render_no_result, answered=asking.render_over, topic=_number)
+TIE = PromptKind("tie", officer_cards.render_tie, topic=_number)
+LOT = PromptKind("lot", officer_cards.render_lot, topic=_number)
+NO_RESULT = PromptKind(
+    "no-result", officer_cards.render_no_result, answered=asking.render_over, topic=_number
+)
 KEY_LOST = PromptKind("key-lost", asking.render_key_lost, topic=_number)
-CERTIFY = PromptKind("certify", deciders.render_certify, answered=asking.render_over, topic=_number)
-CHALLENGED = PromptKind("challenged", deciders.render_challenge, topic=_number)
-RULED = PromptKind("ruled", deciders.render_ruling, topic=_number)
-VOIDED = PromptKind("voided", deciders.render_voided, topic=_number)
-SUSPENDED = PromptKind("suspended", deciders.render_suspended)
-RESUMED = PromptKind("resumed", deciders.render_resumed)
+CERTIFY = PromptKind("certify", officer_cards.render_certify, answered=asking.render_over, topic=_number)
+CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_number)
+RULED = PromptKind("ruled", officer_cards.render_ruling, topic=_number)
+VOIDED = PromptKind("voided", officer_cards.render_voided, topic=_number)
+SUSPENDED = PromptKind("suspended", officer_cards.render_suspended)
+RESUMED = PromptKind("resumed", officer_cards.render_resumed)
 
 KINDS: tuple[PromptKind, ...] = (
     OPENING, VOTE, FORECAST, EXTENDED, MISSED, RESERVE, RECORDED, SUGGESTED, CALLED, OBJECTED, RETRACTED,
@@ -178,7 +180,7 @@ def mail_result(tx: Transaction, vote: Vote) -> None:
     if vote.opened_at is None or tx.notes.find_by_call(vote.id):
         return
     if is_endorsement or not _is_in_outcome(tx, vote):
-        voters = (one for one in tx.mailboxes.list_readers() if tx.ballots.find_unit_of(vote, one))
+        voters = (reader for reader in tx.mailboxes.list_readers() if tx.ballots.find_unit_of(vote, reader))
         readers = {*list_mail_readers(tx, vote.group_id), *(() if vote.rule.body == Body.PLENARY else voters)}
         key = f"result:{vote.id}:{vote.result}{':final' if is_endorsement else ''}"
         tell(tx, key, RESULT, vote.id, readers, deadline=tx.now + NEWS_FOR)

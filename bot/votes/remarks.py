@@ -52,26 +52,30 @@ def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> None:
         reword_remark(ctx.tx, known, text)
         return
     same = ctx.member.id, kind, text
-    recent = (one for one in ctx.tx.remarks.of_vote(vote.id) if one.stands and one.at > ctx.now - AGAIN)
-    if place is None and any((one.member_id, one.kind, one.text) == same for one in recent):
+    recent = (
+        earlier
+        for earlier in ctx.tx.remarks.of_vote(vote.id)
+        if earlier.stands and earlier.at > ctx.now - AGAIN
+    )
+    if place is None and any((earlier.member_id, earlier.kind, earlier.text) == same for earlier in recent):
         return
-    said = ctx.tx.remarks.add(vote.id, kind, ctx.member.id, ctx.member.organisation_id, text, place)
-    if said is None:  # the platform delivered it twice
+    remark = ctx.tx.remarks.add(vote.id, kind, ctx.member.id, ctx.member.organisation_id, text, place)
+    if remark is None:  # the platform delivered it twice
         return
-    _show(ctx.tx, said)
+    _show(ctx.tx, remark)
     if kind is RemarkKind.UNCLEAR:
         concerned = {vote.mover_id, facts.find_opener(ctx.tx, vote)} - {ctx.member.id}
-        tell(ctx.tx, f"unclear:{said.id}", UNCLEAR, vote.id, concerned, str(said.id))
-    _log_remark(ctx.tx, said, "commented")
+        tell(ctx.tx, f"unclear:{remark.id}", UNCLEAR, vote.id, concerned, str(remark.id))
+    _log_remark(ctx.tx, remark, "commented")
 
 
 def give_reason(tx: Transaction, vote: Vote, ballot: Ballot, member: Member, text: str) -> Remark:
     """Stores the reason for a ballot; it replaces an earlier one."""
     given = ReasonBallot(ballot.unit, ballot.rank, ballot.choice)
-    said = tx.remarks.set_reason(vote.id, given, member.id, member.organisation_id, text)
-    _show(tx, said)
-    _log_remark(tx, said, "reason-given")
-    return said
+    remark = tx.remarks.set_reason(vote.id, given, member.id, member.organisation_id, text)
+    _show(tx, remark)
+    _log_remark(tx, remark, "reason-given")
+    return remark
 
 
 def reword_remark(tx: Transaction, remark: Remark, text: str) -> Remark:

@@ -131,8 +131,12 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
         title = speech.words("You will join {group} once {organisation} confirms you", **names)
     else:
         title = speech.words("You work for {organisation}: not confirmed yet", **names)
-    asked = [one for one in list_confirmers(tx, organisation.id) if "secretary" not in one.community_roles]
-    delegate = next((one for one in asked if tx.people.identities(one.id)), None)
+    asked = [
+        confirmer
+        for confirmer in list_confirmers(tx, organisation.id)
+        if "secretary" not in confirmer.community_roles
+    ]
+    delegate = next((confirmer for confirmer in asked if tx.people.identities(confirmer.id)), None)
     return speech.card(
         title,
         speech.text("I asked {person} {at}.", person=mention(tx, delegate.id), at=claim.made_at)

@@ -193,9 +193,9 @@ def render_mandate(tx: Transaction, group: rules.Group, speech: Speech, url: str
 
 def render_outputs(tx: Transaction, group: rules.Group, speech: Speech, url: str) -> list[Element]:
     """The newest outputs; the command “outputs” shows all."""
-    found = tx.outputs.list_latest(group.id)
-    shown: list[Element] = [speech.text("Outputs", Style.HEADING)] if found else []
-    for output in found[:MOST_OUTPUTS]:
+    outputs = tx.outputs.list_latest(group.id)
+    shown: list[Element] = [speech.text("Outputs", Style.HEADING)] if outputs else []
+    for output in outputs[:MOST_OUTPUTS]:
         shown += endorsements.output_lines(tx, output, speech, url)
     return shown
 
@@ -204,13 +204,13 @@ def render_summary(tx: Transaction, group: rules.Group, speech: Speech, *, names
     """The first objectives of a group, its size, and with `names` who is in charge."""
     memberships, in_force = tx.groups.memberships(group.id), tx.mandates.get_current(group.id)
     charge = ", ".join(
-        f"{tx.people.member(one.member_id).name} ({tx.organisations.get(one.organisation_id).name}): "
-        f"{speech.name('role', one.role.value)}"
-        for one in memberships
-        if one.role in rules.IN_CHARGE
+        f"{tx.people.member(entry.member_id).name} ({tx.organisations.get(entry.organisation_id).name}): "
+        f"{speech.name('role', entry.role.value)}"
+        for entry in memberships
+        if entry.role in rules.IN_CHARGE
     )
     charter = in_force.charter if in_force else None
-    goals = [*(one.texts for one in charter.objectives), charter.purpose] if charter else []
+    goals = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
     facts = [
         (speech.words("State"), (speech.name("group state", group.state),)),
         (speech.words("Organisations"), (str(len(rules.represented_organisations(memberships))),)),
@@ -234,12 +234,12 @@ def render_lapses(tx: Transaction, last: Iterable[rules.Membership], speech: Spe
         speech.text(
             "Nobody represents {organisation} in {group}. It leaves the group {at}.",
             Style.NOTICE,
-            organisation=tx.organisations.get(one.organisation_id).name,
-            group=tx.groups.get(one.group_id),
-            at=one.unrepresented_until,
+            organisation=tx.organisations.get(lapse.organisation_id).name,
+            group=tx.groups.get(lapse.group_id),
+            at=lapse.unrepresented_until,
         )
-        for one in last
-        if one.unrepresented_until is not None
+        for lapse in last
+        if lapse.unrepresented_until is not None
     ]
 
 

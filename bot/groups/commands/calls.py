@@ -90,10 +90,10 @@ def plan_call(ctx: Context) -> Reply:
     )
 
 
-def _sort_words(said: Mapping[str, str]) -> dict[str, str]:
+def _sort_words(fields: Mapping[str, str]) -> dict[str, str]:
     """The values of a typed line, in which the link can be anywhere and the time can have an end."""
-    date, rest = said.get("date", ""), f"{said.get('link', '')} {said.get('topic', '')}"
-    values = {**said, "link": ""}
+    date, rest = fields.get("date", ""), f"{fields.get('link', '')} {fields.get('topic', '')}"
+    values = {**fields, "link": ""}
     if address := _ADDRESS.search(f"{date} {rest}"):
         values["link"] = address[0] if "://" in address[0] else f"https://{address[0]}"
         date, rest = (words.replace(address[0], "", 1) for words in (date, rest))
@@ -341,7 +341,7 @@ def check_in(ctx: Context) -> Reply:
 def list_calls(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     group = ctx.optional_group()
-    own = list_own_groups(ctx) or {one.id for one in ctx.tx.groups.all()}
+    own = list_own_groups(ctx) or {listed.id for listed in ctx.tx.groups.all()}
     coming = ctx.tx.calls.list_coming([group.id] if group else own)
     body: list[Element] = [] if coming else [ctx.speech.text("No call is planned.")]
     for call in coming[: MOST_LISTED if ctx.in_chat else None]:

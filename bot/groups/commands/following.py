@@ -66,7 +66,7 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
     """The languages by codes or names, each once: “FR, en” or “French and English”."""
     vocabularies = [ctx.speeches(code).vocabulary for code in ctx.tx.community.languages]
     joining = frozenset().union(*(words.words("and", "or") for words in vocabularies))
-    found: dict[str, None] = {}
+    languages: dict[str, None] = {}
     for word in re.split(r"[\s,;/&+]+", ctx.text("languages")):
         if not word or fold_text(word) in joining:
             continue
@@ -77,8 +77,8 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
                 language=word,
                 remedy=phrase("Choose one of: {codes}.", codes=", ".join(ctx.tx.community.languages)),
             )
-        found[code] = None
-    return tuple(found)
+        languages[code] = None
+    return tuple(languages)
 
 
 @router.command(

@@ -25,7 +25,7 @@ from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.prompts.cards.desk import NeedLine
 from bot.views import Actions, Button, Card, Divider, Element, Moment, Spans, Strong, Style, Text, plain
-from bot.votes.cards import ballots as options
+from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import ballot_buttons
 
@@ -154,7 +154,7 @@ def _render_waiting(
         )
         elements += [
             *endorsements.render_subject(tx, vote, speech, url),
-            options.ballot_buttons(vote, speech),
+            ballot_cards.ballot_buttons(vote, speech),
         ]
     return elements
 
@@ -248,7 +248,7 @@ def build_to_do(
     """
     votes_now = [(vote.closes_at, _render_vote(vote, speech)) for vote in list_waiting_votes(tx, member)]
     every = [*votes_now, *((until, _render_duty(duty, speech)) for until, duty in duties)]
-    every.sort(key=lambda one: (one[0] <= tx.now, one[0]))
+    every.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
     own = [(str(number), task) for number, (_, task) in enumerate(every, 1)]
     own = own[max(first - 1, 0) :] + own[: max(first - 1, 0)]
     to_do = plain(speech.count("{count} thing to do", "{count} things to do", len(own)))
@@ -288,8 +288,8 @@ def _render_duty(duty: Card, speech: Speech) -> Task:
     buttons = duty.buttons
     if any(button.style is Style.PRIMARY for button in buttons):
         buttons = [
-            one if one.style is Style.PRIMARY else replace(one, style=Style.MUTED)
-            for one in sorted(buttons, key=lambda one: one.style is not Style.PRIMARY)
+            offered if offered.style is Style.PRIMARY else replace(offered, style=Style.MUTED)
+            for offered in sorted(buttons, key=lambda offered: offered.style is not Style.PRIMARY)
         ]
     first = next((part for part in duty.body if isinstance(part, Text)), None)
     at = first.spans[:1] if first and isinstance(next(iter(first.spans), None), Moment) else ()

@@ -64,10 +64,10 @@ def read_search(tx: Transaction, text: str, speeches: Speeches) -> Wanted:
 
 
 def hits(
-    tx: Transaction, found: Iterable[Piece], speech: Speech, url: str, asked: Collection[Term] = ()
+    tx: Transaction, pieces: Iterable[Piece], speech: Speech, url: str, asked: Collection[Term] = ()
 ) -> Iterator[Hit]:
     """The search results. Questions and titles are complete, other texts are shortened."""
-    for piece in found:
+    for piece in pieces:
         match piece.kind:
             case PieceKind.VOTE if vote := tx.votes.get(piece.number):
                 yield _describe_vote(tx, piece, vote, speech, asked)
@@ -134,10 +134,13 @@ def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
             return consensus.call_end_words(tx, vote, speech)
         return speech.say("Closes {at}.", at=vote.closes_at)
     figures = facts.find_shown_figures(tx, vote)
-    said = (
+    outcome = (
         short_words(vote.rule, vote.result, figures, speech) if figures else outcome_name(vote.result, speech)
     )
-    return (*said, *(span for text in endorsements.render_worth(vote, speech) for span in (" ", *text.spans)))
+    return (
+        *outcome,
+        *(span for text in endorsements.render_worth(vote, speech) for span in (" ", *text.spans)),
+    )
 
 
 def _describe_decision(
@@ -154,14 +157,14 @@ def _describe_output(
     tx: Transaction, piece: Piece, output: Output, speech: Speech, url: str, asked: Collection[Term]
 ) -> Hit:
     latest = output.latest
-    found = facts.find_endorsement(tx, Subject.of_output(output))
+    endorsement = facts.find_endorsement(tx, Subject.of_output(output))
     return Hit(
         piece,
         speech.words("Output {number}, version {version}", number=output.id, version=latest.number),
         tx.groups.get(output.group_id).name_in(speech.language),
         latest.at,
         _mark_matches(output.title, asked),
-        endorsements.badge(tx, found, speech, url),
+        endorsements.badge(tx, endorsement, speech, url),
     )
 
 

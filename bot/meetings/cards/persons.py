@@ -74,14 +74,14 @@ def mark_persons(elements: Iterable[Element], labels: Mapping[str, Person]) -> t
 
 def _split_at_labels(text: str, labels: Mapping[str, Person]) -> Iterator[str | Person]:
     """Splits a text at the labels, the longest first."""
-    found = max((label for label in labels if label in text), key=len, default="")
-    if not found:
+    longest = max((label for label in labels if label in text), key=len, default="")
+    if not longest:
         if text:
             yield text
         return
-    before, _, after = text.partition(found)
+    before, _, after = text.partition(longest)
     yield from _split_at_labels(before, labels)
-    yield labels[found]
+    yield labels[longest]
     yield from _split_at_labels(after, labels)
 
 

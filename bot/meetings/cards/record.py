@@ -18,7 +18,7 @@ from bot.domain.meetings.notes import Part
 from bot.domain.people.people import Organisation
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards import elections
-from bot.facts import elections as facts_elections
+from bot.facts import elections as election_facts
 from bot.facts.elections import seat_name
 from bot.facts.meetings import list_agenda_items, list_voters_in_hall
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
@@ -74,9 +74,11 @@ def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
     taken = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
     rows: list[tuple[Spans, ...]] = []
     for slug in election.seats:
-        one = taken.get(slug)
+        holder = taken.get(slug)
         who = (
-            keep_person(tx, one.member_id, one.organisation_id, speech) if one else speech.words("not filled")
+            keep_person(tx, holder.member_id, holder.organisation_id, speech)
+            if holder
+            else speech.words("not filled")
         )
         rows.append(((seat_name(tx, slug, speech),), (who,)))
     return speech.table((speech.words("Seat"), speech.words("Elected")), rows)
@@ -85,10 +87,10 @@ def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
 def _list_labels(tx: Transaction, election: Election, speech: Speech) -> dict[str, Person]:
     """The names of the candidates, now and as options in the votes."""
     labels: dict[str, Person] = {}
-    votes_held = [tx.votes.get(one.vote_id) for one in tx.elections.votes(election.id)]
+    votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id)]
     for candidate in tx.elections.candidates(election.id):
         who = keep_person(tx, candidate.member_id, candidate.organisation_id, speech)
-        labels[facts_elections.candidate_label(tx, candidate)] = who
+        labels[election_facts.candidate_label(tx, candidate)] = who
         for vote in filter(None, votes_held):
             options = (option for option in vote.rule.options if option.key == candidate.key)
             labels |= {text: who for option in options for _, text in option.names}
@@ -150,13 +152,13 @@ def find_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence |
 
 
 def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    marks, found = tx.meetings.attendance(meeting.id), find_presences(tx, meeting)
-    if not found:
+    marks, presences = tx.meetings.attendance(meeting.id), find_presences(tx, meeting)
+    if not presences:
         return []
     counts: list[tuple[str, Spans]] = [
-        (speech.words(_PRESENT[how]).capitalize(), (str(list(found.values()).count(how)),))
+        (speech.words(_PRESENT[how]).capitalize(), (str(list(presences.values()).count(how)),))
         for how in _PRESENT
-        if how in (Presence.IN, Presence.ONLINE) or how in found.values()
+        if how in (Presence.IN, Presence.ONLINE) or how in presences.values()
     ]
     if people := attendance.list_people_present(marks):
         counts.append((speech.words("People who checked in"), (str(len(people)),)))
@@ -167,13 +169,13 @@ def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> lis
             else [speech.text("Nobody was marked as present. This is how organisations had signed up.")]
         ),
         speech.fields(counts),
-        _render_organisations(tx, found, speech),
+        _render_organisations(tx, presences, speech),
     ]
 
 
-def _render_organisations(tx: Transaction, found: Mapping[int, Presence | None], speech: Speech) -> Table:
-    known = sorted((tx.organisations.get(o) for o in found), key=lambda o: (o.name.casefold(), o.id))
-    seen = [(o, found[o.id]) for o in known]
+def _render_organisations(tx: Transaction, presences: Mapping[int, Presence | None], speech: Speech) -> Table:
+    known = sorted((tx.organisations.get(o) for o in presences), key=lambda o: (o.name.casefold(), o.id))
+    seen = [(o, presences[o.id]) for o in known]
     rows = tuple(((o.name,), (_name_kind(tx, o, speech),), (speech.words(_PRESENT[how]),)) for o, how in seen)
     header = (speech.words("Organisation"), speech.words("Class"), speech.words("Attendance"))
     return speech.table(header, rows)

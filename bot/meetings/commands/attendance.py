@@ -14,7 +14,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
 from bot.facts.meetings import find_session_number
-from bot.meetings.cards import sessions as notice
+from bot.meetings.cards import sessions as cards
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.meeting_choice import (
     ANY_MEETING,
@@ -82,7 +82,7 @@ def _show_roll(ctx: Context, meeting: Meeting, session: Session, noted: list[Ele
     return ctx.show(
         ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
         *noted,
-        *notice.render_roll(ctx.tx, meeting, session, ctx.speech),
+        *cards.render_roll(ctx.tx, meeting, session, ctx.speech),
         ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
         ctx.button("Mark who is here", "attendance", *args, style=Style.PRIMARY),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
@@ -135,16 +135,16 @@ def _read_marks(ctx: Context) -> tuple[str, Presence]:
 
 def _find_organisations(ctx: Context, names: str) -> list[Organisation]:
     """The organisations in a list. A name may contain a comma."""
-    parts, found = [part.strip() for part in names.split(",")], []
+    parts, organisations = [part.strip() for part in names.split(",")], []
     while parts:
         for length in range(len(parts), 0, -1):
             if organisation := _find_organisation(ctx, ", ".join(parts[:length])):
-                found.append(organisation)
+                organisations.append(organisation)
                 parts = parts[length:]
                 break
         else:
             raise _refuse_unknown(ctx, parts[0])
-    return list(dict.fromkeys(found))
+    return list(dict.fromkeys(organisations))
 
 
 def _find_organisation(ctx: Context, words: str) -> Organisation | None:
@@ -168,7 +168,7 @@ def _refuse_unknown(ctx: Context, words: str) -> Refusal:
 def _describe_marks(
     ctx: Context, meeting: Meeting, organisations: list[Organisation], how: Presence
 ) -> list[Element]:
-    said: list[Element] = [
+    lines: list[Element] = [
         ctx.speech.text(
             "Marked as {how}: {names}.",
             how=Strong(ctx.speech.name("presence", how.value)),
@@ -178,11 +178,11 @@ def _describe_marks(
     registered = list_coming(ctx.tx.meetings.registrations(meeting.id))
     strangers = [o.name for o in organisations if o.id not in registered]
     if strangers and how is not Presence.ABSENT:
-        said.append(
+        lines.append(
             ctx.speech.text(
                 "Not signed up, so they cannot vote until one of their people signs them up: {names}.",
                 Style.NOTICE,
                 names=", ".join(strangers),
             )
         )
-    return said
+    return lines

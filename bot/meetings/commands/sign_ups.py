@@ -236,7 +236,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         session=session.id,
         how=there.value,
     )
-    said: list[Element] = [
+    lines: list[Element] = [
         ctx.speech.text(
             "You are checked in: {session}, {meeting}, {how}.",
             session=Strong(name_session(session, find_session_number(ctx.tx, session), ctx.speech)),
@@ -246,7 +246,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         ctx.muted("Your organisation counts once, however many of you are there."),
     ]
     if is_new:
-        said.append(
+        lines.append(
             ctx.speech.text(
                 "{organisation} is signed up now, and will be in the votes that open from here on.",
                 organisation=Strong(organisation.name),
@@ -254,7 +254,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         )
     return ctx.done(
         "Noted",
-        *said,
+        *lines,
         *_who_votes(ctx, organisation),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )

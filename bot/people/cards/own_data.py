@@ -56,16 +56,16 @@ def until(tx: Transaction, kept: Kept, speech: Speech) -> Spans:
 
 def write_period(period: timedelta, speech: Speech) -> str:
     years, days = divmod(period, YEAR)
-    said = (
+    words = (
         speech.count("{count} day", "{count} days", period // timedelta(days=1))
         if days
         else speech.count("{count} year", "{count} years", years)
     )
-    return "".join(map(str, said))
+    return "".join(map(str, words))
 
 
 def summarise_data(
-    tx: Transaction, member: Member, found: Mapping[Kept, Sequence[StoredRow]], speech: Speech
+    tx: Transaction, member: Member, stored: Mapping[Kept, Sequence[StoredRow]], speech: Speech
 ) -> Fields:
     at = member.organisation_id
     organisation = tx.organisations.get(at).name if at is not None else ""
@@ -75,7 +75,7 @@ def summarise_data(
             title(kept, speech),
             (*speech.count("{count} entry", "{count} entries", len(rows)), ", ", *until(tx, kept, speech)),
         )
-        for kept, rows in found.items()
+        for kept, rows in stored.items()
     )
     return speech.fields(((speech.words("You"), (known,)), *pairs))
 
@@ -129,5 +129,5 @@ def render_erasure_notice(tx: Transaction, prompt: Prompt, member: Member, speec
         speech.button("Keep me", "keep", style=Style.PRIMARY),
         speech.button("What is kept", "my data"),
     )
-    said = speech.text("I erase your name, accounts and addresses {at}.", at=asked.due_at)
-    return speech.card(speech.words("You will be forgotten here"), said, why, *buttons)
+    headline = speech.text("I erase your name, accounts and addresses {at}.", at=asked.due_at)
+    return speech.card(speech.words("You will be forgotten here"), headline, why, *buttons)

@@ -44,15 +44,15 @@ def render_cut(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
         return None
     if connection == BY_MAIL:
         title = speech.words("My mail does not go out")
-        said = speech.text("Since {at} the mail server takes nothing from me.", at=cut.since)
+        headline = speech.text("Since {at} the mail server takes nothing from me.", at=cut.since)
     else:
         title = speech.words("A workspace is cut off")
-        said = speech.text(
+        headline = speech.text(
             "Since {at} nobody in {workspace} gets anything from me.",
             at=cut.since,
             workspace=Strong(name_workspace(tx.tenants.get(*connection), connection[0], speech)),
         )
-    return speech.card(title, said, *explain_repair(connection, cut, speech))
+    return speech.card(title, headline, *explain_repair(connection, cut, speech))
 
 
 def name_workspace(tenant: Tenant | None, platform: Platform, speech: Speech) -> str:
@@ -76,8 +76,8 @@ def explain_repair(connection: Connection, cut: BrokenConnection, speech: Speech
     return remedy, speech.text("The platform says: {reason}", Style.MUTED, reason=cut.reason)
 
 
-def list_remedies(tx: Transaction, found: Lost, speech: Speech) -> Iterator[Element]:
-    in_trouble = select_troubled(found)
+def list_remedies(tx: Transaction, lost: Lost, speech: Speech) -> Iterator[Element]:
+    in_trouble = select_troubled(lost)
     for member, why in in_trouble[:MOST]:
         yield _render_line(tx, member, why, speech)
         if help_ := _suggest_remedy(tx, member, why, speech):
@@ -144,7 +144,7 @@ def describe_member(tx: Transaction, member: Member) -> str:
 
 
 def render_waiting_workspace(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
-    tenant = next((one for one in tx.tenants.list_waiting() if one.id == prompt.subject_id), None)
+    tenant = next((waiting for waiting in tx.tenants.list_waiting() if waiting.id == prompt.subject_id), None)
     if tenant is None:
         return None
     name = name_workspace(tenant, tenant.platform, speech)

@@ -13,16 +13,16 @@ from bot.views import Actions, Card, Fields, Strong, Style, Text
 
 
 def render_pair(
-    tx: Transaction, one: Member, other: Member, speech: Speech
+    tx: Transaction, first: Member, other: Member, speech: Speech
 ) -> tuple[Text | Fields | Actions, ...]:
     return (
-        render_entry(tx, one, speech),
+        render_entry(tx, first, speech),
         render_entry(tx, other, speech),
         speech.text("As one person they keep every mandate and every vote of both.", Style.MUTED),
         Actions(
             (
                 speech.button(
-                    "Same person", "same", f"#{one.id}", "as", f"#{other.id}", "yes", style=Style.PRIMARY
+                    "Same person", "same", f"#{first.id}", "as", f"#{other.id}", "yes", style=Style.PRIMARY
                 ),
             )
         ),
@@ -54,18 +54,18 @@ def render_entry(tx: Transaction, member: Member, speech: Speech) -> Fields:
 
 def render_same_person(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     try:
-        one, other = tx.people.member(prompt.subject_id), tx.people.member(int(prompt.unit))
+        first, other = tx.people.member(prompt.subject_id), tx.people.member(int(prompt.unit))
     except LookupError:
         return None
     return speech.card(
         speech.words(
             "Are {one} and {other} one person?",
-            one=_name_with_organisation(tx, one),
+            one=_name_with_organisation(tx, first),
             other=_name_with_organisation(tx, other),
         ),
-        speech.text("{person} has the mail address of somebody on the register.", person=Strong(one.name)),
-        *_list_foreign_workspaces(tx, one, other, speech),
-        *render_pair(tx, one, other, speech),
+        speech.text("{person} has the mail address of somebody on the register.", person=Strong(first.name)),
+        *_list_foreign_workspaces(tx, first, other, speech),
+        *render_pair(tx, first, other, speech),
         speech.text("If they are two people, do nothing.", Style.MUTED),
     )
 
@@ -76,16 +76,16 @@ def _name_with_organisation(tx: Transaction, member: Member) -> str:
     return f"{member.name} ({tx.organisations.get(member.organisation_id).name})"
 
 
-def _list_foreign_workspaces(tx: Transaction, one: Member, other: Member, speech: Speech) -> Iterator[Text]:
+def _list_foreign_workspaces(tx: Transaction, first: Member, other: Member, speech: Speech) -> Iterator[Text]:
     """Notes that somebody writes from a workspace of another organisation."""
-    owners = (find_account_owner(tx, account) for account in tx.people.identities(one.id))
+    owners = (find_account_owner(tx, account) for account in tx.people.identities(first.id))
     for owner in {owner for owner in owners if owner is not None} - {
-        one.organisation_id,
+        first.organisation_id,
         other.organisation_id,
     }:
         yield speech.text(
             "{person} writes from a workspace of {organisation}.",
-            person=one.name,
+            person=first.name,
             organisation=Strong(tx.organisations.get(owner).name),
         )
 
@@ -108,10 +108,10 @@ def render_held(tx: Transaction, member_id: int, speech: Speech) -> Card:
     person = tx.people.member(member_id)
     held = [speech.name("office", office) for office in OFFICES if office in person.community_roles]
     words = ", ".join(held)
-    said = (
+    headline = (
         speech.words("You hold the office: {office}.", office=words)
         if held
         else speech.words("You hold no office of the community any more.")
     )
     buttons = Actions((speech.button("Help", "help"), speech.button("My to-do list", "home")))
-    return speech.card(said, buttons)
+    return speech.card(headline, buttons)

@@ -12,9 +12,9 @@ from bot.domain.people.register import COOLING
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.people import collect_own_data
-from bot.people import leaving as forgetting
+from bot.people import leaving as leaving_steps
 from bot.people.cards import leaving
-from bot.people.cards import own_data as notice
+from bot.people.cards import own_data as cards
 from bot.people.leaving import refuse_last_secretary
 from bot.phrases import marked
 from bot.requests import Reply
@@ -39,9 +39,9 @@ def my_data(ctx: Context) -> Reply:
     on_web = ctx.identity.key.platform is Platform.WEB
     return ctx.done(
         "What is kept about you",
-        notice.summarise_data(ctx.tx, ctx.member, collect_own_data(ctx.tx, ctx.member), ctx.speech),
+        cards.summarise_data(ctx.tx, ctx.member, collect_own_data(ctx.tx, ctx.member), ctx.speech),
         ctx.speech.paragraph(Link(label, f"{ctx.url}/my-data")) if on_web else None,
-        notice.exports(ctx.tx, ctx.member, ctx.speech),
+        cards.exports(ctx.tx, ctx.member, ctx.speech),
         *(() if on_web else (ctx.button("See everything", "web", "my-data", style=Style.PRIMARY),)),
         ctx.button("Forget me", "forget"),
     )
@@ -54,7 +54,7 @@ def who_read(ctx: Context) -> Reply:
     ctx.authorise(Action.BASICS)
     return ctx.done(
         "Who has exported",
-        notice.exports(ctx.tx, ctx.member, ctx.speech),
+        cards.exports(ctx.tx, ctx.member, ctx.speech),
         ctx.button("What is kept", "my data"),
     )
 
@@ -76,7 +76,7 @@ def forget(ctx: Context) -> Reply:
         raise Refusal("This person is forgotten already.")
     if asked is None and "yes" not in ctx.values:
         return _preview(ctx, person)
-    due = asked.due_at if asked else forgetting.schedule_erasure(ctx.tx, person, ctx.member.id)
+    due = asked.due_at if asked else leaving_steps.schedule_erasure(ctx.tx, person, ctx.member.id)
     return ctx.done(
         "Until then you can change your mind",
         ctx.speech.text(
@@ -99,7 +99,7 @@ def _preview(ctx: Context, person: Member) -> Reply:
     return ctx.show(
         ctx.speech.words("What is erased"),
         ctx.speech.paragraph(Strong(person.name)),
-        *notice.render_consequences(ctx.speech),
+        *cards.render_consequences(ctx.speech),
         ctx.speech.fields(ends) if ends else None,
         ctx.muted("This happens {at}. Until then you can undo it.", at=ctx.now + COOLING),
         ctx.button("Yes, erase it", "forget", f"#{person.id}", "yes", style=Style.DANGER),
@@ -116,7 +116,7 @@ def _preview(ctx: Context, person: Member) -> Reply:
     params=(SOMEBODY,),
 )
 def keep(ctx: Context) -> Reply:
-    was = forgetting.cancel_erasure(ctx.tx, _person(ctx), ctx.member.id)
+    was = leaving_steps.cancel_erasure(ctx.tx, _person(ctx), ctx.member.id)
     return ctx.done(
         marked("Nothing is erased") if was else marked("Nothing was to be erased"),
         ctx.button("My to-do list", "home"),

@@ -14,7 +14,7 @@ from bot.domain.people.people import OFFICES, Member, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.when import zone_called
-from bot.people.cards import register as notice
+from bot.people.cards import register as cards
 from bot.people.identities import join_members, move_mail
 from bot.people.prompts import OFFICE
 from bot.phrases import marked
@@ -40,26 +40,26 @@ router = Router()
 def person(ctx: Context) -> Reply:
     """Changes the given fields. Without any, it opens the entry as a form."""
     ctx.authorise(Action.ADMINISTER)
-    found = ctx.person()
+    named = ctx.person()
     given = {field: ctx.text(field) for field in ("name", "mail", "zone") if ctx.text(field)}
     if not given:
-        entry = {"name": found.name, "mail": found.mail, "zone": found.zone}
+        entry = {"name": named.name, "mail": named.mail, "zone": named.zone}
         form = build_form(ctx, replace(ctx.command, params=ctx.command.params[1:]), entry)
-        return Reply(replace(form, args=(("person", f"#{found.id}"),)))
-    said = _check_fields(given)
-    changes = {field: value for field, value in said.items() if value != getattr(found, field)}
+        return Reply(replace(form, args=(("person", f"#{named.id}"),)))
+    fields = _check_fields(given)
+    changes = {field: value for field, value in fields.items() if value != getattr(named, field)}
     if changes:
-        ctx.tx.people.correct(found.id, **changes)
-        ctx.log("entry-corrected", f"member:{found.id}", changed=", ".join(sorted(changes)))
-        found = ctx.tx.people.member(found.id)
-    is_moved = "mail" in changes and move_mail(ctx.tx, found)
-    for other in ctx.tx.people.find_by_address(found.mail) if "mail" in changes else ():
-        if other.id != found.id:  # neither of them would get a link to sign in
-            return ctx.done("Is this one person?", *notice.render_pair(ctx.tx, found, other, ctx.speech))
+        ctx.tx.people.correct(named.id, **changes)
+        ctx.log("entry-corrected", f"member:{named.id}", changed=", ".join(sorted(changes)))
+        named = ctx.tx.people.member(named.id)
+    is_moved = "mail" in changes and move_mail(ctx.tx, named)
+    for other in ctx.tx.people.find_by_address(named.mail) if "mail" in changes else ():
+        if other.id != named.id:  # neither of them would get a link to sign in
+            return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, named, other, ctx.speech))
     return ctx.done(
         "The register",
-        notice.render_entry(ctx.tx, found, ctx.speech),
-        ctx.muted("Mail and links to sign in now go to {address}.", address=found.mail) if is_moved else None,
+        cards.render_entry(ctx.tx, named, ctx.speech),
+        ctx.muted("Mail and links to sign in now go to {address}.", address=named.mail) if is_moved else None,
     )
 
 
@@ -83,13 +83,13 @@ def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
 def same(ctx: Context) -> Reply:
     """Shows both entries, and merges them after a confirmation. It cannot be undone."""
     ctx.authorise(Action.ADMINISTER)
-    one, other = ctx.person(), ctx.values["other"]
+    first, other = ctx.person(), ctx.values["other"]
     assert isinstance(other, Member)  # noqa: S101 - `resolve_values` made it
-    if one.id == other.id:
-        raise Refusal("This is one entry already: {person}.", person=one.name, remedy="Nothing to do.")
+    if first.id == other.id:
+        raise Refusal("This is one entry already: {person}.", person=first.name, remedy="Nothing to do.")
     if "yes" not in ctx.values:
-        return ctx.done("Is this one person?", *notice.render_pair(ctx.tx, one, other, ctx.speech))
-    kept = join_members(ctx.tx, one, other, ctx.member.id)
+        return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, first, other, ctx.speech))
+    kept = join_members(ctx.tx, first, other, ctx.member.id)
     return ctx.done(
         "One person now",
         ctx.speech.text("{person} has one entry, with every mandate and vote.", person=Strong(kept.name)),
@@ -120,9 +120,9 @@ def office(ctx: Context) -> Reply:
         raise Refusal("The last secretary cannot give up the office.", remedy="Name another one first.")
     ctx.log("office-given", f"member:{person.id}", office=wanted)
     if person.id == ctx.member.id:
-        return Reply(notice.render_held(ctx.tx, person.id, ctx.speech))
+        return Reply(cards.render_held(ctx.tx, person.id, ctx.speech))
     ctx.tell(f"office:{person.id}:{wanted}:{ctx.now.isoformat()}", OFFICE, person.id, [person])
-    said = (
+    headline = (
         ctx.speech.text("{person} holds no office any more.", person=Strong(person.name))
         if wanted == NONE
         else ctx.speech.text(
@@ -131,7 +131,7 @@ def office(ctx: Context) -> Reply:
             office=ctx.speech.name("office", wanted),
         )
     )
-    return ctx.done("Offices", said, ctx.muted("I have told {person}.", person=person.name))
+    return ctx.done("Offices", headline, ctx.muted("I have told {person}.", person=person.name))
 
 
 def _read_office(ctx: Context) -> str:

@@ -44,32 +44,38 @@ def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -
 
 
 def news(tx: Transaction, member: Member, at: datetime, speech: Speech) -> list[Element]:
-    found = collect_news(tx, member, at)
+    collected = collect_news(tx, member, at)
     return [
         *_render_list(
             speech.words("New date for the meeting"),
-            found.moves,
-            lambda one: _describe_move(tx, one, speech),
+            collected.moves,
+            lambda entry: _describe_move(tx, entry, speech),
             speech,
         ),
         *_render_list(
             speech.words("Votes opened"),
-            found.opened,
-            lambda one: (*_name_vote(one, speech), " — ", *votes.closing_words(tx, one, speech)),
+            collected.opened,
+            lambda entry: (*_name_vote(entry, speech), " — ", *votes.closing_words(tx, entry, speech)),
             speech,
         ),
         *_render_list(
-            speech.words("Votes closed"), found.closed, lambda one: _describe_closed(one, speech), speech
+            speech.words("Votes closed"),
+            collected.closed,
+            lambda entry: _describe_closed(entry, speech),
+            speech,
         ),
-        *_render_list(speech.words("Decisions of the room"), found.decisions, _describe_decision, speech),
+        *_render_list(speech.words("Decisions of the room"), collected.decisions, _describe_decision, speech),
         *_render_list(
             speech.words("Actions given or done"),
-            found.actions,
-            lambda one: _describe_action(tx, one, speech),
+            collected.actions,
+            lambda entry: _describe_action(tx, entry, speech),
             speech,
         ),
         *_render_list(
-            speech.words("Updates"), found.updates, lambda one: _describe_update(tx, one, speech), speech
+            speech.words("Updates"),
+            collected.updates,
+            lambda entry: _describe_update(tx, entry, speech),
+            speech,
         ),
     ]
 
@@ -112,10 +118,10 @@ def _render_list(
     return [speech.paragraph(heading, style=Style.HEADING), *_render_lines(found, said, speech)]
 
 
-def _render_lines(found: Sequence[T], said: Callable[[T], Spans], speech: Speech) -> list[Element]:
-    body: list[Element] = [speech.paragraph(*said(one)) for one in found[:MOST]]
-    if len(found) > MOST:
-        more = speech.count("{count} more.", "{count} more.", len(found) - MOST)
+def _render_lines(entries: Sequence[T], describe: Callable[[T], Spans], speech: Speech) -> list[Element]:
+    body: list[Element] = [speech.paragraph(*describe(entry)) for entry in entries[:MOST]]
+    if len(entries) > MOST:
+        more = speech.count("{count} more.", "{count} more.", len(entries) - MOST)
         body.append(speech.paragraph(*more, style=Style.MUTED))
     return body
 
@@ -145,12 +151,12 @@ def _describe_decision(decision: Entry) -> Spans:
 
 def _describe_action(tx: Transaction, action: ActionPoint, speech: Speech) -> Spans:
     name = tx.people.member(action.member_id).name
-    said = (
+    words = (
         speech.say("{owner}, done {at}", owner=name, at=action.done_at)
         if action.done_at
         else speech.say("{owner}, until {at}", owner=name, at=action.due_at)
     )
-    return (*decisions.name_action(action, speech, _shorten(action.text)), " — ", *said)
+    return (*decisions.name_action(action, speech, _shorten(action.text)), " — ", *words)
 
 
 def _describe_update(tx: Transaction, update: Update, speech: Speech) -> Spans:

@@ -82,10 +82,10 @@ def render_lost(tx: Transaction, lost: reach.Lost, speech: Speech) -> list[Eleme
 
 def render_settings(member: Member, now: datetime, speech: Speech) -> tuple[tuple[str, Spans], ...]:
     hours = f"{member.hours.start:%H:%M}-{member.hours.end:%H:%M}"
-    said = hours if member.hours.weekends else speech.words("{hours}, not at weekends", hours=hours)
+    when = hours if member.hours.weekends else speech.words("{hours}, not at weekends", hours=hours)
     snoozed = member.snoozed_until
     return (
-        (speech.words("Reminders between"), (said,)),
+        (speech.words("Reminders between"), (when,)),
         *(
             ((speech.words("No reminders until"), speech.say("{at}", at=snoozed)),)
             if snoozed and snoozed > now

@@ -76,7 +76,7 @@ def _render_token(tx: Transaction, token: Token, speech: Speech) -> Iterator[Ele
 def _render_webhook(webhook: Webhook, speech: Speech) -> Iterator[Element]:
     number = str(webhook.id)
     yield speech.text("Webhook {number}: {host}", number=webhook.id, host=Strong(webhook.host))
-    news = ", ".join(speech.name("news", one.value) for one in webhook.news)
+    news = ", ".join(speech.name("news", kind.value) for kind in webhook.news)
     at = webhook.heard_at
     heard = speech.say("Last heard {at}", at=at) if at else speech.say("No news so far")
     yield speech.paragraph(news, " · ", *heard, style=Style.MUTED)

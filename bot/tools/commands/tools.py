@@ -29,7 +29,7 @@ from bot.domain.tools.webhooks import (
 from bot.domain.when import instant
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.tools.cards import tools as notice
+from bot.tools.cards import tools as cards
 from bot.tools.cards.tools import SEES
 from bot.views import Code, Strong, Style
 
@@ -73,7 +73,7 @@ def tools(ctx: Context) -> Reply:
 
 
 def show_tools(ctx: Context) -> Reply:
-    listed = tuple(notice.list_tools(ctx.tx, ctx.speech))
+    listed = tuple(cards.list_tools(ctx.tx, ctx.speech))
     none = ctx.speech.text("No other tool reads data or gets news from here.")
     return ctx.done(
         "Other tools",
@@ -93,8 +93,8 @@ def _change_token(ctx: Context, number: int, step: Step) -> Reply:
         return show_tools(ctx)
     ctx.tx.tokens.delete(token.id)
     ctx.log("token-ended", f"token:{token.id}")
-    said = ctx.speech.text("{name} reads nothing here any more.", name=Strong(token.name))
-    return ctx.done("Token ended", said, ctx.button("See tools", "tools"))
+    headline = ctx.speech.text("{name} reads nothing here any more.", name=Strong(token.name))
+    return ctx.done("Token ended", headline, ctx.button("See tools", "tools"))
 
 
 def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
@@ -105,15 +105,15 @@ def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
     if step is Step.STOP:
         ctx.tx.webhooks.delete(webhook.id)
         ctx.log("webhook-ended", f"webhook:{webhook.id}", host=webhook.host)
-        said = ctx.speech.text("{host} gets no more news.", host=host)
-        return ctx.done("Webhook ended", said, see)
+        headline = ctx.speech.text("{host} gets no more news.", host=host)
+        return ctx.done("Webhook ended", headline, see)
     ctx.tx.webhooks.wake(webhook.id)
     if webhook.trouble:
-        said = ctx.speech.text("I send {host} all that waits.", host=host)
-        return ctx.done("Trying again", said, see)
+        headline = ctx.speech.text("I send {host} all that waits.", host=host)
+        return ctx.done("Trying again", headline, see)
     ctx.log(TRIED, f"webhook:{webhook.id}")
-    said = ctx.speech.text("I send {host} a test. The list soon shows whether it arrived.", host=host)
-    return ctx.done("Test on its way", said, see)
+    headline = ctx.speech.text("I send {host} a test. The list soon shows whether it arrived.", host=host)
+    return ctx.done("Test on its way", headline, see)
 
 
 def _refuse_unknown() -> Refusal:
@@ -137,7 +137,7 @@ PREFIX = "plenary_"
             "It can read",
             optional=True,
             after="as",
-            options=lambda ctx: [(one.value, ctx.speech.words(SEES[one])) for one in TokenScope],
+            options=lambda ctx: [(scope.value, ctx.speech.words(SEES[scope])) for scope in TokenScope],
         ),
         Param(
             "until",
@@ -247,7 +247,7 @@ def _read_address(ctx: Context) -> str:
         case _:
             well = phrase("It must begin with https:// and have no blanks.")
             raise Refusal("I cannot write to this address.", remedy=well)
-    if any(one.address == address for one in ctx.tx.webhooks.all()):
+    if any(webhook.address == address for webhook in ctx.tx.webhooks.all()):
         raise Refusal("This address already gets the news.").offer("See tools", "tools")
     return address
 

@@ -14,7 +14,7 @@ from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Spans, Strong, Style, Text
-from bot.votes.cards import ballots as options
+from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import consensus, endorsements, remarks, votes
 from bot.votes.cards.backgrounds import render_excerpt
 from bot.votes.cards.results import outcome_line
@@ -29,18 +29,18 @@ def render_reminder(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
         return None
     last = speech.say("This is the last reminder.") if _is_last(tx, prompt, member) else ()
     secret = () if _is_public(vote) else short_secrecy(vote.rule, speech)
-    said = join_sentences(_not_voted(vote, unit, speech), last, secret)
-    return _ask(tx, vote, said, speech, url)
+    words = join_sentences(_not_voted(vote, unit, speech), last, secret)
+    return _ask(tx, vote, words, speech, url)
 
 
-def _ask(tx: Transaction, vote: Vote, said: Spans, speech: Speech, url: str) -> Card:
+def _ask(tx: Transaction, vote: Vote, words: Spans, speech: Speech, url: str) -> Card:
     """The question with its buttons. `said` is what the reader’s organisation has done so far."""
     return speech.card(
         votes.question_title(vote.rule, speech),
         *context(tx, vote, speech, url),
-        *options.list_ranked(vote, speech),
-        Text(said, speech.language),
-        *options.ballot_buttons(vote, speech).buttons,
+        *ballot_cards.list_ranked(vote, speech),
+        Text(words, speech.language),
+        *ballot_cards.ballot_buttons(vote, speech).buttons,
         details(vote, speech),
     )
 
@@ -51,14 +51,16 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     unit = tx.ballots.unit(vote.id, prompt.unit) if vote else None
     if vote is None or unit is None:
         return None
-    found = _counting_ballot(tx, vote, unit)
+    ballot = _counting_ballot(tx, vote, unit)
     if vote.state in COUNTED_STATES:
-        own = options.choice_words(vote.rule, found.choice, speech) if found and _is_public(vote) else ""
-        said = speech.say("Your vote: {choice}.", choice=own) if own else ()
-        words, button = join_sentences(outcome_line(tx, vote, speech), said), details(vote, speech)
-    elif vote.state is VoteState.OPEN and found:
+        own = (
+            ballot_cards.choice_words(vote.rule, ballot.choice, speech) if ballot and _is_public(vote) else ""
+        )
+        own_vote = speech.say("Your vote: {choice}.", choice=own) if own else ()
+        words, button = join_sentences(outcome_line(tx, vote, speech), own_vote), details(vote, speech)
+    elif vote.state is VoteState.OPEN and ballot:
         until = speech.say("Until {at} you can change it.", at=vote.closes_at)
-        words = join_sentences(voted_words(tx, vote, unit, found, member, speech), until)
+        words = join_sentences(voted_words(tx, vote, unit, ballot, member, speech), until)
         button = speech.button("Change", "change", number_with_stamp(vote))
     else:
         return votes.render_vote(tx, vote, speech, url)
@@ -75,10 +77,10 @@ def own_view(tx: Transaction, vote: Vote, unit: Unit, reader: Member, speech: Sp
 
 
 def voted_words(
-    tx: Transaction, vote: Vote, unit: Unit, found: Ballot, reader: Member, speech: Speech
+    tx: Transaction, vote: Vote, unit: Unit, ballot: Ballot, reader: Member, speech: Speech
 ) -> Spans:
     """“You voted Yes for Blue River.” Secret choices are never repeated."""
-    own = found.member_id == reader.id
+    own = ballot.member_id == reader.id
     who = Strong(unit.name)
     if not _is_public(vote):
         if vote.rule.personal:
@@ -86,12 +88,12 @@ def voted_words(
         if own:
             return speech.say("Your vote for {organisation} is in.", organisation=who)
         return speech.say("{organisation} has voted.", organisation=who)
-    choice = Strong(options.choice_words(vote.rule, found.choice, speech))
+    choice = Strong(ballot_cards.choice_words(vote.rule, ballot.choice, speech))
     if vote.rule.personal:
         return speech.say("You voted {choice}.", choice=choice)
     if own:
         return speech.say("You voted {choice} for {organisation}.", choice=choice, organisation=who)
-    person = tx.people.member(found.member_id).name if found.member_id else speech.words("the secretariat")
+    person = tx.people.member(ballot.member_id).name if ballot.member_id else speech.words("the secretariat")
     return speech.say(
         "{person} voted {choice} for {organisation}.", person=person, choice=choice, organisation=who
     )
@@ -203,7 +205,7 @@ def render_reserve(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
             organisation=Strong(acting[0].name),
             at=vote.closes_at,
         ),
-        options.ballot_buttons(vote, speech),
+        ballot_cards.ballot_buttons(vote, speech),
     )
 
 
@@ -238,7 +240,7 @@ def render_extension(
         speech.text("Reason: {reason}", Style.MUTED, reason=steps[-1].reason),
         *votes.render_question(tx, vote, speech, url)[1:],
         *(votes.render_own_ballot(tx, vote, *acting, speech) if acting else ()),
-        *(options.ballot_buttons(vote, speech).buttons if silent else (see,)),
+        *(ballot_cards.ballot_buttons(vote, speech).buttons if silent else (see,)),
     )
 
 
@@ -247,9 +249,9 @@ def render_missed_close(tx: Transaction, prompt: Prompt, _: Member, speech: Spee
     if vote is None or not vote.was_counted_late:
         return None
     title = speech.words("Vote {number} closed while I was out of service", number=vote.id)
-    said = speech.text("It closed {at}. No vote of yours had arrived.", at=vote.ended_at)
+    line = speech.text("It closed {at}. No vote of yours had arrived.", at=vote.ended_at)
     see = speech.button("See result", "result", str(vote.id))
-    return votes.render_news(vote, title, speech, said, see)
+    return votes.render_news(vote, title, speech, line, see)
 
 
 LOOKED_AT = 20

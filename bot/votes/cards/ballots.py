@@ -60,13 +60,13 @@ def choice_words(rule: Rule, choice: str, speech: Speech) -> str:
         return speech.name("choice", ABSTAIN).capitalize()
     if rule.kind.ballot_form is BallotForm.ONE:
         return option_label(rule, choice, speech.language)
-    said = read_ranking(choice)
+    ranking = read_ranking(choice)
     joined = ", " if rule.kind.ballot_form is BallotForm.ANY else " = "
-    places = (joined.join(option_label(rule, k, speech.language) for k in place) for place in said.places)
+    places = (joined.join(option_label(rule, k, speech.language) for k in place) for place in ranking.places)
     order = " > ".join(places)
-    if not said.no_opinion:
+    if not ranking.no_opinion:
         return order
-    without = ", ".join(option_label(rule, k, speech.language) for k in sorted(said.no_opinion))
+    without = ", ".join(option_label(rule, k, speech.language) for k in sorted(ranking.no_opinion))
     return speech.words("{order} (no opinion: {options})", order=order, options=without)
 
 
@@ -146,24 +146,24 @@ def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
 
 def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, speech: Speech) -> list[Element]:
     """Where a ballot is in the record. Only its voters see its content."""
-    said: list[Element] = [
+    lines: list[Element] = [
         speech.text(
             "It is entry {entry} of the record, in vote {number}.", entry=entry.number, number=vote.id
         )
     ]
     if not is_own(tx, vote, entry, member):
-        return said
+        return lines
     payload = json.loads(entry.canonical or "{}")["payload"]
     unit = tx.ballots.unit(vote.id, payload["unit"])
     own = next((b for b in tx.ballots.of_unit(vote.id, payload["unit"]) if b.nonce == entry.nonce), None)
     if unit:
-        said.append(speech.text("It is the vote of {organisation}.", organisation=unit.name))
+        lines.append(speech.text("It is the vote of {organisation}.", organisation=unit.name))
     if own is None:
-        said.append(speech.text("It does not count any more."))
+        lines.append(speech.text("It does not count any more."))
     elif vote.rule.secrecy is Secrecy.OPEN:
         choice = choice_words(vote.rule, own.choice, speech)
-        said.append(speech.text("It says: {choice}", choice=choice))
-    return said
+        lines.append(speech.text("It says: {choice}", choice=choice))
+    return lines
 
 
 def is_own(tx: Transaction, vote: Vote, entry: Entry, member: Member) -> bool:

@@ -104,9 +104,11 @@ def name_endorsement(tx: Transaction, vote: Vote, speech: Speech) -> str:
     """“Endorsed: …” or “Not endorsed: …”, once a vote has settled that; otherwise nothing."""
     if vote.rule.subject:
         subject = Subject.parse(vote.rule.subject)
-        found = facts.find_endorsement(tx, subject)
-        if found.vote and found.vote.id == vote.id and found.state in _ENDORSED:
-            return speech.words(_ENDORSED[found.state], title=endorsements.subject_title(tx, subject, speech))
+        endorsement = facts.find_endorsement(tx, subject)
+        if endorsement.vote and endorsement.vote.id == vote.id and endorsement.state in _ENDORSED:
+            return speech.words(
+                _ENDORSED[endorsement.state], title=endorsements.subject_title(tx, subject, speech)
+            )
     return ""
 
 

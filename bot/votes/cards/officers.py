@@ -99,9 +99,9 @@ def render_voided(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) ->
     if vote is None or vote.state is not VoteState.VOID:
         return None
     title = speech.words("Vote {number} is cancelled", number=vote.id)
-    said = speech.text("Your vote does not count. If it is run again, I ask you again.")
+    hint = speech.text("Your vote does not count. If it is run again, I ask you again.")
     button = speech.button("See the vote", "vote", str(vote.id))
-    return _card(tx, vote, speech, title, said, button)
+    return _card(tx, vote, speech, title, hint, button)
 
 
 def render_suspended(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -112,22 +112,22 @@ def render_suspended(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
         speech.button("Let it go on", "resume", str(vote.id)),
         speech.button("Cancel a vote", "void", str(vote.id)),
     )
-    said = speech.text(
+    hint = speech.text(
         "Let it go on if people have time until {at} to vote again. Otherwise cancel it and run it again.",
         at=vote.closes_at,
     )
     title = speech.words("You decide whether vote {number} goes on", number=vote.id)
-    return _card(tx, vote, speech, title, lives.restored_notice(tx, speech), said, *buttons)
+    return _card(tx, vote, speech, title, lives.restored_notice(tx, speech), hint, *buttons)
 
 
 def render_resumed(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.OPEN:
         return None
-    said = speech.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
+    hint = speech.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
     button = speech.button("See the vote", "vote", str(vote.id), style=Style.PRIMARY)
     title = speech.words("Vote {number} goes on: check your vote", number=vote.id)
-    return _card(tx, vote, speech, title, lives.restored_notice(tx, speech), said, button)
+    return _card(tx, vote, speech, title, lives.restored_notice(tx, speech), hint, button)
 
 
 def render_recorded(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -135,11 +135,11 @@ def render_recorded(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) 
     if vote is None or vote.state is not VoteState.OPEN:
         return None
     title = speech.words("The secretariat recorded your vote: vote {number}", number=vote.id)
-    said = speech.text(
+    line = speech.text(
         "It follows your organisation’s written instruction. You can change it until {at}.", at=vote.closes_at
     )
     button = speech.button("See the vote", "vote", str(vote.id))
-    return _card(tx, vote, speech, title, said, button)
+    return _card(tx, vote, speech, title, line, button)
 
 
 def _words(tx: Transaction, vote: Vote, speech: Speech) -> Element:

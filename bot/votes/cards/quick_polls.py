@@ -61,7 +61,7 @@ def offer_call_after_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[v
     if not isinstance(figures, Contest) or vote.group_id == tx.groups.plenary.id:
         return []
     zone, best = tx.people.member(vote.mover_id).zone, {}
-    for option in (one for one in vote.rule.options if one.key in figures.count.winners):
+    for option in (offered for offered in vote.rule.options if offered.key in figures.count.winners):
         name = choose_name(option.names, speech.language)
         meant = find_dates(name, vote.drafted_at, zone, speech.vocabulary)
         if len(meant) == 1 and ":" in meant[0]:
@@ -87,7 +87,9 @@ def list_people(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Card:
     answers = tx.quick_polls.answers(poll.id)
     pairs: list[tuple[str, views.Spans]] = []
     for number, label in enumerate(_labels(poll), 1):
-        people = [tx.people.member(one).name for one, chosen in answers.items() if number in chosen]
+        people = [
+            tx.people.member(member_id).name for member_id, chosen in answers.items() if number in chosen
+        ]
         pairs.append((label, (str(len(people)) if poll.anonymous else ", ".join(people) or "—",)))
     title = split_link(poll.question)[0]
     return speech.card(title, views.Fields(tuple(pairs), speech.language))
@@ -171,7 +173,7 @@ def _result(poll: QuickPoll, counts: Sequence[int], people: int, speech: Speech)
         names += [", "] if names else []
         names.append(_moment(winner) if poll.dates else views.Strong(winner))
     if len(winners) > 1:
-        said = speech.count(
+        line = speech.count(
             "{options}, with {most} of {count} answer each.",
             "{options}, with {most} of {count} answers each.",
             people,
@@ -179,14 +181,14 @@ def _result(poll: QuickPoll, counts: Sequence[int], people: int, speech: Speech)
             most=most,
         )
     else:
-        said = speech.count(
+        line = speech.count(
             "{options}, with {most} of {count} answer.",
             "{options}, with {most} of {count} answers.",
             people,
             options=tuple(names),
             most=most,
         )
-    return views.Text(said, speech.language)
+    return views.Text(line, speech.language)
 
 
 def _name_asked(tx: Transaction, poll: QuickPoll, asker: views.Person, speech: Speech) -> views.Spans:

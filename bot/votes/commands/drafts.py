@@ -24,7 +24,7 @@ from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Style, Text
 from bot.votes import drafting
-from bot.votes.cards import votes as notice
+from bot.votes.cards import votes as cards
 from bot.votes.commands import motions
 from bot.votes.commands.ending import void_vote
 from bot.votes.drafting import create_draft, plan_draft, preview_draft
@@ -59,7 +59,7 @@ def drafts(ctx: Context) -> Reply:
     body: list[Element] = []
     for vote in drafting.list_drafts(ctx.tx, ctx.member.id):
         group = ctx.tx.groups.get(vote.group_id).name_in(ctx.language)
-        line = (*notice.numbered_question(vote, ctx.speech), f" — {group}")
+        line = (*cards.numbered_question(vote, ctx.speech), f" — {group}")
         see = ctx.button("Preview", "drafts", str(vote.id))
         discard = ctx.button("Discard", "discard", str(vote.id))
         body += [Text(line, ctx.language), Actions((see, discard))]
@@ -99,7 +99,7 @@ def suggest(ctx: Context) -> Reply:
         vote = create_draft(ctx, group, profile, rule, lead.id)
         ctx.tell(f"suggested:{vote.id}", SUGGESTED, vote.id, [lead])
     return ctx.show(
-        notice.question_title(rule, ctx.speech),
+        cards.question_title(rule, ctx.speech),
         ctx.speech.text("I have sent it to {person}.", person=lead.name),
     )
 
@@ -197,7 +197,7 @@ def discard(ctx: Context) -> Reply:
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, "")
     return ctx.show(
         ctx.speech.words("Draft discarded"),
-        Text(notice.question_words(vote.rule, ctx.speech), ctx.language),
+        Text(cards.question_words(vote.rule, ctx.speech), ctx.language),
         ctx.button("Write it again", "reuse", str(vote.id), form=True),
         ctx.button("Your drafts", "drafts"),
     )
@@ -215,8 +215,8 @@ def discard(ctx: Context) -> Reply:
 def reuse(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     ctx.authorise(MAY_DRAFT[Body(vote.rule.body)], Target(group_id=vote.group_id))
-    said = drafting.repeated_values(ctx.tx, vote, ctx.speech)
-    form = drafting.start_form(ctx.tx, ctx.actor, door_of(vote.rule), ctx.speech, said)
+    fields = drafting.repeated_values(ctx.tx, vote, ctx.speech)
+    form = drafting.start_form(ctx.tx, ctx.actor, door_of(vote.rule), ctx.speech, fields)
     if form is None or not drafting.can_be_repeated(ctx.tx, vote):
         raise Refusal(
             "Vote {number} cannot be used for another one.",
@@ -291,7 +291,7 @@ def translate(ctx: Context) -> Reply:
     rule = _translate_rule(ctx, vote.rule, _language(ctx, vote))
     ctx.tx.votes.redraft(vote.id, rule)
     ctx.log("motion-translated", f"vote:{vote.id}", code=rule.code())
-    lines = (Text(notice.question_words(rule, ctx.speeches(code)), code) for code, _ in rule.question)
+    lines = (Text(cards.question_words(rule, ctx.speeches(code)), code) for code, _ in rule.question)
     return ctx.done(
         "Translated",
         *lines,

@@ -37,10 +37,10 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
     with name_parameter("options"):
         checked = check_options(dates or options)
     here, group_id = _find_conversation(ctx), group.id if group else None
-    for one in ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN):
-        said = (one.question, one.options, one.group_id, one.conversation_id)
-        if one.is_open(ctx.now) and said == (question, checked, group_id, here):
-            return Reply(cards.card(ctx.tx, one, ctx.speech), posted=True)
+    for earlier in ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN):
+        asked = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
+        if earlier.is_open(ctx.now) and asked == (question, checked, group_id, here):
+            return Reply(cards.card(ctx.tx, earlier, ctx.speech), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         question,
@@ -96,13 +96,13 @@ def _closes_at(ctx: Context) -> datetime:
 
 def _read_dates(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
     """The options as instants if each of them names an hour of a day; otherwise nothing."""
-    found = []
+    dates = []
     for option in options:
         meant = find_dates(option, ctx.now, ctx.member.zone, ctx.speech.vocabulary)
         if len(meant) != 1 or ":" not in meant[0]:
             return ()
-        found.append(instant(meant[0], ctx.now, ctx.member.zone).astimezone(UTC).isoformat())
-    return tuple(found)
+        dates.append(instant(meant[0], ctx.now, ctx.member.zone).astimezone(UTC).isoformat())
+    return tuple(dates)
 
 
 def _find_poll(ctx: Context) -> QuickPoll:

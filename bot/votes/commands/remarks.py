@@ -15,9 +15,9 @@ from bot.facts.prompts import tell
 from bot.facts.votes import read_vote
 from bot.requests import Reply
 from bot.views import Element, Style, Text
-from bot.votes import remarks as discussing
+from bot.votes import remarks as remark_steps
 from bot.votes.cards import commenting, votes
-from bot.votes.cards import remarks as notice
+from bot.votes.cards import remarks as cards
 from bot.votes.casting import refuse_not_open, refuse_reason
 from bot.votes.commands.ballots import refuse_call
 from bot.votes.lookup import find_visible_vote, find_vote
@@ -58,7 +58,7 @@ def unclear(ctx: Context) -> Reply:
 
 def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     vote = find_visible_vote(ctx)
-    ctx.authorise(Action.COMMENT, discussing.who_may_comment(ctx.tx, vote, ctx.member))
+    ctx.authorise(Action.COMMENT, remark_steps.who_may_comment(ctx.tx, vote, ctx.member))
     if not is_discussed(vote):
         raise Refusal(
             "Vote {number} is over, and so is its discussion.",
@@ -68,7 +68,7 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     if not ctx.text("text"):
         return Reply(commenting.remark_form(vote, kind, ctx.speech))
     text = checked_remark(ctx.text("text"), kind)
-    discussing.add_comment(ctx, vote, kind, text)
+    remark_steps.add_comment(ctx, vote, kind, text)
     speech = ctx.speech
     title = (
         speech.words("Your comment is posted")
@@ -99,12 +99,16 @@ def _question(ctx: Context, vote: Vote) -> list[Element]:
 def comments(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     vote = find_visible_vote(ctx)
-    said = notice.render_discussion(ctx.tx, vote, ctx.speech, ctx.actor, LATEST)
+    discussion = cards.render_discussion(ctx.tx, vote, ctx.speech, ctx.actor, LATEST)
     none = ctx.speech.text("Nobody has said anything yet.")
     everything = ctx.muted("All of it: {url}", url=ctx.page(f"/votes/{vote.id}"))
-    body = (*_question(ctx, vote), *(part for one in said for part in one), everything if said else none)
+    body = (
+        *_question(ctx, vote),
+        *(part for line in discussion for part in line),
+        everything if discussion else none,
+    )
     return ctx.show(
-        votes.vote_title(ctx.tx, vote, ctx.speech), *body, *notice.comment_buttons(vote, ctx.speech)
+        votes.vote_title(ctx.tx, vote, ctx.speech), *body, *cards.comment_buttons(vote, ctx.speech)
     )
 
 
@@ -135,8 +139,8 @@ def reason(ctx: Context) -> Reply:
             commenting.remark_form(vote, RemarkKind.REASON, ctx.speech, before.text if before else "")
         )
     text = checked_remark(ctx.text("text"), RemarkKind.REASON)
-    said = discussing.give_reason(ctx.tx, vote, ballot, ctx.member, text)
-    return _show_remark(ctx, ctx.speech.words("Your reason is shown next to your vote"), said)
+    remark = remark_steps.give_reason(ctx.tx, vote, ballot, ctx.member, text)
+    return _show_remark(ctx, ctx.speech.words("Your reason is shown next to your vote"), remark)
 
 
 @router.command(
@@ -153,7 +157,7 @@ def reword(ctx: Context) -> Reply:
     vote = read_vote(ctx.tx, remark.vote_id)
     if not ctx.text("text"):
         return Reply(commenting.rewording_form(vote, remark, ctx.speech))
-    changed = discussing.reword_remark(ctx.tx, remark, checked_remark(ctx.text("text"), remark.kind))
+    changed = remark_steps.reword_remark(ctx.tx, remark, checked_remark(ctx.text("text"), remark.kind))
     return _show_remark(ctx, ctx.speech.words("Changed"), changed)
 
 
@@ -168,7 +172,7 @@ def reword(ctx: Context) -> Reply:
 )
 def unsay(ctx: Context) -> Reply:
     return _show_remark(
-        ctx, ctx.speech.words("Taken back"), discussing.withdraw_remark(ctx.tx, _own_remark(ctx))
+        ctx, ctx.speech.words("Taken back"), remark_steps.withdraw_remark(ctx.tx, _own_remark(ctx))
     )
 
 
@@ -183,7 +187,7 @@ def unsay(ctx: Context) -> Reply:
 )
 def hide(ctx: Context) -> Reply:
     ctx.authorise(Action.ADMINISTER)
-    remark = discussing.hide_remark(ctx.tx, _find_remark(ctx), checked_reason(ctx.text("reason")))
+    remark = remark_steps.hide_remark(ctx.tx, _find_remark(ctx), checked_reason(ctx.text("reason")))
     key = f"hidden:{remark.id}:{ctx.now.isoformat()}"
     tell(ctx.tx, key, HIDDEN, remark.vote_id, {remark.member_id} - {ctx.member.id}, str(remark.id))
     return _show_remark(ctx, ctx.speech.words("Hidden"), remark)
@@ -197,15 +201,15 @@ def _own_remark(ctx: Context) -> Remark:
 
 def _find_remark(ctx: Context) -> Remark:
     word = ctx.text("remark")
-    found = ctx.tx.remarks.get(int(word)) if word.isdecimal() and len(word) < 10 else None
-    if found is None:
+    remark = ctx.tx.remarks.get(int(word)) if word.isdecimal() and len(word) < 10 else None
+    if remark is None:
         raise Refusal("I cannot find comment {word}.", word=word).offer("See votes", "votes")
-    return found
+    return remark
 
 
 def _show_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     vote = read_vote(ctx.tx, remark.vote_id)
-    card = notice.render_remark(ctx.tx, remark, ctx.speech)
+    card = cards.render_remark(ctx.tx, remark, ctx.speech)
     who = ctx.speech.paragraph(card.title, style=Style.MUTED)
     read = ctx.button("Read comments", "comments", str(vote.id))
     return ctx.show(title, *_question(ctx, vote), *card.body, who, read)

@@ -18,7 +18,7 @@ from bot.ports import Transaction
 from bot.requests import Reply
 from bot.votes import prompts
 from bot.votes.cards import notices
-from bot.votes.cards import votes as notice
+from bot.votes.cards import votes as cards
 from bot.votes.closing import announce, break_tie, draw_lot, finalise
 from bot.votes.commands.ending import REASON, void_vote
 from bot.votes.lookup import find_vote
@@ -256,5 +256,5 @@ def _not_ready_refusal(why: rules.Certificate, vote: Vote, tx: Transaction) -> R
 def _show_result(ctx: Context, vote: Vote) -> Reply:
     found = read_vote(ctx.tx, vote.id)
     if found.state is VoteState.VOID:
-        return Reply(notice.render_vote(ctx.tx, found, ctx.speech, ctx.url))
+        return Reply(cards.render_vote(ctx.tx, found, ctx.speech, ctx.url))
     return Reply(notices.render_result(ctx.tx, found, ctx.speech, ctx.url))

@@ -113,11 +113,11 @@ def search_votes(ctx: Context) -> Reply:
         *ctx.tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_THROUGH, latest=True),
     ]
     matching = [vote.id for vote in votes if _matches(vote, wanted) and may_see(ctx.tx, ctx.actor, vote)]
-    found = [vote for number in matching[:MOST_FOUND] if (vote := ctx.tx.votes.get(number))]
-    if not found:
+    matches = [vote for number in matching[:MOST_FOUND] if (vote := ctx.tx.votes.get(number))]
+    if not matches:
         return ctx.done("I find no such vote.")
-    cards = tuple(notices.render_notice(ctx.tx, vote, ctx.speech, ctx.url) for vote in found)
-    buttons = (Button(card.title, "vote", (str(vote.id),)) for vote, card in zip(found, cards, strict=True))
+    cards = tuple(notices.render_notice(ctx.tx, vote, ctx.speech, ctx.url) for vote in matches)
+    buttons = (Button(card.title, "vote", (str(vote.id),)) for vote, card in zip(matches, cards, strict=True))
     return replace(ctx.done("Votes", *buttons), found=cards)
 
 
