@@ -11,8 +11,7 @@ from bot.commands.context import DueTimer
 from bot.ports.outgoing import TimerKind
 from bot.sending import PatientStore, Sender
 from bot.service.duties import STEPS, Duties
-from tests.commands.test_examples import WORDS
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office
 
 MINUTE = timedelta(minutes=1)
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, sync_playwright
 
-from tests.adapters.web_rig import Website, website
+from tests.adapters.web_rig import Website, begins, website
 from tests.rigs.patient import lengthen
 from tests.rigs.waiting import PATIENCE
 
@@ -80,3 +80,11 @@ def chromium() -> Iterator[Browser]:
         )
         yield browser
         browser.close()
+
+
+@pytest.fixture
+def hall(story: Path) -> Iterator[Website]:
+    """The story's next meeting, ten minutes after its start."""
+    with website(story) as site:
+        begins(site)
+        yield site

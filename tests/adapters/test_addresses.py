@@ -14,7 +14,7 @@ from adapters.teams.writing import Reader
 from adapters.text.catalogues import load_speeches
 from adapters.text.wording import link_addresses
 from bot.views import Card, Link, Spans, Strong, Style, Text
-from tests.adapters.test_web_render import of
+from tests.adapters.rendered import of
 
 PAPER = "https://example.org/a_b?c=1"
 

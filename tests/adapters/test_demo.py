@@ -11,8 +11,7 @@ import pytest
 from adapters.demo.cast import CAST, PARTS
 from adapters.demo.stage import HalfPlayed
 from bot.people import leaving
-from tests.adapters.test_web_events import events
-from tests.adapters.web_rig import WORDS, Browser, Page, Website, website
+from tests.adapters.web_rig import WORDS, Browser, Page, Website, events, website
 from tests.rigs.waiting import PATIENCE, until
 
 LARGEST = 50_000

@@ -14,7 +14,7 @@ from adapters.teams.writing import Reader
 from adapters.text.catalogues import load_speeches
 from adapters.text.wording import isolate_names, isolate_spans
 from bot.views import Card, Chart, Element, Fields, Person, Strong, Table, Text
-from tests.adapters.test_web_render import of
+from tests.adapters.rendered import of
 
 CRESCENT, MAGEN = "الهلال الأحمر", "מגן דוד אדום"
 ARABIC = "وصلت شاحنة WFP اليوم."

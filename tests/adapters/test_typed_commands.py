@@ -15,10 +15,10 @@ from adapters.text.catalogues import load_speeches
 from bot.domain.refusal import phrase, to_type
 from bot.requests import Reply
 from bot.views import Card, Typed
+from tests.adapters.rendered import of
 from tests.adapters.slack_rig import scene
 from tests.adapters.teams_bot import connection, teams_bot
-from tests.adapters.test_teams_messenger import World, with_world
-from tests.adapters.test_web_render import of
+from tests.adapters.teams_world import World, with_world
 from tests.standins.teams import FakeTeams, text_of
 
 WORDS = load_speeches()

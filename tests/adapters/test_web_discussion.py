@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from tests.adapters.test_web_panels import opened
-from tests.adapters.web_rig import Browser, Website
+from tests.adapters.web_rig import Browser, Website, opened
 
 
 def _fills(reader: Browser, path: str, command: str, text: str) -> str:

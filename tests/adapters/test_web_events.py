@@ -2,33 +2,16 @@
 
 from __future__ import annotations
 
-import http.client
 import json
 import threading
 from contextlib import ExitStack
-from urllib.parse import urlsplit
 
 import pytest
 
 from adapters.chat.asgi import Refused
 from adapters.web.events import MOST_EACH, Hub
-from tests.adapters.web_rig import Browser, Website
+from tests.adapters.web_rig import Website, events
 from tests.rigs.waiting import PATIENCE, until
-
-
-def events(browser: Browser, many: int) -> list[str]:
-    """The first events of the stream without comments. There are fewer if it ends earlier."""
-    connection = http.client.HTTPConnection(urlsplit(browser.url).netloc, timeout=PATIENCE)
-    cookie = "; ".join(f"{name}={value}" for name, value in browser.cookies.items())
-    connection.request("GET", "/chat/events?shown=3_0", headers={"cookie": cookie})
-    answer = connection.getresponse()
-    assert answer.headers["content-type"].startswith("text/event-stream")
-    found: list[str] = []
-    while len(found) < many and (line := answer.readline()):
-        if line.startswith(b"data: "):
-            found.append(line.decode().strip().removeprefix("data: "))
-    connection.close()
-    return found
 
 
 def test_open_pages_are_told_of_a_ballot(site: Website) -> None:

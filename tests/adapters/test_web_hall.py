@@ -2,34 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import timedelta
-from pathlib import Path
 
-import pytest
 from playwright.sync_api import Browser
 
 from adapters.demo.cast import CAST
 from tests.adapters.browser_rig import assert_accessible, context, signed_in
-from tests.adapters.web_rig import Website, website
+from tests.adapters.web_rig import NUMBER, PAGE, Website
 from tests.rigs.waiting import until
-
-NUMBER = 2
-PAGE = f"/meetings/{NUMBER}"
-
-
-@pytest.fixture
-def hall(story: Path) -> Iterator[Website]:
-    """The story's next meeting, ten minutes after its start."""
-    with website(story) as site:
-        begins(site)
-        yield site
-
-
-def begins(site: Website) -> None:
-    starts_at = site.run(lambda tx: tx.meetings.get(NUMBER).starts_at)  # type: ignore[union-attr]
-    site.clock.step(starts_at + timedelta(minutes=10))
-    site.wait(site.duties.tick())
 
 
 def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: Website) -> None:

@@ -10,9 +10,8 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.text.catalogues import load_speeches
 from adapters.text.moments import format_near
-from adapters.web.render import Keys, Reader, Renderer, make_environment
+from adapters.web.render import Keys, Reader, Renderer
 from bot.views import (
     Actions,
     Button,
@@ -40,11 +39,9 @@ from bot.views import (
     Typed,
     ranking_field,
 )
+from tests.adapters.rendered import CLOSES, ENGLISH, ENVIRONMENT, of, written
 from tests.adapters.web_rig import Elements
 
-ENVIRONMENT = make_environment()
-ENGLISH = load_speeches()("en")
-CLOSES = datetime(2027, 5, 14, 15, 0, tzinfo=UTC)
 TAGS = """
 article h1 h2 h3 h4 p strong code bdi time a dl div dt dd table thead tbody tr th td figure figcaption ul li
 span b svg rect hr form input button label small textarea select option
@@ -133,17 +130,6 @@ forms = st.builds(
     Form, text, st.just("update"), inputs, text, language,
     args=st.lists(st.tuples(name, text), max_size=2).map(tuple), intro=elements,
 )  # fmt: skip
-
-
-def written(view: Card | Form, zone: str = "America/Panama", root: str = "") -> Elements:
-    renderer = Renderer(
-        ENVIRONMENT, Reader(ENGLISH, zone, CLOSES), Keys("the-token", "0123456789abcdef"), root
-    )
-    return Elements(renderer.view(view))
-
-
-def of(*elements: Element) -> Elements:
-    return written(Card("Title", elements, "en"))
 
 
 OURS_OR_NAMED = r"https?://[^/@\\]+\S*|/(?![/\\])\S*"

@@ -10,8 +10,7 @@ import segno
 from bot.domain.profiles import Secrecy
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
-from tests.adapters.test_web_hall import NUMBER, PAGE, hall  # noqa: F401 - a fixture
-from tests.adapters.web_rig import Website
+from tests.adapters.web_rig import NUMBER, PAGE, Website
 
 SCREEN = f"{PAGE}/screen"
 
@@ -32,7 +31,7 @@ def ask_room(site: Website, secrecy: Secrecy = Secrecy.OPEN) -> tuple[int, list[
     return site.run(read)
 
 
-def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hall: Website) -> None:  # noqa: F811
+def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hall: Website) -> None:
     chair, (number, (*voters, last)) = hall.member("Helena Brandt"), ask_room(hall)
     for name in voters:
         hall.member(name).says(f"vote {number} yes")
@@ -52,7 +51,7 @@ def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hal
     assert "Meet in Nairobi? Passed Yes 5 No 1 Abstain 0" in chair.get(SCREEN).text
 
 
-def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> None:  # noqa: F811
+def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> None:
     secretary = hall.member("Ingrid Solberg")
     for line in ("item 1 lasts 20", "background item 1 Two seats are vacant.", "item 1 now"):
         secretary.says(line)
@@ -64,7 +63,7 @@ def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> 
     assert "1 minute over" in secretary.get(SCREEN).text
 
 
-def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: Website) -> None:  # noqa: F811
+def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: Website) -> None:
     chair, (number, voters) = hall.member("Helena Brandt"), ask_room(hall, Secrecy.SEALED)
     for name in voters[:4]:
         hall.member(name).says(f"vote {number} yes")

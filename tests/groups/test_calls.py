@@ -7,18 +7,17 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.groups.calls import Call
-from bot.domain.groups.groups import Role
 from bot.domain.groups.standing import Deed
 from bot.domain.people.people import Rank
 from bot.domain.tools.webhooks import News
 from bot.meetings.cards import feeds
 from bot.ports import Transaction
 from bot.prompts.envelopes import build_envelope
-from bot.prompts.kinds import render_prompt
 from bot.service.notices import render_notice
 from bot.tools.webhook_calls import describe_event
 from bot.views import Card, Form
-from tests.commands.test_examples import WORDS
+from tests.groups.steps import receive
+from tests.rigs.office import WORDS
 from tests.rigs.outgoing import claimed
 from tests.rigs.reading import lines, reads
 from tests.rigs.timely import Timely
@@ -28,39 +27,8 @@ PLAN = f"call training 2026-09-17 15:00 {LINK} Review of the module"
 DAY = timedelta(days=1)
 
 
-@pytest.fixture(autouse=True)
-def training(timely: Timely) -> int:
-    """Ana leads Training, Ben is in it, and Eva is not."""
-    ana, ben, _ = (timely.member(name) for name in ("ana", "ben", "eva"))
-
-    def join(tx: Transaction) -> int:
-        group = next(group for group in tx.groups.all() if group.slug == "training")
-        for member, role in ((ana, Role.LEAD), (ana, Role.REPRESENTATIVE), (ben, Role.REPRESENTATIVE)):
-            tx.groups.join(group.id, member.id, timely.home(tx).id, role)
-        return group.id
-
-    return timely.do(join)
-
-
 def get_call(timely: Timely, number: int = 1) -> Call | None:
     return timely.do(lambda tx: tx.calls.get(number))
-
-
-def receive(timely: Timely, *kinds: str) -> dict[str, Card]:
-    """Sends all due messages, and returns those of these kinds by reader."""
-
-    def send(tx: Transaction) -> dict[str, Card]:
-        cards = {}
-        for delivery in claimed(tx, 1000, timedelta(0)):
-            member = tx.people.member(delivery.prompt.member_id or 0)
-            tx.deliveries.mark_sent(delivery, member.id, "")
-            card = render_prompt(tx, delivery.prompt, member, WORDS("en"), "")
-            if card and delivery.prompt.kind in kinds:
-                cards[member.name] = card
-        return cards
-
-    timely.later(seconds=1)
-    return timely.do(send)
 
 
 def press(timely: Timely, name: str, card: Card, label: str) -> Card | Form:

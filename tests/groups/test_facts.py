@@ -10,7 +10,7 @@ from bot.domain.groups.groups import Group, GroupState, GroupStep
 from bot.facts import groups as facts
 from bot.groups.cards.overview import render_last_step
 from bot.ports import Transaction
-from tests.commands.test_examples import WORDS
+from tests.rigs.office import WORDS
 from tests.rigs.room import DAY, Room
 
 

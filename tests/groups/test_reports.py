@@ -15,7 +15,7 @@ from bot.ports import Transaction
 from bot.prompts import kinds
 from bot.prompts.planning import forecast_prompts
 from bot.views import Card, Form, Paragraph
-from tests.commands.test_examples import WORDS
+from tests.rigs.office import WORDS
 from tests.rigs.room import DAY, Room, words
 
 

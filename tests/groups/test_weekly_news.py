@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.facts.prompts import replan_prompts
-from tests.groups.test_calls import receive, training  # noqa: F401 - a fixture
+from tests.groups.steps import receive
 from tests.rigs.reading import lines
 from tests.rigs.timely import Timely
 
@@ -20,7 +20,7 @@ def pass_week(timely: Timely) -> list[tuple[str, str]]:
 
 
 @pytest.fixture(autouse=True)
-def settled(timely: Timely, training: int) -> None:  # noqa: F811
+def settled(timely: Timely, training: int) -> None:
     timely.do(replan_prompts)
     pass_week(timely)
 

@@ -16,7 +16,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.meetings import list_agenda_items, suggest_items
 from bot.meetings.briefing import Briefing, collect_briefing
 from bot.ports import Transaction
-from tests.commands.test_examples import WORDS
+from tests.rigs.office import WORDS
 from tests.rigs.room import Room
 
 LINK = "https://files.example.org/customs.pdf"

@@ -7,8 +7,7 @@ from bot.facts.questions import find_question
 from bot.prompts.kinds import render_prompt
 from bot.requests import Args, Reply
 from bot.views import Card
-from tests.commands.test_examples import WORDS
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office
 
 
 def list_messages(office: Office, kind: str, reader: Member) -> list[Card]:

@@ -9,8 +9,7 @@ from bot.domain.people.people import Rank
 from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Actions, Card, Fields, Text, Typed
-from tests.commands.test_examples import REGISTRY
-from tests.rigs.office import Office
+from tests.rigs.office import REGISTRY, Office
 
 LANGUAGES = ("en", "fr", "es")
 

@@ -16,8 +16,7 @@ from bot.people.prompts import SAME_PERSON
 from bot.ports import Transaction
 from bot.requests import Hints, Reply, encode_reply
 from bot.views import Card
-from tests.commands.test_examples import WORDS
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office
 
 ANA, HARBOUR = "ana@example.org", "Harbour Aid"
 

@@ -15,7 +15,7 @@ from bot.meetings.calendar import keep_agenda_open, plan_meeting
 from bot.ports import Transaction, Uncertain
 from bot.prompts.outlook import list_sendings
 from bot.requests import ConversationKey, Hints
-from tests.prompts.test_prompting import DAY, HOUR, Prompted
+from tests.prompts.prompted import DAY, HOUR, Prompted
 from tests.rigs.recorder import Sent
 
 BEGINS = datetime(2026, 10, 27, 13, tzinfo=UTC)

@@ -33,8 +33,7 @@ from bot.prompts.kinds import KINDS, LETTERS, QUESTIONS, render_answer, render_p
 from bot.views import Card
 from store.schema.groups import updates
 from store.schema.record import epochs
-from tests.commands.test_examples import WORDS
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office
 from tests.rigs.server import ROOT
 from tests.store.scene import OPTIONS
 

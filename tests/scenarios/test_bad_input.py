@@ -11,13 +11,10 @@ from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.town import CHANNEL, OTHER_TEAM, TEAM, Town
+from tests.scenarios.town import CHANNEL, OTHER_TEAM, SEEN, TEAM, Town
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack import links, mentions
 from tests.standins.teams import text_of
-
-SEEN = {"requests", "conversations", "identities"}
-"""Tables that every answer changes, because requests and visits are stored."""
 
 
 def test_an_unknown_command_is_answered_with_the_nearest_and_the_help(stage: Town, platform: str) -> None:

@@ -11,8 +11,7 @@ import pytest
 from tests.scenarios.company import COMMUNITY as LIVES
 from tests.scenarios.company import Company
 from tests.scenarios.people import Person
-from tests.scenarios.test_bad_input import SEEN
-from tests.scenarios.town import Town
+from tests.scenarios.town import SEEN, Town
 from tests.scenarios.waiting import at_once
 
 DATABASES = ("sqlite", "postgres")

@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 
-from tests.adapters.test_webhooks import Receiver, receiving
 from tests.rigs.server import free_port
 from tests.rigs.waiting import PATIENCE, until
 from tests.scenarios.people import Person
 from tests.scenarios.town import Town
+from tests.standins.tool import Receiver, receiving
 
 DATABASES = ("sqlite", "postgres")
 PORT = free_port()

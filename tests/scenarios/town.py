@@ -26,6 +26,8 @@ from tests.scenarios.web_person import WebPerson
 from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
 
+SEEN = {"requests", "conversations", "identities"}
+"""Tables that every answer changes, because requests and visits are stored."""
 TEAM, OTHER_TEAM = "T0HOME001", "T0OTHER02"
 CHANNEL, OTHER_CHANNEL = "C0GENERAL", "C0SECOND1"
 SECRETARIES = tuple(f"U0SECRET{number}" for number in range(1, 9))

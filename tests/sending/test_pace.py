@@ -19,8 +19,7 @@ from bot.requests import ConversationKey, Hints
 from bot.sending import PatientStore, Sender
 from bot.service.duties import Duties
 from bot.views import Card
-from tests.commands.test_examples import WORDS
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office
 from tests.standins.slack import budgets as slack
 
 HERE = (Platform.SLACK, "T1")

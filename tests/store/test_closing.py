@@ -29,7 +29,9 @@ from tests.store.scene import (
     open_vote,
     organisation,
     person,
+    together,
     unit_of,
+    waiting,
 )
 
 VOTERS = 10
@@ -49,20 +51,6 @@ def vote(postgres: Database) -> Vote:
         return open_vote(tx, *units)
 
     return postgres.run(found)
-
-
-def waiting(database: Database) -> int:
-    """How many sessions are waiting for a lock, according to PostgreSQL."""
-    with psycopg.connect(libpq_url(database.url)) as connection:
-        (count,) = connection.execute(
-            "SELECT count(*) FROM pg_stat_activity "
-            "WHERE datname = current_database() AND wait_event_type = 'Lock'"
-        ).fetchone() or (0,)
-    return int(count)
-
-
-async def together(database: Database, *works: Callable[[Transaction], object]) -> list[object]:
-    return list(await asyncio.gather(*(database.store.run(work) for work in works), return_exceptions=True))
 
 
 def test_a_close_is_seen_to_wait_for_whoever_casts(postgres: Database, vote: Vote) -> None:

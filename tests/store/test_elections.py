@@ -6,21 +6,20 @@ from dataclasses import replace
 
 import pytest
 
-from bot.domain.elections.elections import Consent, Election, ElectionState, Term
+from bot.domain.elections.elections import Consent, ElectionState, Term
 from bot.domain.people.people import Member, Organisation
-from bot.domain.profiles import ElectionRules, Electorate, Unopposed
-from bot.ports import Transaction
-from tests.store.scene import DAY, START, Database, draft, group_id, organisation, person
-
-RULES = ElectionRules(2, 1, Unopposed.CONFIRMED, Electorate.CONSTITUENCY)
-QUESTION = (("en", "Who?"), ("fr", "Qui ?"))
-
-
-def called(tx: Transaction, *seats: str) -> Election:
-    caller = tx.people.add("Caller", "en", "UTC")
-    return tx.elections.call(
-        group_id(tx, "sag"), seats or ("ngo-1",), "stv", RULES, QUESTION, caller.id, START + DAY, None
-    )
+from tests.store.scene import (
+    DAY,
+    QUESTION,
+    RULES,
+    START,
+    Database,
+    called,
+    draft,
+    group_id,
+    organisation,
+    person,
+)
 
 
 def people(database: Database, *names: str) -> tuple[Organisation, list[Member]]:

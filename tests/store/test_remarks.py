@@ -6,8 +6,7 @@ from bot.domain.people.people import Rank
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
-from tests.store.scene import DAY, START, Database, open_vote, organisation, person, unit_of
-from tests.store.test_outgoing import conversation
+from tests.store.scene import DAY, START, Database, conversation, open_vote, organisation, person, unit_of
 
 
 def _vote(database: Database) -> tuple[Vote, int, int]:

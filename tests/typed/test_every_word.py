@@ -10,8 +10,7 @@ import pytest
 from bot.commands.params import write_example
 from bot.requests import split_command
 from bot.views import Form
-from tests.commands.test_examples import WORDS
-from tests.rigs.office import REGISTRY
+from tests.rigs.office import REGISTRY, WORDS
 from tests.rigs.timely import Timely
 from tests.typed.stage import Stage
 

@@ -8,7 +8,7 @@ import pytest
 
 from bot.home.cards.guesses import OFFERS
 from bot.views import Card
-from tests.commands.test_examples import REGISTRY, WORDS
+from tests.rigs.office import REGISTRY, WORDS
 from tests.typed.stage import Stage
 
 SECRETARIAT = "Write to the secretariat"

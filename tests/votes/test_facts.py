@@ -22,8 +22,7 @@ from bot.facts import votes as facts
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards.results import outcome_line
-from tests.commands.test_examples import WORDS
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office
 from tests.rigs.timely import Timely
 from tests.store import scene
 from tests.votes import running

@@ -15,7 +15,7 @@ from bot.ports.outgoing import Slot
 from bot.requests import ConversationKey
 from bot.sending import Parcel
 from bot.service.messages import MessageBuilder
-from tests.commands.test_examples import WORDS
+from tests.rigs.office import WORDS
 from tests.rigs.timely import Timely
 from tests.votes import running
 

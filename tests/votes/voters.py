@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import timedelta
+from fractions import Fraction
 from typing import Any
 
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Rank
-from bot.domain.votes.rule import Option, draft_rule
+from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
+from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
@@ -66,3 +68,16 @@ def read_entry(office: Office, kind: str) -> Mapping[str, Any]:
     (event,) = office.do(lambda tx: tx.log.list_since(kind, tx.now - 9 * WINDOW))
     assert event.subject == "vote:1"
     return event.payload
+
+
+ROLL = 5
+HALF = Share(Fraction(1, 2), at_least=False)
+UNITS = tuple(f"o{n}" for n in range(ROLL))
+
+
+def ruled(kind: Kind = Kind.MOTION, **more: object) -> Rule:
+    rule = Rule(
+        (), (), kind, "group", Quorum(QuorumOf.NONE), Threshold(HALF), Secrecy.OPEN, "p", tie_break=False,
+        endorses=False, units=UNITS,
+    )  # fmt: skip
+    return replace(rule, **more)  # type: ignore[arg-type]

@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page
 
 from adapters.seals import Signer
 from manifest import verify
-from tests.adapters.record.test_verify import CHANGES, told_again
+from tests.adapters.record.changes import CHANGES, told_again
 from tests.adapters.record.years import SIGNER
 from tests.rigs.server import ROOT
 

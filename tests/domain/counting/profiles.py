@@ -4,12 +4,29 @@ from __future__ import annotations
 
 import random
 from collections.abc import Sequence
+from datetime import timedelta
+from fractions import Fraction
 
 from hypothesis import strategies as st
 
+from bot.domain.counting.choices import (
+    option_key,
+)
 from bot.domain.counting.count import Ballots, Ranking, gather_ballots
 from bot.domain.counting.stv import Lot
+from bot.domain.profiles import (
+    Body,
+    Kind,
+    Profile,
+    Quorum,
+    QuorumOf,
+    Secrecy,
+    Share,
+    Threshold,
+)
+from bot.domain.votes.rule import Option, Rule, draft_rule
 
+HALF = Share(Fraction(1, 2), at_least=False)
 LOT = Lot("9319./2.5.8.10.12./")
 
 
@@ -60,3 +77,13 @@ def reordered(ballots: Ballots, chance: random.Random) -> Ballots:
     single = [(ranking, 1) for ranking, number in ballots.rankings for _ in range(number)]
     chance.shuffle(single)
     return gather_ballots(chance.sample(ballots.candidates, len(ballots.candidates)), single)
+
+
+KEYS = tuple(option_key(at) for at in range(6))
+PROFILE = Profile(
+    "p", (("en", "P"),), Body.GROUP, ("working",), Kind.IRV, Quorum(QuorumOf.NONE),
+    Threshold(Share(Fraction(1, 2), at_least=False)), Secrecy.OPEN, timedelta(days=5), timedelta(days=2),
+)  # fmt: skip
+RULE: Rule = draft_rule(
+    PROFILE, (("en", "Which?"),), tuple(Option(key, (("en", f"Option {key}"),)) for key in KEYS)
+)

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import timedelta
-from fractions import Fraction
 from typing import Any
 
 import pytest
@@ -20,18 +18,9 @@ from bot.domain.counting.choices import (
 )
 from bot.domain.counting.count import Ranking
 from bot.domain.counting.motion import ABSTAIN
-from bot.domain.profiles import BallotForm, Body, Kind, Profile, Quorum, QuorumOf, Secrecy, Share, Threshold
+from bot.domain.profiles import BallotForm
 from bot.domain.refusal import Refusal
-from bot.domain.votes.rule import Option, Rule, draft_rule
-
-KEYS = tuple(option_key(at) for at in range(6))
-PROFILE = Profile(
-    "p", (("en", "P"),), Body.GROUP, ("working",), Kind.IRV, Quorum(QuorumOf.NONE),
-    Threshold(Share(Fraction(1, 2), at_least=False)), Secrecy.OPEN, timedelta(days=5), timedelta(days=2),
-)  # fmt: skip
-RULE: Rule = draft_rule(
-    PROFILE, (("en", "Which?"),), tuple(Option(key, (("en", f"Option {key}"),)) for key in KEYS)
-)
+from tests.domain.counting.profiles import KEYS, RULE
 
 
 def meant(word: str) -> str:

@@ -15,7 +15,7 @@ from bot.domain.counting.motion import ABSTAIN, Tally
 from bot.domain.profiles import Base, Kind, Quorum, QuorumOf, Share, Threshold
 from bot.domain.votes.rule import Option, Rule
 from bot.domain.votes.votes import Result
-from tests.domain.counting.test_choices import KEYS, RULE
+from tests.domain.counting.profiles import KEYS, RULE
 
 OPTIONS = [kind for kind in Kind if kind not in (Kind.MOTION, Kind.CONSENSUS)]
 PLACES = st.permutations(KEYS).flatmap(lambda keys: st.integers(1, len(keys)).map(lambda n: keys[:n]))

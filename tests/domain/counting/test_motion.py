@@ -22,8 +22,8 @@ from bot.domain.profiles import Base, Kind, Quorum, QuorumOf, Secrecy, Share, Th
 from bot.domain.votes.rolls import is_quorum_met, quorum_counted
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result
+from tests.domain.counting.profiles import HALF
 
-HALF = Share(Fraction(1, 2), at_least=False)
 TWO_THIRDS = Share(Fraction(2, 3), at_least=True)
 NO_QUORUM = Quorum(QuorumOf.NONE)
 MOST = Quorum(QuorumOf.CAST, HALF)

@@ -24,7 +24,7 @@ from bot.domain.elections.candidates import (
 )
 from bot.domain.elections.elections import Candidate, Consent
 from bot.domain.profiles import ElectionRules
-from tests.domain.elections.test_elections import CANDIDATE, DAY, ELECTION, NOW
+from tests.domain.elections.examples import CANDIDATE, DAY, ELECTION, NOW
 
 CLOSED = NOW + 2 * DAY
 ASKED = replace(CANDIDATE, consent=Consent.ASKED)

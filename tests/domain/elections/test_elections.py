@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 
 import pytest
 from hypothesis import given
@@ -16,9 +16,7 @@ from bot.domain.elections.elections import (
     REOPENED_FOR,
     RUN_OFF_FOR,
     RUNNERS_UP_FOR,
-    Candidate,
     Consent,
-    Election,
     ElectionState,
     Obstacle,
     SeatingMethod,
@@ -39,18 +37,12 @@ from bot.domain.people.delegations import Seat
 from bot.domain.people.people import Organisation
 from bot.domain.profiles import ElectionRules, Unopposed
 from bot.domain.votes.votes import VoteState
+from tests.domain.elections.examples import CANDIDATE, DAY, ELECTION, NOW
 
-NOW = datetime(2026, 10, 20, 12, tzinfo=UTC)
-DAY = timedelta(days=1)
 INSTANT = timedelta(microseconds=1)
 YEAR = 365 * DAY
 SEAT = SeatEntry("ngo-1", "sag", (("en", "NGO 1"),), "elected", "ngo", 2 * YEAR, term_limit=2)
 RELIEF = Organisation(1, "Relief", "ngo", votes=True)
-ELECTION = Election(
-    1, 7, ("ngo-1", "ngo-2"), "seat-election", ElectionRules(), (("en", "Who?"),), 12, NOW - 30 * DAY,
-    NOW + DAY, ElectionState.NOMINATING,
-)  # fmt: skip
-CANDIDATE = Candidate(1, 1, 10, 1, 11, Consent.ACCEPTED)
 
 
 def term(seat: str, since: datetime, ended: datetime | None = None, until: datetime | None = None) -> Term:

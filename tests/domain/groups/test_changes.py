@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from bot.domain.community import Deliverable, Objective, Source
 from bot.domain.groups.mandates import Change, CharterPart, WordMark, compare_charters, mark_words
-from tests.domain.groups.test_charters import BASE
+from tests.domain.groups.examples import BASE
 
 FIRST, SECOND = BASE.objectives
 

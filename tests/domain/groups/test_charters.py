@@ -19,20 +19,9 @@ from bot.domain.groups.charters import (
     revise_charter,
     translate_charter,
 )
+from tests.domain.groups.examples import BASE
 from tests.domain.refusals import refusal_of
 
-BASE = Charter(
-    purpose=(("en", "Train together"), ("fr", "Se former ensemble")),
-    objectives=(
-        Objective(1, (("en", "Train early"), ("fr", "Former tôt"))),
-        Objective(3, (("en", "Share words"), ("fr", "Partager les mots"))),
-    ),
-    start=date(2026, 1, 1),
-    end=date(2026, 12, 31),
-    review=timedelta(weeks=26),
-    deliverables=(Deliverable(2, (("en", "A module"), ("fr", "Un module")), date(2026, 6, 30)),),
-    pillar=Source((("en", "Strategy"), ("fr", "Stratégie")), "https://example.org/s"),
-)
 WORDS = st.text(st.characters(categories=["L"]), min_size=1, max_size=8)
 TEXTS = st.lists(WORDS, min_size=1, max_size=3).map(" ".join)
 DAYS = st.dates(date(2000, 1, 1), date(2090, 1, 1))

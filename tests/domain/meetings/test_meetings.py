@@ -15,7 +15,7 @@ from bot.domain.votes.rolls import ends_too_early, move_with_meeting
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.domain.when import wall
-from tests.domain.counting.test_motion import HALF
+from tests.domain.counting.profiles import HALF
 
 START = datetime(2026, 10, 20, 12, tzinfo=UTC)
 DAY = timedelta(days=1)

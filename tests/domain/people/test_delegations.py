@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
-
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -21,25 +19,7 @@ from bot.domain.people.delegations import (
     seat_unit,
 )
 from bot.domain.people.people import Delegation, Organisation, Rank
-
-SINCE = datetime(2026, 1, 1, tzinfo=UTC)
-GROUP = 7
-members = st.integers(1, 5)
-
-
-def delegation(
-    member: int, organisation: int = 1, rank: Rank = Rank.DELEGATE, group: int | None = None
-) -> Delegation:
-    return Delegation(1, organisation, member, rank, group, SINCE)
-
-
-@st.composite
-def delegations(draw: st.DrawFn) -> list[Delegation]:
-    """At most one per organisation, rank and group, as in the database."""
-    places = st.tuples(st.integers(1, 3), st.sampled_from(Rank), st.sampled_from([None, GROUP, GROUP + 1]))
-    held = draw(st.dictionaries(places, members, max_size=12))
-    return [delegation(member, *place) for place, member in held.items()]
-
+from tests.domain.people.examples import GROUP, delegation, delegations, members
 
 seats = st.lists(
     st.builds(

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from bot.domain.people.delegations import find_voters, find_voting_units, has_delegate, organisation_unit
 from bot.domain.people.people import Delegation, Organisation, Rank, find_ancestors, find_subtree
 from bot.domain.votes.rolls import unit_of
-from tests.domain.people.test_delegations import GROUP, delegation, delegations
+from tests.domain.people.examples import GROUP, delegation, delegations
 
 
 def known(*parents: int | None) -> dict[int, Organisation]:

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from bot.domain.votes.drafts import may_close_early
 from bot.domain.votes.votes import VoteState
-from tests.domain.votes.test_steps import CLOSED, INSTANT, OPENED, RULE, VOTE
+from tests.domain.votes.examples import CLOSED, INSTANT, OPENED, RULE, VOTE
 
 EARLY = timedelta(hours=72)
 EARLY_VOTE = replace(

@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
-from fractions import Fraction
+from datetime import datetime, timedelta
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
+from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal
-from bot.domain.votes.rule import Rule
 from bot.domain.votes.steps import (
     RULINGS,
     VOIDING,
@@ -33,28 +31,9 @@ from bot.domain.votes.steps import (
     standing_vetoes,
 )
 from bot.domain.votes.votes import Result, Vote, VoteState
+from tests.domain.votes.examples import CHAIR, CHALLENGE, CLOSED, INSTANT, OPENED, RULE, VOTE
 
-OPENED = datetime(2026, 9, 1, 9, tzinfo=UTC)
-CLOSED = OPENED + timedelta(days=5)
-INSTANT = timedelta(microseconds=1)
 HOUR = timedelta(hours=1)
-CHALLENGE, CHAIR = timedelta(days=5), timedelta(hours=72)
-
-RULE = Rule(
-    (("en", "Shall we?"),),
-    (),
-    Kind.MOTION,
-    "plenary",
-    Quorum(QuorumOf.NONE),
-    Threshold(Share(Fraction(1, 2), at_least=False)),
-    Secrecy.OPEN,
-    "motion",
-    tie_break=False,
-    endorses=False,
-    certified=True,
-    challenge=CHALLENGE,
-)
-VOTE = Vote(1, 1, 1, VoteState.CLOSED, RULE, "", OPENED, None, CLOSED, OPENED, CLOSED, result=Result.PASSED)
 CHAIRED = replace(VOTE, rule=replace(RULE, tie_break=True), result=Result.TIED)
 RANKED = replace(VOTE, rule=replace(RULE, kind=Kind.IRV), result=Result.TIED)
 IN_GROUP = replace(VOTE, rule=replace(RULE, certified=False, challenge=timedelta(0)))

@@ -1,0 +1,20 @@
+"""A charter in two languages."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+
+from bot.domain.community import Charter, Deliverable, Objective, Source
+
+BASE = Charter(
+    purpose=(("en", "Train together"), ("fr", "Se former ensemble")),
+    objectives=(
+        Objective(1, (("en", "Train early"), ("fr", "Former tôt"))),
+        Objective(3, (("en", "Share words"), ("fr", "Partager les mots"))),
+    ),
+    start=date(2026, 1, 1),
+    end=date(2026, 12, 31),
+    review=timedelta(weeks=26),
+    deliverables=(Deliverable(2, (("en", "A module"), ("fr", "Un module")), date(2026, 6, 30)),),
+    pillar=Source((("en", "Strategy"), ("fr", "Stratégie")), "https://example.org/s"),
+)
