@@ -20,6 +20,7 @@ Receive = Callable[[], Awaitable[MutableMapping[str, Any]]]
 Send = Callable[[MutableMapping[str, Any]], Awaitable[None]]
 App = Callable[[Scope, Receive, Send], Awaitable[None]]
 Headers = tuple[tuple[bytes, bytes], ...]
+JSON_HEADERS: Headers = ((b"content-type", b"application/json"),)
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +31,7 @@ class Answer:
 
     @classmethod
     def json(cls, content: Any, status: int = 200, headers: Headers = ()) -> Answer:  # noqa: ANN401
-        return cls(status, orjson.dumps(content), ((b"content-type", b"application/json"), *headers))
+        return cls(status, orjson.dumps(content), (*JSON_HEADERS, *headers))
 
     async def send(self, send: Send) -> None:
         headers = [*self.headers, (b"content-length", b"%d" % len(self.body))]

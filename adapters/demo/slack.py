@@ -10,11 +10,12 @@ from typing import Any
 import orjson
 
 from adapters.chat.asgi import Refused
+from adapters.chat.limits import Limits
 from adapters.demo.cast import ANSWER, ChatPerson, Persona
 from adapters.slack import COMMAND, SlackConnection, rich_text
 from adapters.slack.channels import Channels
 from adapters.slack.handlers import Handlers
-from adapters.slack.payloads import read_act
+from adapters.slack.listeners import Listeners
 from adapters.slack.people import People
 from adapters.slack.render import render_message
 from adapters.slack.summary import Place
@@ -30,7 +31,7 @@ from bot.views import Card, View
 Payload = dict[str, Any]
 USER = "U1"
 """Everybody's id, because Slack's ids have no accents. The stage puts the persona's account in its place."""
-PATIENCE = 10.0
+ANSWER_SECONDS = 10.0
 """Seconds to wait for an answer that the bot sends after Slack has its 200."""
 _CHOSEN = {
     "datepicker": "selected_date", "timepicker": "selected_time", "users_select": "selected_user",
@@ -133,12 +134,9 @@ class SlackPerson(ChatPerson):
             "trigger_id": secrets.token_hex(8), "response_url": "",
         }  # fmt: skip
         workspace = _Workspace(team, self.speeches, self.now, list(views))
-        act = read_act({**everywhere, **payload}, workspace.connection)
-        if act is None:
-            raise Refused(400, "nothing that Slack sends")
         handlers = Handlers(dispatch)
-        answer = await handlers.carry_out(workspace, act)
-        await handlers.close(PATIENCE)
+        answer = await Listeners(handlers, Limits()).answer(workspace, {**everywhere, **payload})
+        await handlers.close(ANSWER_SECONDS)
         _apply_answer(workspace, orjson.loads(answer.body or b"{}"))
         return workspace.note, workspace.views
 

@@ -1,10 +1,9 @@
-"""The events that Slack sends us, and the data that we store in buttons and modals."""
+"""What people do in Slack, and the data that we store in buttons and modals."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
 
 import orjson
 
@@ -66,36 +65,7 @@ class Mention:
     people: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Removal:
-    """The workspace removed our app at this time. Slack may report it much later."""
-
-    at: datetime
-
-
-@dataclass(frozen=True, slots=True)
-class Moved:
-    """A channel has a new id, for example because it was shared with another company."""
-
-    before: str
-    now: str
-
-
-@dataclass(frozen=True, slots=True)
-class Migrated:
-    """The workspace has joined an enterprise, which may give its people other ids."""
-
-
-@dataclass(frozen=True, slots=True)
-class Other:
-    """An event that needs no answer, or an interaction that we never offer."""
-
-    kind: str
-
-
-News = Removal | Moved | Migrated | Other
-"""Events that nobody waits for."""
-Act = Press | Command | Submission | HomeOpened | Mention | News
+Act = Press | Command | Submission | HomeOpened | Mention
 
 
 ACTION = "plenary"

@@ -1,14 +1,11 @@
-"""The Slack application: it connects the gate, the workspaces and the handlers."""
+"""The Slack application: it connects the gate and the sockets to the listeners and the workspaces."""
 
 from __future__ import annotations
 
 import asyncio
-import importlib
 import logging
-from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 import orjson
 from aiohttp import ClientSession
@@ -18,34 +15,20 @@ from slack_sdk.socket_mode.request import SocketModeRequest
 from slack_sdk.socket_mode.response import SocketModeResponse
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.asgi import ACKNOWLEDGED, Answer, App, Refused, internal_error, is_deeper_than
+from adapters.chat.asgi import ACKNOWLEDGED, Answer, App, Refused, internal_error
 from adapters.chat.installing import Installer
 from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes, new_session
 from adapters.slack import SlackClient, SlackConnection
-from adapters.slack.acts import Act, Mention, News, Press
 from adapters.slack.api import make_client, quiet_logger
-from adapters.slack.fields import DEEPEST
 from adapters.slack.gate import Gate, Payload, Route, Teams
 from adapters.slack.handlers import Handlers
+from adapters.slack.listeners import Listeners
 from adapters.slack.messenger import SlackMessenger
-from adapters.slack.payloads import (
-    Unconnected,
-    find_connection,
-    is_enterprise,
-    is_message,
-    private_message,
-    read_act,
-    read_thread_reply,
-)
+from adapters.slack.payloads import find_connection
 from adapters.slack.workspace import Workspace
 from bot.phrases import Speeches
-from bot.ports import Undelivered
-from bot.service.dispatch import Busy, Dispatch
-
-if TYPE_CHECKING:
-    from adapters.slack.bolt import Bolt
-
+from bot.service.dispatch import Dispatch
 
 log = logging.getLogger("plenary.slack")
 
@@ -93,7 +76,6 @@ class SocketMode:
 
 
 DRAIN_SECONDS = 5.0
-BUSY_SECONDS = 1.0
 
 
 class SlackApp:
@@ -135,9 +117,8 @@ class SlackApp:
             if each and each.app_token
         }
         self.handlers = Handlers(dispatch, changes)
-        self._limits = limits or Limits()
+        self._listeners = Listeners(self.handlers, limits or Limits())
         self._session: ClientSession | None = None
-        self._loading: asyncio.Task[Bolt] | None = None
         self._sockets: list[SocketMode] = []
 
     async def start(self) -> None:
@@ -155,8 +136,7 @@ class SlackApp:
         return workspace.messenger
 
     async def warm(self) -> None:
-        """Loads Bolt and opens the sockets of Socket Mode, which need not delay the start."""
-        await self._bolt()
+        """Opens the sockets of Socket Mode, which need not delay the start."""
         for app_token, api_url, signing_secret in self._apps:
             socket = SocketMode(
                 app_token, make_client(self.session, api_url), self._gate.teams(signing_secret), self.route
@@ -169,8 +149,6 @@ class SlackApp:
         for socket in self._sockets:
             await socket.close()
         await self.handlers.close(DRAIN_SECONDS)
-        if self._loading is not None:
-            await self._loading
         if self._session is not None:
             await self._session.close()
 
@@ -186,84 +164,10 @@ class SlackApp:
             raise RuntimeError("the Slack application has not been started")
         return self._session
 
-    def route(self, teams: Teams, payload: Payload) -> Awaitable[Answer]:
-        """Reads a verified payload for one of `teams`, and returns the work that answers it."""
-        try:
-            ours = find_connection(payload, teams)
-        except Unconnected:
-            if payload.get("type") == "event_callback":
-                return _acknowledge()  # Slack still sends events for a while after an app was removed
-            raise
-        workspace = self._workspaces[ours.team]
-        act, talk = _read_payload(payload, ours)
-        if act is None:
-            return _acknowledge()
-        self._count(act, ours)
-        kept = {} if payload.get("type") == "block_actions" else payload
-        return self._carry_out(workspace, act, kept, talk=talk, enterprise=is_enterprise(payload))
-
-    async def _carry_out(
-        self, workspace: Workspace, act: Act, payload: Payload, *, talk: bool, enterprise: bool
-    ) -> Answer:
-        if payload and is_deeper_than(payload, DEEPEST):
-            raise Refused(400, "too deep")
-        if payload and await workspace.channels.add_names(payload):
-            act = _read_payload(payload, workspace.connection)[0] or act
-        try:
-            if enterprise:
-                act = await _redirect_home(act, workspace)
-            if isinstance(act, Press):
-                return await self.handlers.press(workspace, act)
-            if talk and isinstance(act, Mention):
-                return await self.handlers.hear(workspace, act)
-            bolt = await self._bolt()
-            return await bolt(payload, workspace, act)
-        except Busy:
-            raise Refused(503, "busy, please try again", BUSY_SECONDS) from None
-
-    async def _bolt(self) -> Bolt:
-        """Loads Bolt in a thread when it is first needed. Ballots never need it."""
-        if self._loading is None:
-            self._loading = asyncio.create_task(self._load_bolt())
-        return await asyncio.shield(self._loading)
-
-    async def _load_bolt(self) -> Bolt:
-        module = await asyncio.to_thread(importlib.import_module, "adapters.slack.bolt")
-        loaded: Bolt = module.Bolt(self.handlers, self.session)
-        return loaded
-
-    def _count(self, act: Act, ours: SlackConnection) -> None:
-        identity = None if isinstance(act, News) else act.request.identity
-        person = ours.team if identity is None else (identity.tenant, identity.user)
-        if wait := self._limits.take(person, ours.team):
-            raise Refused(429, "too many requests", wait)
-
-
-def _read_payload(payload: Payload, ours: SlackConnection) -> tuple[Act | None, bool]:
-    """The act, and whether it is talk between people."""
-    if not is_message(payload):
-        return read_act(payload, ours), False
-    private = private_message(payload, ours)
-    return (private, False) if private else (read_thread_reply(payload, ours), True)
-
-
-async def _acknowledge() -> Answer:
-    return ACKNOWLEDGED
-
-
-async def _redirect_home(act: Act, workspace: Workspace) -> Act:
-    """Finds the workspace in which we know a person who belongs to several in an enterprise.
-
-    Button presses name any of their workspaces, and typed commands the current one. Raises `Busy` if Slack
-    does not say who they are, because we could act for the wrong person.
-    """
-    team = workspace.connection.team
-    if isinstance(act, News) or act.request.identity.tenant == team:
-        return act
-    who = act.request.identity
-    try:
-        if not await workspace.people.is_ours(who.user):
-            return act
-    except (Undelivered, TimeoutError) as error:
-        raise Busy from error
-    return replace(act, request=replace(act.request, identity=replace(who, tenant=team)))
+    async def route(self, teams: Teams, payload: Payload) -> Answer:
+        """Passes a verified payload for one of `teams` to the listeners."""
+        if ours := find_connection(payload, teams):
+            return await self._listeners.answer(self._workspaces[ours.team], payload)
+        if payload.get("type") == "event_callback":
+            return ACKNOWLEDGED  # Slack still sends events for a while after an app was removed
+        raise Refused(403, "workspace not connected")

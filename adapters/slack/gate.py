@@ -1,4 +1,4 @@
-"""The gate in front of Slack's SDK. It checks the signature before anything is parsed, logged or routed."""
+"""The gate in front of Bolt. It checks the signature before anything is parsed, logged or routed."""
 
 from __future__ import annotations
 
@@ -64,18 +64,14 @@ class Gate:
         if scope["method"] != "POST":
             return _certificate_check(scope)
         headers = dict(scope["headers"])
-        answer = self._admit(headers, await read_body(scope, receive, MOST_BYTES))
-        return answer if isinstance(answer, Answer) else await answer
-
-    def _admit(self, headers: Mapping[bytes, bytes], body: bytes) -> Answer | Awaitable[Answer]:
-        """Returns before the work begins, so that hundreds of waiting requests do not keep their payloads."""
+        body = await read_body(scope, receive, MOST_BYTES)
         teams = self._verify(headers, body)
         payload = decode_payload(headers.get(b"content-type", b""), body)
         if payload.get("ssl_check") == "1":
             return ACKNOWLEDGED
         if payload.get("type") == "url_verification":
             return _challenge_of(payload)
-        return self._route(teams, payload)
+        return await self._route(teams, payload)
 
     def _verify(self, headers: Mapping[bytes, bytes], body: bytes) -> Teams:
         """Returns the connections of the app that signed `body`. Headers may be any bytes, not only text."""

@@ -1,4 +1,4 @@
-"""Carries out Slack's events: dispatches requests, answers Slack, and does slow work in the background."""
+"""Does the work of the listeners: dispatches requests, answers, and leaves slow work to the background."""
 
 from __future__ import annotations
 
@@ -8,27 +8,14 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
-from typing import assert_never
 
-from adapters.chat.asgi import ACKNOWLEDGED, Answer
 from adapters.chat.errands import Errands, finish, is_late
 from adapters.chat.platform import Changes
-from adapters.slack.acts import (
-    Act,
-    Command,
-    HomeOpened,
-    Mention,
-    Migrated,
-    Moved,
-    News,
-    Other,
-    Press,
-    Removal,
-    Submission,
-)
+from adapters.slack.acts import Command, Mention, Press, Submission
 from adapters.slack.fields import insert_names
 from adapters.slack.payloads import EVERYTHING
 from adapters.slack.people import MOST_EXCHANGED
+from adapters.slack.render import Json
 from adapters.slack.rich_text import add_names
 from adapters.slack.workspace import Workspace
 from bot.ports import Undelivered
@@ -70,26 +57,7 @@ class Handlers:
         self._posts = Errands(at_once=50, most=10_000)
         self._late = Errands(at_once=10_000, most=10_000)
 
-    async def carry_out(self, workspace: Workspace, act: Act) -> Answer:
-        """Returns the answer for Slack; raises `Busy`."""
-        match act:
-            case Press():
-                return await self.press(workspace, act)
-            case Command():
-                return await self._command(workspace, act)
-            case Submission():
-                return await self._submission(workspace, act)
-            case HomeOpened():
-                return await self._home(workspace, act)
-            case Mention():
-                return await self._mention(workspace, act)
-            case Removal() | Moved() | Migrated() | Other():
-                await self._note_news(workspace, act)
-                return ACKNOWLEDGED
-            case _:
-                assert_never(act)
-
-    async def press(self, workspace: Workspace, press: Press) -> Answer:
+    async def answer_press(self, workspace: Workspace, press: Press) -> None:
         """Carries out a button press. It does nothing slow, because ballots are button presses."""
         request = workspace.channels.correct(press.request)
         if request is not press.request:
@@ -101,8 +69,7 @@ class Handlers:
                 await _hurry(workspace.respond(press.response_url, workspace.message(note, request)))
             self._late.run(self._finish_press(workspace, press, asking))
         else:
-            self._answer_press(workspace, press, asking.result())
-        return ACKNOWLEDGED
+            self._show_reply(workspace, press, asking.result())
 
     async def _finish_press(self, workspace: Workspace, press: Press, asking: asyncio.Future[Reply]) -> None:
         """Answers somebody who was asked to wait."""
@@ -110,23 +77,13 @@ class Handlers:
             reply = await finish(asking, lambda: self._dispatch(press.request))
         except Busy:
             reply = answer_busy(press.request, workspace.speech(press.request.identity.user))
-        self._answer_press(workspace, press, reply)
+        self._show_reply(workspace, press, reply)
 
-    def _answer_press(self, workspace: Workspace, press: Press, reply: Reply) -> None:
+    def _show_reply(self, workspace: Workspace, press: Press, reply: Reply) -> None:
         urgent = isinstance(reply.view, Form) or bool(press.view)
         (self._modals if urgent else self._receipts).run(workspace.answer_press(press, reply))
         if press.home and isinstance(reply.view, Card):
             self._receipts.run(self._update_home(workspace, press.request))
-
-    async def hear(self, workspace: Workspace, mention: Mention) -> Answer:
-        """Handles messages between people. Only somebody who has cast a ballot gets an answer."""
-
-        async def ask() -> tuple[Request, Reply]:
-            request = await self._add_names(workspace, mention)
-            return request, await self._dispatch(request)
-
-        await self._answer_in_time(workspace, mention, ask)
-        return ACKNOWLEDGED
 
     async def close(self, seconds: float) -> None:
         """Waits at most `seconds` for each kind of errand."""
@@ -135,16 +92,17 @@ class Handlers:
         await self._receipts.drain(seconds)
         await self._posts.drain(seconds)
 
-    async def _command(self, workspace: Workspace, command: Command) -> Answer:
+    async def answer_command(self, workspace: Workspace, command: Command) -> Json | None:
+        """Returns the message for the acknowledgement, unless the answer takes another way."""
         asking = asyncio.create_task(self._ask(workspace, command.request))
         if await is_late(asking, WAITS):
             self._late.run(self._finish_command(workspace, command, asking))
-            return ACKNOWLEDGED
+            return None
         request, reply = asking.result()
         if isinstance(reply.view, Form):
             self._modals.run(workspace.open_modal(reply, request, command.trigger, command.response_url))
-            return ACKNOWLEDGED
-        return ACKNOWLEDGED if reply.posted else Answer.json(workspace.message(reply, request))
+            return None
+        return None if reply.posted else workspace.message(reply, request)
 
     async def _finish_command(
         self, workspace: Workspace, command: Command, asking: asyncio.Task[tuple[Request, Reply]]
@@ -162,23 +120,23 @@ class Handlers:
         except Busy:
             return request, answer_busy(request, workspace.speech(request.identity.user))
 
-    async def _submission(self, workspace: Workspace, submission: Submission) -> Answer:
-        """Shows a refusal on top of the form, so that the form keeps its input."""
+    async def answer_submission(self, workspace: Workspace, submission: Submission) -> Json:
+        """Returns the acknowledgement. A refusal appears on top of the form, which keeps its input."""
         if submission.lacking:
-            return Answer.json({"response_action": "errors", "errors": submission.lacking})
+            return {"response_action": "errors", "errors": submission.lacking}
         asking = asyncio.create_task(self._ask(workspace, submission.request))
         if await is_late(asking, WAITS):
             self._late.run(self._finish_submission(workspace, submission, asking))
             note = ask_to_wait(workspace.speech(submission.request.identity.user))
             view = workspace.modal(note.view, submission.request)
-            return Answer.json({"response_action": "update", "view": view})
+            return {"response_action": "update", "view": view}
         request, reply = asking.result()
         if reply.posted:
-            return Answer.json({"response_action": "clear"})
+            return {"response_action": "clear"}
         if reply.public and not request.conversation.personal:
             self._posts.run(workspace.post(reply, request))
         action = "push" if reply.refused and isinstance(reply.view, Card) else "update"
-        return Answer.json({"response_action": action, "view": workspace.modal(reply.view, request)})
+        return {"response_action": action, "view": workspace.modal(reply.view, request)}
 
     async def _finish_submission(
         self, workspace: Workspace, submission: Submission, asking: asyncio.Task[tuple[Request, Reply]]
@@ -189,25 +147,21 @@ class Handlers:
             self._posts.run(workspace.post(reply, request))
         await workspace.update_modal(submission.view, reply, request)
 
-    async def _home(self, workspace: Workspace, opened: HomeOpened) -> Answer:
-        request, reply = await self._ask(workspace, opened.request)
+    async def show_home(self, workspace: Workspace, request: Request) -> None:
+        request, reply = await self._ask(workspace, request)
         self._modals.run(workspace.publish(reply.view, request))
-        return ACKNOWLEDGED
 
-    async def _mention(self, workspace: Workspace, mention: Mention) -> Answer:
-        async def ask() -> tuple[Request, Reply]:
-            return await self._ask(workspace, await self._add_names(workspace, mention))
-
-        await self._answer_in_time(workspace, mention, ask)
-        return ACKNOWLEDGED
-
-    async def _answer_in_time(
-        self, workspace: Workspace, mention: Mention, ask: Callable[[], Awaitable[tuple[Request, Reply]]]
-    ) -> None:
+    async def answer_mention(self, workspace: Workspace, mention: Mention) -> None:
         """Answers a message, later if need be: Slack sends it again if its 200 takes three seconds.
 
         The person would then read the answer twice.
         """
+
+        async def ask() -> tuple[Request, Reply]:
+            request = await self._add_names(workspace, mention)
+            if request.unasked:  # talk between people needs no profile
+                return request, await self._dispatch(request)
+            return await self._ask(workspace, request)
 
         async def answer(asking: Awaitable[tuple[Request, Reply]]) -> None:
             with suppress(NotForUs):
@@ -228,29 +182,29 @@ class Handlers:
         else:
             await answer(asking)
 
-    async def _note_news(self, workspace: Workspace, news: News) -> None:
-        """Handles events that nobody waits for. If we are busy, Slack sends them again."""
-        team = workspace.connection.team
-        match news:
-            case Removal(at=at):
-                log.warning("removed from workspace %s", team)
-                workspace.people.forget()
-                await self.removed(team, at)
-            case Moved(before=before, now=now) if self._changes:
-                await self._changes.move_channel(team, before, now)
-            case Migrated() if self._changes:
-                await self._note_migration(workspace, self._changes)
+    async def note_removal(self, workspace: Workspace, at: datetime) -> None:
+        """The workspace removed our app at this time. Slack may report it much later."""
+        log.warning("removed from workspace %s", workspace.connection.team)
+        workspace.people.forget()
+        await self.removed(workspace.connection.team, at)
 
-    async def _note_migration(self, workspace: Workspace, changes: Changes) -> None:
-        """Stores the new ids of all people, because Slack may now use either."""
+    async def move_channel(self, workspace: Workspace, before: str, now: str) -> None:
+        """A channel has a new id, for example because it was shared with another company."""
+        if self._changes:
+            await self._changes.move_channel(workspace.connection.team, before, now)
+
+    async def store_global_ids(self, workspace: Workspace) -> None:
+        """The workspace has joined an enterprise. Slack may now use the old or the new id of each person."""
+        if not self._changes:
+            return
         team = workspace.connection.team
-        known = await changes.list_people(team)
+        known = await self._changes.list_people(team)
         for start in range(0, len(known), MOST_EXCHANGED):
             try:
                 ids = await workspace.people.global_ids(known[start : start + MOST_EXCHANGED])
             except Undelivered as error:
                 raise Busy from error
-            await changes.add_ids(team, ids)
+            await self._changes.add_ids(team, ids)
 
     async def _add_names(self, workspace: Workspace, mention: Mention) -> Request:
         """Adds the names of mentioned people to a text, or an ellipsis if Slack does not know them."""

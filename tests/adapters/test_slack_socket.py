@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import subprocess
-import sys
 from collections.abc import Iterator
 
 import pytest
@@ -136,9 +134,3 @@ def test_without_being_warmed_no_socket_takes_anything() -> None:
         with served(SlackApp([connection], Core(), now, speeches)):
             pass
         assert not slack.calls_of("apps.connections.open")
-
-
-def test_bolt_is_not_loaded_on_the_way_to_being_ready_nor_to_a_ballot() -> None:
-    loaded = "import sys, adapters.slack.app; print('slack_bolt' in sys.modules)"
-    said = subprocess.run([sys.executable, "-c", loaded], capture_output=True, text=True, check=True)
-    assert said.stdout.strip() == "False"

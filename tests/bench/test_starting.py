@@ -24,7 +24,6 @@ HEAVY = {
     "icalendar",
     "msal",
     "msrest",
-    "slack_bolt",
     "typst",
 }
 

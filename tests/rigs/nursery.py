@@ -32,7 +32,6 @@ from tests.rigs.waiting import PATIENCE
 PRELOADED = (
     "bot.__main__",
     "adapters.program.serving",
-    "adapters.slack.bolt",
     "adapters.teams.botframework",
     "alembic.command",
     "apscheduler.schedulers.asyncio",
