@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from string import ascii_uppercase
 
@@ -42,7 +43,12 @@ def card(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = 
         body.append(views.Chart("", tuple(zip(_labels(poll), counts, strict=True)), speech.language))
     if poll.is_open(tx.now):
         body.append(_foot(tx, poll, len(answers), speech))
-    return speech.card(split_link(poll.question)[0], *body, *_offer_best(tx, poll, counts, speech))
+    shown = speech.card(split_link(poll.question)[0], *body, *_offer_best(tx, poll, counts, speech))
+    if not poll.dates:
+        return shown
+    return replace(
+        shown, own=views.Own("answers", (str(poll.id), "own"), label=speech.words("In my time zone"))
+    )
 
 
 def _offer_best(

@@ -130,13 +130,15 @@ def _find_open(ctx: Context) -> QuickPoll:
 
 
 def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
-    """The poll as it is now, in place of the message whose button was pressed."""
+    """The current poll, in place of the message whose button was pressed. Typing gets a private answer."""
     ctx.tx.slots.touch(f"poll:{poll.id}", after=EDITED_AFTER)
+    request = ctx.request
+    if request.conversation.personal or request.message or not request.args.pressed:
+        return Reply(cards.card(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
     conversation = ctx.tx.people.conversation(ctx.request.conversation)
     languages = conversation.languages if conversation else ()
     speech = ctx.speeches(languages[0]) if languages else ctx.speech
-    reader = ctx.member.id if ctx.request.conversation.personal else None
-    return Reply(cards.card(ctx.tx, poll, speech, reader), public=True, replaces=True)
+    return Reply(cards.card(ctx.tx, poll, speech), public=True, replaces=True)
 
 
 @router.command(
@@ -182,13 +184,15 @@ def unanswer(ctx: Context) -> Reply:
     Action.BASICS,
     summary="See who answered a quick poll",
     example="answers 3",
-    params=(POLL,),
+    params=(POLL, Param("own", Takes.FLAG, "Only my own", optional=True, after="own")),
     title="Poll",
     reads=True,
     hidden=True,
 )
 def answers(ctx: Context) -> Reply:
     ctx.authorise(Action.BASICS)
+    if "own" in ctx.values:
+        return Reply(cards.card(ctx.tx, _find_poll(ctx), ctx.speech, ctx.member.id))
     return Reply(cards.list_people(ctx.tx, _find_poll(ctx), ctx.speech))
 
 
