@@ -42,6 +42,9 @@ LinesOption = Annotated[bool, typer.Option("--json", help="Print one line of JSO
 SocketModeOption = Annotated[
     bool, typer.Option("--socket-mode", help="For Socket Mode, if Slack cannot reach your server.")
 ]
+MentionsOnlyOption = Annotated[
+    bool, typer.Option("--mentions-only", help="Without the permission to read all messages of a channel.")
+]
 WhatArgument = Annotated[
     What, typer.Argument(help="What to export: all votes, those of a meeting, or one vote.")
 ]
@@ -257,7 +260,7 @@ def _platforms(app: typer.Typer) -> None:
         typer.echo(write_manifest(read_settings().address(), socket_mode=socket_mode), nl=False)
 
     @manifest.command("teams")
-    def teams(file: Path = Path("plenary-teams.zip")) -> None:
+    def teams(file: Path = Path("plenary-teams.zip"), mentions_only: MentionsOnlyOption = False) -> None:
         """Write the app package for Teams, one for each bot in the settings."""
         from adapters.program.settings import SettingsErrors, read_settings
         from adapters.teams.app import TEAMS
@@ -269,7 +272,11 @@ def _platforms(app: typer.Typer) -> None:
             raise SettingsErrors(["MICROSOFT_APP_ID: is missing"])
         for bot in bots:
             written = file if len(bots) == 1 else file.with_stem(f"{file.stem}-{bot.app_id}")
-            written.write_bytes(write_package(settings.address(), bot.app_id))
+            try:
+                package = write_package(settings.address(), bot.app_id, bot.name, mentions_only=mentions_only)
+            except ValueError as error:
+                raise SettingsErrors([str(error)]) from None
+            written.write_bytes(package)
             typer.echo(f"Wrote {written}.")
 
 

@@ -10,6 +10,7 @@ from typing import Any
 from urllib.parse import urlsplit
 from uuid import UUID
 
+from adapters.teams import NAME
 from adapters.text.catalogues import SOURCE, languages, load_speeches
 from bot.phrases import Speech, marked
 
@@ -27,15 +28,21 @@ MENU = marked("Post as update"), marked("Share this message as news of your grou
 """The texts of the message extension that no command has."""
 _SCHEMA = "https://developer.microsoft.com/json-schemas/teams/v1.25/MicrosoftTeams.Localization.schema.json"
 EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest a zip can name: the same package for the same answers
+READING = ("ChannelMessage.Read.Group", "ChatMessage.Read.Chat")
+"""The permissions to receive messages that do not mention us. Nobody can add the app and decline them."""
+LONGEST_NAME = 30
 
 
-def write_package(url: str, app_id: str) -> bytes:
-    """Builds the zip archive. The same `url` (with https) and `app_id` always give the same bytes.
+def write_package(url: str, app_id: str, name: str = NAME, *, mentions_only: bool = False) -> bytes:
+    """Builds the zip archive. The same arguments always give the same bytes.
 
     Raises ValueError if Teams would refuse one of them.
     """
-    contents = {name: (files("manifest") / "teams" / name).read_bytes() for name in FILES}
-    manifest = _fill_template(contents["manifest.json"], url, app_id)
+    contents = {file: (files("manifest") / "teams" / file).read_bytes() for file in FILES}
+    manifest = _fill_template(contents["manifest.json"], url, app_id, name)
+    if mentions_only:
+        permissions = manifest["authorization"]["permissions"]["resourceSpecific"]
+        permissions[:] = [permission for permission in permissions if permission["name"] not in READING]
     contents["manifest.json"] = _write_json(manifest)
     for language in manifest["localizationInfo"]["additionalLanguages"]:
         speech = load_speeches()(language["languageTag"])
@@ -43,12 +50,12 @@ def write_package(url: str, app_id: str) -> bytes:
     archive = io.BytesIO()
     # Not compressed, because the result would depend on the compressor's version.
     with zipfile.ZipFile(archive, "w", zipfile.ZIP_STORED) as package:
-        for name, content in contents.items():
-            package.writestr(zipfile.ZipInfo(name, EPOCH), content)
+        for file, content in contents.items():
+            package.writestr(zipfile.ZipInfo(file, EPOCH), content)
     return archive.getvalue()
 
 
-def _fill_template(template: bytes, url: str, app_id: str) -> dict[str, Any]:
+def _fill_template(template: bytes, url: str, app_id: str, name: str) -> dict[str, Any]:
     address = urlsplit(url)
     if address.scheme != "https" or not address.hostname:
         raise ValueError("Teams needs an https address: set PLENARY_URL to where members reach the board")
@@ -58,12 +65,15 @@ def _fill_template(template: bytes, url: str, app_id: str) -> dict[str, Any]:
         raise ValueError(
             "MICROSOFT_APP_ID must be the id of a registered app, such as 1b4e28ba-2fa1-…"
         ) from error
+    if not 0 < len(name) <= LONGEST_NAME:
+        raise ValueError(f"MICROSOFT_APP_NAME can have at most {LONGEST_NAME} characters")
     manifest: dict[str, Any] = json.loads(template)
+    manifest["name"] = {"short": name, "full": TEXTS["name.full"].replace(NAME, name)}
     manifest["id"] = manifest["webApplicationInfo"]["id"] = app
     manifest["bots"][0]["botId"] = manifest["composeExtensions"][0]["botId"] = app
     manifest["validDomains"] = [address.hostname]
     pages = {"websiteUrl": "/", "privacyUrl": "/privacy", "termsOfUseUrl": "/privacy#terms"}
-    manifest["developer"].update({name: url.rstrip("/") + page for name, page in pages.items()})
+    manifest["developer"].update({key: url.rstrip("/") + page for key, page in pages.items()})
     manifest["localizationInfo"] = {
         "defaultLanguageTag": SOURCE,
         "additionalLanguages": [
@@ -79,6 +89,7 @@ def _translate(manifest: dict[str, Any], speech: Speech) -> dict[str, str]:
     """Returns the manifest's texts in another language."""
     texts = {"$schema": _SCHEMA, "name.short": manifest["name"]["short"]}
     texts |= {key: speech.words(TEXTS[key]) for key in TEXTS}
+    texts["name.full"] = texts["name.full"].replace(NAME, texts["name.short"])
     for i, several in enumerate(manifest["bots"][0]["commandLists"]):
         for j, command in enumerate(several["commands"]):
             place = f"bots[0].commandLists[{i}].commands[{j}]"
