@@ -32,7 +32,7 @@ from adapters.teams.rich_text import read_activity_text
 from adapters.teams.writing import Block, Reader
 from bot.commands.shaping import offer_as_update
 from bot.phrases import Speech, Speeches, marked
-from bot.ports import Deferred, Gone, Throttled, Undelivered
+from bot.ports import Gone, Undelivered
 from bot.requests import Args, Hints, Reply, Request, Written, split_command
 from bot.service.answers import answer_busy, ask_to_wait, quote_written
 from bot.service.dispatch import Busy, Dispatch, NotForUs
@@ -45,7 +45,8 @@ ONE_INSTALLATION = timedelta(minutes=10)
 
 BALLOT = "vote"
 """The command of the buttons that cast a ballot."""
-ATTEMPTS, LONGEST_PAUSE = 5, 30.0
+RECEIPTS_AT_ONCE = 3
+"""Teams allows a tenant 30 calls per second. If a hall's receipts all went at once, most would be refused."""
 
 WAITS = 6.0
 """Seconds after which somebody who pressed a button is asked to wait. Teams gives up after ten to fifteen."""
@@ -79,6 +80,7 @@ class Answering:
         self._heard = Latest[str, str](MOST_HEARD)
         self._answers = Latest[str, str](MOST_HEARD)
         self._late = Errands(at_once=10_000, most=10_000)
+        self._receipts = Errands(RECEIPTS_AT_ONCE, most=10_000)
 
     async def recognise(self, arrival: Arrival) -> Arrival:
         """The arrival with its sender's own tenant, which a shared channel's roster names."""
@@ -157,19 +159,27 @@ class Answering:
 
     async def welcome(self, arrival: Arrival) -> Reply | None:
         """Returns the welcome message; None if it was already sent, because several events ask for it."""
-        request, now = arrival.welcome(), self._now()
-        if (before := self._welcomed.get(request.id)) and now - before < ONE_INSTALLATION:
+        place, now = arrival.installed_in, self._now()
+        if (before := self._welcomed.get(place)) and now - before < ONE_INSTALLATION:
             return None
-        self._welcomed[request.id] = now  # before waiting, because the events arrive together
+        # Teams may also report the installation for General, whose id is the team's.
+        self._welcomed[place] = self._welcomed[arrival.thread.team or place] = now
         try:
-            return await self._dispatch(replace(request, hints=await self._hints(arrival)))
+            hints, key = await self._hints(arrival), f"teams:{place}/welcome"
+            return await self._dispatch(
+                Request(key, arrival.identity, arrival.conversation, "welcome", hints=hints)
+            )
         except Busy:
-            del self._welcomed[request.id]
+            self._forget_welcome(arrival)
             raise
+
+    def _forget_welcome(self, arrival: Arrival) -> None:
+        self._welcomed.pop(arrival.installed_in, None)
+        self._welcomed.pop(arrival.thread.team, None)
 
     async def note_removal(self, arrival: Arrival) -> None:
         """Stops messages to the conversation. If somebody adds us again, we send a new welcome message."""
-        self._welcomed.pop(arrival.welcome().id, None)
+        self._forget_welcome(arrival)
         if self._changes:
             await self._changes.leave_conversation(arrival.identity, arrival.conversation)
 
@@ -189,9 +199,12 @@ class Answering:
             del shown["refresh"]["userIds"]  # Teams then refreshes it for everybody, up to sixty people
         return shown
 
-    def card(self, arrival: Arrival, view: View, *, dialog: bool = False) -> Block:
+    def card(self, arrival: Arrival, view: View, *, dialog: bool = False, crowded: bool = False) -> Block:
         """A view as a card that only the sender sees."""
-        return render_view(view, self._reader(arrival), self._speeches, dialog=dialog)
+        reader = self._reader(arrival)
+        return render_view(
+            view, replace(reader, crowded=True) if crowded else reader, self._speeches, dialog=dialog
+        )
 
     async def messages(self, arrival: Arrival, reply: Reply) -> list[tuple[Reference, dict[str, Any]]]:
         """The activities that show a reply, and where.
@@ -202,7 +215,7 @@ class Answering:
         messenger = self.messenger(arrival)
         if reply.posted or (reply.replaces and await self._replace_answer(arrival, reply)):
             return []
-        if reply.public or arrival.conversation.personal:
+        if (reply.public and not reply.replaces) or arrival.conversation.personal:
             return [(arrival.thread, messenger.message(reply.view, self._reader(arrival)))]
         sender = as_text(as_object(arrival.raw.get("from")).get("id"), LONGEST_ID)
         if await messenger.whisper(
@@ -210,13 +223,14 @@ class Answering:
         ):
             return []
         try:
-            chat = await messenger.chat_with(arrival.identity.user, arrival.thread)
+            private = await self._write_privately(arrival, reply.view)
         except Gone:
             # People must not think that we lost a ballot or counted a refused one.
             sentence = CANNOT_WRITE if reply.refused else CANNOT_SHOW
             return [(arrival.thread, self._note(arrival, reply.view.language, sentence))]
-        message = messenger.message(reply.view, messenger.reader(arrival.hints.zone, chat))
-        return [(chat, message), (arrival.thread, self._note(arrival, reply.view.language, ANSWERED))]
+        if reply.replaces:  # the conversation shows the change
+            return [private]
+        return [private, (arrival.thread, self._note(arrival, reply.view.language, ANSWERED))]
 
     async def _replace_answer(self, arrival: Arrival, reply: Reply) -> bool:
         """Changes our answer to an edited message, if this process has sent it."""
@@ -273,7 +287,7 @@ class Answering:
 
     async def close(self, seconds: float) -> None:
         """Waits at most `seconds` for answers that are still to be sent."""
-        await self._late.drain(seconds)
+        await asyncio.gather(self._late.drain(seconds), self._receipts.drain(seconds))
 
     async def publish(self, arrival: Arrival, reply: Reply) -> None:
         """Posts a public reply to a press for the others. The person who pressed sees it anyway."""
@@ -285,25 +299,20 @@ class Answering:
         except Undelivered as error:
             log.warning("a public reply was not posted: %s", type(error).__name__)
 
-    def keep_answer(self, arrival: Arrival, reply: Reply) -> None:
+    def send_receipt(self, arrival: Arrival, view: View) -> None:
         """Sends the answer to the sender's chat with us as well, while they already see it in the message."""
-        self._late.run(self._send_copy(arrival, reply.view))
 
-    async def _send_copy(self, arrival: Arrival, view: View) -> None:
+        async def post() -> None:
+            messenger = self.messenger(arrival)
+            with suppress(Gone):  # they have blocked us, or their tenant does not have the app
+                await messenger.send(*await self._write_privately(arrival, view))
+
+        self._receipts.run(send(post))
+
+    async def _write_privately(self, arrival: Arrival, view: View) -> tuple[Reference, dict[str, Any]]:
         messenger = self.messenger(arrival)
-        for _ in range(ATTEMPTS):
-            try:
-                chat = await messenger.chat_with(arrival.identity.user, arrival.thread)
-                await messenger.send(
-                    chat, messenger.message(view, messenger.reader(arrival.hints.zone, chat))
-                )
-            except (Deferred, Throttled) as later:
-                await asyncio.sleep(min(later.seconds, LONGEST_PAUSE))
-            except Undelivered as error:
-                log.warning("a copy of an answer was not delivered: %s", type(error).__name__)
-                return
-            else:
-                return
+        chat = await messenger.chat_with(arrival.identity, arrival.thread)
+        return chat, messenger.message(view, messenger.reader(arrival.hints.zone, chat))
 
     def _reader(self, arrival: Arrival) -> Reader:
         return self.messenger(arrival).reader(arrival.hints.zone, arrival.thread)
@@ -345,9 +354,11 @@ async def _card(arrival: Arrival, answering: Answering) -> dict[str, Any]:
         return _keep_card("There is no other view of this card.")
     await answering.publish(arrival, reply)
     data = as_object(action.get("data"))
-    if data.get("command") == BALLOT and not reply.refused and arrival.loses_answer(data):
-        answering.keep_answer(arrival, reply)
-    return {"statusCode": 200, "type": CONTENT_TYPE, "value": answering.card(arrival, reply.view)}
+    is_fleeting = arrival.loses_answer(data)
+    if is_fleeting and data.get("command") == BALLOT and not reply.refused:
+        answering.send_receipt(arrival, reply.view)
+    card = answering.card(arrival, reply.view, crowded=is_fleeting)
+    return {"statusCode": 200, "type": CONTENT_TYPE, "value": card}
 
 
 def _keep_card(why: str) -> dict[str, Any]:

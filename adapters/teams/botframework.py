@@ -79,8 +79,9 @@ class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
                 "type": activity.type,
                 "summary": activity.summary,
                 "attachments": activity.attachments,
-                "replyToId": activity.reply_to_id,
             }
+            if activity.reply_to_id and target == arrival.thread:
+                message["replyToId"] = activity.reply_to_id
             sent.append(ResourceResponse(id=await self._answering.deliver(arrival, target, message)))
         return sent
 

@@ -31,6 +31,8 @@ async def answer(arrival: Arrival, answering: Answering) -> Answer:
     """The answer to one invoke of the extension. Raises `Refused` for those that we do not offer."""
     value = as_object(arrival.raw.get("value"))
     match arrival.name.removeprefix(PREFIX), value.get("commandId"):
+        case "fetchTask", _ if "command" in as_object(value.get("data")):  # a button on a pasted card
+            return Answer.json(await answer_dialog(arrival, answering))
         case "fetchTask", command if command == PUT:
             return Answer.json(await _open_form(arrival, as_object(value.get("messagePayload")), answering))
         case "fetchTask", command if command == POST:
@@ -38,6 +40,9 @@ async def answer(arrival: Arrival, answering: Answering) -> Answer:
                 arrival, read_chosen_message(as_object(value.get("messagePayload")))
             )
             return Answer.json(write_dialog(reply.view, answering.card(arrival, reply.view, dialog=True)))
+        case "onCardButtonClicked", _:  # Teams shows nothing of our answer to this
+            answering.say_later(arrival, await answering.press(arrival, value))
+            return Answer.json({})
         case "submitAction", _:
             return Answer.json(await answer_dialog(arrival, answering))
         case "query", command if command == FIND:

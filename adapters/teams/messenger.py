@@ -22,7 +22,7 @@ from adapters.teams.reference import CHANNEL, GCC, PERSONAL, Posted, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
 from adapters.teams.writing import Reader
 from adapters.text.wording import mark_repeated
-from bot.domain.people.people import Platform
+from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Speeches
 from bot.ports import Address, Deferred, Gone, Spoilt, Throttled, Uncertain, Undelivered
 from bot.requests import Hints
@@ -40,7 +40,7 @@ log = logging.getLogger("plenary.teams")
 
 @dataclass(frozen=True, slots=True)
 class Member:
-    """A member of a conversation: their id for this bot, and their own tenant if it is another one."""
+    """A member of a conversation: their id for this bot, and the tenant of their account."""
 
     id: str
     home: str = ""
@@ -61,7 +61,7 @@ class TeamsMessenger:
         self._session = session
         self._login = login
         self._speeches = speeches
-        self._chats = Latest[tuple[str, str], str](MOST_CHATS)
+        self._chats = Latest[IdentityKey, str](MOST_CHATS)
         self._now = now
         self._pace = Pace(now)
         self._rosters = AnswerCache[Mapping[str, Member]](now, {}, ROSTER_KEPT)
@@ -79,7 +79,7 @@ class TeamsMessenger:
         except Gone as gone:
             if address.person is None or target.kind != PERSONAL or LOST_CHAT not in str(gone):
                 raise
-            target = await self._chat_of(address.person.user, target)
+            target = await self._chat_of(address.person, target)
             message = await self.send(target, activity)
         return Posted(target.conversation, message).dump()
 
@@ -136,19 +136,18 @@ class TeamsMessenger:
             return False
         return True
 
-    async def chat_with(self, user: str, near: Reference) -> Reference:
-        """Returns the private chat with a user, in the tenant and on the service of a known conversation."""
-        key = (near.tenant, user)
-        if key not in self._chats:
+    async def chat_with(self, person: IdentityKey, near: Reference) -> Reference:
+        """Returns the private chat with a person, on the service of a known conversation."""
+        if person not in self._chats:
             parameters = {
                 "bot": {"id": near.bot},
-                "members": [{"id": user}],
+                "members": [{"id": person.user}],
                 "isGroup": False,
-                "tenantId": near.tenant,
-                "channelData": {"tenant": {"id": near.tenant}},
+                "tenantId": person.tenant,
+                "channelData": {"tenant": {"id": person.tenant}},
             }
-            self._chats[key] = _id(await self._call("POST", near, "", parameters))
-        return Reference(near.service_url, self._chats[key], PERSONAL, near.bot, near.tenant)
+            self._chats[person] = _id(await self._call("POST", near, "", parameters))
+        return Reference(near.service_url, self._chats[person], PERSONAL, near.bot, person.tenant)
 
     async def members(self, near: Reference, ids: Iterable[str]) -> dict[str, str]:
         """Returns the Entra ids of members by the ids that this bot knows, as far as we find them."""
@@ -173,7 +172,7 @@ class TeamsMessenger:
         return Hints(name=as_text(member.get("name")), mail=mail, workspace=_read_domain(member))
 
     async def find_home(self, near: Reference, user: str) -> str:
-        """The own tenant of a member of a shared channel; empty for people of the channel's tenant."""
+        """The tenant of a member's account, which differs in shared channels; empty if it is unknown."""
         place = near.conversation.partition(THREAD)[0]
         roster = await self._rosters.get(place, lambda: self._roster(near))
         member = roster.get(user)
@@ -190,12 +189,14 @@ class TeamsMessenger:
         """Includes the voters in a conversation, if they have their own view of the card."""
         if card.own is None or target.kind == PERSONAL:
             return self.reader(address.zone, target)
+        if card.own.label:
+            return self.reader(address.zone, target, ())
         place = target.conversation.partition(THREAD)[0]
         roster = await self._rosters.get(place, lambda: self._roster(target))
         users = (user for platform, _, user in card.own.readers if platform == Platform.TEAMS)
         there = tuple(roster[user].id for user in dict.fromkeys(users) if user in roster)
         seen = self.reader(address.zone, target, there[:MOST_VOTERS])
-        return replace(seen, crowded=len(there) > MOST_VOTERS)
+        return replace(seen, crowded=len(there) > MOST_VOTERS or not roster)
 
     async def _roster(self, near: Reference) -> Mapping[str, Member]:
         """The members of a conversation, by their Entra ids and by their ids for this bot.
@@ -223,12 +224,12 @@ class TeamsMessenger:
             return replace(reference, conversation=f"{reference.conversation}{THREAD}{first}")
         if address.person is None or reference.kind == PERSONAL:
             return reference
-        return await self._chat_of(address.person.user, reference)
+        return await self._chat_of(address.person, reference)
 
-    async def _chat_of(self, user: str, near: Reference) -> Reference:
+    async def _chat_of(self, person: IdentityKey, near: Reference) -> Reference:
         """Like `chat_with`, for a message that can also be sent later."""
         try:
-            return await self.chat_with(user, near)
+            return await self.chat_with(person, near)
         except Uncertain as error:  # the chat may exist now, but nothing was sent
             raise Deferred(PAUSE, str(error)) from error
 
@@ -295,7 +296,7 @@ def _entra(member: Mapping[str, Any]) -> str:
 def _member(member: Mapping[str, Any], here: str) -> Member:
     """A member of a conversation in the tenant `here`. Guests have an account of this tenant."""
     home, is_guest = as_text(member.get("tenantId")), "#EXT#" in as_text(member.get("userPrincipalName"))
-    return Member(as_text(member.get("id"), LONGEST_ID), "" if is_guest or home == here else home)
+    return Member(as_text(member.get("id"), LONGEST_ID), here if is_guest else home)
 
 
 def _read_domain(member: Mapping[str, Any]) -> str:

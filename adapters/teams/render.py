@@ -8,10 +8,10 @@ in a dialog if several people see the message.
 from __future__ import annotations
 
 import secrets
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
+from os.path import commonprefix
 from typing import assert_never
 
 import orjson
@@ -149,7 +149,9 @@ def _number(field: Ranking, block: Block, place: str) -> Block:
 
 
 def _choices(block: Block, options: Iterable[tuple[str, str]], chosen: str, **more: object) -> Block:
-    choices = [{"title": label or value, "value": value} for value, label in options]
+    """Only radio buttons and checkboxes read Markdown in their titles."""
+    write = writing.escape_line if more["style"] == "expanded" else str
+    choices = [{"title": write(label or value), "value": value} for value, label in options]
     return {"type": "Input.ChoiceSet", **block, **more, "choices": choices, "value": chosen}
 
 
@@ -171,17 +173,24 @@ def labels(buttons: Sequence[Button], among: Sequence[Element]) -> tuple[list[st
     if max(map(len, whole), default=0) <= LONGEST_LABEL:
         return whole, []
     short, lines, written = [], [], _marks(among)
-    begins = Counter(label.partition(" ")[0] for label in whole)
     for number, label in enumerate(whole, 1):
         if len(label) <= LONGEST_LABEL:
             short.append(label)
             continue
         if label not in written:
             lines.append(f"{number}. {label}")
-        verb, _, what = label.partition(" ")
-        telling = what if what and begins[verb] > 1 else label
-        short.append(cut_text(f"{written.get(label, number)}. {telling}", LONGEST_LABEL))
+        short.append(cut_text(f"{written.get(label, number)}. {_skip_shared(label, whole)}", LONGEST_LABEL))
     return short, lines
+
+
+def _skip_shared(label: str, labels: Sequence[str]) -> str:
+    """The label from the word in which it differs from the most similar one."""
+    beginnings = (commonprefix([label, other]) for other in labels if other != label)  # noqa: RUF071 - no paths
+    shared = max(map(len, beginnings), default=0)
+    word = label.rfind(" ", 0, shared) + 1
+    start = word if shared - word < LONGEST_LABEL // 2 else shared - 3  # some languages have no spaces
+    is_verb = start == label.find(" ") + 1
+    return label[start:] if is_verb or not start else f"…{label[start:]}"
 
 
 def _marks(elements: Sequence[Element]) -> Mapping[str, str]:
@@ -322,7 +331,9 @@ class _Page:
             speech = self._speeches(view.language)
             body += self._text(speech.text("Too long for Teams: the end is missing.", Style.MUTED))
         own = view.own if isinstance(view, Card) and self._reader.voters is not None else None
-        if own and self._reader.crowded:
+        if own and own.label:
+            body += self._elements((Actions((Button(own.label, own.command, own.args),)),), view.language)
+        if self._reader.crowded:
             body = _mark_refreshed(body, self._reader.voters or ())
         return {
             "$schema": "http://adaptivecards.io/schemas/adaptive-card.json",
@@ -332,7 +343,7 @@ class _Page:
             "fallbackText": cut_text(_spoken_text(view), LONGEST_FALLBACK),
             "body": body,
             "msteams": {"width": "Full", "entities": self._writing.entities},
-            **({"refresh": _refresh(own, self._reader.voters or ())} if own else {}),
+            **({"refresh": _refresh(own, self._reader)} if own else {}),
         }
 
     def _elements(self, elements: Sequence[Element], language: Language) -> list[Block]:
@@ -419,11 +430,19 @@ class _Page:
         return [{**block, "spacing": "Small"} for block in blocks]
 
 
-def _refresh(own: Own, voters: Sequence[str]) -> Block:
-    """Lets voters see their own view. Others can request it in the message's menu."""
-    data = {"command": own.command, "args": list(own.args)}
+def _refresh(own: Own, reader: Reader) -> Block:
+    """Lets voters see their own view. Others can request it in the message's menu.
+
+    Without ids, Teams refreshes the card for everybody in a conversation of up to sixty people.
+    """
+    data: Block = {
+        "command": own.command,
+        "args": list(own.args),
+    }
+    if reader.crowded:
+        data[REFRESHED] = "".join(map(mark_person, reader.voters or ()))
     action = {"type": "Action.Execute", "title": "Refresh", "verb": VERB, "data": data}
-    return {"action": action, "userIds": list(voters)}
+    return {"action": action} if own.label else {"action": action, "userIds": list(reader.voters or ())}
 
 
 def _mark_refreshed(body: Iterable[Block], voters: Sequence[str]) -> list[Block]:

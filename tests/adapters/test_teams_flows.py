@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
@@ -131,6 +132,23 @@ def test_somebody_from_another_tenant_is_known_by_the_roster_of_a_shared_channel
     assert {r.conversation.tenant for r in bot.core.requests} == {fake.tenant}
     assert bot.core.requests[-1].hints.mail == ""
     assert [message.only_for for message in fake.channel(shared)] == [ann, partner, guest]
+
+
+@pytest.mark.parametrize("has_roster", [True, False])
+def test_a_partner_whose_activity_names_two_tenants_is_answered_in_a_shared_channel(
+    fake: FakeTeams, bot: Bot, teams: Client, ann: User, customs: Channel, *, has_roster: bool
+) -> None:
+    partner = fake.add_user(fake.add_tenant(), "Lea Martin")
+    shared = fake.add_channel(customs.team, "With partners", ann, partner)
+    fake.directory.install(fake.app, shared)
+    if not has_roster:
+        fake.fail(502, "pagedmembers")
+
+    teams.mention(partner, shared, "votes", activity={"channelData": {"tenant": {"id": partner.tenant}}})
+
+    (request,) = bot.core.requests
+    assert (request.identity.tenant, request.conversation.tenant) == (partner.tenant, fake.tenant)
+    assert [message.only_for for message in fake.channel(shared)] == [partner]
 
 
 def test_without_messages_for_one_a_private_answer_leaves_the_channel(
@@ -401,6 +419,21 @@ def test_the_extension_finds_a_vote_and_pastes_its_card(
     assert "You voted Yes." in text_of(teams.refresh(ann, pasted).card or {})
 
 
+def test_the_buttons_of_a_pasted_card_may_come_through_the_extension(
+    fake: FakeTeams, bot: Bot, teams: Client, ann: User, customs: Channel
+) -> None:
+    row = Actions((Button("Abstain", "vote", ("12", "abstain")), Button("Rank", "update", form=True)))
+    bot.core.answer = lambda _: replace(said("Votes"), found=(replace(OWN, body=(row,)),))
+    pasted = teams.paste(ann, customs, teams.search(ann, customs, ""))
+    bot.core.answer = lambda _: said("You abstained.")
+
+    assert teams.submit(ann, pasted, "Abstain").status == 200
+    assert bot.core.requests[-1].args.tokens == ("12", "abstain")
+    assert "You abstained." in text_of(until(lambda: _whispers(fake, customs))[0])
+    bot.core.answer = with_form
+    assert teams.fetch_dialog(ann, pasted, "Rank").title == "New update"
+
+
 def test_a_search_that_finds_nothing_says_so(bot: Bot, teams: Client, ann: User, customs: Channel) -> None:
     bot.core.answer = lambda _: said("Nothing")
 
@@ -507,6 +540,23 @@ def test_voters_after_the_sixtieth_get_their_confirmation_in_private_too(
     assert fake.personal(voters[0]) == []
 
 
+def test_a_full_hall_gets_all_its_receipts_although_teams_limits_the_tenant(
+    fake: FakeTeams, bot: Bot, teams: Client, customs: Channel
+) -> None:
+    voters = [fake.add_user(fake.tenant, f"Voter {number}") for number in range(100)]
+    customs.team.members.extend(voters)
+    ballot = Card("Vote 12", (Actions((Button("Yes", "vote", ("12", "yes")),)),), "en")
+    shown = _notice(fake, bot, customs, *voters, card=ballot)
+    bot.core.answer = lambda _: Reply(replace(ballot, title="You voted"))
+    fake.throttle.tenant = {1: 10}
+
+    with ThreadPoolExecutor(20) as hall:
+        assert all(hall.map(lambda voter: teams.press(voter, shown, "Yes").card, voters[60:]))
+    teams.press(voters[-1], shown, "Yes")  # on the card that answered the first press
+
+    until(lambda: sum(len(fake.personal(voter)) for voter in voters) == 41)
+
+
 def _start(fake: FakeTeams, bot: Bot, teams: Client, ann: User) -> Message:
     bot.core.answer = with_form
     teams.message(ann, "")
@@ -592,6 +642,20 @@ def test_each_conversation_is_welcomed_once(
     assert [request.command for request in bot.core.requests] == ["welcome", "welcome"]
     assert len(fake.personal(ann)) == 1
     assert len(fake.channel(customs)) + len(fake.channel(customs.team)) == 1
+
+
+def test_each_private_channel_of_a_team_is_welcomed(
+    fake: FakeTeams, bot: Bot, teams: Client, ann: User, customs: Channel
+) -> None:
+    bot.core.answer = with_form
+    channels = [
+        customs.team.general,
+        *(fake.add_channel(customs.team, name, ann) for name in ("Leads", "Budget")),
+    ]
+    for channel in channels:
+        teams.install(channel, by=ann)
+
+    assert [len(fake.channel(channel)) for channel in channels] == [1, 1, 1]
 
 
 def test_whoever_installs_again_is_welcomed_again(

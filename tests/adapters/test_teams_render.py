@@ -282,6 +282,29 @@ def test_short_labels_keep_what_tells_them_apart() -> None:
     assert shown == ["Join Partnerships", "2. Service Provision", "3. “Emergency…"]
 
 
+@pytest.mark.parametrize(
+    ("labels", "expected"),
+    [
+        (
+            ("Rent the warehouse at the port", "Rent the warehouse at the airport"),
+            ["1. …port", "2. …airport"],
+        ),
+        (("Logistikzentrum-Nairobi-Nord", "Logistikzentrum-Nairobi-Süd"), ["1. …bi-Nord", "2. …bi-Süd"]),
+    ],
+)
+def test_long_labels_that_begin_alike_show_where_they_differ(
+    labels: tuple[str, ...], expected: list[str]
+) -> None:
+    assert labelled(*labels)[0] == expected
+
+
+def test_a_checkbox_that_begins_with_a_number_is_no_list() -> None:
+    days = Several("days", "Days", (("a", "1. July"), ("b", "*2* July")))
+    card = render_view(Form("When?", "vote", (days,), "Vote", "en"), NAIROBI, speech)
+
+    assert text_of(card) == "When?\nDays\n1. July\n*2* July"
+
+
 @given(st.lists(text, min_size=1, max_size=8))
 def test_no_label_is_longer_than_a_phone_shows(labels: list[str]) -> None:
     shown, above = labelled(*labels)

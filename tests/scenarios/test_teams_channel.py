@@ -143,3 +143,30 @@ def test_an_option_with_a_long_name_is_pressed_by_its_letter(
 
     assert buttons(shown)[:2] == ["Dakar", "2. The Nairobi…"]
     assert f"You voted {place}" in voters[0].presses(place, "Which place?")
+
+
+def test_a_typed_answer_to_a_poll_is_confirmed_to_its_writer_alone(
+    stage: Town, voters: list[TeamsPerson], channel: Channel
+) -> None:
+    _, second = voters
+    second.says_in(channel, "poll What do we eat? Soup, Rice")
+    shown = notice(stage, channel, "What do we eat?")
+
+    second.client.mention(second.user, channel, "Rice", thread=shown)
+
+    copies = [message for message in stage.teams.channel(channel) if "What do we eat?" in text_of(message)]
+    assert [message.only_for for message in copies] == [None, second.user]
+    assert "Your answer: Rice" in text_of(copies[1])
+
+
+def test_a_poll_for_a_date_is_in_the_zone_of_each_reader(
+    stage: Town, voters: list[TeamsPerson], channel: Channel
+) -> None:
+    first, second = voters
+    second.says_in(channel, "poll When do we call? tomorrow 10:00 UTC, tomorrow 15:00 UTC")
+    shown = notice(stage, channel, "When do we call?")
+    in_kathmandu = {"entities": [{"type": "clientInfo", "timezone": "Asia/Kathmandu"}]}
+
+    assert "15:45" in text_of(second.client.refresh(second.user, shown, activity=in_kathmandu).card or {})
+    pressed = first.client.press(first.user, shown, "In my time zone", activity=in_kathmandu)
+    assert "20:45" in text_of(pressed.card or {})

@@ -42,6 +42,8 @@ def require_message(activity: Json) -> None:
         raise Refused(400, "BadSyntax", "attachments is not a list of objects.")
     if not isinstance(activity.get("text") or "", str):
         raise Refused(400, "BadSyntax", "text is not a string.")
+    if not isinstance(activity.get("replyToId", ""), str):  # Microsoft's playground refuses null
+        raise Refused(400, "BadSyntax", "replyToId is not a string.")
     if activity["type"] == "message" and not activity.get("text") and not attachments:
         raise Refused(400, "BadSyntax", "A message needs text or an attachment.")
 

@@ -70,7 +70,7 @@ class Client:
     def _changed(
         self, where: User | Team | Channel, by: User | None, how: How, *, added: bool
     ) -> list[Answer]:
-        scope = where.team if isinstance(where, Channel) else where
+        scope = where.team if isinstance(where, Channel) and where.members is None else where
         (self._directory.install if added else self._directory.uninstall)(self._app, scope)
         members: list[Json] = [{"id": self._app.mri}]
         if isinstance(where, User):
@@ -80,11 +80,14 @@ class Client:
         else:
             channel = where.general if isinstance(where, Team) else where
             user = by or channel.team.members[0]
-            selected, about = self._place(channel), self._place(channel.team.general)
+            selected = self._place(channel)
+            about = self._place(channel.team.general) if channel.members is None else selected
         now = how.get("timestamp") or self._clock()
         told = [self.shapes.installed(user, selected, now, "add" if added else "remove")]
         if added or selected.channel is not None:
-            told.append(self.shapes.members_changed(user, about, now, members, added=added))
+            told.append(
+                self.shapes.members_changed(user, about, now, members, added=added, selected=selected)
+            )
         return [self.deliver(activity, **how) for activity in told]
 
     def message(
@@ -207,8 +210,11 @@ class Client:
             pressed = Button(pressed.action["fallback"], pressed.inputs)
         if pressed.action["type"] != "Action.Submit":
             raise LookupError(f"{which!r} is an {pressed.action['type']}")
+        data = filled(pressed, inputs)
+        if isinstance(message.by, User):  # pasted from the message extension
+            return self._extend(user, message.place, message, "onCardButtonClicked", data, how)
         now = how.get("timestamp") or self._clock()
-        return self.deliver(self.shapes.submitted(user, message, filled(pressed, inputs), now), **how)
+        return self.deliver(self.shapes.submitted(user, message, data, now), **how)
 
     def fetch_dialog(
         self,
@@ -224,6 +230,8 @@ class Client:
         if (data.get("msteams") or {}).get("type") != "task/fetch":
             raise LookupError(f"{which!r} opens no dialog")
         value = {"data": filled(pressed, inputs), "context": {"theme": "default"}}
+        if isinstance(message.by, User):
+            return Dialog(user, message, self._extend(user, message.place, message, "fetchTask", value, how))
         return Dialog(user, message, self._invoke(user, message, "task/fetch", value, how))
 
     def submit_dialog(

@@ -12,6 +12,7 @@ AT = re.compile(r"<at>(.*?)</at>")
 LINK = re.compile(r"(?<!\\)\[((?:[^\]\\]|\\.)*)\]\([^)\s]*\)")
 STRONG = re.compile(r"(?<!\\)(\*\*|__)(.+?)(?<!\\)\1")
 ITALIC = re.compile(r"(?<![\\\w])_(.+?)(?<!\\)_(?!\w)")
+LIST = re.compile(r"^\s*(\d{1,9}[.)]|[-+*]) ")
 ESCAPED = re.compile(r"\\([!-/:-@\[-`{-~])|&#?\w+;")
 
 
@@ -122,7 +123,8 @@ def _is_between(text: str, least: float | None, most: float | None) -> bool:
 
 
 def _rendered(text: str) -> str:
-    """Teams' Markdown as people see it."""
+    """Teams' Markdown as people see it. A list's marker is outside the card's edge."""
+    text = LIST.sub("", text)
     text = ITALIC.sub(r"\1", STRONG.sub(r"\2", LINK.sub(r"\1", AT.sub(r"\1", text))))
     return ESCAPED.sub(lambda found: found[1] or html.unescape(found[0]), text)
 
@@ -144,7 +146,8 @@ def _lines(item: Json) -> Iterator[str]:
             yield item.get("altText", "")
         case str(name) if name.startswith("Input."):
             yield from (str(item.get(key) or "") for key in ("label", "title"))
-            yield from (choice["title"] for choice in item.get("choices", ()))
+            show = _rendered if item.get("style") == "expanded" else str
+            yield from (show(choice["title"]) for choice in item.get("choices", ()))
         case _:
             yield from _below(item)
 

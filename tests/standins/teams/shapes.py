@@ -220,12 +220,20 @@ class Shapes:
         }
 
     def members_changed(
-        self, user: User, place: Conversation, now: datetime, members: list[Json], *, added: bool = True
+        self,
+        user: User,
+        place: Conversation,
+        now: datetime,
+        members: list[Json],
+        *,
+        added: bool = True,
+        selected: Conversation | None = None,
     ) -> Json:
         """A conversationUpdate about members. For a team it belongs to the General channel."""
-        data = self._event_data(place)
+        data = self._event_data(selected or place)
         if place.channel is not None:
-            data["eventType"] = "teamMemberAdded" if added else "teamMemberRemoved"
+            scope = "team" if place.channel.members is None else "channel"
+            data["eventType"] = f"{scope}MemberAdded" if added else f"{scope}MemberRemoved"
         return self._base(user, place, None, now) | {
             "type": "conversationUpdate",
             "id": f"f:{uuid.uuid4()}",
