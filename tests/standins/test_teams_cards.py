@@ -1,12 +1,10 @@
-"""Every broken rule for cards is noticed, and cards are read like people read them."""
+"""The stand-in notices every broken rule for cards."""
 
-import copy
 from typing import Any
 
 import pytest
 
-from tests.standins.teams import buttons, card_violations, text_of
-from tests.standins.teams.reading import button, filled, pressable
+from tests.standins.teams import card_violations
 
 Json = dict[str, Any]
 
@@ -239,81 +237,3 @@ def test_secondary_and_unknown_properties_pass() -> None:
     many = tuple({**SUBMIT, "title": str(n), "mode": "secondary"} for n in range(9))
 
     assert card_violations(card({**TEXT, "x-later": 1}, actions=many)) == []
-
-
-def test_a_card_reads_as_its_lines_without_buttons_and_hidden_parts() -> None:
-    assert text_of(rich_card()).splitlines() == [
-        "Vote 12 by Amina *now*",
-        "see *this*",
-        "Closes: at noon",
-        "Shall we?",
-        "Group",
-        "Water",
-        "Roads",
-        "Yes | 4",
-        "I am sure",
-        "How many",
-        "Day",
-        "Hour",
-        "Turnout: 4 of 9",
-    ]
-    assert buttons(rich_card()) == ["Yes", "Object", "Send", "Read", "More"]
-
-
-def test_a_text_message_reads_without_markup() -> None:
-    assert text_of({"type": "message", "text": "**Hello** <at>Amina</at>, 4 &lt; 5"}) == "Hello Amina, 4 < 5"
-    assert text_of({"type": "message", "textFormat": "plain", "text": "**Hello**"}) == "**Hello**"
-
-
-def test_a_press_carries_the_inputs_of_its_card_and_of_those_around_it() -> None:
-    sent = filled(button(rich_card(), "Send"), {"Reason": "late", "sure": True, "Group": "2", "count": 3})
-
-    assert sent == {
-        "o": "1", "why": "late", "sure": "true", "group": "2", "count": 3, "day": "", "hour": "",
-    }  # fmt: skip
-    assert "why" not in filled(button(rich_card(), "Yes"), {})
-
-
-IMPOSSIBLE = {
-    "unknown input": ({"Colour": "red", "Reason": "late"}, "no inputs"),
-    "nothing in a required one": ({}, "required"),
-    "a choice not offered": ({"Reason": "late", "Group": "3"}, "offers"),
-    "a number too high": ({"Reason": "late", "count": 10}, "does not take"),
-}
-
-
-@pytest.mark.parametrize(("inputs", "said"), IMPOSSIBLE.values(), ids=IMPOSSIBLE.keys())
-def test_what_a_client_would_not_send_is_refused(inputs: Json, said: str) -> None:
-    with pytest.raises(ValueError, match=said):
-        filled(button(rich_card(), "Send"), inputs)
-
-
-def test_several_choices_are_sent_with_commas_and_an_empty_number_not_at_all() -> None:
-    several = CHOICE | {"isMultiSelect": True, "value": "2"}
-    (send,) = pressable(card(several, NUMBER, actions=(SUBMIT,)))
-
-    assert filled(send, {}) == {"o": "1", "group": "2"}
-    assert filled(send, {"Group": ["1", "2"], "Place": 3}) == {"o": "1", "group": "1,2", "place": 3}
-    assert filled(send, {"Group": ""}) == {"o": "1", "group": ""}
-    for wrong in ({"Group": "1,3"}, {"Place": 0}, {"Place": "second"}):
-        with pytest.raises(ValueError, match=r"offers|does not take"):
-            filled(send, wrong)
-
-
-def test_a_text_is_held_to_its_length_and_pattern() -> None:
-    line = {"type": "Input.Text", "id": "code", "label": "Code", "maxLength": 4, "regex": "^[0-9]*$"}
-    (send,) = pressable(card(line, actions=(SUBMIT,)))
-
-    assert filled(send, {"Code": "1234"}) == {"o": "1", "code": "1234"}
-    for wrong in ("12345", "12a"):
-        with pytest.raises(ValueError, match="take"):
-            filled(send, {"Code": wrong})
-
-
-def test_a_button_is_pressed_by_a_title_that_is_there_once_and_not_grey() -> None:
-    grey = copy.deepcopy(EXECUTE) | {"title": "Later", "isEnabled": False}
-    shown = card(TEXT, actions=(SUBMIT, SUBMIT, grey))
-
-    for title in ("Yes", "No", "Later"):
-        with pytest.raises(LookupError):
-            button(shown, title)

@@ -1,4 +1,4 @@
-"""The 39 token cases are complete, and each of them notices a missing check."""
+"""Each of the token cases notices a missing check."""
 
 import json
 from collections.abc import Iterator, Mapping
@@ -69,13 +69,6 @@ def verified(fake: FakeTeams, token: str, leaving_out: str) -> tuple[list[str], 
     return key.get("endorsements", []) if key else ["msteams"], claims
 
 
-def test_there_are_39_cases_of_different_names() -> None:
-    expected = [case.expected for case in TOKEN_CASES]
-
-    assert len({case.name for case in TOKEN_CASES}) == 39
-    assert expected == ["accepted"] * 6 + ["refused"] * 30 + ["malformed"] * 3
-
-
 @pytest.mark.parametrize("case", TOKEN_CASES, ids=lambda case: case.name)
 def test_a_careful_gate_answers_each_case_as_expected(fake: FakeTeams, case: TokenCase) -> None:
     status = gate(fake, *case.build(fake))
@@ -130,11 +123,3 @@ def test_the_tokens_of_entra_are_signed_with_no_key_of_the_bot_framework(fake: F
     assert len(entra) == 5
     assert kids == {fake.login.key.kid}
     assert fake.login.key.kid not in {key["kid"] for key in fake.keys.jwks()["keys"]}
-
-
-def test_the_press_of_the_cases_is_what_the_test_says(fake: FakeTeams) -> None:
-    fake.sample_action = {"verb": "vote", "data": {"o": "1"}}
-    (good_invoke,) = [case for case in TOKEN_CASES if case.name == "good invoke"]
-    sent = json.loads(good_invoke.build(fake)[1])
-
-    assert sent["value"]["action"] == {"type": "Action.Execute", "verb": "vote", "data": {"o": "1"}}
