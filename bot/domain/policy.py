@@ -199,6 +199,16 @@ def is_allowed(actor: Actor, action: Action, target: Target = ANYTHING) -> bool:
     return any(_applies(who, actor, target) for who in _TABLE[action])
 
 
+def depends_on_group(action: Action) -> bool:
+    """Whether an office in a group allows `action`."""
+    return not _OFFICES.isdisjoint(_TABLE[action])
+
+
+def depends_on_people(action: Action) -> bool:
+    """Whether it matters who votes in, wrote or belongs to what `action` is about."""
+    return not _PERSONAL.isdisjoint(_TABLE[action])
+
+
 def can_be_allowed(actor: Actor, action: Action) -> bool:
     """Whether `actor` may do `action` in some case. False if they lack the office that it needs."""
     offices = {Who.LEAD: actor.leads, Who.FOCAL_POINT: actor.focal_of, Who.BODY_CHAIR: actor.chairs}
@@ -227,6 +237,8 @@ _PERSONAL = frozenset(
         Who.OWNER, Who.RELATED, Who.OWN_DELEGATE, Who.RELATED_DELEGATE,
     }
 )  # fmt: skip
+
+_OFFICES = frozenset({Who.LEAD, Who.FOCAL_POINT, Who.BODY_CHAIR})
 
 _FOR_A_UNIT = frozenset({Who.VOTER, Who.ON_ROLL, Who.UNIT_DELEGATE})
 

@@ -164,32 +164,32 @@ def rename_ids(tx: Transaction, speeches: Speeches) -> None:
         tx.people.rename(identity, invent_name(identity.key.platform, speeches, member.language))
 
 
-def identify_sender(tx: Transaction, request: Request, speeches: Speeches, *, snapshot: bool) -> KnownPerson:
+def identify_sender(tx: Transaction, request: Request, speeches: Speeches) -> KnownPerson:
     """The sender of a request. Somebody new becomes an unconfirmed member."""
     known = tx.people.meet(request.identity, request.conversation, request.hints)
     if known is None:
-        if snapshot:
+        if tx.is_snapshot:
             raise NotIntroduced
         _add_member(tx, request, speeches)
-        return identify_sender(tx, request, speeches, snapshot=snapshot)
+        return identify_sender(tx, request, speeches)
     if known.before is not None:
         known = _update_profile(tx, known, known.before, request.hints)
     if not known.admitted:
         if request.hints.workspace:
-            _name_tenant(tx, request, snapshot=snapshot)
+            _name_tenant(tx, request)
         return known
     if not request.hints.mail:
         return known
-    return _recognise(tx, known, request, snapshot=snapshot)
+    return _recognise(tx, known, request)
 
 
-def _name_tenant(tx: Transaction, request: Request, *, snapshot: bool) -> None:
+def _name_tenant(tx: Transaction, request: Request) -> None:
     """Stores what a tenant calls itself, and asks the secretariat to admit it."""
     connection = request.identity.platform, request.identity.tenant
     tenant = tx.tenants.get(*connection)
     if tenant is None or tenant.name or request.conversation.tenant != tenant.key:
         return
-    if snapshot:
+    if tx.is_snapshot:
         raise NotIntroduced
     ask_to_admit(tx, connection, request.hints.workspace)
 
@@ -224,7 +224,7 @@ def _update_profile(tx: Transaction, met: KnownPerson, before: Hints, now: Hints
     return replace(met, member=tx.people.member(met.member.id))
 
 
-def _recognise(tx: Transaction, met: KnownPerson, request: Request, *, snapshot: bool) -> KnownPerson:
+def _recognise(tx: Transaction, met: KnownPerson, request: Request) -> KnownPerson:
     """Merges the sender with a listed person who has this mail address. If it is not certain, it asks the
     secretariat.
 
@@ -242,7 +242,7 @@ def _recognise(tx: Transaction, met: KnownPerson, request: Request, *, snapshot:
     }
     like = [m for m in others if alike[m.id] is not Likeness.OTHER]
     if len(like) == 1 and alike[like[0].id] is Likeness.SAME:
-        if snapshot:
+        if tx.is_snapshot:
             raise NotIntroduced
         try:
             kept = join_members(tx, met.member, like[0], like[0].id)
@@ -252,7 +252,7 @@ def _recognise(tx: Transaction, met: KnownPerson, request: Request, *, snapshot:
     asked = {posted.prompt.unit for posted in tx.deliveries.list_about((SAME_PERSON.name,), met.member.id)}
     for other in like:
         if str(other.id) not in asked:
-            if snapshot:
+            if tx.is_snapshot:
                 raise NotIntroduced
             ask_whether_same(tx, met.member, other)
     return met

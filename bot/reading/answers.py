@@ -19,7 +19,8 @@ def recall_question(ctx: Context) -> Question:
     """What the words may answer. A reply to an unknown message can only be a text, which is shown first."""
     if not ctx.request.conversation.personal:
         return Question()
-    latest = load_question(ctx.tx.questions.get(ctx.identity))
+    stored = ctx.tx.questions.get(ctx.identity)
+    latest = load_question(ctx.unsaved_question.get(stored, stored))
     if not ctx.request.answers:
         return latest
     message = ctx.tx.deliveries.find_message(ctx.request.answers, ctx.member.id)

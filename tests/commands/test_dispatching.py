@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -13,8 +14,9 @@ from bot.commands.context import Command, Context, Param, Takes
 from bot.commands.registry import Registry, Router
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.requests import Args, Reply
-from bot.service.dispatch import Dispatcher
+from bot.ports import Overloaded
+from bot.requests import Args, Reply, split_command
+from bot.service.dispatch import Busy, Dispatcher
 from tests.commands.test_examples import REGISTRY, WORDS
 from tests.rigs.office import Office
 
@@ -49,7 +51,6 @@ def test_a_command_runs_once_where_it_belongs(office: Office, monkeypatch: pytes
     seen: list[str] = []
 
     def handler(ctx: Context) -> Reply:
-        ctx.authorise(Action.HELP)
         seen.append(ctx.text("answer"))
         if ctx.text("answer"):
             ctx.tx.people.set(ctx.member.id, language="fr")
@@ -67,7 +68,6 @@ def test_a_form_that_is_sent_again_is_carried_out_once(office: Office) -> None:
     seen: list[str] = []
 
     def handler(ctx: Context) -> Reply:
-        ctx.authorise(Action.HELP)
         seen.append(ctx.text("answer"))
         return ctx.done("Done")
 
@@ -80,9 +80,33 @@ def test_a_form_that_is_sent_again_is_carried_out_once(office: Office) -> None:
 
 def test_a_refusal_undoes_what_was_written_before(office: Office) -> None:
     def handler(ctx: Context) -> Reply:
-        ctx.authorise(Action.HELP)
         ctx.tx.people.set(ctx.member.id, language="fr")
         raise Refusal("Not now.")
 
     assert press(office, handler, lambda _: True).refused
     assert language(office) == "en"
+
+
+def test_a_store_that_does_not_answer_a_question_is_busy(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.service.dispatch.STORE_SECONDS", 0)
+    monkeypatch.setattr(office.store, "read", lambda _: asyncio.Event().wait())
+    with pytest.raises(Busy):
+        office.says("Ana", "votes")
+
+
+def test_a_yes_never_answers_an_older_question_because_the_store_was_busy(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def refuse(*_: object, **__: object) -> None:
+        raise Overloaded
+
+    office.says("Ana", "join training")
+    office.says("Ana", "update training The guide on packaging is finished.")
+    assert "Withdraw update 1?" in office.says("Ana", "withdraw 1")
+    with monkeypatch.context() as busy:
+        busy.setattr(office.store, "run", refuse)
+        assert not office.asks("Ana", *split_command("votes")).refused
+    office.says("Ana", "yes")
+    assert "packaging" in office.says("Ana", "updates training")

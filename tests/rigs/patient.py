@@ -23,8 +23,8 @@ LIMITS: dict[str, object] = {
     "adapters.teams.messenger.TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.teams.tokens.FETCH_TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.webhooks.TIMEOUT": ClientTimeout(total=SECONDS),
-    "bot.service.dispatch.NOTING": SECONDS,
-    "bot.service.dispatch.PATIENCE": SECONDS,
+    "bot.service.last_questions.LONGEST_DELAY": SECONDS,
+    "bot.service.dispatch.STORE_SECONDS": SECONDS,
     "store.engine.jobs.PATIENCE": SECONDS,
     "store.engine.writer.PATIENCE": SECONDS,
 }

@@ -1,0 +1,93 @@
+"""Runs one command inside a transaction: fills its values, authorises it, and calls its handler."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from bot.commands.context import Command, Context
+from bot.commands.shaping import note_files
+from bot.domain.refusal import Refusal
+from bot.facts.questions import Question, find_question
+from bot.prompts.previewing import ask_before_telling
+from bot.requests import Reply, decode_reply, encode_reply
+from bot.service.answers import ask_about_unused, fill_values, refusal_reply
+from bot.service.last_questions import is_private_message
+
+
+class Unchanged(Exception):
+    """Ends a request with a reply. The store rolls back everything that the request has written."""
+
+    def __init__(self, reply: Reply) -> None:
+        super().__init__("rolled back")
+        self.reply = reply
+
+
+@dataclass(frozen=True, slots=True)
+class MustWrite:
+    """A command cannot be answered from a snapshot with these values."""
+
+    command: Command
+    prepared: object
+
+
+@contextmanager
+def answer_refusals(ctx: Context) -> Iterator[None]:
+    """Turns a refusal in this block into a reply in the reader's language."""
+    try:
+        yield
+    except Refusal as refusal:
+        raise Unchanged(refusal_reply(refusal, ctx.speech)) from None
+
+
+def run_reading(ctx: Context, keywords: Mapping[str, str]) -> Reply | MustWrite:
+    """Answers a command from a snapshot, unless it has to write."""
+    with answer_refusals(ctx):
+        if form := fill_values(ctx, keywords):
+            return form
+        ctx.authorise_command()
+        if ctx.command.writes_if and (prepared := ctx.command.writes_if(ctx)):
+            return MustWrite(ctx.command, prepared)
+        return _call_handler(ctx)
+
+
+def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
+    """Carries out a command and stores its answer, so that a repeated request gets the same one."""
+    key = _identify_request(ctx)
+    runs_once = not (ctx.command.repeatable or ctx.request.is_edit)  # an edit may bring back earlier words
+    if runs_once and (answer := ctx.tx.requests.get_answer(key)):
+        return decode_reply(answer)
+    with answer_refusals(ctx):
+        reply = fill_values(ctx, keywords)
+        if reply is None:
+            ctx.authorise_command()
+            reply = _call_handler(ctx)
+    if ctx.command.tells and (preview := ask_before_telling(ctx)):
+        raise Unchanged(preview)
+    if runs_once and not ctx.secret:
+        ctx.tx.requests.store_answer(key, encode_reply(reply))
+    if is_private_message(ctx.request):
+        ctx.tx.questions.put(ctx.identity, (Question() if ctx.secret else find_question(reply)).dump())
+    return reply
+
+
+def _call_handler(ctx: Context) -> Reply:
+    events_before = ctx.tx.log.appended
+    reply = ctx.command.handler(ctx)
+    if not ctx.asked:
+        raise AssertionError(f"{ctx.command.name} did not ask the policy")
+    if ctx.tx.log.appended > events_before and (form := ask_about_unused(ctx)):
+        raise Unchanged(form)
+    return note_files(ctx, reply)
+
+
+def _identify_request(ctx: Context) -> str:
+    """The key of a stored answer. A form that is sent again with the same values is the same request."""
+    request = ctx.request
+    if not request.form:
+        return ctx.request_key
+    values = json.dumps((request.command, sorted(request.args.fields.items())))
+    return f"{ctx.identity.id}:{request.form}:{hashlib.sha256(values.encode()).hexdigest()[:24]}"

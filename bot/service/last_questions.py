@@ -1,0 +1,74 @@
+"""Stores what the last private answer asks, so that a typed “yes” never answers an older question."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Mapping
+
+from bot.domain.people.people import IdentityKey, Platform
+from bot.facts.questions import find_question
+from bot.ports import Store, Transaction
+from bot.requests import Reply, Request
+
+LONGEST_DELAY = 1.0
+"""Seconds that an answer waits until its question is stored."""
+
+log = logging.getLogger("plenary.dispatch")
+
+
+def is_private_message(request: Request) -> bool:
+    """Whether the answer continues a private conversation. Looking at a page does not."""
+    is_page = request.identity.platform is Platform.WEB and not request.args.line and not request.args.pressed
+    return request.conversation.personal and not (request.unasked or is_page or request.in_chat is False)
+
+
+class LastQuestions:
+    """The questions of answers that have written nothing else. Such answers do not wait for a busy store."""
+
+    def __init__(self, store: Store) -> None:
+        self._store = store
+        self._unsaved: dict[IdentityKey, dict[str, str]] = {}
+
+    async def note(self, request: Request, reply: Reply) -> None:
+        """Stores the question of a reply. It is kept in memory until that has succeeded."""
+        if not is_private_message(request):
+            return
+        key, question = request.identity, find_question(reply).dump()
+        outdated = await self._store.read(lambda tx: _read_question(tx, key))
+        if outdated is None or outdated == question:
+            self.drop(request)
+            return
+        self._unsaved[key] = unsaved = {outdated: question}
+
+        def write(tx: Transaction) -> None:
+            identity = tx.people.get_identity(key)
+            is_latest = self._unsaved.get(key) is unsaved and _read_question(tx, key) == outdated
+            if identity and is_latest:  # another answer or a reminder may have come since
+                tx.questions.put(identity, question)
+
+        async def save() -> None:
+            await self._store.run(write)
+            if self._unsaved.get(key) is unsaved:
+                del self._unsaved[key]
+
+        try:
+            await asyncio.wait_for(asyncio.shield(save()), LONGEST_DELAY)
+        except TimeoutError:
+            log.warning("the last question is not stored yet, because the store is busy")
+        except Exception:  # the reader gets the answer anyway
+            log.warning("the last question was not stored", exc_info=True)
+
+    def get_unsaved(self, request: Request) -> Mapping[str, str]:
+        """This person's unsaved question, by the stored one that it replaces."""
+        return self._unsaved.get(request.identity, {})
+
+    def drop(self, request: Request) -> None:
+        """Forgets an unsaved question, because the one of this request's answer is stored."""
+        if self._unsaved and is_private_message(request):
+            self._unsaved.pop(request.identity, None)
+
+
+def _read_question(tx: Transaction, key: IdentityKey) -> str | None:
+    identity = tx.people.get_identity(key)
+    return tx.questions.get(identity) if identity else None
