@@ -1,0 +1,53 @@
+"""Keys such as "vote:12". They name subjects in the log, shared messages, timers and private messages.
+
+They are stored, so their text must never change.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime
+from enum import StrEnum
+
+
+def join_key(*parts: str | int | datetime) -> str:
+    """A key made of its parts. Use it for an occasion that only one place in the code names."""
+    return ":".join([part.isoformat() if isinstance(part, datetime) else str(part) for part in parts])
+
+
+class Key(StrEnum):
+    """The first part of a key that names a thing."""
+
+    ACTION = "action"
+    AGENDA = "agenda"
+    CALL = "call"
+    CLAIM = "claim"
+    DECISION = "decision"
+    ELECTION = "election"
+    ENQUIRY = "enquiry"
+    GROUP = "group"
+    ITEM = "item"
+    MEETING = "meeting"
+    MEMBER = "member"
+    NOTE = "note"
+    ORGANISATION = "organisation"
+    OUTPUT = "output"
+    POLL = "poll"
+    REMARK = "remark"
+    RESULT = "result"
+    SEAT = "seat"
+    TENANT = "tenant"
+    TIMER = "timer"
+    TOKEN = "token"  # noqa: S105
+    UPDATE = "update"
+    VOTE = "vote"
+    WEBHOOK = "webhook"
+
+    def of(self, *parts: str | int | datetime) -> str:
+        """`Key.VOTE.of(12, "close")` is "vote:12:close"."""
+        return join_key(self, *parts)
+
+
+def split_key(key: str) -> tuple[str, str]:
+    """The first two parts of a key: the kind of thing, and its number or name."""
+    kind, _, rest = key.partition(":")
+    return kind, rest.partition(":")[0]
