@@ -75,8 +75,8 @@ class Speech:
         if is_dated:
             return name
         message = marked("{meeting} {month} {year}")
-        said = self.words(message, meeting=name, month=self.month(begins), year=begins.year)
-        return said[:1].upper() + said[1:]
+        title = self.words(message, meeting=name, month=self.month(begins), year=begins.year)
+        return title[:1].upper() + title[1:]
 
     def join_some(self, names: Sequence[str], of: int) -> str:
         """The first names of a longer list, and how many more there are."""

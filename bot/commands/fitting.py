@@ -122,10 +122,10 @@ class Sense:
 
     def _is_name(self, words: str, command: Command) -> bool:
         """Whether it can be a name. “Name of the meeting” and “name Ana our delegate” have none."""
-        known, said = self.ctx.speech.vocabulary, split_texts(words)
-        if command.name == "name" and not known.words("staff").isdisjoint(said):
+        known, spoken = self.ctx.speech.vocabulary, split_texts(words)
+        if command.name == "name" and not known.words("staff").isdisjoint(spoken):
             return False
-        asks = all(map(known.is_known, said)) or said[0] in known.words("introducing", "single")
+        asks = all(map(known.is_known, spoken)) or spoken[0] in known.words("introducing", "single")
         return not (asks and words[:1].islower())
 
     def is_date(self, words: str, *, moves: bool = False) -> bool:

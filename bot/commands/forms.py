@@ -23,7 +23,7 @@ def build_form(
 ) -> Form:
     """A form with an input for each parameter. Known values are filled in."""
     vote = values.get("vote", "")
-    shown = {name: replace_mentions(ctx, said) for name, said in values.items()} | {
+    shown = {name: replace_mentions(ctx, value) for name, value in values.items()} | {
         "vote": ballots.without_stamp(vote)
     }
     asks = ((ASK, "first"),) if command.tells else ()

@@ -25,9 +25,9 @@ def read_keywords(
     command: Command, args: Args, keywords: Mapping[str, str], start: int = 0
 ) -> tuple[dict[str, str], int, list[str]]:
     """The values after keywords from `start` on, the place of the first keyword, and words after a flag."""
-    found = find_keywords(command, args, keywords, range(start, len(args.tokens)))
-    starts, values, left = [*(keyword.at for keyword in found), len(args.tokens)], {}, list[str]()
-    for keyword, end in zip(found, starts[1:], strict=True):
+    placed = find_keywords(command, args, keywords, range(start, len(args.tokens)))
+    starts, values, left = [*(keyword.at for keyword in placed), len(args.tokens)], {}, list[str]()
+    for keyword, end in zip(placed, starts[1:], strict=True):
         words, is_flag = args.tokens[keyword.value_at : end], keyword.param.takes is Takes.FLAG
         values[keyword.param.name] = keyword.param.after if is_flag else " ".join(words)
         left += words if is_flag else ()
@@ -40,23 +40,23 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
     In “follow training in en fr” the second “in” is a language.
     """
     by_keyword = {p.after: p for p in command.params if p.after}
-    found: list[Keyword] = []
+    placed: list[Keyword] = []
     for at in places:
         token = args.tokens[at]
         if args.pressed:  # a button has no quotation marks, and its keywords are in English
             if param := by_keyword.pop(token, None):
-                found.append(Keyword(at, at + 1, param))
+                placed.append(Keyword(at, at + 1, param))
             continue
         # A keyword right after another belongs to its value: “closes on 2027-05-14”.
-        is_value = found and found[-1].value_at == at and found[-1].param.takes is not Takes.FLAG
+        is_value = placed and placed[-1].value_at == at and placed[-1].param.takes is not Takes.FLAG
         if is_value or args.is_quoted(at) or not any(map(str.isalnum, token)):  # French “pompe ? jusqu’à”
             continue
         for after in (at + 2, at + 1):  # French “parce que” is one keyword
             keyword = keywords.get(fold_text(" ".join(args.tokens[at : min(after, places.stop)])), "")
             if param := by_keyword.pop(keyword, None):
-                found.append(Keyword(at, after, param))
+                placed.append(Keyword(at, after, param))
                 break
-    return found
+    return placed
 
 
 LONGEST_ITEM = 75
@@ -79,8 +79,8 @@ def quote_items(command: Command, args: Args, keywords: Mapping[str, str], start
     asked, *lines = [row for row in rows if row not in settings] or [range(0)]
     if not asks:
         asked, lines = range(0), [asked, *lines]
-    found = find_keywords(command, args, keywords, asked)
-    question = range(asked.start, found[0].at if found else asked.stop)
+    placed = find_keywords(command, args, keywords, asked)
+    question = range(asked.start, placed[0].at if placed else asked.stop)
     last, ending = _split_last(command, args, lines, keywords)
     lines = [*lines[:-1], last]
     first = _find_first_item(args, question, lines) if asks else 0
@@ -94,7 +94,7 @@ def quote_items(command: Command, args: Args, keywords: Mapping[str, str], start
         question = question[:1]
     items = (at for row in lines[first:] for at in (row[:1] if row.start in passages else row))
     after = (
-        at for row in (range(question.stop, asked.stop) if found else (), ending, *settings) for at in row
+        at for row in (range(question.stop, asked.stop) if placed else (), ending, *settings) for at in row
     )
     return args.select((*range(start), *question, *items, *after), passages)
 
@@ -114,8 +114,8 @@ def _find_first_item(args: Args, question: range, rows: Sequence[range]) -> int 
     marked = next((at for at in range(len(lines) - 1) if drop_marks(lines[at:])), None)
     if marked is not None:
         return marked
-    said = (line.rstrip(_AROUND) for line in (args.join(question), *lines))
-    first = next((at for at, line in enumerate(said) if line.endswith(_ASKS)), 0)
+    bare = (line.rstrip(_AROUND) for line in (args.join(question), *lines))
+    first = next((at for at, line in enumerate(bare) if line.endswith(_ASKS)), 0)
     items = lines[first:]
     is_text = any(len(line) > LONGEST_ITEM or _SENTENCE.fullmatch(line) for line in items)
     return None if is_text or len(items) < 2 else first
@@ -128,8 +128,8 @@ def _find_settings(
 
     Two lines with the same keyword are items: “On Monday”, “On Tuesday”.
     """
-    found = {row: find_keywords(command, args, keywords, row) for row in rows}
-    begun = {row: words for row, words in found.items() if words and words[0].at == row.start}
+    placed = {row: find_keywords(command, args, keywords, row) for row in rows}
+    begun = {row: words for row, words in placed.items() if words and words[0].at == row.start}
     times = Counter(words[0].param.name for words in begun.values())
     return [
         row
@@ -144,18 +144,18 @@ def _split_last(
 ) -> tuple[range, range]:
     """The last item, and the settings that follow it on its line: “Rome closes in 5d”."""
     row = rows[-1] if rows else range(0)
-    found = find_keywords(command, args, keywords, row)
-    if not found or not _are_settings(args, row, found, is_plain=False):
+    placed = find_keywords(command, args, keywords, row)
+    if not placed or not _are_settings(args, row, placed, is_plain=False):
         return row, range(0)
-    return range(row.start, found[0].at), range(found[0].at, row.stop)
+    return range(row.start, placed[0].at), range(placed[0].at, row.stop)
 
 
-def _are_settings(args: Args, row: range, found: Sequence[Keyword], is_plain: bool) -> bool:
+def _are_settings(args: Args, row: range, placed: Sequence[Keyword], is_plain: bool) -> bool:
     """Whether each keyword in a line has a value that fits it."""
-    ends = [*(keyword.at for keyword in found[1:]), row.stop]
+    ends = [*(keyword.at for keyword in placed[1:]), row.stop]
     return all(
         _fits(keyword.param, args.tokens[keyword.value_at : end], is_plain)
-        for keyword, end in zip(found, ends, strict=True)
+        for keyword, end in zip(placed, ends, strict=True)
     )
 
 

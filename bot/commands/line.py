@@ -33,8 +33,8 @@ class Words:
         self.text, self.ctx = text, ctx
         self.vocabulary = ctx.speech.vocabulary
         self.words = self.vocabulary.split_line(text[:LONGEST_READ])
-        said = [word.text for word in self.words]
-        self.said = [self._correct(word) for word in said] if mended else said
+        texts = [word.text for word in self.words]
+        self.said = [self._correct(word) for word in texts] if mended else texts
         left = self.vocabulary.blank_phrases("courtesy", self.said, "request")
         for own in self.own:
             left[own.start : own.stop] = [None] * len(own)
@@ -216,16 +216,16 @@ class Line(Words):
         """People, by a mention, a mail address or a name. A name must follow an @, or the line must say
         what somebody is or does: “Ana has left”.
         """
-        found = [(m.group(), m.start(), m.end()) for m in _PERSON.finditer(self.text[:LONGEST_READ])]
+        mentions = [(m.group(), m.start(), m.end()) for m in _PERSON.finditer(self.text[:LONGEST_READ])]
         signed = [at for at, word in enumerate(self.words) if self.text[: word.start].endswith("@")]
         unknown = (at for at, word in enumerate(self.said) if word not in self.vocabulary.known)
         staff = self.roles or not self.vocabulary.words("staff").isdisjoint(self.said)
         for at in islice(signed or (unknown if staff else ()), _MOST_NAMES):
-            if not found:
-                found += self._find_name_from(at)
+            if not mentions:
+                mentions += self._find_name_from(at)
         return [
             Named(value, range(first, last))
-            for value, start, end in found
+            for value, start, end in mentions
             if (first := sum(w.end <= start for w in self.words))
             < (last := sum(w.start < end for w in self.words))
         ]
@@ -302,7 +302,7 @@ class Line(Words):
             for wish in several:
                 if not any(map(self._present.isdisjoint, wish)):
                     wished = frozenset().union(*wish)
-                    yield command, frozenset(at for at, one in enumerate(self._forms) if one & wished)
+                    yield command, frozenset(at for at, forms in enumerate(self._forms) if forms & wished)
 
     @cached_property
     def _forms(self) -> Sequence[frozenset[str]]:

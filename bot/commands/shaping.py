@@ -60,9 +60,9 @@ def refuse_edit() -> Refusal:
 
 def _find_shape(written: Written, words: str) -> str:
     """The Markdown of the message from these words on. They may be in quotation marks."""
-    head, found, tail = written.line.rpartition(words)
+    head, match, tail = written.line.rpartition(words)
     closing = tail.strip()
-    if not found or len(closing) > 1:
+    if not match or len(closing) > 1:
         return ""
     opening = head.rstrip()[-1:] if closing else ""
     markdown = write_markdown(_drop_words(written.lines, head.rstrip().removesuffix(opening).split()))

@@ -66,7 +66,7 @@ def drop_marks(lines: Sequence[str]) -> tuple[str, ...] | None:
         return None
     signed = [_IN_A_SIGN.sub(_write_number, line, count=1) for line in lines]
     for pattern, belong in ((_BULLET, _are_alike), (_NUMBER, _count_up)):
-        marks = [found for line in signed if (found := pattern.match(line))]
+        marks = [match for line in signed if (match := pattern.match(line))]
         if len(marks) == len(lines) and belong([mark[1].casefold() for mark in marks]):
             bare = tuple(_strip_ends(mark.string[mark.end() :]) for mark in marks)
             return bare if all(bare) and len({*map(str.casefold, bare)}) == len(lines) else None

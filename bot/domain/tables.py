@@ -59,17 +59,17 @@ def read_rows(text: str) -> list[Row]:
     """The lines that are not empty. Raises ListRefused if a quotation mark is not closed."""
     named = _NAMED.match(text)
     delimiter, above, text = (named[1], 1, text[named.end() :]) if named else (_find_delimiter(text), 0, text)
-    found, line = [], above + 1
+    rows, line = [], above + 1
     table = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)
     try:
         for cells in table:
             if "".join(cells).replace("`", "").strip():  # people paste tables into chats between ```
-                found.append((line, cells))
+                rows.append((line, cells))
             line = above + table.line_num + 1
     except csv.Error:
         remedy = phrase("look for a quotation mark that is not closed or not doubled")
         raise ListRefused([Problem(line, phrase("not CSV"), remedy)]) from None
-    return found
+    return rows
 
 
 def clean_cell(cell: str) -> str:

@@ -79,7 +79,7 @@ class Vocabulary:
 
     def blank_phrases(self, name: str, words: Sequence[str], *others: str) -> list[str | None]:
         """The words, with None for each that belongs to a phrase of one of these classes."""
-        phrases = [self.classes.get(one, frozenset[Phrase]()) for one in (name, *others)]
+        phrases = [self.classes.get(class_name, frozenset[Phrase]()) for class_name in (name, *others)]
         left, at = list[str | None](words), 0
         while at < len(words):
             longest = min(self._longest, len(words) - at)
@@ -110,7 +110,7 @@ class Vocabulary:
         """All its words except those that only count in one place, such as next to a date."""
         classes = (phrases for name, phrases in self.classes.items() if name not in _NEVER_MENDED)
         phrases = chain(*classes, *self.values.values())
-        wishes = (one for _, several in (*self.wants, *self.tells) for one in several)
+        wishes = (entry for _, several in (*self.wants, *self.tells) for entry in several)
         said = (word for phrase in phrases for word in phrase)
         asked = (word for wish in wishes for words in wish for word in words)
         return frozenset(chain(said, asked))
@@ -152,20 +152,27 @@ def read_vocabulary(
 def join_vocabularies(own: Vocabulary, *others: Vocabulary) -> Vocabulary:
     """Joins several languages. If a word has two meanings, the first language wins."""
     every = (own, *others)
-    classes = {name for one in every for name in one.classes}
-    counts = {name for one in every for name in one.values}
+    classes = {name for vocabulary in every for name in vocabulary.classes}
+    counts = {name for vocabulary in every for name in vocabulary.values}
     return Vocabulary(
-        {name: frozenset(chain(*(one.classes.get(name, ()) for one in every))) for name in classes},
         {
-            name: {word: count for one in reversed(every) for word, count in one.values.get(name, {}).items()}
+            name: frozenset(chain(*(vocabulary.classes.get(name, ()) for vocabulary in every)))
+            for name in classes
+        },
+        {
+            name: {
+                word: count
+                for vocabulary in reversed(every)
+                for word, count in vocabulary.values.get(name, {}).items()
+            }
             for name in counts
         },
-        tuple(chain(*(one.wants for one in every))),
-        tuple(chain(*(one.tells for one in every))),
+        tuple(chain(*(vocabulary.wants for vocabulary in every))),
+        tuple(chain(*(vocabulary.tells for vocabulary in every))),
         own.months,
         own.weekdays,
         own.known,
-        frozenset(chain(*(one.examples for one in every))),
+        frozenset(chain(*(vocabulary.examples for vocabulary in every))),
     )
 
 

@@ -72,13 +72,13 @@ class Slips:
     def find_near(self, word: str) -> set[str]:
         if word in self._known or not word.isalpha():
             return {word}
-        found = self._calm.get(_drop_repeats(word), set())
-        if not found and len(word) >= SHORTEST_MENDED:
-            near = {one for short in _list_shortened(word) for one in self._shortened.get(short, ())}
-            found = {one for one in near if _is_slip(word, one)}
-        if not found and len(word) == SHORTEST_MENDED - 1:  # “yse”
-            found = {word[1] + word[0] + word[2], word[0] + word[2] + word[1]} & self._known
-        return found
+        matches = self._calm.get(_drop_repeats(word), set())
+        if not matches and len(word) >= SHORTEST_MENDED:
+            near = {known for short in _list_shortened(word) for known in self._shortened.get(short, ())}
+            matches = {known for known in near if _is_slip(word, known)}
+        if not matches and len(word) == SHORTEST_MENDED - 1:  # “yse”
+            matches = {word[1] + word[0] + word[2], word[0] + word[2] + word[1]} & self._known
+        return matches
 
     def correct(self, word: str) -> str:
         """The only known word that fits, otherwise `word` itself."""
@@ -165,20 +165,20 @@ class Names:
 
     def find_mentions(self, words: Sequence[str]) -> list[Mention]:
         """The things that the words name, from left to right. The longest matching name counts."""
-        found: list[Mention] = []
+        mentions: list[Mention] = []
         at = 0
         while at < len(words):
             mention = self._find_at(words, at)
             if mention is None:
                 at += 1
                 continue
-            before = found[-1] if found else None
+            before = mentions[-1] if mentions else None
             if before and before.end == at and (both := before.keys & mention.keys):
                 mention = Mention(both, before.start, mention.end)
-                found.pop()
-            found.append(mention)
+                mentions.pop()
+            mentions.append(mention)
             at = mention.end
-        return found
+        return mentions
 
     def _find_at(self, words: Sequence[str], at: int) -> Mention | None:
         for length in range(min(self._longest, len(words) - at), 0, -1):

@@ -87,11 +87,11 @@ def clocks(zone: str) -> tzinfo:
 
 def offset(words: str) -> timedelta | None:
     """The offset of “GMT+3” or “UTC-4:30” from UTC. None for anything else."""
-    found = _OFFSET.fullmatch(words.strip())
-    if found is None or int(found[2]) > _FARTHEST:
+    match = _OFFSET.fullmatch(words.strip())
+    if match is None or int(match[2]) > _FARTHEST:
         return None
-    ahead = timedelta(hours=int(found[2]), minutes=int(found[3] or 0))
-    return ahead if found[1] == "+" else -ahead
+    ahead = timedelta(hours=int(match[2]), minutes=int(match[3] or 0))
+    return ahead if match[1] == "+" else -ahead
 
 
 def zones_abbreviated(words: str, own: str = "") -> tuple[str, ...]:
@@ -99,8 +99,8 @@ def zones_abbreviated(words: str, own: str = "") -> tuple[str, ...]:
     short = _LONG.get(fold_text(words), words).upper()
     zones = _ABBREVIATED.get(short, ())
     if own and "/" in own and zones != ("UTC",):
-        said = {datetime(2026, month, 1, tzinfo=ZoneInfo(own)).tzname() for month in (1, 7)}
-        return (own,) if short in said else zones
+        abbreviations = {datetime(2026, month, 1, tzinfo=ZoneInfo(own)).tzname() for month in (1, 7)}
+        return (own,) if short in abbreviations else zones
     return zones
 
 

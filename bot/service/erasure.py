@@ -30,12 +30,12 @@ def find_messages_naming(
     """The messages in which other people read a member's name."""
     name = tx.people.member(member_id).name
     return [
-        one
-        for one in among
+        message
+        for message in among
         if (
-            _is_in_notice(tx, one, name, words, url)
-            if isinstance(one, str)
-            else one.reader_id != member_id and _is_in_message(tx, one, name, words, url)
+            _is_in_notice(tx, message, name, words, url)
+            if isinstance(message, str)
+            else message.reader_id != member_id and _is_in_message(tx, message, name, words, url)
         )
     ]
 
@@ -63,11 +63,11 @@ def _is_in_card(card: Card, name: str) -> bool:
 
 def renew_messages(tx: Transaction, shown: Iterable[Shown]) -> None:
     """Has messages rewritten, after everything that is more urgent."""
-    for one in shown:
-        if isinstance(one, str):
-            tx.slots.touch(one, urgency=2)
+    for message in shown:
+        if isinstance(message, str):
+            tx.slots.touch(message, urgency=2)
         else:
-            tx.deliveries.plan([build_rewriting(one, tx.now.isoformat(), tx.now)])
+            tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now)])
 
 
 def rewrite_message(tx: Transaction, message: Message, reader: Member, speech: Speech, url: str) -> Card:
@@ -102,11 +102,11 @@ async def forget_due(store: Store, words: Speeches, url: str) -> None:
                 partial(find_messages_naming, among=some, member_id=who, words=words, url=url)
             )
         before: Sequence[Mention] = ()
-        while found := await store.read(partial(leaving.list_mentions, member_id=who)):
-            if found == before:
+        while mentions := await store.read(partial(leaving.list_mentions, member_id=who)):
+            if mentions == before:
                 break
-            before = found
-            await store.run(partial(leaving.remove_name, member_id=who, found=found, words=words))
+            before = mentions
+            await store.run(partial(leaving.remove_name, member_id=who, found=mentions, words=words))
         await store.run(partial(_forget_member, who=who, shown=shown, words=words))
 
 

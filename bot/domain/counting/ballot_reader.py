@@ -73,17 +73,17 @@ class BallotReader:
         """
         words = self._vocabulary.split_line(line)
         spelt = [self._correct_slip(word.text, alone=alone) if mended else word.text for word in words]
-        said = self._vocabulary.write_digits(spelt)
-        mentions = self._find_mentions(said, [line[word.start : word.end].casefold() for word in words])
-        if rivals := self._find_rivals(mentions, said):
+        digits = self._vocabulary.write_digits(spelt)
+        mentions = self._find_mentions(digits, [line[word.start : word.end].casefold() for word in words])
+        if rivals := self._find_rivals(mentions, digits):
             return ReadChoice("", rivals, unsure=True)
-        strong = [m for m in mentions if m.end - m.start > 1 or said[m.start] not in self._weak]
+        strong = [m for m in mentions if m.end - m.start > 1 or digits[m.start] not in self._weak]
         if strong or not alone:
             mentions = strong
         named = tuple(dict.fromkeys(key for m in mentions if len(m.keys) == 1 for key in m.keys))
         if not named:
             return ReadChoice(self._everything(spelt) or self._by_letters(spelt, alone))
-        if None in self._vocabulary.blank_phrases("unclear", spelt) or self._begins_noun(mentions, said):
+        if None in self._vocabulary.blank_phrases("unclear", spelt) or self._begins_noun(mentions, digits):
             return ReadChoice("", named)
         left = self._vocabulary.blank_phrases("courtesy", spelt, "request")
         for mention in mentions:
@@ -105,30 +105,32 @@ class BallotReader:
         known = self._vocabulary
         reasons = (at for at, word in enumerate(words) if word in known.words("because"))
         spelt = (self._names.correct_word(word) if len(word) > 7 else word for word in words)
-        said = known.write_digits(spelt)[: next(reasons, len(words))]
-        every = self._find_mentions(said, said)
-        mentions = [m for m in every if m.end - m.start > 1 or said[m.start] not in self._weak]
+        clause = known.write_digits(spelt)[: next(reasons, len(words))]
+        every = self._find_mentions(clause, clause)
+        mentions = [m for m in every if m.end - m.start > 1 or clause[m.start] not in self._weak]
         named = tuple(dict.fromkeys(key for m in mentions if len(m.keys) == 1 for key in m.keys))
-        is_all = not known.words("everything").isdisjoint(said[:1]) or said[1:] == [str(len(self._keys))]
+        is_all = not known.words("everything").isdisjoint(clause[:1]) or clause[1:] == [str(len(self._keys))]
         if self._says is BallotForm.ANY and is_all:
             return "=".join(key for key in sorted(self._keys) if key not in named)
         inside = {at for m in mentions for at in range(m.start, m.end)}
-        rest = [word for at, word in enumerate(said) if at not in inside]
+        rest = [word for at, word in enumerate(clause) if at not in inside]
         if not (self._doubts - known.words("but")).isdisjoint(rest):
             return ""
-        if len(named) == 2 and self._says is BallotForm.ONE and said[mentions[-1].start - 1] == "to":
+        if len(named) == 2 and self._says is BallotForm.ONE and clause[mentions[-1].start - 1] == "to":
             return named[1]  # “from no to yes”
         if not named and self._says is BallotForm.ONE:
-            return self._guess_place(said)
-        after = [said[m.end] for m in mentions if m.end < len(said) and said[m.end - 1] in ("no", "non")]
+            return self._guess_place(clause)
+        after = [
+            clause[m.end] for m in mentions if m.end < len(clause) and clause[m.end - 1] in ("no", "non")
+        ]
         if not known.words("before a vote", "courtesy").issuperset(after):  # “no objection”
             return ""
         return self._write_choice(named, []) if named else ""
 
-    def _guess_place(self, said: Sequence[str]) -> str:
+    def _guess_place(self, spoken: Sequence[str]) -> str:
         """An option by its place or letter: “the 3rd one”, “option b”."""
         others = self._vocabulary.words("small", "courtesy", "choosing") - {*self._keys}
-        words = [word for word in said if word not in others or word == "option"]
+        words = [word for word in spoken if word not in others or word == "option"]
         if "option" not in words and "opcion" not in words and len(words) > 2:
             return ""
         places = (
@@ -147,35 +149,35 @@ class BallotReader:
         spoken = (m.end for m in mentions if m.keys <= self._spoken and said[m.end - 1] not in self._weak)
         return any(not self._nouns.isdisjoint(said[end : end + 1]) for end in spoken)
 
-    def _find_mentions(self, said: Sequence[str], typed: Sequence[str]) -> list[Mention]:
+    def _find_mentions(self, spoken: Sequence[str], typed: Sequence[str]) -> list[Mention]:
         """The options that are mentioned. A joining word counts as an option only if nothing else does.
 
         So “y” and “si a la 1” are a yes; “no y gracias”, “oui si …” and “si on …” are not. “sí” is always a
         yes.
         """
-        others = ["" if word in self._joining else known for known, word in zip(said, typed, strict=True)]
-        if found := self._names.find_mentions(others):
-            return found
+        others = ["" if word in self._joining else known for known, word in zip(spoken, typed, strict=True)]
+        if mentions := self._names.find_mentions(others):
+            return mentions
         after = [*typed[1:], ""][: len(typed)]
         answers = [
             "" if word in self._conditions and following and following not in self._answered else known
-            for known, word, following in zip(said, typed, self._drop_courtesy(after), strict=True)
+            for known, word, following in zip(spoken, typed, self._drop_courtesy(after), strict=True)
         ]
         return self._names.find_mentions(answers)
 
     def _drop_courtesy(self, words: Sequence[str]) -> Sequence[str]:
         return [word or "" for word in self._vocabulary.blank_phrases("courtesy", words)]
 
-    def _by_letters(self, said: Sequence[str], alone: bool) -> str:
+    def _by_letters(self, spoken: Sequence[str], alone: bool) -> str:
         """Several options by letter or number only: “a and c”, “b, then a”, “1 and 3”."""
         if self._says is BallotForm.ANY:  # in a ranking, numbers could be places
             numbered = {str(at): key for at, key in enumerate(self._keys, 1)}
-            said = [numbered.get(word, word) for word in said]
-        letters = [word for word in said if word in self._keys]
+            spoken = [numbered.get(word, word) for word in spoken]
+        letters = [word for word in spoken if word in self._keys]
         between = self._vocabulary.words("small", "courtesy")
-        others = [w for w in said if w not in letters and w not in between and (w,) not in self._places]
+        others = [w for w in spoken if w not in letters and w not in between and (w,) not in self._places]
         mere = [
-            *filter(None, self._vocabulary.blank_phrases("courtesy", said))
+            *filter(None, self._vocabulary.blank_phrases("courtesy", spoken))
         ] == letters  # “c please”, not “c a”
         if not alone or others or len(letters) < (1 if mere else 2) or len({*letters}) < len(letters):
             return ""
@@ -190,10 +192,10 @@ class BallotReader:
             if word in self._doubts or not (word in ignored or word.startswith(self._stems))
         ]
 
-    def _find_rivals(self, mentions: Iterable[Mention], said: Sequence[str]) -> tuple[str, ...]:
+    def _find_rivals(self, mentions: Iterable[Mention], spoken: Sequence[str]) -> tuple[str, ...]:
         """The options in conflict if a number is the name of one option and the place of another."""
         for mention in mentions:
-            word = said[mention.start]
+            word = spoken[mention.start]
             if mention.end - mention.start == 1 and word.isdecimal() and 0 < int(word) <= len(self._keys):
                 both = mention.keys | {self._keys[int(word) - 1]}
                 if len(both) > 1:
@@ -207,8 +209,8 @@ class BallotReader:
         near = self._vocabulary.slips.correct(word)
         return near if near in self._voting else self._names.correct_word(word, loosely=alone)
 
-    def _everything(self, said: list[str]) -> str:
-        left = self._vocabulary.blank_phrases("everything", said)
+    def _everything(self, spoken: list[str]) -> str:
+        left = self._vocabulary.blank_phrases("everything", spoken)
         everything = (
             self._says is BallotForm.ANY and None in left and not self._leftover_words(left, self._ignored)
         )
@@ -236,11 +238,13 @@ class BallotReader:
         """
         places, order = self._places, self._vocabulary.words("order")
         last = max(places.values(), default=0) if named == len(self._keys) else 0
-        found = [places.get((word,), int(word) if word.isdecimal() else 0) for word in rest]
+        positions = [places.get((word,), int(word) if word.isdecimal() else 0) for word in rest]
         then = {places.get((word,)) for word in rest if word in order}  # “Lima, then Oslo, then Rome”
-        beyond = any(named < one != last for one in found)
-        shared = any(one == other for one, other in pairwise(found) if other not in then)
-        return beyond or 0 in found or shared or any(one > other for one, other in pairwise(found))
+        beyond = any(named < place != last for place in positions)
+        shared = any(place == other for place, other in pairwise(positions) if other not in then)
+        return (
+            beyond or 0 in positions or shared or any(place > other for place, other in pairwise(positions))
+        )
 
 
 def _has_other_order(line: str, named: int) -> bool:

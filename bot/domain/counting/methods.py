@@ -42,10 +42,10 @@ def compare_pairs(ballots: Ballots) -> Matrix:
                 rows[candidate] += number * below
     mask = (1 << width) - 1
     return {
-        (one, other): rows[one] >> width * at & mask
-        for one in ballots.candidates
+        (first, other): rows[first] >> width * at & mask
+        for first in ballots.candidates
         for at, other in enumerate(ballots.candidates)
-        if one != other
+        if first != other
     }
 
 
@@ -89,7 +89,9 @@ def _count_points(method: str, ballots: Ballots, seats: int, choices: Choices) -
         valid += number if chosen else 0
         for candidate in chosen:
             votes[candidate] += number
-    counted = _place_candidates(method, ballots, seats, valid, lambda one, other: votes[one] > votes[other])
+    counted = _place_candidates(
+        method, ballots, seats, valid, lambda first, other: votes[first] > votes[other]
+    )
     totals = {candidate: Fraction(votes[candidate]) for candidate in ballots.candidates}
     return replace(counted, stages=(Stage(None, totals, counted.winners, ()),))
 

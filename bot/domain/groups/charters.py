@@ -52,7 +52,7 @@ def _source_line(source: Source | None, language: str) -> str:
     return f"{dict(source.titles).get(language, '')} {source.url}".strip() if source else ""
 
 
-def revise_charter(base: Charter, said: Said, original: str, earlier: Iterable[Charter] = ()) -> Charter:
+def revise_charter(base: Charter, fields: Said, original: str, earlier: Iterable[Charter] = ()) -> Charter:
     """Applies `said` to `base` in the original language. Refuses an invalid mandate.
 
     A changed text loses its translations, which would be outdated. Numbers of `earlier` objectives and
@@ -61,17 +61,17 @@ def revise_charter(base: Charter, said: Said, original: str, earlier: Iterable[C
     ever = (base, *earlier)
     drafted = replace(
         base,
-        purpose=_keep_or_replace(base.purpose, original, _purpose(said, base, original)),
-        objectives=_objectives(base, said, original, ever),
-        deliverables=_deliverables(base, said, original, ever),
-        start=_day(said, "start", base.start),
-        end=_day(said, "end", base.end),
-        review=_number(said, "review", base.review // _WEEK, MOST_WEEKS) * _WEEK
-        if "review" in said
+        purpose=_keep_or_replace(base.purpose, original, _purpose(fields, base, original)),
+        objectives=_objectives(base, fields, original, ever),
+        deliverables=_deliverables(base, fields, original, ever),
+        start=_day(fields, "start", base.start),
+        end=_day(fields, "end", base.end),
+        review=_number(fields, "review", base.review // _WEEK, MOST_WEEKS) * _WEEK
+        if "review" in fields
         else base.review,
-        minimum_units=_number(said, "units", base.minimum_units, MOST_UNITS),
-        pillar=_source(said, "pillar", base.pillar, original),
-        plan=_source(said, "plan", base.plan, original),
+        minimum_units=_number(fields, "units", base.minimum_units, MOST_UNITS),
+        pillar=_source(fields, "pillar", base.pillar, original),
+        plan=_source(fields, "plan", base.plan, original),
     )
     if drafted.end <= drafted.start:
         raise Refusal(
@@ -90,25 +90,25 @@ def _purpose(said: Said, base: Charter, original: str) -> str:
     return _refuse_too_long(purpose)
 
 
-def _objectives(base: Charter, said: Said, original: str, ever: Iterable[Charter]) -> tuple[Objective, ...]:
-    if "objectives" not in said and base.objectives:
+def _objectives(base: Charter, fields: Said, original: str, ever: Iterable[Charter]) -> tuple[Objective, ...]:
+    if "objectives" not in fields and base.objectives:
         return base.objectives
     known = {o.number: o.texts for o in base.objectives}
     used = max((o.number for charter in ever for o in charter.objectives), default=0)
-    lines = _number_lines(said.get("objectives", "").splitlines(), known, used, original)
+    lines = _number_lines(fields.get("objectives", "").splitlines(), known, used, original)
     if not lines:
         raise Refusal("A mandate needs an objective.", remedy="Write one per line.")
     return tuple(Objective(n, _keep_or_replace(known.get(n, ()), original, text)) for n, text in lines)
 
 
 def _deliverables(
-    base: Charter, said: Said, original: str, ever: Iterable[Charter]
+    base: Charter, fields: Said, original: str, ever: Iterable[Charter]
 ) -> tuple[Deliverable, ...]:
-    if "deliverables" not in said:
+    if "deliverables" not in fields:
         return base.deliverables
     known = {d.number: d.titles for d in base.deliverables}
     used = max((d.number for charter in ever for d in charter.deliverables), default=0)
-    dated = list(parse_deliverables(said["deliverables"]))
+    dated = list(parse_deliverables(fields["deliverables"]))
     lines = _number_lines((title for title, _ in dated), known, used, original)
     return tuple(
         Deliverable(n, _keep_or_replace(known.get(n, ()), original, title), due)
@@ -119,11 +119,11 @@ def _deliverables(
 def parse_deliverables(text: str) -> Iterator[tuple[str, date]]:
     """Reads the titles and due days of deliverables. Refuses a title without a day."""
     at = 0
-    for found in _PROMISED.finditer(text):
-        if text[at : found.start()].strip():
+    for match in _PROMISED.finditer(text):
+        if text[at : match.start()].strip():
             break
-        yield found[1].strip(), read_day(found[2])
-        at = found.end()
+        yield match[1].strip(), read_day(match[2])
+        at = match.end()
     if rest := text[at:].strip():
         raise Refusal(
             "“{words}” does not say when it is due.",
@@ -171,9 +171,9 @@ def _refuse_too_long(text: str) -> str:
     return text
 
 
-def _day(said: Said, name: str, before: date) -> date:
-    if name in said:
-        return read_day(said[name])
+def _day(fields: Said, name: str, before: date) -> date:
+    if name in fields:
+        return read_day(fields[name])
     if before == date.min:
         return read_day("")
     return before
@@ -195,11 +195,11 @@ def _number(said: Said, name: str, before: int, most: int) -> int:
     return int(words)
 
 
-def _source(said: Said, name: str, before: Source | None, original: str) -> Source | None:
-    if name not in said:
+def _source(fields: Said, name: str, before: Source | None, original: str) -> Source | None:
+    if name not in fields:
         return before
-    found = _SOURCE.fullmatch(" ".join(said[name].split()))
-    title, url = (found[1], found[2] or "") if found else ("", "")
+    match = _SOURCE.fullmatch(" ".join(fields[name].split()))
+    title, url = (match[1], match[2] or "") if match else ("", "")
     if not title and not url:
         return None
     return Source(
@@ -207,13 +207,13 @@ def _source(said: Said, name: str, before: Source | None, original: str) -> Sour
     )
 
 
-def translate_charter(base: Charter, said: Said, language: str) -> Charter:
+def translate_charter(base: Charter, fields: Said, language: str) -> Charter:
     """Sets the texts of another language than the original; an empty text deletes the translation."""
-    objectives = _by_number(said, "objectives", [o.number for o in base.objectives])
-    deliverables = _by_number(said, "deliverables", [d.number for d in base.deliverables])
+    objectives = _by_number(fields, "objectives", [o.number for o in base.objectives])
+    deliverables = _by_number(fields, "deliverables", [d.number for d in base.deliverables])
     return replace(
         base,
-        purpose=_set_language(base.purpose, language, " ".join(said.get("purpose", "").split())),
+        purpose=_set_language(base.purpose, language, " ".join(fields.get("purpose", "").split())),
         objectives=tuple(
             replace(o, texts=_set_language(o.texts, language, objectives.get(o.number, "")))
             for o in base.objectives
@@ -222,15 +222,15 @@ def translate_charter(base: Charter, said: Said, language: str) -> Charter:
             replace(d, titles=_set_language(d.titles, language, deliverables.get(d.number, "")))
             for d in base.deliverables
         ),
-        pillar=_translate_source(base.pillar, language, said.get("pillar", "")),
-        plan=_translate_source(base.plan, language, said.get("plan", "")),
+        pillar=_translate_source(base.pillar, language, fields.get("pillar", "")),
+        plan=_translate_source(base.plan, language, fields.get("plan", "")),
     )
 
 
-def _by_number(said: Said, name: str, numbers: Sequence[int]) -> dict[int, str]:
+def _by_number(fields: Said, name: str, numbers: Sequence[int]) -> dict[int, str]:
     """The translations by the number at their beginning, or in order. Due days are ignored."""
     texts: dict[int, str] = {}
-    for line in _lines(said.get(name, "").splitlines()):
+    for line in _lines(fields.get(name, "").splitlines()):
         undated = promise[1] if (promise := _PROMISED.fullmatch(line)) else line
         mark = _NUMBERED.fullmatch(undated)
         following = next((n for n in numbers if n not in texts), 0)

@@ -195,9 +195,9 @@ def find_group(words: Sequence[str], groups: Iterable[Group]) -> Match:
         by_name.update((written, group) for name in names for written in (name, name.replace(" ", "")))
     folded_words = [fold_text(word) for word in words]
     for length in range(min(len(words), LONGEST_NAME), 0, -1):
-        found = by_name.get(fold_text(" ".join(words[:length])))
-        if found:
-            return Match(found, length)
+        named = by_name.get(fold_text(" ".join(words[:length])))
+        if named:
+            return Match(named, length)
     if not folded_words or not folded_words[0]:
         return Match(None, 0)
     return _find_inexact(folded_words[0], by_name)

@@ -192,10 +192,10 @@ def _compare_texts(
 def mark_words(change: Change) -> tuple[tuple[WordMark, str], ...]:
     """The words of both texts in one list: kept, taken out, put in."""
     old, new = _WORDS.split(change.before), _WORDS.split(change.after)
-    found: list[tuple[WordMark, str]] = []
+    marked: list[tuple[WordMark, str]] = []
     for tag, i, j, k, m in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         if tag == "equal":
-            found.append((WordMark.KEPT, " ".join(old[i:j])))
+            marked.append((WordMark.KEPT, " ".join(old[i:j])))
         else:
-            found += [(WordMark.OUT, " ".join(old[i:j])), (WordMark.IN, " ".join(new[k:m]))]
-    return tuple((mark, words) for mark, words in found if words)
+            marked += [(WordMark.OUT, " ".join(old[i:j])), (WordMark.IN, " ".join(new[k:m]))]
+    return tuple((mark, words) for mark, words in marked if words)

@@ -97,7 +97,7 @@ def place_item(items: Sequence[Item], item: Item, position: int) -> tuple[int, .
             number=len(items),
             remedy="Choose a place on the agenda.",
         )
-    others = [one.id for one in items if one.id != item.id]
+    others = [other.id for other in items if other.id != item.id]
     return (*others[: position - 1], item.id, *others[position - 1 :])
 
 

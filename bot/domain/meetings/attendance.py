@@ -48,13 +48,13 @@ def group_by_session(marks: Iterable[Mark]) -> Mapping[tuple[int, int], Presence
     A roll-call replaces everything before it. If one of several people is in the room, their organisation is
     in the room.
     """
-    said: dict[tuple[int, int], dict[int | None, Presence]] = {}
+    by_session: dict[tuple[int, int], dict[int | None, Presence]] = {}
     for mark in marks:
-        place = said.setdefault((mark.session_id, mark.organisation_id), {})
+        place = by_session.setdefault((mark.session_id, mark.organisation_id), {})
         if mark.member_id is None:
             place.clear()
         place[mark.member_id] = mark.presence
-    return {key: min(words.values(), key=_ORDER.index) for key, words in said.items()}
+    return {key: min(words.values(), key=_ORDER.index) for key, words in by_session.items()}
 
 
 _ORDER = (Presence.IN, Presence.ONLINE, Presence.ABSENT)
@@ -105,11 +105,11 @@ def find_recorded_presences(
     Organisations that `voted` during a session were there, whatever was marked. If nobody was marked at all,
     the registrations count.
     """
-    said = {r.organisation_id: PRESENCES[r.attendance] for r in answers}
-    expected = {o: presence for o, presence in said.items() if presence is not Presence.ABSENT}
-    found = find_presences(marks)
-    if not found:
+    answered = {r.organisation_id: PRESENCES[r.attendance] for r in answers}
+    expected = {o: presence for o, presence in answered.items() if presence is not Presence.ABSENT}
+    presences = find_presences(marks)
+    if not presences:
         return expected
-    missed = (o for o in voted if found.get(o, Presence.ABSENT) is Presence.ABSENT)
+    missed = (o for o in voted if presences.get(o, Presence.ABSENT) is Presence.ABSENT)
     there = {o: expected.get(o, Presence.ONLINE) for o in missed}
-    return {**dict.fromkeys(expected), **found, **there}
+    return {**dict.fromkeys(expected), **presences, **there}

@@ -88,7 +88,7 @@ class Phase(StrEnum):
 
 
 def schedule_phases(
-    plan: PhasePlan, meeting: Meeting, said: Mapping[Phase, datetime]
+    plan: PhasePlan, meeting: Meeting, given: Mapping[Phase, datetime]
 ) -> Mapping[Phase, datetime]:
     """When each phase is; `said` takes precedence. All but the voting window keep the hour of the meeting."""
     counted = {
@@ -97,7 +97,7 @@ def schedule_phases(
         Phase.VOTING: meeting.starts_at + plan.voting,
         Phase.RECORD: _by_clock(meeting.ends_at, plan.record, meeting.zone),
     }
-    return {phase: said.get(phase, at) for phase, at in counted.items()}
+    return {phase: given.get(phase, at) for phase, at in counted.items()}
 
 
 def can_be_at(phase: Phase, at: datetime, meeting: Meeting) -> bool:

@@ -129,12 +129,12 @@ def move_sitting(sitting: Sitting, zone: str, was: datetime, becomes: datetime) 
 
 def find_nights(starts_at: datetime, ends_at: datetime, zone: str) -> tuple[Span, ...]:
     """The parts of a period that are at night (before 07:00 or after 22:00) in an IANA zone."""
-    found: list[Span] = []
+    nights: list[Span] = []
     for begins, ends in _iterate_nights(starts_at, ends_at, zone):
         begun, over = max(begins, starts_at), min(ends, ends_at)
         if begun < over:
-            found.append((begun, over))
-    return tuple(found)
+            nights.append((begun, over))
+    return tuple(nights)
 
 
 def _iterate_nights(starts_at: datetime, ends_at: datetime, zone: str) -> Iterator[Span]:

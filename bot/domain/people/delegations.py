@@ -86,13 +86,13 @@ def find_voting_units(
     """The units for which a member can vote, on the roll or not. One where they are delegate comes first."""
     units = {organisation_unit(d.organisation_id) for d in delegations if d.member_id == member_id}
     units |= {seat_unit(seat.id) for seat in seats if member_id in (seat.holder_id, seat.stand_in_id)}
-    found: dict[str, Voter] = {}
+    voters: dict[str, Voter] = {}
     for unit in units:
         for voter in find_voters(unit, group_id, delegations=delegations, seats=seats, away=away):
             if voter.member_id == member_id:
-                found.setdefault(unit, voter)
+                voters.setdefault(unit, voter)
     return tuple(
-        sorted(found.values(), key=lambda v: (v.named is not Rank.DELEGATE, v.unit[0], int(v.unit[1:])))
+        sorted(voters.values(), key=lambda v: (v.named is not Rank.DELEGATE, v.unit[0], int(v.unit[1:])))
     )
 
 

@@ -34,11 +34,11 @@ _AROUND = re.compile(r"[<>()\[\]\"“”„«»‹›;*|!/]+")
 def split_address(words: str) -> tuple[str, str]:
     """Name and address in “Ana Reyes <ana@example.org>”, "" for what is missing. Several are no address."""
     text = "".join(c for c in clean_text(unicodedata.normalize("NFKC", words)) if c.isprintable())
-    found = {(address := written.strip("'‘’")).casefold(): address for written in _WRITTEN.findall(text)}
-    if len(found) != 1:
+    addresses = {(address := written.strip("'‘’")).casefold(): address for written in _WRITTEN.findall(text)}
+    if len(addresses) != 1:
         return text, ""
     name = " ".join(_AROUND.sub(" ", _WRITTEN.sub(" ", text)).split())
-    return name.strip(" ,.:'‘’-–—"), found.popitem()[1]
+    return name.strip(" ,.:'‘’-–—"), addresses.popitem()[1]
 
 
 def read_address(words: str) -> str:

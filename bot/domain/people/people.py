@@ -180,9 +180,9 @@ LONGEST_NAME = 100
 def find_profile_changes(member: Member, before: Mapping[str, str], now: Mapping[str, str]) -> dict[str, str]:
     """The fields to update from a platform. What somebody or another account has changed stays."""
     return {
-        field: said
-        for field, said in now.items()
-        if said and field not in member.own and getattr(member, field) == before[field] != said
+        field: value
+        for field, value in now.items()
+        if value and field not in member.own and getattr(member, field) == before[field] != value
     }
 
 

@@ -75,11 +75,11 @@ class HighWater:
 
 def find_highest(several: Iterable[HighWater]) -> Mapping[str, int]:
     """The highest id of each table in any of these."""
-    found: dict[str, int] = {}
+    highest: dict[str, int] = {}
     for reached in several:
         for name, number in reached.numbers.items():
-            found[name] = max(number, found.get(name, 0))
-    return found
+            highest[name] = max(number, highest.get(name, 0))
+    return highest
 
 
 def list_forgotten(several: Iterable[HighWater], birth: str) -> frozenset[int]:

@@ -121,12 +121,12 @@ class Destination:
 
 def parse_address(address: str) -> Destination | None:
     """Reads an address. None if it is not valid."""
-    found = _ADDRESS.fullmatch(address) if len(address) <= LONGEST and address.isascii() else None
-    if found is None:
+    match = _ADDRESS.fullmatch(address) if len(address) <= LONGEST and address.isascii() else None
+    if match is None:
         return None
-    secure = found[1] == "https"
-    port = int(found[3]) if found[3] else HTTPS if secure else 80
-    return Destination(found[2].strip("[]"), port, secure) if port < 2**16 else None
+    secure = match[1] == "https"
+    port = int(match[3]) if match[3] else HTTPS if secure else 80
+    return Destination(match[2].strip("[]"), port, secure) if port < 2**16 else None
 
 
 def find_objection(address: str, hosts: Collection[str]) -> Trouble | None:
@@ -143,11 +143,11 @@ def find_objection(address: str, hosts: Collection[str]) -> Trouble | None:
 
 def can_connect(host: str, number: str, hosts: Collection[str]) -> bool:
     """Whether we may connect to an IP address of an allowed host: a public one, or one in `hosts`."""
-    found = _unwrap_number(ip_address(number))
-    if host == "localhost" or found.is_loopback:
-        return found.is_loopback and host in ("localhost", str(found))
-    named = {re.sub(r":\d+$", "", one).strip("[]") for one in hosts}
-    return str(found) in named or (found.is_global and not found.is_multicast)
+    target = _unwrap_number(ip_address(number))
+    if host == "localhost" or target.is_loopback:
+        return target.is_loopback and host in ("localhost", str(target))
+    named = {re.sub(r":\d+$", "", allowed).strip("[]") for allowed in hosts}
+    return str(target) in named or (target.is_global and not target.is_multicast)
 
 
 def _is_local(host: str) -> bool:

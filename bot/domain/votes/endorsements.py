@@ -79,10 +79,10 @@ def current_endorsement(subject: Subject, votes: Iterable[Vote], now: datetime, 
     """The current endorsement of a version; `zone` is the community's time zone."""
     named = str(subject)
     counted = [v for v in votes if v.rule.subject == named and _can_endorse(v)]
-    found = Endorsement()
+    endorsement = Endorsement()
     for vote in sorted(counted, key=lambda v: (v.opened_at or v.drafted_at, v.id)):
-        found = _apply_vote(found, vote, now, zone)
-    return found
+        endorsement = _apply_vote(endorsement, vote, now, zone)
+    return endorsement
 
 
 def _can_endorse(vote: Vote) -> bool:

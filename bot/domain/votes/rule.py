@@ -73,12 +73,12 @@ class Rule:
 
     def canonical(self) -> str:
         """The rule as canonical JSON for the log and the hash, with digests instead of veiled names."""
-        said, veiled = self._json_fields(), {veil.over: veil.digest for veil in self.veils}
-        said.pop("veils", None)
-        said[QUESTION] = veiled.get(QUESTION, said[QUESTION])
-        for option in said["options"]:
+        fields, veiled = self._json_fields(), {veil.over: veil.digest for veil in self.veils}
+        fields.pop("veils", None)
+        fields[QUESTION] = veiled.get(QUESTION, fields[QUESTION])
+        for option in fields["options"]:
             option["names"] = veiled.get(option["key"], option["names"])
-        return canonical_json(said)
+        return canonical_json(fields)
 
     def to_json(self) -> str:
         """The rule as JSON with all names, as it is stored."""
