@@ -14,7 +14,7 @@ from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import CHANNEL, OTHER_TEAM, SEEN, TEAM, Town
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack import links, mentions
-from tests.standins.teams import text_of
+from tests.standins.teams import Team, text_of
 
 
 def test_an_unknown_command_is_answered_with_the_nearest_and_the_help(stage: Town, platform: str) -> None:
@@ -341,22 +341,31 @@ HOSTILE = (
     "<script>alert(1)</script> [a](evil:x) <at>Sol</at> # H 🎉 \u202elive\u202c ='1'+1"
 )
 """An update gives a meaning only to lists, emphasis and links to the web."""
+MARKUP = (
+    "*bold* _it_ **B** <https://evil.example|click> [a](https://evil.example) ![i](https://evil.example/i)"
+)
+"""In a question even these have no meaning."""
 ENTITIES = "&lt;i&gt; &amp;amp;"
 """Not used in Teams, which may send typed text as entities."""
 
 
-def test_an_update_shows_its_text_as_it_was_typed_and_calls_nobody(stage: Town, platform: str) -> None:
-    author = stage.member(platform, next(stage.organisations))
+def add_readers(stage: Town) -> tuple[Team, WebPerson]:
+    """Training is shown in Slack's channel and in its lead's team. A member reads it on the web."""
     lead = stage.delegate("teams")
     stage.makes_lead(lead, "training")
     stage.secretary.says("follow training in en", channel=CHANNEL)
     assert isinstance(lead, TeamsPerson)
-    team = stage.teams.add_team(stage.teams.tenant, f"Readers {platform}", lead.user)
+    team = stage.teams.add_team(stage.teams.tenant, f"Readers of {lead.name}", lead.user)
     lead.client.install(team, lead.user)
     lead.says_in(team.general, "follow training in en")
     reader = stage.member("web", next(stage.organisations))
     assert isinstance(reader, WebPerson)
+    return team, reader
 
+
+def test_an_update_shows_its_text_as_it_was_typed_and_calls_nobody(stage: Town, platform: str) -> None:
+    author = stage.member(platform, next(stage.organisations))
+    team, reader = add_readers(stage)
     author.says("join training")
     typed = HOSTILE if platform == "teams" else f"{HOSTILE} {ENTITIES}"
     assert typed in author.says(f"update training {typed}")
@@ -379,6 +388,19 @@ def test_an_update_shows_its_text_as_it_was_typed_and_calls_nobody(stage: Town, 
         assert "<b>fat" not in page
     assert typed in reader.front.whole.text
     assert typed in reader.says("updates training")
+
+    author.says("update training ![i](https://pictures.example/i)")
+    assert not re.search(r"<img[^>]*pictures", reader.opens("/groups/training").html)
+
+
+def test_a_question_is_shown_as_it_was_typed(stage: Town) -> None:
+    team, reader = add_readers(stage)
+
+    number = stage.opens("training", MARKUP, stage.delegate("slack"))
+
+    until(lambda: any(MARKUP in stage.slack.text_of(m) for m in stage.slack.messages(TEAM, CHANNEL)))
+    until(lambda: any(MARKUP in text_of(m) for m in stage.teams.channel(team)))
+    assert MARKUP in reader.opens(f"/votes/{number}").whole.text
 
 
 def _holds(author: Person, text: str) -> bool:
