@@ -14,7 +14,6 @@ import shlex
 import sys
 import warnings
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from html import unescape
@@ -34,6 +33,7 @@ import bot.__main__ as root
 from adapters.community.shape import CommunityShape
 from adapters.program import serving
 from adapters.program.settings import SettingsErrors, read_settings
+from bot.commands.context import Context
 from bot.domain.refusal import Refusal
 from bot.domain.when import instant
 from bot.requests import ConversationKey, IdentityKey, Platform, Request, split_command
@@ -258,25 +258,6 @@ async def _served(asked: Questions, front: Any, dispatcher: Any, clock: Any) -> 
     }
 
 
-class Listening:
-    """The registry of commands. Each command only records its values."""
-
-    def __init__(self, registry: Any) -> None:
-        self._registry = registry
-        self.heard: Tree = {}
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._registry, name)
-
-    def resolve(self, word: str, args: Any) -> Any:
-        command, rest = self._registry.resolve(word, args)
-        return command and replace(command, handler=self._hear), rest
-
-    def _hear(self, context: Any) -> None:
-        self.heard[context.command.name] = {name: _name(value) for name, value in context.values.items()}
-        raise Refusal("Nothing is to be done.")
-
-
 def _name(value: Any) -> str:
     """The name of a group, organisation or person; texts stay unchanged."""
     return getattr(value, "slug", None) or getattr(value, "name", value)
@@ -291,10 +272,16 @@ def _said(line: str) -> Request:
 
 
 async def _heard(dispatcher: Any, line: str) -> Tree:
-    """The command and values for a line."""
-    listening = Listening(dispatcher.registry)
-    await replace(dispatcher, registry=listening)(_said(line))
-    return listening.heard
+    """The command and values for a line. It is not carried out."""
+    heard: Tree = {}
+
+    def hear(context: Context) -> None:
+        heard[context.command.name] = {name: _name(value) for name, value in context.values.items()}
+        raise Refusal("Nothing is to be done.")
+
+    with patch.object(Context, "authorise_command", hear):
+        await dispatcher(_said(line))
+    return heard
 
 
 class Browser:

@@ -15,9 +15,9 @@ import yaml
 from bot.domain.spelling import fold_text
 from tests.released.surface import freeze, surface
 from tests.released.surface.surface import Tree
+from tests.released.versions import VERSIONS
 
 HERE = Path(__file__).parent
-VERSIONS = sorted(file.parent.name for file in HERE.glob("*/words.json"))
 SUBJECTS = (
     "exports",
     "files",
@@ -40,7 +40,10 @@ def version(request: pytest.FixtureRequest) -> str:
 @pytest.fixture(scope="module")
 def released(version: str) -> Tree:
     """The answers of the released version by subject."""
-    return {file.stem: json.loads(file.read_text("utf-8")) for file in (HERE / version).glob("*.json")}
+    answers = {file.stem: json.loads(file.read_text("utf-8")) for file in (HERE / version).glob("*.json")}
+    for key in ZONE_KEYS:
+        answers["exports"]["/calendar/meetings.ics"].pop(key, None)
+    return answers
 
 
 @pytest.fixture(scope="module")
@@ -53,8 +56,8 @@ def today(version: str, released: Tree, tmp_path_factory: pytest.TempPathFactory
 
 _DAYS = re.compile(r"\b(\d+)j\b")
 """French days, which are read as “5d”"""
-_ZONES = re.compile(r" › TZ[A-Z]+$")
-"""Calendar files have the same instants in UTC, and so define no zones."""
+ZONE_KEYS = ("TZID", "TZNAME", "TZOFFSETFROM", "TZOFFSETTO")
+"""Calendars now have their times in UTC. test_old_messages.py checks that the instants are the same."""
 
 
 def expect(version: str, before: Any, now: Any) -> None:
@@ -92,9 +95,7 @@ def spelt(words: Tree) -> Tree:
 
 @pytest.mark.parametrize("subject", SUBJECTS)
 def test_nothing_that_was_released_is_lost(subject: str, version: str, released: Tree, today: Tree) -> None:
-    gone = "\n".join(line for line in lost(released[subject], today[subject]) if not _ZONES.search(line))
-
-    assert not gone, f"understood in {version}, and not today:\n{gone}"
+    expect(version, released[subject], today[subject])
 
 
 def test_a_program_asks_for_nothing_that_it_did_without(version: str, released: Tree, today: Tree) -> None:
