@@ -41,7 +41,7 @@ lint: .venv/.development
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 
-# Speed and size beside stock SDKs, hand-written floors and raw drivers: some minutes. One family: make bench ARGS=gates
+# Speed and size, compared with the stock SDKs: some minutes. One family: make bench ARGS=slack
 bench: .venv/.development
 	$(BIN)/python -m bench $(ARGS)
 

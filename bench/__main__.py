@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import asyncio
-import os
 import signal
 import sys
 import tempfile
@@ -15,50 +14,39 @@ from typing import Any
 
 import uvloop
 
-from bench import counts, durable, fanout, gates, growth, pages, starting, storm
-from bench.bench import VOTERS, Bench
-from bench.figures import Figure, table
+from bench import growth, pages, presses, starting, storm
+from bench.bench import VOTERS, Bench, Figure, format_table
 from bench.processes import ROOT
-from bench.results import write
 
 RESULTS = ROOT / "test-results"
-FILE = RESULTS / "bench.json"
 
 FAMILIES: dict[str, Callable[[Bench], Coroutine[Any, Any, list[Figure]]]] = {
-    "gates": gates.measured,
-    "durable": durable.measured,
-    "growth": growth.measured,
-    "storm": storm.measured,
-    "fanout": fanout.measured,
-    "pages": pages.measured,
-    "starting": starting.measured,
-    "counts": counts.measured,
+    "slack": presses.measure_slack,
+    "teams": presses.measure_teams,
+    "postgres": presses.measure_postgres,
+    "storm": storm.measure,
+    "growth": growth.measure,
+    "pages": pages.measure,
+    "starting": starting.measure,
 }
 
 
 def main(given: Sequence[str] | None = None) -> None:
-    """Measures, prints and stores everything. Returns 1 if a figure is void."""
-    asked = _arguments(given)
+    """Prints the figures of each family. Exits with 1 if an answer or a stored row was wrong."""
+    arguments = _read_arguments(given)
     if not sys.platform.startswith("linux"):
         sys.exit("make bench reads processor times from /proc, and so runs on Linux only")
-    signal.signal(
-        signal.SIGINT, signal.default_int_handler
-    )  # shells start background jobs without this handler
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # shells start background jobs without it
     signal.signal(signal.SIGTERM, _stop)
-    before = os.getloadavg()
-    figures: list[Figure] = []
     RESULTS.mkdir(exist_ok=True)
-    for family in asked.families or FAMILIES:
+    print(f"Median of up to {arguments.rounds} rounds (lowest–highest)")
+    for family in arguments.families or FAMILIES:
         with (
             tempfile.TemporaryDirectory(prefix="bench-", dir=RESULTS) as folder,
             asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner,
         ):
-            bench = Bench(Path(folder), asked.rounds, asked.voters)
-            figures += runner.run(FAMILIES[family](bench))
-        write(asked.json, figures, before)  # keep these figures even if a later family fails
-    print(table(figures))
-    print(f"\nMedian of {asked.rounds} paired rounds (lowest–highest). All of them: {asked.json}")
-    sys.exit(1 if any(figure.verdict == "VOID" for figure in figures) else 0)
+            bench = Bench(Path(folder), arguments.rounds, arguments.voters)
+            print(format_table(runner.run(FAMILIES[family](bench))), flush=True)
 
 
 def _stop(number: int, frame: FrameType | None) -> None:  # noqa: ARG001 - signal passes both arguments
@@ -66,12 +54,11 @@ def _stop(number: int, frame: FrameType | None) -> None:  # noqa: ARG001 - signa
     signal.raise_signal(signal.SIGINT)
 
 
-def _arguments(given: Sequence[str] | None) -> argparse.Namespace:
+def _read_arguments(given: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench", description=__doc__)
     parser.add_argument("families", nargs="*", choices=[[], *FAMILIES], help="all where none is named")
-    parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--voters", type=int, default=VOTERS, help="of each platform")
-    parser.add_argument("--json", type=Path, default=FILE)
+    parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--voters", type=int, default=VOTERS, help="who press at the same moment")
     return parser.parse_args(given)
 
 

@@ -47,6 +47,11 @@ class Press:
         return [cls(voter, button, at) for button, at in turns for voter in range(voters)]
 
 
+def name_voter(number: int) -> str:
+    """A voter's user id on Slack."""
+    return f"U0{number:06}"
+
+
 class SlackBallots:
     """Presses in a channel of one workspace."""
 
@@ -56,7 +61,7 @@ class SlackBallots:
         self._world = World(time.time, time.time)
         self._sink = sink
         self._numbers = count()
-        self._people = [User(f"U0{n:06}", f"voter{n}", None, ZONE, LOCALE, TEAM) for n in range(voters)]
+        self._people = [User(name_voter(n), f"voter{n}", None, ZONE, LOCALE, TEAM) for n in range(voters)]
         everybody = {person.id for person in self._people}
         channels = {CHANNEL: Channel(CHANNEL, "general", everybody)}
         users = {person.id: person for person in self._people}
@@ -89,7 +94,15 @@ class SlackBallots:
         person = self._people[press.voter]
         payload = payloads.block_actions(self._world, self._workspace, person, shown, acted, {}, url)
         written = json.dumps(payload, separators=(",", ":")).replace("/", "\\/")  # in Slack's format
-        request = signed(self._world.app.signing_secret, form({"payload": written}), FORM, time.time(), {})
+        return self._sign({"payload": written})
+
+    def type_command(self, voter: int, line: str) -> bytes:
+        """The signed request for a line that a voter types after the slash command."""
+        url, person = self._sink.response_url(next(self._numbers)), self._people[voter]
+        return self._sign(payloads.command(self._world, self._workspace, person, CHANNEL, "/wg", line, url))
+
+    def _sign(self, fields: dict[str, str]) -> bytes:
+        request = signed(self._world.app.signing_secret, form(fields), FORM, time.time(), {})
         return http(self.path, dict(request.headers), request.body)
 
 

@@ -1,4 +1,4 @@
-"""What every measurement needs: a folder, the amount of work, and the cores to use."""
+"""What every measurement needs: a folder, the amount of work, the cores to use, and its figures."""
 
 from __future__ import annotations
 
@@ -6,15 +6,13 @@ import os
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from itertools import groupby
 from pathlib import Path
-from typing import TypeVar
+from statistics import median
 
-from bench.processes import cores
-
-T = TypeVar("T")
-
-VOTERS = 500  # on each platform, in a bench of normal size
+VOTERS = 200
+"""A full hall."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,34 +23,60 @@ class Bench:
     rounds: int
     voters: int
 
-    def sized(self, usual: int) -> int:
-        """Scales an amount to the size of this run."""
-        return max(min(usual, usual * self.voters // VOTERS), 1)
-
-    def within(self, name: str) -> Bench:
-        """The same run with a subfolder."""
-        folder = self.folder / name
-        folder.mkdir()
-        return replace(self, folder=folder)
+    def scale(self, usual: int) -> int:
+        """An amount at the size of this run."""
+        return max(usual * self.voters // VOTERS, 1)
 
     def say(self, what: str) -> None:
         """Prints what is being measured."""
         print(f"{what} …", file=sys.stderr, flush=True)
 
-    @contextmanager
-    def apart(self) -> Iterator[int | None]:
-        """Keeps the load on one core and yields the other for the servers, if there are two."""
-        server_core, load_core = cores()
-        before = os.sched_getaffinity(0)
-        if load_core is not None:
-            os.sched_setaffinity(0, {load_core})
-        try:
-            yield server_core
-        finally:
-            os.sched_setaffinity(0, before)
+
+@contextmanager
+def reserve_core() -> Iterator[int]:
+    """Yields a core for the servers, and keeps this process on the others, if there are any."""
+    cores = os.sched_getaffinity(0)
+    os.sched_setaffinity(0, cores - {min(cores)} or cores)
+    try:
+        yield min(cores)
+    finally:
+        os.sched_setaffinity(0, cores)
 
 
-def turned(contenders: Sequence[T], round_: int) -> list[T]:
-    """Changes the order in each round, so that no contender always follows the same one."""
-    at = round_ % len(contenders)
-    return [*contenders[at:], *contenders[:at]]
+def require(is_right: bool, problem: str) -> None:
+    """Ends the bench, because figures count only if all answers and the database are correct."""
+    if not is_right:
+        raise RuntimeError(problem)
+
+
+@dataclass(frozen=True, slots=True)
+class Figure:
+    """A line of the table, with a value for each round. Their median must meet the target."""
+
+    heading: str
+    name: str
+    values: Sequence[float]
+    at_most: float | None = None
+    at_least: float | None = None
+
+    def __str__(self) -> str:
+        middle = median(self.values)
+        shown = _format_number(middle)
+        if len(self.values) > 1:
+            shown += f" ({_format_number(min(self.values))}–{_format_number(max(self.values))})"
+        target = ""
+        if self.at_most is not None:
+            target = f"≤ {self.at_most:<6g}{'met' if middle <= self.at_most else 'MISSED'}"
+        if self.at_least is not None:
+            target = f"≥ {self.at_least:<6g}{'met' if middle >= self.at_least else 'MISSED'}"
+        return f"  {self.name:<52}{shown:<26}{target}".rstrip()
+
+
+def format_table(figures: Sequence[Figure]) -> str:
+    blocks = groupby(figures, key=lambda figure: figure.heading)
+    return "\n".join("\n".join((heading, *map(str, block))) for heading, block in blocks)
+
+
+def _format_number(value: float) -> str:
+    """Shows three significant digits, because more would be noise. Thousands are shown in full."""
+    return f"{value:.0f}" if abs(value) >= 100 else f"{value:.3g}"

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from sqlalchemy import create_engine, text
 
+from bench.ballots import TEAM
 from bench.seeding import opened
 from bot.domain.votes.rule import Rule
 from store.schema.votes import votes
@@ -36,16 +37,16 @@ SELECT :now, 'ballot-cast', :subject, i, '{}', 'bench' || i FROM n"""
 _NUMBERS = "WITH RECURSIVE n(i) AS (SELECT {first} UNION ALL SELECT i + 1 FROM n WHERE i < {last}) "
 
 
-async def grow(url: str, tenant: str, many: int, vote: int | None = None) -> None:
+async def grow(url: str, many: int, vote: int | None = None) -> None:
     """Adds `many` organisations. With `vote`, each is on its roll and has voted."""
     numbers = _NUMBERS.format(first=FIRST, last=FIRST + many - 1)
     store = opened(url, read_only=True)
     try:
         now = await store.read(lambda tx: int(tx.now.timestamp() * 1_000_000))
-        rule = await store.read(lambda tx: found.rule if vote and (found := tx.votes.get(vote)) else None)
+        rule = await store.read(lambda tx: stored.rule if vote and (stored := tx.votes.get(vote)) else None)
     finally:
         await store.close()
-    values = {"now": now, "tenant": tenant, "vote": vote, "subject": f"vote:{vote}"}
+    values = {"now": now, "tenant": TEAM, "vote": vote, "subject": f"vote:{vote}"}
     engine = create_engine(url)
     with engine.begin() as connection:
         for statement in (_EACH + _CAST if vote else _EACH).split(";"):
@@ -56,8 +57,8 @@ async def grow(url: str, tenant: str, many: int, vote: int | None = None) -> Non
             grown = _with_units(rule, many)
             change = votes.update().where(votes.c.id == vote)
             connection.execute(change.values(rule=grown.canonical(), code=grown.code()))
-    with engine.connect().execution_options(isolation_level="AUTOCOMMIT") as connection:
-        connection.execute(text("ANALYZE"))
+        if engine.name == "postgresql":  # it would do this by itself a minute later
+            connection.execute(text("ANALYZE"))
     engine.dispose()
 
 

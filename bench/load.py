@@ -6,7 +6,7 @@ import asyncio
 import math
 import re
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import cast
 
@@ -47,17 +47,12 @@ def http(path: str, headers: dict[str, str], body: bytes | None) -> bytes:
     return f"{method} {path} HTTP/1.1\r\n{head}\r\n".encode() + (body or b"")
 
 
-def lanes(requests: Sequence[bytes], voters: int, connections: int) -> list[Sequence[bytes]]:
-    """Distributes requests to connections. Those of one voter stay on one connection and in order.
-
-    Request number k belongs to voter number k mod `voters`.
-    """
-    if voters < connections:
-        raise ValueError("fewer voters than connections")
-    apart: list[list[bytes]] = [[] for _ in range(connections)]
-    for number, request in enumerate(requests):
-        apart[number % voters % connections].append(request)
-    return [lane for lane in apart if lane]
+async def send_at_once(port: int, requests: Sequence[bytes]) -> Run:
+    """Sends each request over its own connection. Raises ConnectionError if one is refused."""
+    run = await send(port, [[request] for request in requests])
+    if refused := [answer.status for answer in run.answers if answer.status != 200]:
+        raise ConnectionError(f"{len(refused)} requests were refused, the first with {refused[0]}")
+    return run
 
 
 async def send(port: int, lanes: Sequence[Sequence[bytes]], most: float = math.inf) -> Run:
@@ -66,7 +61,7 @@ async def send(port: int, lanes: Sequence[Sequence[bytes]], most: float = math.i
     Raises ConnectionError if the server closes one early.
     """
     loop, apart = asyncio.get_running_loop(), len(lanes) / most
-    senders = [_Sender(lane, apart, loop.create_future(), time.perf_counter) for lane in lanes]
+    senders = [_Sender(lane, apart, loop.create_future()) for lane in lanes]
     for sender in senders:
         await loop.create_connection(lambda s=sender: s, "127.0.0.1", port)  # type: ignore[misc]
     began = time.perf_counter()
@@ -90,7 +85,6 @@ class _Sender(asyncio.Protocol):
     apart: float
     """minimal time between two requests in seconds"""
     done: asyncio.Future[None]
-    clock: Callable[[], float]
     answers: list[Answer] = field(default_factory=list)
     _transport: asyncio.Transport | None = None
     _buffer: bytearray = field(default_factory=bytearray)
@@ -106,16 +100,16 @@ class _Sender(asyncio.Protocol):
             return
         if self._transport is None:
             raise ConnectionError("not connected")
-        self._sent_at = self.clock()
+        self._sent_at = time.perf_counter()
         self._transport.write(self.lane[len(self.answers)])
 
     def data_received(self, data: bytes) -> None:
         self._buffer += data
         answer = complete(self._buffer)
         if answer is not None and not self.done.done():
-            self.answers.append(Answer(*answer, self.clock() - self._sent_at))
+            self.answers.append(Answer(*answer, time.perf_counter() - self._sent_at))
             self._buffer.clear()
-            pause = self._sent_at + self.apart - self.clock()
+            pause = self._sent_at + self.apart - time.perf_counter()
             if pause > 0:
                 asyncio.get_running_loop().call_later(pause, self.next)
             else:

@@ -15,15 +15,8 @@ from types import TracebackType
 from typing import Self
 
 ROOT = Path(__file__).parents[1]
-PATIENCE = 500.0  # seconds for a start or a stop on a busy machine
-TICKS = os.sysconf("SC_CLK_TCK")
-USER, SYSTEM, REAPED_USER, REAPED_SYSTEM = (
-    11,
-    12,
-    13,
-    14,
-)  # fields in /proc/PID/stat, counted from 0 after the name
-PARENT = 1
+LONGEST_START = 500.0  # seconds for a start or a stop on a busy machine
+IDLE = 0.01  # seconds of processor time in a quarter of a second
 
 
 class Server:
@@ -56,17 +49,22 @@ class Server:
         return self._process.pid
 
     def cpu(self) -> float:
-        """The processor time used so far in seconds, including child processes."""
+        """The processor time used so far in seconds."""
         return cpu_seconds(self.pid)
+
+    def read_memory(self, field: str) -> float:
+        """Megabytes of memory: "VmRSS" now, or "VmHWM" at the peak."""
+        status = Path(f"/proc/{self.pid}/status").read_text()
+        return int(status.partition(f"{field}:")[2].split()[0]) / 1024
 
     async def settle(self, seconds: float = 20.0) -> None:
         """Waits until the server is nearly idle, so that all remaining work is done."""
         end = time.monotonic() + seconds
         before, quiet = self.cpu(), 0
-        while quiet < 3 and time.monotonic() < end:
+        while quiet < 2 and time.monotonic() < end:
             await asyncio.sleep(0.25)
             now = self.cpu()
-            quiet = quiet + 1 if now - before <= 1.5 / TICKS else 0
+            quiet = quiet + 1 if now - before <= IDLE else 0
             before = now
 
     def log_text(self) -> str:
@@ -98,12 +96,12 @@ class Server:
         if self._process:
             self._process.terminate()
             try:
-                self._process.wait(PATIENCE)
+                self._process.wait(LONGEST_START)
             except subprocess.TimeoutExpired:
                 self._kill()
 
     def _wait(self) -> None:
-        end = time.monotonic() + PATIENCE
+        end = time.monotonic() + LONGEST_START
         while time.monotonic() < end and self._process and self._process.poll() is None:
             with socket.socket() as probe:
                 if probe.connect_ex(("127.0.0.1", self.port)) == 0:
@@ -118,22 +116,13 @@ class Server:
 
 
 def cpu_seconds(pid: int) -> float:
-    """The user and system time of a process and all its children, running or finished."""
-    stats = {int(entry.name): stat for entry in Path("/proc").glob("[0-9]*") if (stat := _stat(entry))}
-    tree = found = {pid}
-    while found:
-        found = {one for one, stat in stats.items() if int(stat[PARENT]) in tree} - tree
-        tree = tree | found
-    fields = (USER, SYSTEM, REAPED_USER, REAPED_SYSTEM)
-    return sum(int(stats[one][field]) for one in tree for field in fields) / TICKS
-
-
-def _stat(entry: Path) -> list[str] | None:
-    """The fields after the name, which may contain spaces and parentheses; None if the process has ended."""
+    """The processor time of a process and its running children."""
     try:
-        return (entry / "stat").read_text().rpartition(")")[2].split()
-    except (FileNotFoundError, ProcessLookupError):
-        return None
+        children = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+        own = time.clock_gettime(~pid << 3 | 2)  # what clock_getcpuclockid(3) returns on Linux
+    except OSError:  # it has just ended
+        return 0.0
+    return own + sum(cpu_seconds(int(child)) for child in children)
 
 
 def free_port() -> int:
@@ -142,9 +131,3 @@ def free_port() -> int:
         probe.bind(("127.0.0.1", 0))
         port: int = probe.getsockname()[1]
         return port
-
-
-def cores() -> tuple[int | None, int | None]:
-    """A core for the servers and one for the load; (None, None) if there is only one."""
-    available = sorted(os.sched_getaffinity(0))
-    return (available[0], available[1]) if len(available) > 1 else (None, None)

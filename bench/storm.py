@@ -1,96 +1,79 @@
-"""Measures many ballots in a short time: posts, edits, and the delay of the final turnout."""
+"""Measures 10,000 ballots in one vote: on a quiet server, and while 10,000 people get a reminder."""
 
 from __future__ import annotations
 
 import asyncio
-import re
+import shutil
 import time
-from collections.abc import Sequence
+from datetime import timedelta
+from itertools import chain
+from pathlib import Path
 
-from adapters.chat.limits import TENANT
 from bench import load
-from bench.ballots import CHANNEL, TEAM, Press, SlackBallots
-from bench.bench import Bench
-from bench.figures import ANSWER, Figure, Target
-from bench.product import serving
+from bench.ballots import TEAM, Press, SlackBallots
+from bench.bench import Bench, Figure, require, reserve_core
+from bench.bulk import grow
+from bench.product import build_server, count_rows, find_database
+from bench.seeding import HALL, OpenVote, opened, seed_slack, without_prompts
 from bench.sink import Sink
-from bot.domain.people.people import Platform
-from bot.requests import ConversationKey
+from bot.ports import Transaction
 
-BALLOTS, EACH, CONNECTIONS = 10_000, 10, 16
-FASTEST = 0.95 * TENANT.per_second
-"""Ballots per second. The product refuses more than this from one workspace."""
-PATIENCE = 300.0  # seconds
-SHOWN = re.compile(r'(\d+) of \d+ have voted.*?\[\\"vote\\",\\"(\d+)', re.DOTALL)
-"""The turnout in a message, and the number of its vote on the first button."""
-CALLS = {1: Target(0.003), 10: Target(0.02)}
-SECONDS = {1: Target(2), 10: None}
-PER_SECOND = Target(200, at_least=True)  # a full hall that presses at the same moment
+VOTERS, EACH, MEMBERS, CONNECTIONS = 1_000, 10, 10_000, 16
+FASTEST = 950
+"""Ballots per second. The product refuses more than 1,000 from one workspace."""
+REMINDER = "registration-due: {about: registration, before: [4 weeks, 1 week], whom: everybody}"
 
 
-async def measured(bench: Bench) -> list[Figure]:
-    """Measures one vote and then ten, with one round each."""
-    return [figure for votes in CALLS for figure in await _storm(bench.within(str(votes)), votes)]
+async def measure(bench: Bench) -> list[Figure]:
+    quiet, reminding = bench.folder / "quiet", bench.folder / "reminding"
+    voters, members = bench.scale(VOTERS), bench.scale(MEMBERS)
+    bench.say("Storm: seeding")
+    (vote,) = (await seed_slack(find_database(quiet), quiet, voters, 1, HALL)).votes
+    shutil.copytree(quiet, reminding)
+    await grow(find_database(reminding), members)
+    await _plan_meeting(find_database(reminding))
+    heading = f"{voters * EACH:,} ballots on Slack"
+    return [
+        *await _cast(heading, quiet, vote, voters),
+        *await _cast(f"{heading} while {members:,} people get a reminder", reminding, vote, voters, REMINDER),
+    ]
 
 
-async def _storm(bench: Bench, votes: int) -> list[Figure]:
-    voters = max(bench.sized(BALLOTS) // EACH, CONNECTIONS)
-    row = f"Storm of {voters * EACH:,} ballots on Slack, {votes} open"
-    channel = ConversationKey(Platform.SLACK, TEAM, CHANNEL, personal=False)
-    with bench.apart() as core:
+async def _cast(heading: str, folder: Path, vote: OpenVote, voters: int, reminder: str = "") -> list[Figure]:
+    """One voter after the other casts all ballots, so that the turnout grows until the end."""
+    with reserve_core() as core:
         async with Sink(TEAM) as sink:
             slack = SlackBallots(voters, sink)
-            people = {Platform.SLACK: (TEAM, slack.people)}
-            async with serving(bench, core, people, votes, slack.settings, channel=channel) as product:
-                notices = [vote.slack for vote in product.seeded.votes]
-                lanes = await asyncio.to_thread(
-                    _lanes, slack, notices, voters
-                )  # in a thread, so that the sink can answer
-                bench.say(row)
-                opened = len(sink.messages)
-                run = await load.send(product.server.port, lanes, FASTEST)
-                ended = time.monotonic()
-                late = await _until_shown(sink, votes, voters)
-                calls = len(sink.messages) - opened
-    refused = sum(answer.status != 200 for answer in run.answers)
-    problems = [f"{refused} ballots were not taken"] if refused else []
-    if not opened:
-        problems.append("the notice was never posted")
-    if late is None:
-        problems.append(f"the last turnout was not shown within {PATIENCE:.0f} s")
-    wait = max(0.0, late - ended) if late else PATIENCE
+            source = without_prompts().replace("prompts: {}", f"prompts: {{{reminder}}}")
+            with build_server(folder, core, slack.settings, source=source) as server:
+                await sink.wait_until(lambda: len(sink.messages) >= (2 if reminder else 1))  # with the notice
+                requests = await asyncio.to_thread(slack.requests, vote.slack, Press.lot(voters, EACH))
+                by_voter = [requests[voter::voters] for voter in range(voters)]
+                lanes = [list(chain(*by_voter[at::CONNECTIONS])) for at in range(min(CONNECTIONS, voters))]
+                run = await load.send(server.port, lanes, FASTEST)
+                ended, turnout = time.monotonic(), f"{voters} of {voters} have voted"
+                require({answer.status for answer in run.answers} == {200}, "ballots were refused")
+                await sink.wait_until(lambda: any(turnout in text for _, text in sink.messages))
+                shown = min(at for at, text in sink.messages if turnout in text)
+                memory = server.read_memory("VmHWM")
+    require(count_rows(find_database(folder), "ballots") == voters, "ballots are missing")
     return [
-        Figure(row, "posts and edits a ballot", [calls / len(run.answers)], CALLS[votes], problems=problems),
-        Figure(row, "until the true last turnout is shown", [wait], SECONDS[votes], "s", problems=problems),
-        Figure(row, "ballots a second", [len(run.answers) / run.seconds], PER_SECOND),
-        Figure(row, "p99 of a ballot's answer", [1e3 * run.quantile(0.99)], ANSWER, "ms"),
+        Figure(heading, "per second", [len(requests) / run.seconds], at_least=200),
+        Figure(heading, "99 of 100 are answered within, s", [run.quantile(0.99)], at_most=1),
+        Figure(heading, "until the last turnout is shown, s", [max(0, shown - ended)], at_most=2),
+        Figure(heading, "memory at the peak, MB", [memory]),
     ]
 
 
-def _lanes(slack: SlackBallots, notices: Sequence[dict[str, object]], voters: int) -> list[list[bytes]]:
-    """One voter after the other casts all ballots, so that the turnout grows until the end."""
-    lot = Press.lot(voters, EACH)
-    by_notice = [slack.requests(notice, lot) for notice in notices]
-    return [
-        [
-            by_notice[turn % len(notices)][turn * voters + voter]
-            for voter in range(first, voters, CONNECTIONS)
-            for turn in range(EACH)
-        ]
-        for first in range(CONNECTIONS)
-    ]
+async def _plan_meeting(url: str) -> None:
+    """Adds a meeting in six days for which nobody has signed up."""
 
+    def add(tx: Transaction) -> None:
+        begins = tx.now + timedelta(days=6)
+        tx.meetings.add("Global meeting", begins, begins + timedelta(days=1), "Europe/Rome", "ahead")
 
-async def _until_shown(sink: Sink, votes: int, voters: int) -> float | None:
-    """The monotonic time at which all votes showed every ballot."""
-    end = time.monotonic() + PATIENCE
-    while time.monotonic() < end:
-        shown: dict[str, float] = {}
-        for at, text in sink.messages:
-            for turnout, vote in SHOWN.findall(text):
-                if int(turnout) == voters:
-                    shown.setdefault(vote, at)
-        if len(shown) == votes:
-            return max(shown.values())
-        await asyncio.sleep(0.05)
-    return None
+    store = opened(url)
+    try:
+        await store.run(add)
+    finally:
+        await store.close()

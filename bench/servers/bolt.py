@@ -1,16 +1,13 @@
-"""The stock slack-bolt library with its ASGI adapter, as documented. It only acknowledges requests.
-
-The differences from the documentation are the address of the Web API and BENCH_BEFORE_RESPONSE.
-"""
+"""The stock slack-bolt library with its ASGI adapter, as documented. It only acknowledges presses."""
 
 import os
 import re
+import sys
 
+import uvicorn
 from slack_bolt.adapter.asgi.async_handler import AsyncSlackRequestHandler
 from slack_bolt.async_app import AsyncAck, AsyncApp
 from slack_sdk.web.async_client import AsyncWebClient
-
-from bench.servers.settings import serve, setting
 
 BUTTON = re.compile("^plenary")
 
@@ -22,12 +19,12 @@ async def vote(ack: AsyncAck) -> None:
 
 def main() -> None:
     app = AsyncApp(
-        client=AsyncWebClient(setting("SLACK_BOT_TOKEN"), setting("SLACK_API_URL")),
-        signing_secret=setting("SLACK_SIGNING_SECRET"),
-        process_before_response="BENCH_BEFORE_RESPONSE" in os.environ,
+        client=AsyncWebClient(os.environ["SLACK_BOT_TOKEN"], os.environ["SLACK_API_URL"]),
+        signing_secret=os.environ["SLACK_SIGNING_SECRET"],
     )
     app.action(BUTTON)(vote)
-    serve(AsyncSlackRequestHandler(app))
+    handler = AsyncSlackRequestHandler(app)  # on uvloop and httptools, like the product
+    uvicorn.run(handler, host="127.0.0.1", port=int(sys.argv[-1]), access_log=False, log_level="warning")
 
 
 if __name__ == "__main__":

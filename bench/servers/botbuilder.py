@@ -5,6 +5,8 @@ serialise the answer. We leave out the first with three lines, which also makes 
 """
 
 import json
+import os
+import sys
 from http import HTTPStatus
 from pathlib import Path
 from typing import Any
@@ -15,16 +17,14 @@ from botbuilder.integration.aiohttp import CloudAdapter, ConfigurationBotFramewo
 from botbuilder.schema import AdaptiveCardInvokeResponse, AdaptiveCardInvokeValue
 from botframework.connector.auth import ChannelValidation
 
-from bench.servers.settings import port, setting
-
 
 class Configuration:
     """DefaultConfig of the samples."""
 
-    APP_ID = setting("MICROSOFT_APP_ID")
-    APP_PASSWORD = setting("MICROSOFT_APP_PASSWORD")
+    APP_ID = os.environ["MICROSOFT_APP_ID"]
+    APP_PASSWORD = os.environ["MICROSOFT_APP_PASSWORD"]
     APP_TYPE = "SingleTenant"
-    APP_TENANTID = setting("MICROSOFT_APP_TENANT_ID")
+    APP_TENANTID = os.environ["MICROSOFT_APP_TENANT_ID"]
 
 
 class Bot(ActivityHandler):  # type: ignore[misc]
@@ -48,9 +48,9 @@ class Bot(ActivityHandler):  # type: ignore[misc]
 
 
 def main() -> None:
-    ChannelValidation.open_id_metadata_endpoint = setting("MICROSOFT_OPENID_METADATA_URL")
+    ChannelValidation.open_id_metadata_endpoint = os.environ["MICROSOFT_OPENID_METADATA_URL"]
     adapter = CloudAdapter(ConfigurationBotFrameworkAuthentication(Configuration()))
-    bot = Bot(json.loads(Path(setting("BENCH_CARD")).read_bytes()))
+    bot = Bot(json.loads(Path(os.environ["BENCH_CARD"]).read_bytes()))
 
     async def messages(request: web.Request) -> web.StreamResponse:
         answer: web.StreamResponse = await adapter.process(request, bot)
@@ -58,7 +58,7 @@ def main() -> None:
 
     app = web.Application()
     app.router.add_post("/api/messages", messages)
-    web.run_app(app, host="127.0.0.1", port=port(), access_log=None, print=None)
+    web.run_app(app, host="127.0.0.1", port=int(sys.argv[-1]), access_log=None, print=None)
 
 
 if __name__ == "__main__":

@@ -44,13 +44,6 @@ def test_waiting_is_no_processor_time() -> None:
         assert cpu_seconds(pid) - before <= TICK
 
 
-def test_a_child_that_has_ended_is_counted() -> None:
-    program = "import os\nif os.fork() == 0:\n    burn(0.2); os._exit(0)\nos.wait()\n"
-    with running(program) as (pid, said):
-        assert said >= 0.2 - TICK
-        assert cpu_seconds(pid) == pytest.approx(said, abs=4 * TICK)
-
-
 def test_a_child_that_still_runs_is_counted() -> None:
     program = (
         "import os\nready, done = os.pipe()\nwait, end = os.pipe()\n"

@@ -1,4 +1,4 @@
-"""The cost of a count in bytecodes, which does not depend on the machine. `bench/counts.py` measures time."""
+"""The cost of a count in bytecodes, which does not depend on the machine."""
 
 from __future__ import annotations
 

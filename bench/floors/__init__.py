@@ -1,1 +1,0 @@
-"""The minimal cost of a ballot in the database alone."""
