@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import TypeVar
 
 from bot.domain.community import GroupKind, Objective
+from bot.domain.expecting import expect
 from bot.domain.groups import standing as rules
 from bot.domain.groups.group_life import IDLE_FOR, GroupLife
 from bot.domain.groups.groups import (
@@ -322,11 +323,10 @@ def describe_last_act(engagement: rules.Engagement, speech: Speech) -> Spans:
 def explain_standing(tx: Transaction, engagement: rules.Engagement, speech: Speech) -> tuple[Text, ...]:
     """Explains a standing: who set it, until when it lasts, or what the organisation did last."""
     if override := rules.current_override(engagement, tx.now):
-        assert override.member_id is not None  # noqa: S101 - only somebody says until when
         return (
             speech.text(
                 "{person} has decided this until {at}: {reason}",
-                person=Strong(tx.people.member(override.member_id).name),
+                person=Strong(tx.people.member(expect(override.member_id)).name),
                 at=override.until or tx.now,
                 reason=override.reason,
             ),

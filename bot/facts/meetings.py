@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from bot.domain.community import GroupKind
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, Role
 from bot.domain.groups.mandates import ends_at
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, Source, SourceKind, is_under_way
@@ -157,9 +158,7 @@ def list_voters_in_hall(tx: Transaction, meeting: Meeting) -> frozenset[int]:
 
 def read_meeting(tx: Transaction, meeting_id: int) -> Meeting:
     """A meeting that is known to exist."""
-    meeting = tx.meetings.get(meeting_id)
-    assert meeting is not None  # noqa: S101 - meetings are never deleted
-    return meeting
+    return expect(tx.meetings.get(meeting_id))
 
 
 def find_current_note_state(tx: Transaction, note: Note) -> NoteState:
@@ -172,8 +171,7 @@ def list_note_calls(tx: Transaction, note: Note) -> list[Vote]:
     calls: list[Vote] = []
     number = note.calls[-1] if note.calls else None
     while number is not None:
-        vote = tx.votes.get(number)
-        assert vote is not None  # noqa: S101 - votes are never deleted
+        vote = expect(tx.votes.get(number))
         calls.append(vote)
         number = tx.lives.rerun_as(number)
     return calls

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from bot.domain.community import OrganisationRow, choose_name
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING, Group, Role
 from bot.domain.groups.publications import Update
 from bot.domain.meetings.agenda import ActionPoint, Entry, sort_own_first
@@ -85,9 +86,8 @@ def find_voted_for(tx: Transaction, member: rules.Member) -> rules.Organisation 
 
 def describe_affiliation(tx: Transaction, member: rules.Member, speech: Speech) -> Spans:
     """For whom a confirmed member works or votes, and where."""
-    assert member.organisation_id is not None  # noqa: S101 - they are confirmed
     voted_for = find_voted_for(tx, member)
-    name = Strong((voted_for or tx.organisations.get(member.organisation_id)).name)
+    name = Strong((voted_for or tx.organisations.get(expect(member.organisation_id))).name)
     if voted_for is None:
         return speech.say("You work for {organisation}.", organisation=name)
     if voted_for.votes:

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.calendar import Event
 from bot.domain.community import PromptRule
+from bot.domain.keys import join_key
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.phrases import Speech
@@ -104,7 +105,7 @@ def tell(
 ) -> None:
     """Sends members a message. The same `key` is never sent twice."""
     prompts = [
-        Prompt(f"{key}:{m}", kind.name, subject_id, tx.now, deadline or tx.now, about, m)
+        Prompt(join_key(key, m), kind.name, subject_id, tx.now, deadline or tx.now, about, m)
         for m in sorted({*members})
     ]
     tx.deliveries.plan(prompts)
@@ -167,7 +168,7 @@ def renew_requests(
 
 def build_rewriting(message: Message, occasion: str, now: datetime) -> Prompt:
     """The prompt that edits a message, once for each occasion."""
-    key = f"rewritten:{message.number}:{occasion}:{message.reader_id}"
+    key = join_key("rewritten", message.number, occasion, message.reader_id)
     return Prompt(key, REWRITTEN.name, message.number, now, now, "", message.reader_id)
 
 

@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from bot.domain.counting import figures as counting
 from bot.domain.counting.figures import Choices, Circumstances, Figures
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING, Group, Role
 from bot.domain.groups.publications import Output
 from bot.domain.meetings.attendance import Mark, list_present
@@ -30,16 +31,12 @@ from bot.ports import Transaction
 
 def read_vote(tx: Transaction, vote_id: int) -> Vote:
     """The current state of a vote that is known to exist."""
-    vote = tx.votes.get(vote_id)
-    assert vote is not None  # noqa: S101 - votes are never deleted
-    return vote
+    return expect(tx.votes.get(vote_id))
 
 
 def lock_vote(tx: Transaction, vote_id: int) -> Vote:
     """The same, with its lock, so that nobody else changes it."""
-    vote = tx.votes.lock(vote_id)
-    assert vote is not None  # noqa: S101 - votes are never deleted
-    return vote
+    return expect(tx.votes.lock(vote_id))
 
 
 def is_open(tx: Transaction, vote: Vote) -> bool:
@@ -163,10 +160,10 @@ def list_people_on_roll(tx: Transaction, vote: Vote) -> list[Member]:
 
 def find_who_may_withdraw(tx: Transaction, vote: Vote, objection: Step) -> Target:
     """The person who objected, while they still act for the unit, and its delegate."""
-    assert objection.member_id is not None  # noqa: S101 - nothing objects by itself
-    unit = find_represented_unit(tx, vote, tx.people.member(objection.member_id))
+    member_id = expect(objection.member_id)
+    unit = find_represented_unit(tx, vote, tx.people.member(member_id))
     return Target(
-        member_id=objection.member_id if unit and unit.id == objection.unit else None,
+        member_id=member_id if unit and unit.id == objection.unit else None,
         voters=frozenset(m for m, rank in tx.ballots.voters(vote, objection.unit) if rank is Rank.DELEGATE),
     )
 

@@ -8,6 +8,7 @@ from datetime import timedelta
 from bot.commands.context import Context
 from bot.domain.groups.calls import EARLY, Call
 from bot.domain.groups.groups import LEADING
+from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.facts.groups import list_without_channel
@@ -25,19 +26,19 @@ FOLLOWED_UP_WITHIN = timedelta(days=4)
 
 def announce_call(ctx: Context, call: Call, before: Call | None = None) -> None:
     """Shows a new or changed call in the group's channels, and tells its people."""
-    tx, key = ctx.tx, f"call:{call.id}"
+    tx, key = ctx.tx, Key.CALL.of(call.id)
     for conversation in () if call.cancelled_at else tx.people.followers(call.group_id):
         tx.slots.show(key, conversation.id)
     for step, at in (("live", call.starts_at - EARLY), ("over", call.ends_at)):
-        tx.timers.set(f"{key}:{call.revision}:{step}", TimerKind.CALL_STEP, call.id, at)
+        tx.timers.set(join_key(key, call.revision, step), TimerKind.CALL_STEP, call.id, at)
     was, readers = before.starts_at.isoformat() if before else "", _list_told(tx, call) - {ctx.member.id}
     deadline = min(call.starts_at, (before or call).starts_at)
-    tell(tx, f"{key}:{call.revision}", CALL_NEWS, call.id, readers, was, deadline)
+    tell(tx, join_key(key, call.revision), CALL_NEWS, call.id, readers, was, deadline)
     refresh_call(tx, call.id)
 
 
 def refresh_call(tx: Transaction, call_id: int) -> None:
-    tx.slots.touch(f"call:{call_id}")
+    tx.slots.touch(Key.CALL.of(call_id))
     for kind in (CALL_NEWS, CALL):
         renew_requests(tx, kind, call_id)
     replan_prompts(tx)

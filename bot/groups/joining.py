@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.groups.groups import ENDED_STATES, JOINABLE, LEADING, Group, Membership, Role, can_be_joined
+from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.facts.prompts import tell
 from bot.groups.lifecycle import activate_if_ready, plan_next_step, start_unrepresented_terms
@@ -14,7 +15,7 @@ def join_group(tx: Transaction, group: Group, member_id: int, organisation_id: i
     is_founder = tx.now - group.founded_at <= tx.community.founding_period
     tx.groups.join(group.id, member_id, organisation_id, role, founder=is_founder)
     details = {"member": member_id, "organisation": organisation_id, "role": role.value}
-    tx.log.append("joined", f"group:{group.id}", details, member_id)
+    tx.log.append("joined", Key.GROUP.of(group.id), details, member_id)
     activate_if_ready(tx, group)
 
 
@@ -27,7 +28,7 @@ def grant_wishes(tx: Transaction, member: Member) -> bool:
         tx.groups.drop_wish(member.id, group_id)
         if can_be_joined(group := tx.groups.get(group_id)):
             join_group(tx, group, member.id, member.organisation_id, role)
-        tell(tx, f"joined:{group_id}:{tx.now.isoformat()}", JOINED, group_id, [member.id])
+        tell(tx, join_key("joined", group_id, tx.now), JOINED, group_id, [member.id])
     return bool(wishes)
 
 

@@ -11,6 +11,7 @@ from bot.commands.context import Context, Param, Steps, Takes
 from bot.domain.community import GroupKind
 from bot.domain.groups import groups as rules
 from bot.domain.groups.group_life import ENDINGS
+from bot.domain.keys import Key, join_key
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.texts import check_length
@@ -35,7 +36,7 @@ def take_step(
     before = tx.groups.get(group_id)
     tx.groups.add_step(group_id, step)
     decision = tx.log.quote(step.decision, step.member_id) if step.member_id else ""
-    tx.log.append(f"group-{step.state.value}", f"group:{group_id}", {"decision": decision}, step.member_id)
+    tx.log.append(f"group-{step.state.value}", Key.GROUP.of(group_id), {"decision": decision}, step.member_id)
     concerned = {m.member_id for m in tx.groups.memberships(group_id)}
     if before.state is rules.GroupState.PROPOSED:
         concerned |= {s.member_id for s in tx.groups.steps(group_id)[:1] if s.member_id}
@@ -47,7 +48,7 @@ def tell_members(
     tx: Transaction, group_id: int, kind: PromptKind, members: Iterable[int | None], about: str = ""
 ) -> None:
     """Tells members about a step, but not at night."""
-    key = f"{kind.name}:{group_id}:{tx.now.isoformat()}"
+    key = join_key(kind.name, group_id, tx.now)
     tell(tx, key, kind, group_id, filter(None, members), about, tx.now + TOLD_WITHIN)
 
 
@@ -82,7 +83,7 @@ def advance_group(tx: Transaction, group_id: int) -> None:
     if proposed := find_group_life(tx, group).rest_proposal(tx.now):
         focal = {m.member_id for m in tx.groups.memberships(group_id) if m.role is rules.Role.FOCAL_POINT}
         asked = focal | set(list_secretary_ids(tx))
-        tell(tx, f"group-rest:{group_id}:{proposed[1].isoformat()}", REST, group_id, asked)
+        tell(tx, join_key("group-rest", group_id, proposed[1]), REST, group_id, asked)
     plan_next_step(tx, group)
 
 
@@ -90,7 +91,7 @@ def plan_next_step(tx: Transaction, group: rules.Group) -> None:
     """Sets the timer for the next automatic step. Call it again whenever something has changed."""
     due = find_group_life(tx, group).next_check_at(tx.now) if group.kind in rules.JOINABLE else None
     if due:
-        tx.timers.set(f"group-life:{group.id}:{due.isoformat()}", TimerKind.GROUP_LIFE, group.id, due)
+        tx.timers.set(join_key("group-life", group.id, due), TimerKind.GROUP_LIFE, group.id, due)
 
 
 def advance_all_groups(tx: Transaction) -> None:
@@ -104,7 +105,7 @@ def start_unrepresented_terms(tx: Transaction, group: rules.Group) -> tuple[rule
     lapsed = tuple(m for m in list_last_representatives(tx, group) if m.until == tx.now)
     for last in lapsed:
         tx.timers.set(
-            f"unrepresented:{group.id}:{last.organisation_id}:{tx.now.isoformat()}",
+            join_key("unrepresented", group.id, last.organisation_id, tx.now),
             TimerKind.UNREPRESENTED,
             group.id,
             tx.now + rules.UNREPRESENTED,
@@ -120,8 +121,10 @@ def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
     for last in (m for m in rules.unrepresented_since_last(memberships, since) if m.until == since):
         delegates = {d.member_id for d in tx.organisations.delegations(last.organisation_id)}
         told, unit = leads | delegates, f"o{last.organisation_id}"
-        tell(tx, f"left-group:{last.id}", NOT_REPRESENTED, group_id, told, unit)
-        tx.log.append("organisation-left-group", f"group:{group_id}", {"organisation": last.organisation_id})
+        tell(tx, join_key("left-group", last.id), NOT_REPRESENTED, group_id, told, unit)
+        tx.log.append(
+            "organisation-left-group", Key.GROUP.of(group_id), {"organisation": last.organisation_id}
+        )
 
 
 GROUP_TIMERS: Steps = {

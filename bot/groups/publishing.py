@@ -6,6 +6,7 @@ from bot.commands.context import AGAIN, Context
 from bot.domain.groups.groups import IN_CHARGE, Group, Role
 from bot.domain.groups.publications import Statement, Update, UpdateKind
 from bot.domain.groups.reports import TROUBLED
+from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal
 from bot.facts.groups import find_lead, list_roles
@@ -41,7 +42,7 @@ def add_update(
     renew_requests(tx, prompts.NEWS_ASKED, group.id, colleagues)
     for coming in list_coming_meetings(tx)[:1]:
         renew_requests(tx, prompts.NEWS_DUE, coming.id, colleagues)
-    ctx.log("update-posted", f"update:{update.id}", group=group.slug)
+    ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
     return update
 
 
@@ -49,17 +50,17 @@ def edit_update(ctx: Context, update: Update, text: str, objective: int | None) 
     if (text, objective) == (update.markdown, update.objective):
         return update
     edited = ctx.tx.updates.edit(update.id, text, objective, ctx.member.id)
-    ctx.tx.slots.touch(f"update:{update.id}")
-    ctx.log("update-edited", f"update:{update.id}", version=edited.version)
+    ctx.tx.slots.touch(Key.UPDATE.of(update.id))
+    ctx.log("update-edited", Key.UPDATE.of(update.id), version=edited.version)
     return edited
 
 
 def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> None:
     """Withdraws an update, or hides it for a reason. Without its report, a group is asked for one again."""
     ctx.tx.updates.withdraw(update.id, hidden)
-    ctx.tx.slots.touch(f"update:{update.id}")
+    ctx.tx.slots.touch(Key.UPDATE.of(update.id))
     noun = "report" if update.is_report else "update"
-    ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", f"update:{update.id}")
+    ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", Key.UPDATE.of(update.id))
     if update.is_report:
         renew_requests(ctx.tx, prompts.UPDATE, update.group_id)
         renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
@@ -80,7 +81,7 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
         tx.updates.edit(update.id, statement.text, update.objective, ctx.member.id)
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
     report = tx.updates.make_report(update.id, statement, kind, ctx.member.id, home)
-    tx.slots.touch(f"update:{report.id}")
+    tx.slots.touch(Key.UPDATE.of(report.id))
     _show_in_channels(ctx, report)
     suggest_items(tx, meeting.id)
     renew_requests(tx, prompts.UPDATE, group.id)
@@ -95,12 +96,12 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
         }
         tell(
             tx,
-            f"report:{report.id}:{report.state}",
+            join_key("report", report.id, report.state),
             prompts.REPORT_TROUBLE,
             report.id,
             focal - {ctx.member.id},
         )
-    ctx.log("report-edited" if before else "report-sent", f"update:{report.id}", group=group.slug)
+    ctx.log("report-edited" if before else "report-sent", Key.UPDATE.of(report.id), group=group.slug)
     return report
 
 
@@ -116,7 +117,7 @@ def _find_reporting_organisation(ctx: Context, group: Group) -> int:
 
 def _show_in_channels(ctx: Context, update: Update) -> None:
     for conversation in ctx.tx.people.followers(update.group_id):
-        ctx.tx.slots.show(f"update:{update.id}", conversation.id)
+        ctx.tx.slots.show(Key.UPDATE.of(update.id), conversation.id)
     wake_group(ctx.tx, update.group_id)
 
 

@@ -15,6 +15,7 @@ from bot.domain.groups.standing import (
     is_warned,
     lapses_at,
 )
+from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.groups import find_group_engagements, find_standing
 from bot.facts.prompts import tell
@@ -28,10 +29,10 @@ TOLD_WITHIN = timedelta(days=2)
 
 def plan_standing(tx: Transaction, meeting: Meeting) -> None:
     """Sets the timers for warnings before a meeting and for changes after it. Harmless if called again."""
-    occurrence = f"standing:{meeting.id}:{meeting.starts_at:%Y-%m-%dT%H:%M}"
+    occurrence = join_key("standing", meeting.id, f"{meeting.starts_at:%Y-%m-%dT%H:%M}")
     warned = meeting.starts_at - tx.community.standing.warning
-    tx.timers.set(f"{occurrence}:warn", TimerKind.STANDING_WARN, meeting.id, warned)
-    tx.timers.set(f"{occurrence}:settle", TimerKind.STANDING_SETTLE, meeting.id, meeting.ends_at)
+    tx.timers.set(join_key(occurrence, "warn"), TimerKind.STANDING_WARN, meeting.id, warned)
+    tx.timers.set(join_key(occurrence, "settle"), TimerKind.STANDING_SETTLE, meeting.id, meeting.ends_at)
 
 
 def warn_organisations(tx: Transaction, meeting_id: int) -> None:
@@ -47,7 +48,7 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
         if at_risk and lapses_at(engagement, rule) <= meeting.ends_at and not is_warned(engagement, meeting):
             step = StandingStep(engagement.organisation_id, Standing.AT_RISK, tx.now, meeting.id)
             _take(tx, group, step)
-            key = f"standing-risk:{group.id}:{step.organisation_id}:{meeting.id}"
+            key = join_key("standing-risk", group.id, step.organisation_id, meeting.id)
             told = _representatives(tx, group, step.organisation_id)
             tell(tx, key, STANDING_RISK, group.id, told, f"o{step.organisation_id}", meeting.starts_at)
 
@@ -59,14 +60,14 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
         return
     other = tx.meetings.next()
     if other and other.starts_at <= tx.now:
-        key = f"standing:{meeting_id}:settle:{other.id}:{other.ends_at:%Y-%m-%dT%H:%M}"
+        key = join_key("standing", meeting_id, "settle", other.id, f"{other.ends_at:%Y-%m-%dT%H:%M}")
         tx.timers.set(key, TimerKind.STANDING_SETTLE, meeting_id, other.ends_at)
         return
     for group, engagement in _all_engagements(tx):
         if becomes_inactive(engagement, tx.community.standing, meeting, tx.now):
             step = StandingStep(engagement.organisation_id, Standing.INACTIVE, tx.now, meeting.id)
             _take(tx, group, step)
-            key = f"standing-inactive:{group.id}:{step.organisation_id}:{meeting.id}"
+            key = join_key("standing-inactive", group.id, step.organisation_id, meeting.id)
             leads = {m.member_id for m in tx.groups.list_officers(group.id) if m.role in LEADING}
             told = leads | _representatives(tx, group, step.organisation_id)
             until = tx.now + TOLD_WITHIN
@@ -84,7 +85,7 @@ def _all_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
 def _take(tx: Transaction, group: Group, step: StandingStep) -> None:
     tx.standing.add_step(group.id, step)
     said = {"organisation": step.organisation_id, "standing": step.standing.value}
-    tx.log.append("standing", f"group:{group.id}", said)
+    tx.log.append("standing", Key.GROUP.of(group.id), said)
 
 
 def _representatives(tx: Transaction, group: Group, organisation_id: int) -> set[int]:

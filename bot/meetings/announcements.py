@@ -7,6 +7,7 @@ from datetime import datetime
 
 from bot.domain.calendar import Event
 from bot.domain.community import PromptRule
+from bot.domain.keys import join_key
 from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member, Rank
@@ -108,7 +109,7 @@ def _list_unbriefed(tx: Transaction, matter: Matter, *_: object) -> Iterator[Rec
 
 def _build_briefing_key(tx: Transaction, matter: Matter) -> str:
     manual = facts.list_manual_briefings(tx, read_meeting(tx, matter.subject_id))
-    return f"briefing:{matter.subject_id}:{matter.begins:%Y%m%d}:{len(manual)}"
+    return join_key("briefing", matter.subject_id, f"{matter.begins:%Y%m%d}", len(manual))
 
 
 def _has_briefing(
@@ -185,7 +186,7 @@ def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
     is_sent = tx.now < meeting.starts_at and is_switched_on(tx, BRIEFING)
     latest = facts.find_round(tx, meeting) if is_sent else None
     if latest and not _has_briefing(tx, meeting, member, latest.since, *_BRIEFINGS):
-        key = f"briefing-now:{meeting.id}:{_stamp(latest.at)}"
+        key = join_key("briefing-now", meeting.id, _stamp(latest.at))
         tell(tx, key, BRIEFING_NOW, meeting.id, [member.id], deadline=meeting.starts_at)
 
 
@@ -265,7 +266,7 @@ def _render_session(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
 
 
 def _build_session_key(matter: Matter) -> str:
-    return f"session:{matter.subject_id}:{_stamp(matter.deadline)}"
+    return join_key("session", matter.subject_id, _stamp(matter.deadline))
 
 
 def is_too_late(tx: Transaction, key: str) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.commands.context import Context
+from bot.domain.keys import join_key
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
@@ -24,14 +25,14 @@ def tell_of_session(ctx: Context, before: Meeting, was: Session) -> None:
     session = ctx.tx.meetings.session(was.id) or was
     starts = before.starts_at, read_meeting(ctx.tx, before.id).starts_at
     if session.dropped_at or starts != (was.starts_at, session.starts_at):
-        key, deadline = f"{was.id}:{session.revision}", min(was.starts_at, session.starts_at)
+        key, deadline = join_key(was.id, session.revision), min(was.starts_at, session.starts_at)
         _tell_attendees(ctx, before, key, SESSION_CHANGED, was.id, deadline, was.starts_at.isoformat())
 
 
 def tell_of_link(ctx: Context, meeting: Meeting) -> None:
     coming = [session for session in ctx.tx.meetings.sessions(meeting.id) if session.ends_at > ctx.now]
     if coming:
-        key = f"{coming[0].id}:{coming[0].revision}"
+        key = join_key(coming[0].id, coming[0].revision)
         _tell_attendees(ctx, meeting, key, LINK_CHANGED, meeting.id, coming[0].starts_at)
 
 
@@ -45,4 +46,4 @@ def _tell_attendees(
     about: str = "",
 ) -> None:
     readers = list_attendees(ctx.tx, meeting).keys() - {ctx.member.id}
-    tell(ctx.tx, f"{kind.name}:{key}", kind, subject_id, readers, about, deadline)
+    tell(ctx.tx, join_key(kind.name, key), kind, subject_id, readers, about, deadline)

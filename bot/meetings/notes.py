@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.notes import Note
 from bot.domain.profiles import Kind
@@ -34,9 +35,9 @@ def keep_version(tx: Transaction, meeting_id: int, content: Content, by: int | N
         return before
     note = tx.notes.add(meeting_id, frozen, by)
     tx.log.append(
-        "note-drafted", f"note:{meeting_id}", {"version": note.latest.number, "hash": note.latest.hash}, by
+        "note-drafted", Key.NOTE.of(meeting_id), {"version": note.latest.number, "hash": note.latest.hash}, by
     )
-    tx.slots.touch(f"note:{meeting_id}")
+    tx.slots.touch(Key.NOTE.of(meeting_id))
     for vote in list_note_calls(tx, note)[-1:]:
         if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
             _circulate_again(tx, note, vote)
@@ -48,8 +49,8 @@ def _circulate_again(tx: Transaction, note: Note, vote: Vote) -> None:
     call = vote_facts.find_call(tx, vote)
     if not call.objections and call.closes_at < tx.now + LEFT:
         tx.votes.extend(vote.id, tx.now + LEFT)
-        tx.timers.set(f"vote:{vote.id}:close", TimerKind.VOTE_CLOSE, vote.id, tx.now + LEFT)
-    key = f"note-corrected:{note.meeting_id}:{note.latest.number}"
+        tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + LEFT)
+    key = join_key("note-corrected", note.meeting_id, note.latest.number)
     everybody = vote_facts.list_people_on_roll(tx, vote)
     tell(tx, key, NOTE_CORRECTED, note.meeting_id, (m.id for m in everybody))
 
@@ -58,7 +59,9 @@ def plan_note(tx: Transaction, meeting: Meeting) -> None:
     """Plans when the note is drafted, unless somebody does it earlier. It can run again without harm."""
     due = find_phases(tx, meeting)[Phase.RECORD]
     # Each time has its own key, because a timer that has fired cannot be set again.
-    tx.timers.set(f"meeting:{meeting.id}:note:{due:%Y-%m-%dT%H:%M:%S}", TimerKind.NOTE_DRAFT, meeting.id, due)
+    tx.timers.set(
+        Key.MEETING.of(meeting.id, "note", f"{due:%Y-%m-%dT%H:%M:%S}"), TimerKind.NOTE_DRAFT, meeting.id, due
+    )
 
 
 def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches: Speeches) -> None:
@@ -74,10 +77,10 @@ def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches:
 def ask_next_step(tx: Transaction, vote: Vote) -> None:
     """Asks the secretariat for the next step after a vote about a note has ended."""
     if note := find_note_of(tx, vote):
-        tx.slots.touch(f"note:{note.meeting_id}")
+        tx.slots.touch(Key.NOTE.of(note.meeting_id))
         ask_secretariat(tx, note.meeting_id, f"vote-{vote.id}")
 
 
 def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
     """Asks the secretariat for the next step, once for each occasion."""
-    tell(tx, f"note:{meeting_id}:{occasion}", NOTE, meeting_id, (m.id for m in certifiers(tx)))
+    tell(tx, Key.NOTE.of(meeting_id, occasion), NOTE, meeting_id, (m.id for m in certifiers(tx)))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.commands.context import DueTimer
+from bot.domain.keys import Key, join_key
 from bot.facts.people import list_mandate_partners
 from bot.facts.prompts import replan_prompts, tell
 from bot.people.prompts import AWAY
@@ -17,17 +18,17 @@ def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> N
     tx.people.set(member_id, away_until=until)
     tx.standing.set_absence(member_id, until or tx.now)
     partners = (partner.id for partner in list_mandate_partners(tx, member_id))
-    tell(tx, f"away:{member_id}:{tx.now.isoformat()}", AWAY, member_id, partners)
+    tell(tx, join_key("away", member_id, tx.now), AWAY, member_id, partners)
     replan_prompts(tx)
     payload = {"until": until.isoformat()} if until else {}
-    tx.log.append("away" if until else "back", f"member:{member_id}", payload, member_id)
+    tx.log.append("away" if until else "back", Key.MEMBER.of(member_id), payload, member_id)
 
 
 def plan_absence(tx: Transaction, member_id: int, since: datetime, until: datetime) -> None:
     """Replaces the absence that somebody has planned."""
     tx.standing.drop_planned_absence(member_id)
     tx.standing.add_absence(member_id, since, until)
-    key = f"absence:{member_id}:{since.isoformat()}"
+    key = join_key("absence", member_id, since)
     tx.timers.hasten(key, TimerKind.ABSENCE_BEGINS, member_id, since)
 
 

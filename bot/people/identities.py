@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.domain import zones
+from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import represent_self
 from bot.domain.people.mail import INVITATION
 from bot.domain.people.people import (
@@ -68,7 +69,7 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
     for member in (gone, kept):
         renew_requests(tx, SAME_PERSON, member.id)
     tx.people.merge_members(gone.id, kept.id)
-    tx.log.append("accounts-linked", f"member:{kept.id}", {"kept": kept.id, "gone": gone.id}, by)
+    tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)
     start_mandates(tx, kept.id)
     for claim in claims:  # one of two is gone
         renew_requests(tx, CLAIM, claim.id)
@@ -98,7 +99,7 @@ def move_mail(tx: Transaction, member: Member) -> bool:
     """
     tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
     if not tx.people.identities(member.id) and tx.deliveries.list_about((MAIL_INVITATION.name,), member.id):
-        key = f"{MAIL_INVITATION.name}:{member.id}:{tx.now.isoformat()}"
+        key = join_key(MAIL_INVITATION.name, member.id, tx.now)
         tell(tx, key, MAIL_INVITATION, member.id, [member.id], deadline=tx.now + INVITATION)
         return True
     accounts = [
@@ -119,7 +120,7 @@ def start_mandates(tx: Transaction, member_id: int) -> None:
         return
     for held in tx.organisations.take_over(member_id):
         details = {"member": member_id, "rank": held.rank.value}
-        tx.log.append("delegate-arrived", f"organisation:{held.organisation_id}", details, member_id)
+        tx.log.append("delegate-arrived", Key.ORGANISATION.of(held.organisation_id), details, member_id)
         tell_about_delegate(tx, held, {member_id})
 
 
@@ -127,8 +128,14 @@ def tell_about_delegate(tx: Transaction, held: Delegation, informed: Collection[
     """Tells the people of an organisation who votes for it now, and gives the new delegate a summary."""
     organisation = tx.organisations.get(held.organisation_id)
     told = {m.id for m in list_people_of(tx, organisation)} - {held.member_id, *informed}
-    tell(tx, f"delegate:{held.id}:{held.reference}", DELEGATE, organisation.id, told)
-    tell(tx, f"handover:delegation:{held.id}", HANDOVER_ORGANISATION, organisation.id, [held.member_id])
+    tell(tx, join_key("delegate", held.id, held.reference), DELEGATE, organisation.id, told)
+    tell(
+        tx,
+        join_key("handover", "delegation", held.id),
+        HANDOVER_ORGANISATION,
+        organisation.id,
+        [held.member_id],
+    )
 
 
 def join_listed_entry(tx: Transaction, person: Member, by: int) -> Member:
@@ -261,7 +268,7 @@ def _recognise(tx: Transaction, met: KnownPerson, request: Request) -> KnownPers
 def ask_whether_same(tx: Transaction, one: Member, other: Member) -> None:
     first, second = sorted((one.id, other.id))
     secretaries = list_secretary_ids(tx)
-    tell(tx, f"same:{first}:{second}", SAME_PERSON, one.id, secretaries, str(other.id))
+    tell(tx, join_key("same", first, second), SAME_PERSON, one.id, secretaries, str(other.id))
 
 
 def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mapping[str, str]) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
+from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member, Rank
 from bot.domain.prompts.prompts import ASKED, Prompt
@@ -112,7 +113,7 @@ def list_rewritings(tx: Transaction, speeches: Speeches, url: str) -> Iterator[P
         reader = tx.people.member(message.reader_id)
         for prompt in message.prompts:
             if render_prompt(tx, prompt, reader, speeches(reader.language), url) is None:
-                yield build_rewriting(message, f"over:{prompt.kind}:{prompt.subject_id}", tx.now)
+                yield build_rewriting(message, join_key("over", prompt.kind, prompt.subject_id), tx.now)
 
 
 OF_OFFICE = frozenset(

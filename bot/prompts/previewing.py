@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from bot.commands.context import Context
 from bot.commands.forms import ASK, name_form
+from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Arrival, Prompt, Stage
 from bot.domain.refusal import Refusal
@@ -51,8 +52,9 @@ def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[Message]:
 
 
 def _card(ctx: Context, prompt: Prompt) -> Card | None:
-    assert prompt.member_id is not None  # noqa: S101 - the caller looked
-    return kinds.render_prompt(ctx.tx, prompt, ctx.tx.people.member(prompt.member_id), ctx.speech, ctx.url)
+    return kinds.render_prompt(
+        ctx.tx, prompt, ctx.tx.people.member(expect(prompt.member_id)), ctx.speech, ctx.url
+    )
 
 
 def count_readers(told: Iterable[Message]) -> int:

@@ -9,6 +9,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from itertools import chain
 
+from bot.domain.keys import Key, join_key
 from bot.domain.profiles import Secrecy
 from bot.domain.tools.webhooks import SHOWN
 from bot.domain.votes.votes import VoteState
@@ -93,7 +94,7 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
         said = WHY[why].format(person=tx.people.member(number).name)
         yield Problem(
             "undeliverable",
-            f"member:{number}",
+            Key.MEMBER.of(number),
             f"{said} Messages not sent: {waiting[number]}.",
             "The page “Secretariat” shows what helps.",
         )
@@ -118,7 +119,7 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
     for queue in tx.senders.queues():
         wait = tx.now - min(queue.since, queue.trouble_since or queue.since)
         if wait > LATE:
-            name = f"{queue.connection[0].value}:{queue.connection[1]}" if queue.connection else "anybody"
+            name = join_key(queue.connection[0].value, queue.connection[1]) if queue.connection else "anybody"
             why, remedy = _explain_wait(queue, tx.now)
             what = f"{queue.messages} messages wait for {name}, the oldest for {_count_minutes(wait)} minutes"
             yield Problem("late", name, f"{what}: {why}.", remedy)
@@ -175,7 +176,7 @@ def _find_suspended_votes(tx: Transaction) -> Iterator[Problem]:
     for vote in tx.votes.list_in_state(states=(VoteState.SUSPENDED,), limit=EVERY):
         yield Problem(
             "suspended",
-            f"vote:{vote.id}",
+            Key.VOTE.of(vote.id),
             f"Vote {vote.id} was open in the restored backup. Nobody can vote in it now.",
             f"By {vote.closes_at:%Y-%m-%d %H:%M} UTC somebody who may open it sends “resume {vote.id}” or "
             f"“void {vote.id} …”.",
@@ -187,7 +188,7 @@ def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
         tried = "the bot tries again" if webhook.next_at else "the bot has stopped trying"
         yield Problem(
             "webhook",
-            f"webhook:{webhook.id}",
+            Key.WEBHOOK.of(webhook.id),
             f"{webhook.host} has received nothing since {webhook.trouble_since:%Y-%m-%d %H:%M} UTC "
             f"({webhook.trouble}); {tried}.",
             "Ask the person who runs that tool. Then press “Try again” on the page “Secretariat”.",
@@ -195,7 +196,7 @@ def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
     for token in (one for one in tx.tokens.list_since(tx.now - SHOWN) if one.needs_successor(tx.now)):
         yield Problem(
             "token",
-            f"token:{token.id}",
+            Key.TOKEN.of(token.id),
             f"The token of “{token.name}” {'ends' if token.ends_at > tx.now else 'ended'} on "
             f"{token.ends_at:%Y-%m-%d} UTC.",
             "The secretariat can create a new one with “token”, and end this one with “tools”.",
@@ -218,7 +219,7 @@ def _find_lost_keys(tx: Transaction, seals: Seals) -> Iterator[Problem]:
         if vote.rule.secrecy is Secrecy.SEALED and vote.id not in held:
             yield Problem(
                 "key-lost",
-                f"vote:{vote.id}",
+                Key.VOTE.of(vote.id),
                 f"The key of sealed vote {vote.id} is missing. Nobody can vote, and it will be cancelled.",
                 f"Put the key back into PLENARY_KEYS before {vote.closes_at:%Y-%m-%d %H:%M} UTC.",
             )

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from bot.commands.context import AfterVote, DueTimer, Steps
+from bot.domain.keys import Key, split_key
 from bot.domain.prompts.prompts import EVER
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import COUNTED_STATES, VoteState
@@ -133,7 +134,7 @@ class Duties:
             except Refusal as refusal:
                 reason = refusal.phrase.message
                 log.warning("timer refused", extra={"timer": timer.key, "reason": reason})
-                tx.log.append("timer-refused", f"timer:{timer.key}", {"reason": reason})
+                tx.log.append("timer-refused", Key.TIMER.of(timer.key), {"reason": reason})
             tx.timers.mark_fired(timer.key)
 
     def _notice_clock(self, tx: Transaction) -> None:
@@ -192,6 +193,6 @@ def _list_finished(tx: Transaction, vote_ids: Iterable[int]) -> list[int]:
 def _number_record(tx: Transaction) -> bool:
     touched = tx.log.sequence(1000)
     for key in touched:
-        if key.startswith(("vote:", "result:", "election:")):
+        if split_key(key)[0] in (Key.VOTE, Key.RESULT, Key.ELECTION):
             tx.slots.touch(key)
     return bool(touched)

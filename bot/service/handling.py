@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from bot.commands.context import Command, Context
+from bot.commands.context import Command, Context, Effect
 from bot.commands.shaping import note_files
 from bot.domain.refusal import Refusal
 from bot.facts.questions import Question, find_question
@@ -57,7 +57,8 @@ def run_reading(ctx: Context, keywords: Mapping[str, str]) -> Reply | MustWrite:
 def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
     """Carries out a command and stores its answer, so that a repeated request gets the same one."""
     key = _identify_request(ctx)
-    runs_once = not (ctx.command.repeatable or ctx.request.is_edit)  # an edit may bring back earlier words
+    # An edit may bring back earlier words.
+    runs_once = ctx.command.effect is Effect.WRITES and not ctx.request.is_edit
     if runs_once and (answer := ctx.tx.requests.get_answer(key)):
         return decode_reply(answer)
     with answer_refusals(ctx):

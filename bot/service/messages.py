@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
+from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
@@ -77,10 +78,10 @@ class MessageBuilder:
                 return None
             if under:
                 address = replace(address, under=under)
-            elif not slot.key.startswith("result:"):
+            elif split_key(slot.key)[0] != Key.RESULT:
                 raise Refusal("The message that this answers cannot be shown.")
         return Parcel(
-            address, card, f"slot:{slot.id}", slot.attempts,
+            address, card, join_key("slot", slot.id), slot.attempts,
             sent=lambda tx, ref: tx.slots.mark_sent(slot, ref, tx.now + BETWEEN_EDITS),
             again=lambda tx, at, tried: tx.slots.retry(slot, at, tried=tried),
             park=lambda tx, refused: tx.slots.park(slot, str(refused), alone=isinstance(refused, Spoilt)),
@@ -269,5 +270,5 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
 
     attempts = max(delivery.attempts for delivery in sent)
     awaited = any(delivery.prompt.kind in kinds.AWAITED for delivery in sent)
-    mark = f"delivery:{sent[0].message}"
+    mark = join_key("delivery", sent[0].message)
     return Parcel(address, card, mark, attempts, note_delivery, again, park, awaited=awaited)

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from itertools import takewhile
 
+from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
 from bot.groups.cards import calls, updates
@@ -102,20 +103,20 @@ def render_notice(tx: Transaction, key: str, languages: Sequence[str], speeches:
 
 def find_parent_notice(tx: Transaction, key: str) -> str:
     """The key of the message that this one answers, if any."""
-    kind, _, number = key.partition(":")
-    if kind == "result":
-        return f"vote:{number}"
-    remark = tx.remarks.get(int(number)) if kind == "remark" else None
-    return f"vote:{remark.vote_id}" if remark else ""
+    kind, number = split_key(key)
+    if kind == Key.RESULT:
+        return Key.VOTE.of(number)
+    remark = tx.remarks.get(int(number)) if kind == Key.REMARK else None
+    return Key.VOTE.of(remark.vote_id) if remark else ""
 
 
 def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
-    kind, _, number = key.partition(":")
-    subject = int(number.partition(":")[0]) if kind in _CARDS else 0  # the rest tells repetitions apart
+    kind, number = split_key(key)
+    subject = int(number) if kind in _CARDS else 0
     made = _CARDS[kind](tx, subject, speech, url) if kind in _CARDS else None
     if made is None:
         raise Refusal("There is nothing to show here any more.")
-    if kind == "result":
+    if kind == Key.RESULT:
         return replace(made, body=(*made.body, *ballots.record_link(tx, int(number), speech, url)))
     return made
 

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 
+from bot.domain.keys import split_key
 from bot.domain.tools.webhooks import KINDS, News, schedule_retry
 from bot.domain.votes.endorsements import gives_endorsement
 from bot.ports import Store, Transaction
@@ -104,7 +105,7 @@ GONE = "410"
 def describe_event(tx: Transaction, call: Call, url: str) -> Mapping[str, object] | None:
     """The news about an entry: only links, no text of anybody. None if it is no news for this webhook."""
     webhook, entry, news = call.webhook, call.entry, KINDS[call.entry.kind]
-    about, _, key = entry.subject.partition(":")
+    about, key = split_key(entry.subject)
     number = int(key)
     happened = {"type": "ping", "timestamp": entry.at.isoformat(timespec="seconds").replace("+00:00", "Z")}
     if news is None:

@@ -9,6 +9,7 @@ from datetime import datetime
 from bot.commands.context import AGAIN, Context
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import ACTIVE_STATES, Group
+from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.domain.profiles import Body, Profile
@@ -76,7 +77,7 @@ def create_draft(
     ctx.tx.lives.add_step(vote.id, StepKind.DRAFTED, ctx.member.id)
     if plan.meeting_id is not None:
         suggest_items(ctx.tx, plan.meeting_id)
-    ctx.log("motion-drafted", f"vote:{vote.id}", group=group.slug, profile=profile.slug)
+    ctx.log("motion-drafted", Key.VOTE.of(vote.id), group=group.slug, profile=profile.slug)
     return vote
 
 

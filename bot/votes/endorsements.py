@@ -11,6 +11,7 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.parsing import write_tokens
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
+from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action
 from bot.domain.profiles import Profile
 from bot.domain.refusal import Phrase, Refusal, name_parameter, phrase
@@ -69,12 +70,12 @@ def refresh_endorsement(tx: Transaction, vote: Vote) -> None:
     subject = Subject.parse(vote.rule.subject)
     for other in tx.votes.about_subject(subject.unversioned):
         for key in ("vote", "result"):
-            tx.slots.touch(f"{key}:{other.id}")
+            tx.slots.touch(join_key(key, other.id))
     if subject.kind is SubjectKind.MANDATE:
         refresh_mandate(tx, next(g for g in tx.groups.all() if g.slug == subject.key))
     last = vote.rule.last_day
     if last and (ends := end_of(last, tx.community.zone)) > tx.now:
-        tx.timers.set(f"endorsement:{vote.id}:end", TimerKind.ENDORSEMENT_END, vote.id, ends)
+        tx.timers.set(join_key("endorsement", vote.id, "end"), TimerKind.ENDORSEMENT_END, vote.id, ends)
 
 
 def end_endorsement(tx: Transaction, vote_id: int) -> None:
@@ -85,7 +86,7 @@ def end_endorsement(tx: Transaction, vote_id: int) -> None:
 
 def refresh_mandate(tx: Transaction, group: Group) -> None:
     for update in tx.updates.list_latest(group.id, ALL):
-        tx.slots.touch(f"update:{update.id}")
+        tx.slots.touch(Key.UPDATE.of(update.id))
 
 
 MOST_OFFERED = 8

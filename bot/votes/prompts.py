@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import LEADING
+from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import ASKED, EVER, Matter, Prompt
@@ -144,7 +145,7 @@ def update_soon(tx: Transaction, vote_id: int) -> None:
     It is called for every ballot. Only the first of several writes, so that on PostgreSQL the others do not
     wait for its row. A timer that is about to fire may miss this ballot, and is set again.
     """
-    key = f"vote:{vote_id}:requests"
+    key = Key.VOTE.of(vote_id, "requests")
     due_at = tx.timers.get_due_time(key)
     if due_at is None or due_at < tx.now + SOON / 4:
         tx.timers.hasten(key, TimerKind.VOTE_REQUESTS, vote_id, tx.now + SOON)
@@ -165,7 +166,7 @@ def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
     rewritten = []
     for message in tx.deliveries.messages_about(REQUESTS, vote_id, cast):
         state = vote.state.value if cast is None else cast[message.prompts[0].unit]
-        key = f"rewritten:{message.number}:{state}:{message.reader_id}"
+        key = join_key("rewritten", message.number, state, message.reader_id)
         about = message.number, tx.now, tx.now, "", message.reader_id
         rewritten.append(Prompt(key, REWRITTEN.name, *about))
     tx.deliveries.plan(rewritten)  # at once, because there may be thousands after the close

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from bot.commands.context import AGAIN, Context
 from bot.domain.community import GroupKind
+from bot.domain.expecting import expect
+from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Member
 from bot.domain.policy import Target
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
@@ -32,7 +34,7 @@ def who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
 def find_discussed_vote(ctx: Context) -> Vote | None:
     request = ctx.request
     shown = ctx.tx.slots.find_key(request.conversation, request.answers) if request.answers else ""
-    kind, _, number = shown.partition(":")
+    kind, number = split_key(shown)
     if kind not in _SHOWN_IN:
         return None
     remark = ctx.tx.remarks.get(int(number)) if kind == "remark" else None
@@ -65,7 +67,7 @@ def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> None:
     _show(ctx.tx, remark)
     if kind is RemarkKind.UNCLEAR:
         concerned = {vote.mover_id, facts.find_opener(ctx.tx, vote)} - {ctx.member.id}
-        tell(ctx.tx, f"unclear:{remark.id}", UNCLEAR, vote.id, concerned, str(remark.id))
+        tell(ctx.tx, join_key("unclear", remark.id), UNCLEAR, vote.id, concerned, str(remark.id))
     _log_remark(ctx.tx, remark, "commented")
 
 
@@ -99,21 +101,19 @@ def hide_remark(tx: Transaction, remark: Remark, reason: str) -> Remark:
 
 
 def _refresh_remark(tx: Transaction, remark: Remark, what: str) -> Remark:
-    tx.slots.touch(f"remark:{remark.id}")
+    tx.slots.touch(Key.REMARK.of(remark.id))
     _log_remark(tx, remark, what)
-    now = tx.remarks.get(remark.id)
-    assert now is not None  # noqa: S101 - nothing is deleted
-    return now
+    return expect(tx.remarks.get(remark.id))
 
 
 def _show(tx: Transaction, remark: Remark) -> None:
     """Shows a remark under all messages of the vote, except in the conversation where it was written."""
     said_in = remark.place.conversation_id if remark.place else None
-    for conversation in tx.slots.conversations_showing(f"vote:{remark.vote_id}"):
+    for conversation in tx.slots.conversations_showing(Key.VOTE.of(remark.vote_id)):
         if conversation != said_in:
-            tx.slots.show(f"remark:{remark.id}", conversation)
+            tx.slots.show(Key.REMARK.of(remark.id), conversation)
 
 
 def _log_remark(tx: Transaction, remark: Remark, what: str) -> None:
     """Logs the change without the text, which must be erasable. This also updates the vote's messages."""
-    tx.log.append(what, f"vote:{remark.vote_id}", {"remark": remark.id}, remark.member_id)
+    tx.log.append(what, Key.VOTE.of(remark.vote_id), {"remark": remark.id}, remark.member_id)

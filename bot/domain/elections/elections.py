@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.domain.community import Names, SeatEntry
+from bot.domain.expecting import expect
 from bot.domain.people.delegations import Seat
 from bot.domain.people.people import Organisation
 from bot.domain.profiles import ElectionRules, Unopposed
@@ -120,8 +121,7 @@ def unfilled_seats(election: Election, candidates: Iterable[Candidate]) -> list[
 
 def runners_up_until(election: Election) -> datetime:
     """The time until which runners-up fill vacant seats of a settled election."""
-    assert election.settled_at is not None  # noqa: S101 - it is settled
-    return election.settled_at + RUNNERS_UP_FOR
+    return expect(election.settled_at) + RUNNERS_UP_FOR
 
 
 def is_elected(seat: SeatEntry) -> bool:

@@ -12,6 +12,7 @@ from functools import lru_cache
 from zoneinfo import ZoneInfo
 
 from bot.domain.community import Milestone, PromptRule
+from bot.domain.keys import join_key
 from bot.domain.people.people import Hours, Unreachable
 
 
@@ -207,7 +208,7 @@ def _iterate_occasions(rule: PromptRule, matter: Matter) -> Iterator[Occasion]:
 
 def build_key(rule: PromptRule, occasion: Occasion, matter: Matter) -> str:
     """The beginning of the keys of its prompts. It is the same each time it is calculated."""
-    return f"{rule.slug}:{occasion.name}:{matter.subject_id}:{matter.deadline:%Y-%m-%dT%H:%M}"
+    return join_key(rule.slug, occasion.name, matter.subject_id, f"{matter.deadline:%Y-%m-%dT%H:%M}")
 
 
 def schedule_reader(

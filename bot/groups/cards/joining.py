@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from textwrap import shorten
 
 from bot.domain.community import GroupKind, choose_name
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
 from bot.domain.people.people import Claim, Member
 from bot.domain.prompts.prompts import EVER, Prompt
@@ -82,8 +83,7 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
     memberships = [m for m in tx.groups.memberships(group.id) if m.role is Role.REPRESENTATIVE]
     own = next((m for m in memberships if m.member_id == member.id), None)
     if own is None:
-        assert member.organisation_id is not None  # noqa: S101 - they are in the group
-        name = tx.organisations.get(member.organisation_id).name
+        name = tx.organisations.get(expect(member.organisation_id)).name
         return speech.say("You represent {organisation} as an observer, without a vote.", organisation=name)
     organisations, wait = tx.organisations.by_id(), tx.community.founding_period
     organisation = organisations[own.organisation_id]

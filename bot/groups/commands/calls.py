@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
@@ -17,6 +17,7 @@ from bot.domain.dates import shorten_units
 from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call, check_topic
 from bot.domain.groups.groups import Group, GroupState, require_active
 from bot.domain.groups.publications import checked_link
+from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.votes.votes import VoteState
@@ -100,7 +101,7 @@ def _sort_words(fields: Mapping[str, str]) -> dict[str, str]:
     if span := _FROM_TO.search(date):
         hour, minute, last_hour, last_minute = map(int, span.groups())
         values["lasts"] = f"{(last_hour - hour) * 60 + last_minute - minute} min"
-        date = date.replace(span[0], f"{span[1]}:{span[2]}")
+        date = date.replace(span[0], join_key(span[1], span[2]))
     values |= {"date": date.strip(), "topic": rest.strip().strip('“”"«»')}
     return {name: words for name, words in values.items() if words}
 
@@ -161,7 +162,7 @@ def _add_call(
     call = ctx.tx.calls.add(
         group.id, ctx.member.id, starts_at=starts_at, ends_at=ends_at, zone=zone, link=link, topic=topic
     )
-    ctx.log("call-planned", f"call:{call.id}", group=group.slug, at=starts_at.isoformat())
+    ctx.log("call-planned", Key.CALL.of(call.id), group=group.slug, at=starts_at.isoformat())
     announce_call(ctx, call)
     return call
 
@@ -171,7 +172,7 @@ def _change_call(ctx: Context, before: Call, wanted: Call) -> Call:
         return before
     call = ctx.tx.calls.change(wanted)
     kind = "call-cancelled" if call.cancelled_at else "call-changed"
-    ctx.log(kind, f"call:{call.id}", at=call.starts_at.isoformat())
+    ctx.log(kind, Key.CALL.of(call.id), at=call.starts_at.isoformat())
     announce_call(ctx, call, before)
     return call
 
@@ -310,11 +311,10 @@ def repeat_call(ctx: Context) -> Reply:
     example="in call 1",
     params=(replace(CALL, options=None),),
     title="I am here",
-    repeatable=True,
+    effect=Effect.REPEATS,
     hidden=True,
 )
 def check_in(ctx: Context) -> Reply:
-    ctx.authorise(Action.TAKE_PART)
     call = _find_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
     if not call.is_live(ctx.now):
@@ -333,13 +333,12 @@ def check_in(ctx: Context) -> Reply:
 @router.command(
     "calls",
     Action.SEE,
-    reads=True,
+    effect=Effect.READS,
     summary="The next calls of your groups, or of one group",
     example="calls {group}",
     params=(replace(GROUP, optional=True),),
 )
 def list_calls(ctx: Context) -> Reply:
-    ctx.authorise(Action.SEE)
     group = ctx.optional_group()
     own = list_own_groups(ctx) or {listed.id for listed in ctx.tx.groups.all()}
     coming = ctx.tx.calls.list_coming([group.id] if group else own)

@@ -7,7 +7,9 @@ import re
 from bot.commands.context import Context, Param, Takes
 from bot.commands.params import GROUP, find_language
 from bot.commands.registry import Router
-from bot.domain.policy import Action, Target
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
+from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
 from bot.requests import Reply
@@ -36,9 +38,7 @@ router = Router()
 )
 def follow(ctx: Context) -> Reply:
     group = ctx.group()
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
-    conversation = ctx.tx.people.conversation(ctx.request.conversation)
-    assert conversation is not None  # noqa: S101 - stored when the request was introduced
+    conversation = expect(ctx.tx.people.conversation(ctx.request.conversation))
     if ctx.request.conversation.personal:
         raise Refusal(
             "This works only in a channel.",
@@ -49,7 +49,7 @@ def follow(ctx: Context) -> Reply:
         )
     languages = (_read_languages(ctx) or conversation.languages or (ctx.language,))[:2]
     ctx.tx.people.follow(conversation.id, group.id, languages)
-    ctx.log("followed", f"group:{group.id}", conversation=conversation.id)
+    ctx.log("followed", Key.GROUP.of(group.id), conversation=conversation.id)
     reply = ctx.done(
         "This channel now follows a group",
         ctx.speech.text(
@@ -92,9 +92,7 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
 def unfollow(ctx: Context) -> Reply:
     """Stops showing new notices. Those already shown are still updated."""
     group = ctx.group()
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
-    conversation = ctx.tx.people.conversation(ctx.request.conversation)
-    assert conversation is not None  # noqa: S101
+    conversation = expect(ctx.tx.people.conversation(ctx.request.conversation))
     if conversation.follows != group.id:
         raise Refusal("This channel does not show {group}.", group=group)
     ctx.tx.people.follow(conversation.id, None, ())

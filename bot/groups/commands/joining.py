@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.params import EVERYTHING, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
 from bot.commands.registry import Router
 from bot.domain.groups.groups import (
@@ -16,6 +16,7 @@ from bot.domain.groups.groups import (
     represented_organisations,
     require_active,
 )
+from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.people import find_claim
@@ -31,11 +32,10 @@ router = Router()
 
 
 @router.command(
-    "groups", Action.BASICS, reads=True, summary="All groups", example="groups", params=(EVERYTHING,)
+    "groups", Action.BASICS, effect=Effect.READS, summary="All groups", example="groups", params=(EVERYTHING,)
 )
 def groups(ctx: Context) -> Reply:
     """In a chat, the groups that can be joined. Otherwise all of them, also bodies and closed groups."""
-    ctx.authorise(Action.BASICS)
     own, every = list_own_groups(ctx), ctx.tx.groups.all()
     if ctx.is_brief and (offered := cards.list_open_groups(ctx.tx, own)):
         return ctx.done(
@@ -91,7 +91,6 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
 )
 def join(ctx: Context) -> Reply:
     """Joins a group. If the person is not confirmed yet, their wish is kept."""
-    ctx.authorise(Action.BASICS)
     group = ctx.group()
     if group.kind not in JOINABLE:
         raise Refusal("You cannot join {group}: its members are named or elected.", group=group).offer(
@@ -152,10 +151,10 @@ def leave(ctx: Context) -> Reply:
 
     Without a group it asks what they want to leave, or if they want fewer messages.
     """
+    ctx.authorise(Action.BASICS)
     group = ctx.optional_group()
     if group is None:
         return ctx.commands["unsubscribe"].handler(ctx)
-    ctx.authorise(Action.BASICS)
     if ctx.tx.groups.drop_wish(ctx.member.id, group.id):
         return ctx.show(ctx.speech.words("You will not join {group}", group=group))
     ctx.authorise(Action.TAKE_PART)
@@ -168,8 +167,10 @@ def leave(ctx: Context) -> Reply:
     for last in lapsed:
         delegates = {d.member_id for d in ctx.tx.organisations.delegations(last.organisation_id)}
         told = map(ctx.tx.people.member, sorted(delegates - {ctx.member.id}))
-        ctx.tell(f"unrepresented:{last.id}", NOT_REPRESENTED, group.id, told, f"o{last.organisation_id}")
-    ctx.log("left", f"group:{group.id}", member=ctx.member.id)
+        ctx.tell(
+            join_key("unrepresented", last.id), NOT_REPRESENTED, group.id, told, f"o{last.organisation_id}"
+        )
+    ctx.log("left", Key.GROUP.of(group.id), member=ctx.member.id)
     return ctx.show(
         ctx.speech.words("You have left: {group}", group=group),
         *render_lapses(ctx.tx, lapsed, ctx.speech),

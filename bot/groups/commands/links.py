@@ -11,6 +11,7 @@ from bot.commands.params import GROUP
 from bot.commands.registry import Router
 from bot.domain.groups.groups import MOST_LINKS, Group, GroupLink
 from bot.domain.groups.publications import checked_link, checked_title
+from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.groups.cards.joining import render_links
@@ -59,7 +60,7 @@ def _store_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
         refusal = Refusal("A group can have {limit} links.", limit=MOST_LINKS, remedy="Remove one first.")
         raise refusal.offer("Edit links", "links", group.slug, EDIT)
     ctx.tx.groups.set_links(group.id, [*by_address.values()])
-    ctx.log("links-changed", f"group:{group.id}", links=len(by_address))
+    ctx.log("links-changed", Key.GROUP.of(group.id), links=len(by_address))
 
 
 def _read_link(line: str) -> GroupLink:

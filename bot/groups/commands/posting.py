@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.commands.context import AGAIN, Context, Param, Takes
+from bot.commands.context import AGAIN, Context, Effect, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import OWN_GROUP, list_own_groups
 from bot.commands.registry import Router
@@ -70,7 +70,6 @@ DRAFT = Param("number", Takes.NUMBER, "Draft")
 )
 def write_update(ctx: Context) -> Reply:
     """Posts at once if the group and the text are certain. Otherwise it shows the text first."""
-    ctx.authorise(Action.TAKE_PART)
     group, name, text = _split_group(ctx)
     objective = ctx.text("objective")
     if name and not objective and (numbered := _OBJECTIVE.match(text)):
@@ -263,7 +262,6 @@ def offer_changes(ctx: Context, update: Update) -> tuple[Button, ...]:
     title="Write an update",
 )
 def preview_update(ctx: Context) -> Reply:
-    ctx.authorise(Action.TAKE_PART)
     return _preview(ctx, ctx.text("text"), ctx.optional_group() or _find_usual_group(ctx))
 
 
@@ -309,7 +307,6 @@ def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Re
 )
 def post_draft(ctx: Context) -> Reply:
     """Without a group, it asks for one. A second press shows the update that the first has posted."""
-    ctx.authorise(Action.TAKE_PART)
     draft, group = find_draft(ctx, ctx.text("number")), ctx.optional_group()
     if draft.update_id and (update := ctx.tx.updates.get(draft.update_id)):
         return show_posted(ctx, update)
@@ -322,14 +319,13 @@ def post_draft(ctx: Context) -> Reply:
     "edit-preview",
     Action.TAKE_PART,
     hidden=True,
-    reads=True,
+    effect=Effect.READS,
     summary="Change a text before it is posted",
     example="edit-preview 12 {group}",
     params=(DRAFT, ANY_GROUP),
     title="Write an update",
 )
 def edit_draft(ctx: Context) -> Reply:
-    ctx.authorise(Action.TAKE_PART)
     draft = find_draft(ctx, ctx.text("number"))
     if draft.update_id and (update := ctx.tx.updates.get(draft.update_id)):
         return show_posted(ctx, update)
@@ -354,7 +350,6 @@ def find_draft(ctx: Context, number: str) -> UpdateDraft:
 )
 def note_no_news(ctx: Context) -> Reply:
     """It counts as taking part, like “nothing to report”, but no channel shows it."""
-    ctx.authorise(Action.TAKE_PART)
     group, coming = ctx.optional_group(), list_coming_meetings(ctx.tx)[:1]
     _require_group(ctx, group)
     groups = (

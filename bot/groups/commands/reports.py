@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.publications import ReportState, Statement
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST, check_links
+from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
@@ -219,7 +220,7 @@ def preview_report(ctx: Context) -> Reply:
     "report-from",
     Action.REPORT,
     hidden=True,
-    reads=True,
+    effect=Effect.READS,
     summary="Begin the report with a text of yours",
     example="report-from {group} 12",
     params=(
@@ -262,7 +263,7 @@ def ask_for_news(ctx: Context) -> Reply:
     finish = ctx.button("Finish the report", "report", group.slug, form=True)
     if not silent:
         return ctx.done("There is nobody left to ask", finish)
-    key = f"news:{group.id}:{ctx.now.isoformat()}"
+    key = join_key("news", group.id, ctx.now)
     tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, silent, deadline=meeting.starts_at)
     title = ctx.speech.count("I ask {count} person for news", "I ask {count} people for news", len(silent))
     return ctx.show(plain(title), ctx.speech.text("Their updates go into the draft."), finish)

@@ -8,10 +8,11 @@ from dataclasses import replace
 from datetime import datetime, time, timedelta
 from operator import attrgetter
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import find_language
 from bot.commands.registry import Router
+from bot.domain.keys import Key
 from bot.domain.people.people import Hours, check_name
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import FRIDAY, SATURDAY, SUNDAY, THURSDAY, weekend
@@ -37,10 +38,9 @@ WEB_LINK = timedelta(minutes=10)
 
 
 @router.command(
-    "me", Action.BASICS, reads=True, summary="What I know about you, and your accounts", example="me"
+    "me", Action.BASICS, effect=Effect.READS, summary="What I know about you, and your accounts", example="me"
 )
 def me(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     member = ctx.member
     own = ctx.own_organisation() if member.organisation_id is not None else None
     groups = ", ".join(
@@ -93,10 +93,9 @@ def me(ctx: Context) -> Reply:
 )
 def name(ctx: Context) -> Reply:
     """Sets the reader's name. Their chat program no longer changes it."""
-    ctx.authorise(Action.BASICS)
     said = check_name(ctx.text("name"))
     ctx.tx.people.correct(ctx.member.id, name=said)
-    ctx.log("entry-corrected", f"member:{ctx.member.id}", changed="name")
+    ctx.log("entry-corrected", Key.MEMBER.of(ctx.member.id), changed="name")
     return ctx.done(
         "Name", ctx.speech.text("Others see you as {name}.", name=Strong(said)), ctx.button("You", "me")
     )
@@ -119,7 +118,6 @@ LANGUAGE = Param("language", Takes.WORD, "Language", options=_languages, stored=
 )
 def language(ctx: Context) -> Reply:
     """Sets the reader's language, which the answer uses already."""
-    ctx.authorise(Action.BASICS)
     code = find_language(ctx, ctx.text("language"))
     if code is None:
         spoken = ", ".join(ctx.speeches(one).name("language", one) for one in ctx.tx.community.languages)
@@ -153,7 +151,6 @@ def language(ctx: Context) -> Reply:
 )
 def timezone(ctx: Context) -> Reply:
     """Sets the reader's time zone. A city is enough if it names one zone."""
-    ctx.authorise(Action.OWN_SETTINGS)
     zone = zone_called(ctx.text("zone"))
     ctx.tx.people.correct(ctx.member.id, zone=zone)
     return ctx.done(
@@ -175,7 +172,6 @@ def timezone(ctx: Context) -> Reply:
     params=(Param("page", Takes.WORD, "Page", optional=True),),
 )
 def web(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     ctx.secret = True
     code = secrets.token_urlsafe(24)
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + WEB_LINK)
@@ -217,7 +213,6 @@ _HOURS = re.compile(r"(\d{1,2})[:h](\d{2})\s*[-–—]\s*(\d{1,2})[:h](\d{2})")
 )
 def quiet(ctx: Context) -> Reply:
     """Sets quiet hours and quiet weekends. Reminders then come before them."""
-    ctx.authorise(Action.OWN_SETTINGS)
     weekends = "weekends" in ctx.values
     if not ctx.text("hours") and not weekends:
         return Reply(build_form(ctx, ctx.command, {}))
@@ -289,7 +284,6 @@ def _write_pause_end(ctx: Context) -> str:
 )
 def snooze(ctx: Context) -> Reply:
     """Pauses reminders. They still come in the last 24 hours before a deadline."""
-    ctx.authorise(Action.OWN_SETTINGS)
     if fold_text(ctx.text("until")) in ctx.list_spellings("choice", "back"):
         _set_snooze(ctx, None)
         return ctx.done("Reminders are on again.")
@@ -307,4 +301,4 @@ def _set_snooze(ctx: Context, until: datetime | None) -> None:
     ctx.tx.people.set(ctx.member.id, snoozed_until=until)
     ctx.tx.deliveries.hurry(ctx.member.id)
     said = {"until": until.isoformat()} if until else {}
-    ctx.log("snoozed", f"member:{ctx.member.id}", **said)
+    ctx.log("snoozed", Key.MEMBER.of(ctx.member.id), **said)

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import islice
 
-from bot.commands.context import Command, Context, Param, Takes
+from bot.commands.context import Command, Context, Effect, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import EVERYTHING, find_language, list_own_groups, shorten_name, write_example
 from bot.commands.registry import Router
@@ -37,8 +37,7 @@ router = Router()
     "home",
     Action.HELP,
     Action.BASICS,
-    reads=True,
-    repeatable=True,
+    effect=Effect.READS,
     summary="The start: what waits for you, your groups, the next meeting",
     example="home",
     params=(Param("task", Takes.NUMBER, "Task", optional=True), EVERYTHING),
@@ -74,7 +73,7 @@ def _show_start(ctx: Context) -> Reply:
     "welcome",
     Action.HELP,
     Action.BASICS,
-    repeatable=True,
+    effect=Effect.REPEATS,
     hidden=True,
     summary="The first message in a conversation",
     example="welcome",
@@ -128,7 +127,7 @@ def _name_spoken(ctx: Context) -> str:
 @router.command(
     "speak",
     Action.BASICS,
-    repeatable=True,
+    effect=Effect.REPEATS,
     hidden=True,
     summary="Choose the language of this channel",
     example="speak fr",
@@ -139,7 +138,6 @@ def speak(ctx: Context) -> Reply:
     """Sets the one language in which the bot writes to everybody in this conversation."""
     if ctx.request.conversation.personal:
         return language(ctx)
-    ctx.authorise(Action.BASICS)
     code = find_language(ctx, ctx.text("language"))
     conversation = ctx.tx.people.conversation(ctx.request.conversation)
     if code is None or conversation is None:
@@ -152,7 +150,7 @@ def speak(ctx: Context) -> Reply:
     "thanks",
     Action.HELP,
     Action.BASICS,
-    reads=True,
+    effect=Effect.READS,
     hidden=True,
     summary="A short answer to thanks or a greeting",
     example="thanks",
@@ -170,7 +168,7 @@ def thanks(ctx: Context) -> Reply:
 @router.command(
     "unsubscribe",
     Action.BASICS,
-    reads=True,
+    effect=Effect.READS,
     hidden=True,
     summary="Get fewer messages, or leave",
     example="unsubscribe",
@@ -178,7 +176,6 @@ def thanks(ctx: Context) -> Reply:
 )
 def unsubscribe(ctx: Context) -> Reply:
     """Asks whether somebody wants fewer messages or wants to leave, and says what a lead would lose."""
-    ctx.authorise(Action.BASICS)
     groups = [(ctx.tx.groups.get(m.group_id), m.role) for m in ctx.tx.groups.of_member(ctx.member.id)]
     led = [group.name_in(ctx.language) for group, role in groups if role in LEADING]
     lost = ctx.speech.text(
@@ -227,13 +224,12 @@ SEARCHED = Param("about", Takes.LINE, "What are you looking for?")
 @router.command(
     "help",
     Action.HELP,
-    reads=True,
+    effect=Effect.READS,
     summary="What I can do, or how a command works",
     example="help vote",
     params=(Param("about", Takes.LINE, "Command", optional=True, options=_commands),),
 )
 def help_(ctx: Context) -> Reply:
-    ctx.authorise(Action.HELP)
     about = fold_text(ctx.text("about"))
     if not about or about in ctx.list_spellings(
         "choice", "me"
@@ -445,7 +441,6 @@ LONGEST = 366
 )
 def catch_up(ctx: Context) -> Reply:
     """Shows the news. Afterwards only later events are new."""
-    ctx.authorise(Action.SEE)
     shown = news.render_news(ctx.tx, ctx.member, _since(ctx), ctx.speech)
     ctx.tx.looks.set_now(ctx.member.id)
     return Reply(shown)

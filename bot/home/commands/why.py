@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import timedelta
 
 from bot.commands.access import build_refusal, build_unconfirmed_refusal
-from bot.commands.context import Command, Context, Param, Takes
+from bot.commands.context import Command, Context, Effect, Param, Takes
 from bot.commands.forms import name_form
 from bot.commands.params import EVERYTHING
 from bot.commands.registry import Router
@@ -49,7 +49,7 @@ STAGES: Mapping[Stage, str] = {
     "why",
     Action.SEE,
     Action.HELP,
-    reads=True,
+    effect=Effect.READS,
     summary="Why you may or may not do something, who may, and why a message came to you",
     example="why 12",
     params=(Param("vote", Takes.NUMBER, "Vote", optional=True), EVERYTHING),

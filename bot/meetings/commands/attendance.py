@@ -6,6 +6,7 @@ from difflib import get_close_matches
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.registry import Router
+from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Presence, list_coming, list_unmarked
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
@@ -44,7 +45,6 @@ _CALLED = Param("called", Takes.TEXT, "Organisations", optional=True)
     title="Mark who is there",
 )
 def attendance(ctx: Context) -> Reply:
-    ctx.authorise(Action.ADMINISTER)
     meeting = find_meeting(ctx)
     session = _find_session(ctx, meeting)
     if fold_text(ctx.text("called")) in ctx.list_spellings("choice", "form"):
@@ -56,7 +56,11 @@ def attendance(ctx: Context) -> Reply:
     for organisation in organisations:
         ctx.tx.meetings.mark(session.id, organisation.id, how, ctx.member.id)
         ctx.log(
-            "marked", f"meeting:{meeting.id}", organisation=organisation.id, session=session.id, how=how.value
+            "marked",
+            Key.MEETING.of(meeting.id),
+            organisation=organisation.id,
+            session=session.id,
+            how=how.value,
         )
     return _show_roll(ctx, meeting, session, _describe_marks(ctx, meeting, organisations, how))
 

@@ -56,7 +56,6 @@ def _list_languages(ctx: Context) -> list[tuple[str, str]]:
 )
 def correct(ctx: Context) -> Reply:
     """Takes one typed part, or a form with a field for each part."""
-    ctx.authorise(Action.ADMINISTER)
     note = find_note(ctx)
     refuse_settled(ctx, note)
     unknown = marked("The minutes have no part called “{word}”.")

@@ -7,6 +7,8 @@ from dataclasses import replace
 from bot.commands.context import Context, Param, Takes
 from bot.commands.params import list_organisations, offer_names
 from bot.commands.registry import Router
+from bot.domain.expecting import expect
+from bot.domain.keys import Key, join_key
 from bot.domain.meetings.attendance import PRESENCES
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
@@ -133,7 +135,7 @@ def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: 
 
 def _register(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
     ctx.tx.meetings.register(meeting.id, organisation.id, how, ctx.member.id)
-    ctx.log("registered", f"meeting:{meeting.id}", organisation=organisation.id, how=how.value)
+    ctx.log("registered", Key.MEETING.of(meeting.id), organisation=organisation.id, how=how.value)
     asked = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
     renew_requests(ctx.tx, REGISTRATION, meeting.id, asked)
 
@@ -177,8 +179,7 @@ def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
     helps=_explain_signing_off,
 )
 def sign_off(ctx: Context) -> Reply:
-    organisation = ctx.organisation()
-    assert organisation is not None  # noqa: S101 - the parameter is required
+    organisation = expect(ctx.organisation())
     ctx.authorise(Action.SIGN_OFF, _build_target(ctx, organisation))
     meeting = find_coming_meeting(ctx)
     was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
@@ -190,7 +191,12 @@ def sign_off(ctx: Context) -> Reply:
     _register(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
         readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
-        ctx.tell(f"signed-off:{ctx.request_key}", SIGNED_OFF, meeting.id, map(ctx.tx.people.member, readers))
+        ctx.tell(
+            join_key("signed-off", ctx.request_key),
+            SIGNED_OFF,
+            meeting.id,
+            map(ctx.tx.people.member, readers),
+        )
     return ctx.show(
         ctx.speech.words("{organisation} is no longer signed up", organisation=organisation.name),
         ctx.muted("It is signed up again as soon as one of its people says that they come."),
@@ -231,7 +237,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
     ctx.tx.meetings.mark(session.id, organisation.id, there, ctx.member.id, member_id=ctx.member.id)
     ctx.log(
         "checked-in",
-        f"meeting:{meeting.id}",
+        Key.MEETING.of(meeting.id),
         organisation=organisation.id,
         session=session.id,
         how=there.value,

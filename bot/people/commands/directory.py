@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import CLASS, ORGANISATION, read_class
 from bot.commands.registry import Router
 from bot.domain.community import OrganisationRow
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
 from bot.domain.people.people import Member, Organisation, check_organisation_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
@@ -31,7 +33,7 @@ NAME = Param("name", Takes.LINE, "Name")
 @router.command(
     "people",
     Action.SEE,
-    reads=True,
+    effect=Effect.READS,
     summary="Organisations, their people and their groups",
     example="people Blue Ridge",
     params=(Param("about", Takes.LINE, "Person or organisation", optional=True),),
@@ -39,7 +41,6 @@ NAME = Param("name", Takes.LINE, "Name")
 )
 def people(ctx: Context) -> Reply:
     """All organisations, one of them, or the people and organisations with these words."""
-    ctx.authorise(Action.SEE)
     words, is_secretary = ctx.text("about"), ctx.is_allowed(Action.ADMINISTER)
     if organisation := ctx.tx.organisations.find_by_name(words):
         return _show_organisation(ctx, organisation)
@@ -99,7 +100,6 @@ def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
 )
 def add_organisation(ctx: Context) -> Reply:
     """Adds an organisation, or lists one again whose membership had ended."""
-    ctx.authorise(Action.ADMINISTER)
     name = check_organisation_name(ctx.text("name"))
     if listed := ctx.tx.organisations.find_by_name(name):
         raise _build_taken_refusal(listed)
@@ -107,8 +107,7 @@ def add_organisation(ctx: Context) -> Reply:
         return Reply(build_form(ctx, replace(ctx.command, params=(NAME, CLASS)), {"name": name}))
     kind = read_class(ctx)
     load_organisations(ctx.tx, [OrganisationRow(name, kind.slug, kind.votes)])
-    added = ctx.tx.organisations.find_by_name(name)
-    assert added is not None  # noqa: S101 - it was added just now
+    added = expect(ctx.tx.organisations.find_by_name(name))
     return ctx.show(
         ctx.speech.words("{organisation} is added", organisation=name),
         ctx.speech.paragraph(describe_class(ctx.tx, added, ctx.speech)),
@@ -135,9 +134,7 @@ def _build_taken_refusal(other: Organisation) -> Refusal:
 )
 def rename(ctx: Context) -> Reply:
     """Votes that have opened keep the old name, because their rolls contain it."""
-    ctx.authorise(Action.ADMINISTER)
-    organisation, organisations = ctx.organisation(), ctx.tx.organisations
-    assert organisation is not None  # noqa: S101 - required
+    organisation, organisations = expect(ctx.organisation()), ctx.tx.organisations
     if ctx.request.args.pressed or not (ctx.text("name") or ctx.text("class")):  # a button shows no new name
         present = {"name": ctx.text("name") or organisation.name, "class": organisation.kind}
         form = build_form(ctx, replace(ctx.command, params=(NAME, CLASS)), present)
@@ -148,10 +145,10 @@ def rename(ctx: Context) -> Reply:
         raise _build_taken_refusal(other)
     if name != organisation.name:
         organisations.rename(organisation, name)
-        ctx.log("organisation-renamed", f"organisation:{organisation.id}", organisation=organisation.id)
+        ctx.log("organisation-renamed", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
     if ctx.text("class") and (kind := read_class(ctx)).slug != organisation.kind:
         organisations.set_class(organisation.id, kind)
-        ctx.log("organisation-classed", f"organisation:{organisation.id}", kind=kind.slug)
+        ctx.log("organisation-classed", Key.ORGANISATION.of(organisation.id), kind=kind.slug)
     return ctx.show(
         name,
         ctx.speech.paragraph(
@@ -172,9 +169,7 @@ def rename(ctx: Context) -> Reply:
 )
 def end_membership(ctx: Context) -> Reply:
     """Shows what ends, and ends it after a confirmation."""
-    ctx.authorise(Action.ADMINISTER)
-    organisation = ctx.organisation()
-    assert organisation is not None  # noqa: S101 - required
+    organisation = expect(ctx.organisation())
     refuse_ending(ctx.tx, organisation)
     if "yes" not in ctx.values:
         return _ask_before_ending(ctx, organisation)

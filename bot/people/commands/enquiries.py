@@ -7,6 +7,7 @@ from datetime import timedelta
 from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import ASK
 from bot.commands.registry import Router
+from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.texts import LONGEST_ARGUMENT, check_text
@@ -29,7 +30,6 @@ MOST_A_DAY = 5
     params=(Param("text", Takes.TEXT, "Message"),),
 )
 def contact(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     with name_parameter("text"):
         text = check_text(ctx.text("text"))
     secretaries = list_secretary_ids(ctx.tx)
@@ -43,7 +43,7 @@ def contact(ctx: Context) -> Reply:
                 "You have written {count} times today.", count=len(waiting), remedy="Wait for a reply first."
             )
         enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
-        tell(ctx.tx, f"enquiry:{enquiry.id}", ENQUIRY, enquiry.id, secretaries)
+        tell(ctx.tx, Key.ENQUIRY.of(enquiry.id), ENQUIRY, enquiry.id, secretaries)
     return ctx.show(
         ctx.speech.words("I have passed this on to the secretariat"),
         ctx.speech.paragraph(text),
@@ -61,7 +61,6 @@ def contact(ctx: Context) -> Reply:
 )
 def reply(ctx: Context) -> Reply:
     """Words that were typed after the message are shown first, because they may be meant for Plenary."""
-    ctx.authorise(Action.ADMINISTER)
     enquiry = ctx.tx.enquiries.get(ctx.number("message"))
     if enquiry is None or not enquiry.text:
         raise Refusal("I do not have this message any more.")
@@ -77,7 +76,7 @@ def reply(ctx: Context) -> Reply:
         title = ctx.speech.words("Send this to {person}?", person=writer.name)
         return ctx.show(title, ctx.speech.paragraph(text), send)
     ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
-    ctx.tell(f"enquiry:{enquiry.id}:reply", ENQUIRY_REPLY, enquiry.id, [writer])
+    ctx.tell(Key.ENQUIRY.of(enquiry.id, "reply"), ENQUIRY_REPLY, enquiry.id, [writer])
     renew_requests(ctx.tx, ENQUIRY, enquiry.id)
     title = ctx.speech.words("{person} gets your reply", person=writer.name)
     return ctx.show(title, ctx.speech.paragraph(text))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.params import PERSON
 from bot.commands.registry import Router
 from bot.domain.people.people import Member, Platform
@@ -29,12 +29,11 @@ SOMEBODY = replace(PERSON, optional=True)
 @router.command(
     "my data",
     Action.BASICS,
-    reads=True,
+    effect=Effect.READS,
     summary="Everything that is kept about you, and until when",
     example="my data",
 )
 def my_data(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     label = ctx.speech.words("Everything, to read and to keep")
     on_web = ctx.identity.key.platform is Platform.WEB
     return ctx.done(
@@ -48,10 +47,13 @@ def my_data(ctx: Context) -> Reply:
 
 
 @router.command(
-    "who read", Action.BASICS, reads=True, summary="Who has exported votes of yours", example="who read"
+    "who read",
+    Action.BASICS,
+    effect=Effect.READS,
+    summary="Who has exported votes of yours",
+    example="who read",
 )
 def who_read(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     return ctx.done(
         "Who has exported",
         cards.exports(ctx.tx, ctx.member, ctx.speech),

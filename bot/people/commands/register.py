@@ -9,8 +9,9 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import PERSON, offer_names
 from bot.commands.registry import Router
+from bot.domain.keys import Key, join_key
 from bot.domain.people.mail import check_address
-from bot.domain.people.people import OFFICES, Member, check_name
+from bot.domain.people.people import OFFICES, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.when import zone_called
@@ -39,7 +40,6 @@ router = Router()
 )
 def person(ctx: Context) -> Reply:
     """Changes the given fields. Without any, it opens the entry as a form."""
-    ctx.authorise(Action.ADMINISTER)
     named = ctx.person()
     given = {field: ctx.text(field) for field in ("name", "mail", "zone") if ctx.text(field)}
     if not given:
@@ -50,7 +50,7 @@ def person(ctx: Context) -> Reply:
     changes = {field: value for field, value in fields.items() if value != getattr(named, field)}
     if changes:
         ctx.tx.people.correct(named.id, **changes)
-        ctx.log("entry-corrected", f"member:{named.id}", changed=", ".join(sorted(changes)))
+        ctx.log("entry-corrected", Key.MEMBER.of(named.id), changed=", ".join(sorted(changes)))
         named = ctx.tx.people.member(named.id)
     is_moved = "mail" in changes and move_mail(ctx.tx, named)
     for other in ctx.tx.people.find_by_address(named.mail) if "mail" in changes else ():
@@ -82,9 +82,7 @@ def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
 )
 def same(ctx: Context) -> Reply:
     """Shows both entries, and merges them after a confirmation. It cannot be undone."""
-    ctx.authorise(Action.ADMINISTER)
-    first, other = ctx.person(), ctx.values["other"]
-    assert isinstance(other, Member)  # noqa: S101 - `resolve_values` made it
+    first, other = ctx.person(), ctx.person("other")
     if first.id == other.id:
         raise Refusal("This is one entry already: {person}.", person=first.name, remedy="Nothing to do.")
     if "yes" not in ctx.values:
@@ -112,16 +110,15 @@ NONE = "none"
 )
 def office(ctx: Context) -> Reply:
     """Gives somebody an office, or ends all their offices. The last secretary keeps theirs."""
-    ctx.authorise(Action.ADMINISTER)
     person, wanted = ctx.person(), _read_office(ctx)
     if wanted != NONE:
         ctx.tx.people.grant(person.id, wanted)
     elif not ctx.tx.people.remove_roles(person.id):
         raise Refusal("The last secretary cannot give up the office.", remedy="Name another one first.")
-    ctx.log("office-given", f"member:{person.id}", office=wanted)
+    ctx.log("office-given", Key.MEMBER.of(person.id), office=wanted)
     if person.id == ctx.member.id:
         return Reply(cards.render_held(ctx.tx, person.id, ctx.speech))
-    ctx.tell(f"office:{person.id}:{wanted}:{ctx.now.isoformat()}", OFFICE, person.id, [person])
+    ctx.tell(join_key("office", person.id, wanted, ctx.now), OFFICE, person.id, [person])
     headline = (
         ctx.speech.text("{person} holds no office any more.", person=Strong(person.name))
         if wanted == NONE

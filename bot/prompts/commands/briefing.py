@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.commands.context import AGAIN, Context, Param, Takes
 from bot.commands.registry import Router
+from bot.domain.keys import join_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.announcements import list_manual_briefings
@@ -29,7 +30,6 @@ router = Router()
 )
 def brief(ctx: Context) -> Reply:
     """Stores only the secretary's own copy. The planner adds the others in steps, so no ballot waits."""
-    ctx.authorise(Action.ADMINISTER)
     tx, meeting = ctx.tx, find_coming_meeting(ctx)
     if meeting.starts_at <= ctx.now:
         raise Refusal("The meeting has begun, so I no longer send its briefing.")
@@ -46,7 +46,7 @@ def brief(ctx: Context) -> Reply:
         title, args = ctx.speech.words("Send the briefing?"), {"meeting": str(meeting.id), "yes": "yes"}
         return previewing.build_question(ctx, title, ctx.speech.words("Send it"), args, intro)
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
-        key = f"briefing-again:{meeting.id}:{ctx.now:%Y%m%dT%H%M}"
+        key = join_key("briefing-again", meeting.id, f"{ctx.now:%Y%m%dT%H%M}")
         tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)
         replan_prompts(tx)
     return ctx.done(

@@ -8,9 +8,11 @@ from base64 import b64encode
 from datetime import datetime
 from enum import StrEnum
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
@@ -48,7 +50,7 @@ class Step(StrEnum):
     "tools",
     Action.ADMINISTER,
     writes_if=lambda ctx: "step" in ctx.values,
-    repeatable=True,
+    effect=Effect.REPEATS,
     summary="Other tools that read data or get news from here",
     example="tools",
     params=(
@@ -59,7 +61,6 @@ class Step(StrEnum):
 )
 def tools(ctx: Context) -> Reply:
     """Shows the list, or takes a step: “stop token 3”, “keep token 3”, “try webhook 2”."""
-    ctx.authorise(Action.ADMINISTER)
     if "step" not in ctx.values:
         return show_tools(ctx)
     number, step = ctx.number("number"), ctx.find_spelled("tool step", Step, ctx.text("step"))
@@ -89,10 +90,10 @@ def _change_token(ctx: Context, number: int, step: Step) -> Reply:
         raise _refuse_unknown()
     if step is Step.KEEP:
         ctx.tx.tokens.set_owner(token.id, ctx.member.id)
-        ctx.log("token-kept", f"token:{token.id}")
+        ctx.log("token-kept", Key.TOKEN.of(token.id))
         return show_tools(ctx)
     ctx.tx.tokens.delete(token.id)
-    ctx.log("token-ended", f"token:{token.id}")
+    ctx.log("token-ended", Key.TOKEN.of(token.id))
     headline = ctx.speech.text("{name} reads nothing here any more.", name=Strong(token.name))
     return ctx.done("Token ended", headline, ctx.button("See tools", "tools"))
 
@@ -104,14 +105,14 @@ def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
     host, see = Strong(webhook.host), ctx.button("See tools", "tools")
     if step is Step.STOP:
         ctx.tx.webhooks.delete(webhook.id)
-        ctx.log("webhook-ended", f"webhook:{webhook.id}", host=webhook.host)
+        ctx.log("webhook-ended", Key.WEBHOOK.of(webhook.id), host=webhook.host)
         headline = ctx.speech.text("{host} gets no more news.", host=host)
         return ctx.done("Webhook ended", headline, see)
     ctx.tx.webhooks.wake(webhook.id)
     if webhook.trouble:
         headline = ctx.speech.text("I send {host} all that waits.", host=host)
         return ctx.done("Trying again", headline, see)
-    ctx.log(TRIED, f"webhook:{webhook.id}")
+    ctx.log(TRIED, Key.WEBHOOK.of(webhook.id))
     headline = ctx.speech.text("I send {host} a test. The list soon shows whether it arrived.", host=host)
     return ctx.done("Test on its way", headline, see)
 
@@ -153,11 +154,10 @@ PREFIX = "plenary_"
 )
 def token(ctx: Context) -> Reply:
     """Makes a token. Its secret is shown only here."""
-    ctx.authorise(Action.ADMINISTER)
     name, sees, ends_at = _read_token_name(ctx), _read_scope(ctx), _read_end(ctx)
     ctx.secret, secret = True, PREFIX + secrets.token_urlsafe(32)
     made = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at)
-    ctx.log("token-made", f"token:{made.id}", sees=sees.value)
+    ctx.log("token-made", Key.TOKEN.of(made.id), sees=sees.value)
     return ctx.done(
         "New token",
         ctx.speech.text("Pass this on privately, for {name}:", name=Strong(name)),
@@ -214,12 +214,10 @@ def _read_end(ctx: Context) -> datetime:
     title="New webhook",
 )
 def webhook(ctx: Context) -> Reply:
-    ctx.authorise(Action.ADMINISTER)
     address, news = _read_address(ctx), _read_news(ctx)
-    assert ctx.caller is not None  # noqa: S101 - without one no address is allowed
     ctx.secret, secret = True, SECRET + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
-    made = ctx.tx.webhooks.add(address, news, ctx.caller.seal(secret, address), ctx.member.id)
-    ctx.log("webhook-made", f"webhook:{made.id}", host=made.host)
+    made = ctx.tx.webhooks.add(address, news, expect(ctx.caller).seal(secret, address), ctx.member.id)
+    ctx.log("webhook-made", Key.WEBHOOK.of(made.id), host=made.host)
     return ctx.done(
         "New webhook",
         ctx.speech.text("I now send news to {host}, signed with this secret:", host=Strong(made.host)),

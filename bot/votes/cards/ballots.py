@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from bot.domain.community import choose_name
 from bot.domain.counting.choices import read_ranking
 from bot.domain.counting.motion import ABSTAIN
+from bot.domain.keys import split_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import BallotForm, Kind, Secrecy
 from bot.domain.votes.ballots import nonce_start, number_with_stamp, receipt_code
@@ -140,7 +141,7 @@ def record_link(tx: Transaction, vote_id: int, speech: Speech, url: str) -> tupl
 def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
     beginning = nonce_start(code)
     entry = tx.record.find_by_nonce(beginning) if beginning else None
-    vote = tx.votes.get(int(entry.subject.removeprefix("vote:"))) if entry else None
+    vote = tx.votes.get(int(split_key(entry.subject)[1])) if entry else None
     return (vote, entry) if vote and entry else None
 
 

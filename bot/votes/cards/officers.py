@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.counting.motion import NO, YES
+from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.domain.votes import steps as rules
@@ -81,8 +82,7 @@ def render_ruling(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) ->
     vote = tx.votes.get(prompt.subject_id)
     if vote is None:
         return None
-    step = rules.last_step(tx.lives.steps(vote.id), rules.RULINGS)
-    assert step is not None  # noqa: S101 - what is told has been decided
+    step = expect(rules.last_step(tx.lives.steps(vote.id), rules.RULINGS))
     upheld = step.kind is rules.StepKind.UPHELD
     title = (
         speech.words("Challenge accepted: vote {number} is cancelled", number=vote.id)

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.params import EVERYTHING, GROUP, VOTE, find_language
 from bot.commands.registry import Router
 from bot.commands.values import read_move
 from bot.domain.community import Names
+from bot.domain.expecting import expect
+from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Body, Kind
 from bot.domain.refusal import Refusal, phrase
@@ -46,7 +48,7 @@ CHANGERS = tuple(dict.fromkeys((*DRAFTERS, *MAY_OPEN.values())))
     "drafts",
     Action.SEE,
     *CHANGERS,
-    reads=True,
+    effect=Effect.READS,
     summary="Your drafts of votes",
     example="drafts",
     params=(replace(VOTE, optional=True), EVERYTHING),
@@ -77,7 +79,6 @@ def drafts(ctx: Context) -> Reply:
 )
 def suggest(ctx: Context) -> Reply:
     """Drafts a vote for the lead of a group, who gets a message, unless the question waits or is open."""
-    ctx.authorise(Action.TAKE_PART)
     group, lead = ctx.group(), find_lead(ctx.tx, ctx.group())
     if lead is None:
         raise Refusal("{group} has no lead.", group=group, remedy="Ask the secretariat.")
@@ -97,7 +98,7 @@ def suggest(ctx: Context) -> Reply:
                 remedy="You can send another one after that.",
             )
         vote = create_draft(ctx, group, profile, rule, lead.id)
-        ctx.tell(f"suggested:{vote.id}", SUGGESTED, vote.id, [lead])
+        ctx.tell(join_key("suggested", vote.id), SUGGESTED, vote.id, [lead])
     return ctx.show(
         cards.question_title(rule, ctx.speech),
         ctx.speech.text("I have sent it to {person}.", person=lead.name),
@@ -158,7 +159,7 @@ def redraft(ctx: Context) -> Reply:
     ctx.tx.votes.rewrite(
         vote.id, plan.rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
-    ctx.log("motion-redrafted", f"vote:{vote.id}", code=plan.rule.code())
+    ctx.log("motion-redrafted", Key.VOTE.of(vote.id), code=plan.rule.code())
     return preview_draft(ctx, read_vote(ctx.tx, vote.id), profile)
 
 
@@ -179,8 +180,9 @@ def hand_in(ctx: Context) -> Reply:
             number=vote.id,
         ).offer("See the draft", "drafts", str(vote.id))
     put_on_agenda(ctx.tx, vote)
-    ctx.tx.slots.touch(f"agenda:{vote.meeting_id}")
-    ctx.log("motion-handed-in", f"meeting:{vote.meeting_id}", vote=vote.id)
+    meeting_id = expect(vote.meeting_id)
+    ctx.tx.slots.touch(Key.AGENDA.of(meeting_id))
+    ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
     return preview_draft(ctx, vote, profile_of(ctx.tx, vote))
 
 
@@ -206,7 +208,7 @@ def discard(ctx: Context) -> Reply:
 @router.command(
     "reuse",
     *DRAFTERS,
-    reads=True,
+    effect=Effect.READS,
     summary="Start a vote like an earlier one",
     example="reuse 12",
     params=(VOTE,),
@@ -290,7 +292,7 @@ def translate(ctx: Context) -> Reply:
         )
     rule = _translate_rule(ctx, vote.rule, _language(ctx, vote))
     ctx.tx.votes.redraft(vote.id, rule)
-    ctx.log("motion-translated", f"vote:{vote.id}", code=rule.code())
+    ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
     lines = (Text(cards.question_words(rule, ctx.speeches(code)), code) for code, _ in rule.question)
     return ctx.done(
         "Translated",

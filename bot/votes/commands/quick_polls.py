@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 
-from bot.commands.context import AGAIN, Context, Param, Takes
+from bot.commands.context import AGAIN, Context, Effect, Param, Takes
 from bot.commands.registry import Router
 from bot.domain.dates import find_dates
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, require_active
+from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.votes.quick_polls import OPEN_FOR, QuickPoll, change_answer, check_options
@@ -66,16 +68,15 @@ def _check_may_ask(ctx: Context, group: Group) -> None:
 
 
 def _find_conversation(ctx: Context) -> int:
-    conversation = ctx.tx.people.conversation(ctx.request.conversation)
-    assert conversation is not None  # noqa: S101 - stored when the request was introduced
+    conversation = expect(ctx.tx.people.conversation(ctx.request.conversation))
     return conversation.id
 
 
 def _open(ctx: Context, poll: QuickPoll) -> Reply:
     channels = ctx.tx.people.followers(poll.group_id) if poll.group_id is not None else ()
-    ctx.tx.timers.set(f"quick-poll:{poll.id}", TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
+    ctx.tx.timers.set(join_key("quick-poll", poll.id), TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
     for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
-        ctx.tx.slots.show(f"poll:{poll.id}", place, urgency=0)
+        ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
     return Reply(cards.card(ctx.tx, poll, ctx.speech), posted=True)
 
 
@@ -131,7 +132,7 @@ def _find_open(ctx: Context) -> QuickPoll:
 
 def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     """The current poll, in place of the message whose button was pressed. Typing gets a private answer."""
-    ctx.tx.slots.touch(f"poll:{poll.id}", after=EDITED_AFTER)
+    ctx.tx.slots.touch(Key.POLL.of(poll.id), after=EDITED_AFTER)
     request = ctx.request
     if request.conversation.personal or request.message or not request.args.pressed:
         return Reply(cards.card(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
@@ -148,12 +149,10 @@ def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     example="answer 3 1",
     params=(POLL, Param("option", Takes.NUMBER, "Option")),
     title="Poll",
-    repeatable=True,
-    casts=True,
+    effect=Effect.CASTS,
     hidden=True,
 )
 def answer(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     poll, option = _find_open(ctx), ctx.text("option")
     before = ctx.tx.quick_polls.answers(poll.id).get(ctx.member.id, ())
     chosen = change_answer(poll, before, int(option) if option.isdecimal() and len(option) < 4 else 0)
@@ -169,11 +168,10 @@ def answer(ctx: Context) -> Reply:
     example="unanswer 3",
     params=(POLL,),
     title="Poll",
-    repeatable=True,
+    effect=Effect.REPEATS,
     hidden=True,
 )
 def unanswer(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     poll = _find_open(ctx)
     ctx.tx.quick_polls.withdraw(poll.id, ctx.member.id)
     return _show_again(ctx, poll)
@@ -186,11 +184,10 @@ def unanswer(ctx: Context) -> Reply:
     example="answers 3",
     params=(POLL, Param("own", Takes.FLAG, "Only my own", optional=True, after="own")),
     title="Poll",
-    reads=True,
+    effect=Effect.READS,
     hidden=True,
 )
 def answers(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     if "own" in ctx.values:
         return Reply(cards.card(ctx.tx, _find_poll(ctx), ctx.speech, ctx.member.id))
     return Reply(cards.list_people(ctx.tx, _find_poll(ctx), ctx.speech))
@@ -203,11 +200,10 @@ def answers(ctx: Context) -> Reply:
     example="endpoll 3",
     params=(POLL,),
     title="Poll",
-    repeatable=True,
+    effect=Effect.REPEATS,
     hidden=True,
 )
 def endpoll(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     poll = _find_poll(ctx)
     if poll.asker_id != ctx.member.id:
         raise Refusal("Only {person} can close this poll.", person=ctx.tx.people.member(poll.asker_id).name)
@@ -217,7 +213,7 @@ def endpoll(ctx: Context) -> Reply:
 
 def close_poll(tx: Transaction, poll_id: int) -> None:
     tx.quick_polls.close(poll_id)
-    tx.slots.touch(f"poll:{poll_id}")
+    tx.slots.touch(Key.POLL.of(poll_id))
 
 
 @router.command(
@@ -230,7 +226,6 @@ def close_poll(tx: Transaction, poll_id: int) -> None:
     hidden=True,
 )
 def repoll(ctx: Context) -> Reply:
-    ctx.authorise(Action.BASICS)
     before = _find_poll(ctx)
     if before.dates:
         raise Refusal("These dates have been asked already.", remedy="Ask for other dates.")

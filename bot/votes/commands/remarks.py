@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.params import VOTE
 from bot.commands.registry import Router
+from bot.domain.expecting import expect
+from bot.domain.keys import join_key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import Remark, RemarkKind, checked_remark, is_discussed
@@ -90,14 +92,13 @@ def _question(ctx: Context, vote: Vote) -> list[Element]:
 @router.command(
     "comments",
     Action.SEE,
-    reads=True,
+    effect=Effect.READS,
     summary="What was said about a vote",
     example="comments 12",
     params=(VOTE,),
     title="Read comments",
 )
 def comments(ctx: Context) -> Reply:
-    ctx.authorise(Action.SEE)
     vote = find_visible_vote(ctx)
     discussion = cards.render_discussion(ctx.tx, vote, ctx.speech, ctx.actor, LATEST)
     none = ctx.speech.text("Nobody has said anything yet.")
@@ -124,11 +125,10 @@ def reason(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id)
     ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if acting else frozenset()))
-    assert acting is not None  # noqa: S101 - authorised
     refuse_call(vote)
     refuse_not_open(vote, ctx.now)
     refuse_reason(vote)
-    ballot = facts.find_own_ballot(ctx.tx, vote, *acting)
+    ballot = facts.find_own_ballot(ctx.tx, vote, *expect(acting))
     if ballot is None:
         raise Refusal("You have not voted yet.", remedy="Vote first, then say why.").offer(
             "See the vote", "vote", str(vote.id)
@@ -186,9 +186,8 @@ def unsay(ctx: Context) -> Reply:
     title="Hide a comment",
 )
 def hide(ctx: Context) -> Reply:
-    ctx.authorise(Action.ADMINISTER)
     remark = remark_steps.hide_remark(ctx.tx, _find_remark(ctx), checked_reason(ctx.text("reason")))
-    key = f"hidden:{remark.id}:{ctx.now.isoformat()}"
+    key = join_key("hidden", remark.id, ctx.now)
     tell(ctx.tx, key, HIDDEN, remark.vote_id, {remark.member_id} - {ctx.member.id}, str(remark.id))
     return _show_remark(ctx, ctx.speech.words("Hidden"), remark)
 

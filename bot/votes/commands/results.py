@@ -6,6 +6,7 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.params import VOTE
 from bot.commands.registry import Router
 from bot.domain.counting.motion import NO, YES
+from bot.domain.keys import Key
 from bot.domain.people.people import Rank
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
@@ -99,7 +100,6 @@ def lot(ctx: Context) -> Reply:
     title="Challenge a result",
 )
 def challenge(ctx: Context) -> Reply:
-    ctx.authorise(Action.TAKE_PART)
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
     unit = _delegate_on_the_roll(ctx, vote)
     _refuse_unchallengeable(ctx, vote)
@@ -112,7 +112,7 @@ def challenge(ctx: Context) -> Reply:
         ctx.tx, vote, prompts.CHALLENGED, prompts.challenge_judges(ctx.tx, vote), f":{unit.id}"
     )
     prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, told, f":{unit.id}")
-    ctx.log("vote-challenged", f"vote:{vote.id}", unit=unit.id)
+    ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
         "Challenged",
         ctx.speech.text(
@@ -180,7 +180,7 @@ def ruling(ctx: Context) -> Reply:
         void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason, rules.StepKind.UPHELD)
     else:
         ctx.tx.lives.add_step(vote.id, rules.StepKind.DISMISSED, ctx.member.id, reason=reason)
-        ctx.log("challenge-dismissed", f"vote:{vote.id}", reason=ctx.quote(reason))
+        ctx.log("challenge-dismissed", Key.VOTE.of(vote.id), reason=ctx.quote(reason))
         announce(ctx.tx, vote, ctx.after)
     _tell_ruled(ctx, vote, [s.member_id for s in waiting])
     return _show_result(ctx, vote)
@@ -222,8 +222,8 @@ def certify(ctx: Context) -> Reply:
         raise _not_ready_refusal(ready, vote, ctx.tx)
     ctx.tx.votes.set_state(vote.id, VoteState.CERTIFIED)
     ctx.tx.lives.add_step(vote.id, rules.StepKind.CERTIFIED, ctx.member.id)
-    ctx.tx.timers.cancel(f"vote:{vote.id}:certify")
-    ctx.log("vote-certified", f"vote:{vote.id}")
+    ctx.tx.timers.cancel(Key.VOTE.of(vote.id, "certify"))
+    ctx.log("vote-certified", Key.VOTE.of(vote.id))
     renew_requests(ctx.tx, prompts.CERTIFY, vote.id)
     certified = read_vote(ctx.tx, vote.id)
     announce(ctx.tx, certified, ctx.after)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection
 from dataclasses import replace
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.registry import Router
 from bot.commands.values import replace_mentions
 from bot.domain.policy import Action
@@ -97,7 +97,7 @@ def _list_ways(ctx: Context) -> list[tuple[str, str]]:
 @router.command(
     "findvote",
     Action.SEE,
-    reads=True,
+    effect=Effect.READS,
     summary="Find a vote and show it in a chat",
     example="findvote vocabulary",
     params=(Param("text", Takes.TEXT, "Words", optional=True),),
@@ -106,7 +106,6 @@ def _list_ways(ctx: Context) -> list[tuple[str, str]]:
 )
 def search_votes(ctx: Context) -> Reply:
     """Votes by their number or the words of their question: open ones first, then the latest results."""
-    ctx.authorise(Action.SEE)
     wanted = split_texts(ctx.text("text"))
     votes = [
         *ctx.tx.votes.list_in_state(states=LIVE_STATES),
