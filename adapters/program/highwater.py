@@ -8,10 +8,11 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from pathlib import Path
 
 from adapters.program import mark_files
+from adapters.program.scheduler import Scheduler
 from adapters.text.catalogues import load_speeches
 from bot.domain.people.register import find_highest, is_older, list_forgotten
 from bot.people import leaving
@@ -19,9 +20,10 @@ from bot.ports import Store
 from bot.service.erasure import forget_due
 from bot.votes.commands.restoring import Restored, adopt_copy
 
-SECONDS = 1.0
+NOTE_EVERY = 1.0
 """Seconds between two notes. A new epoch skips many more numbers than are used in this time."""
-PATIENCE = 5.0
+LONGEST_NOTE = 5.0
+"""Seconds after which a note counts as failed."""
 NOT_KNOWN = (
     "If an older copy of the database was put in place, nobody can tell, and numbers may be given twice."
 )
@@ -64,29 +66,26 @@ async def forget_again(store: Store, folder: Path) -> None:
 @asynccontextmanager
 async def note_progress(store: Store, folder: Path) -> AsyncIterator[None]:
     """Notes regularly how far the database has come, and once more at the end of the block."""
-    over = asyncio.Event()
-    noting = asyncio.create_task(_keep_noting(store, folder, over))
-    try:
-        yield
-    finally:
-        over.set()
-        await noting
+    has_failed = False
 
-
-async def _keep_noting(store: Store, folder: Path, over: asyncio.Event) -> None:
-    failed = last = False
-    while not last:
-        last = over.is_set()
+    async def note() -> None:
+        nonlocal has_failed
         try:
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(LONGEST_NOTE):
                 reached = await store.read(lambda tx: tx.epochs.read_progress())
                 if reached.entries:
                     await asyncio.to_thread(mark_files.raise_mark, folder, reached)
-            failed = False
+            has_failed = False
         except Exception as error:  # noqa: BLE001 - whatever it is, the next note comes in a second
-            if not failed:
+            if not has_failed:
                 log.warning("the numbers that were given cannot be noted in %s: %r", folder, error)
-            failed = True
-        with suppress(TimeoutError):
-            async with asyncio.timeout(SECONDS):
-                await over.wait()
+            has_failed = True
+
+    scheduler = Scheduler()
+    scheduler.repeat(note, NOTE_EVERY)
+    scheduler.start()
+    try:
+        yield
+    finally:
+        await scheduler.stop()
+        await note()

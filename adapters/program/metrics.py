@@ -7,7 +7,7 @@ import logging
 import re
 import sys
 import time
-from collections.abc import Awaitable, Callable, Iterator, Mapping
+from collections.abc import Awaitable, Iterator, Mapping
 from datetime import UTC, datetime, timedelta
 from functools import cache
 from typing import TypeVar
@@ -45,7 +45,7 @@ READY = Gauge("plenary_ready", "1 if /readyz last answered that the process is r
 
 CLOCKS_APART = timedelta(seconds=30)
 """Largest difference between our clock and a platform's. An answer can be some seconds old."""
-LOOK_EVERY = 15.0
+BACKLOG_EVERY = 15.0
 """Seconds between two checks for overdue work."""
 
 
@@ -92,32 +92,18 @@ def count_messages(messengers: Messengers) -> Messengers:
     return _Watching(messengers)
 
 
-class WatchedDuties:
-    """Runs the duties, and regularly measures how much work is overdue."""
-
-    def __init__(self, duties: Callable[[], Awaitable[None]], store: Store) -> None:
-        self._duties = duties
-        self._store = store
-        self._looked_at = float("-inf")
-
-    async def __call__(self) -> None:
-        await self._duties()
-        ROUND.set_to_current_time()
-        if time.monotonic() - self._looked_at >= LOOK_EVERY:
-            self._looked_at = time.monotonic()
-            await self._look()
-
-    async def _look(self) -> None:
-        try:
-            waits, parked, epoch = await self._store.read(
-                lambda tx: ((b := tx.backlog).waiting_times(tx.now), b.parked, tx.epochs.current().number)
-            )
-        except Overloaded:
-            return  # the next check is soon enough
-        for what, wait in waits.items():
-            OLDEST.labels(what).set(wait.total_seconds())
-        PARKED.set(parked)
-        EPOCH.set(epoch)
+async def measure_backlog(store: Store) -> None:
+    """Measures how much work is overdue."""
+    try:
+        waits, parked, epoch = await store.read(
+            lambda tx: (tx.backlog.waiting_times(tx.now), tx.backlog.parked, tx.epochs.current().number)
+        )
+    except Overloaded:
+        return  # the next check is soon enough
+    for what, wait in waits.items():
+        OLDEST.labels(what).set(wait.total_seconds())
+    PARKED.set(parked)
+    EPOCH.set(epoch)
 
 
 class _Watching(Mapping[Connection, Messenger]):

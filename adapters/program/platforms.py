@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Callable
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from datetime import datetime
-from functools import partial
 
 from adapters.chat.asgi import App
 from adapters.chat.installing import Installing
 from adapters.chat.limits import Limits
-from adapters.chat.platform import Changes, Connections, real_now
-from adapters.clock import repeating
+from adapters.chat.platform import Changes, ChatApp, Connections, real_now
 from adapters.mail.messenger import MailMessenger
 from adapters.program.chat_platforms import PLATFORMS
 from adapters.program.settings import Settings
@@ -20,19 +18,30 @@ from adapters.seals import Vault
 from adapters.web.events import WebMessenger
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
-from bot.ports import MAIL, Messenger, Store
-from bot.ports.messenger import Connection
+from bot.ports import MAIL, Store
 from bot.service.dispatch import Dispatch
 
 
 @dataclass(frozen=True, slots=True)
 class Platforms:
+    store: Store
+    apps: list[ChatApp]
     gates: dict[str, App]
-    messengers: Mapping[Connection, Messenger]
+    messengers: Connections
     """includes the web, which needs no credentials; installed workspaces are added later"""
     installing: Installing | None
     """None if workspaces cannot install our app"""
-    warm: Callable[[], Awaitable[None]]
+
+    async def warm(self) -> None:
+        """Loads the keys for Teams first, because loading an SDK can block longer than a request may take."""
+        for app in reversed(self.apps):
+            await app.warm()
+
+    async def refresh(self) -> None:
+        """Adds the tenants that other processes have met or installed."""
+        await self.messengers.look(self.store)
+        if self.installing:
+            await self.installing.refresh()
 
 
 async def open_platforms(
@@ -55,7 +64,7 @@ async def open_platforms(
             changes = Changes(store, chat.platform)
             app = await stack.enter_async_context(chat.served(ours, dispatch, words, limits, clock, changes))
             gates[chat.route] = app.asgi
-            messengers.update({(chat.platform, tenant): one for tenant, one in app.messengers.items()})
+            messengers.update({(chat.platform, tenant): app.messengers[tenant] for tenant in app.messengers})
             apps.append(app)
             if app.installer:
                 installers[chat.platform] = app.installer
@@ -63,18 +72,9 @@ async def open_platforms(
                 messengers.shared[chat.platform] = app.shared
         elif chat.unset:
             gates[chat.route] = chat.unset
-    looks: list[Callable[[], Awaitable[None]]] = [partial(messengers.look, store)]
     installing = None
     if installers and settings.secret_keys:
         installing = Installing(store, Vault(settings.secret_keys), words, installers, messengers)
-        looks.append(installing.refresh)
-    for look in looks:
-        await look()
-        stack.enter_context(repeating(look))
-
-    async def warm() -> None:
-        """Loads the keys for Teams first, because loading an SDK can block longer than a request may take."""
-        for app in reversed(apps):
-            await app.warm()
-
-    return Platforms(gates, messengers, installing, warm)
+    platforms = Platforms(store, apps, gates, messengers, installing)
+    await platforms.refresh()
+    return platforms

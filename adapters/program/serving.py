@@ -10,13 +10,12 @@ from datetime import datetime
 from functools import partial
 from pathlib import Path
 
-from adapters import clock as calendar
 from adapters import community, demo
-from adapters.clock import Clock, Ticker, repeating
+from adapters.clock import Clock, list_occurrences
 from adapters.community import CommunityErrors
 from adapters.program import metrics
-from adapters.program.metrics import WatchedDuties, count_messages, measure_dispatch, serve_metrics
-from adapters.program.platforms import open_platforms
+from adapters.program.platforms import Platforms, open_platforms
+from adapters.program.scheduler import Scheduler
 from adapters.program.server import Front, Readiness, count_inherited, require_free, run
 from adapters.program.server import serve as serve_http
 from adapters.program.settings import Settings, SettingsErrors, read_settings
@@ -29,11 +28,10 @@ from bot.domain.community import FileRefused
 from bot.facts.prompts import replan_prompts
 from bot.groups.joining import represent_leads
 from bot.meetings.calendar import plan_calendar
-from bot.people import founding
-from bot.people import identities as introducing
+from bot.people import founding, identities
 from bot.people.commands.mail import welcome_secretary
 from bot.phrases import Speeches
-from bot.ports import Transaction
+from bot.ports import Store, Transaction
 from bot.sending import PatientStore, Sender
 from bot.service.all_commands import all_commands
 from bot.service.dispatch import Dispatcher
@@ -79,7 +77,7 @@ class Operation(Upkeep):
         if settings.metrics:
             address, _, number = settings.metrics.rpartition(":")
             require_free("PLENARY_METRICS", address, int(number))
-            serve_metrics(settings.metrics)
+            metrics.serve_metrics(settings.metrics)
         run(serve(settings, Clock(), host, port))
 
     def demo(self, port: int) -> None:
@@ -98,18 +96,17 @@ class Operation(Upkeep):
 async def serve(settings: Settings, clock: Clock, host: str, port: int, *, staged: bool = False) -> None:
     """Connects all parts and serves until a signal to stop. `staged` runs the demonstration."""
     url = settings.url or f"http://{host}:{port}"
-    seals = KeyFolder(settings.keys_folder)
+    seals, words, scheduler = KeyFolder(settings.keys_folder), load_speeches(), Scheduler()
     async with AsyncExitStack() as stack:
         store = await stack.enter_async_context(open_checked_store(settings, clock, staged=staged))
-        words = load_speeches()
         patient = PatientStore(store)  # another replica may be starting too
         await patient.run(lambda tx: _set_up_community(tx, settings, words, url, seals.signer.public_key))
 
-        ticker = Ticker(WatchedDuties(lambda: duties.round(), store))  # noqa: PLW0108 - `duties` is made below
+        rounds = scheduler.repeat(lambda: _do_duties(duties), is_final=True)
         calling = WebhookCaller(store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), url)
-        dispatch = measure_dispatch(
+        dispatch = metrics.measure_dispatch(
             Dispatcher(
-                store, seals, all_commands(map(words, languages())), words, url, ticker.wake, settings.mails,
+                store, seals, all_commands(map(words, languages())), words, url, rounds.wake, settings.mails,
                 calling.caller,
             )
         )  # fmt: skip
@@ -121,29 +118,42 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
             mails=settings.mails, installing=platforms.installing, signer=seals.signer,
         )  # fmt: skip
 
-        means = (
-            (stage.messengers, stage.seconds)
-            if stage
-            else (count_messages(platforms.messengers), time.monotonic)
-        )
-        sender = Sender(patient, *means)
-        duties = Duties(store, seals, sender, words, calendar.list_occurrences, url, web.changed, calling)
+        messengers = stage.messengers if stage else metrics.count_messages(platforms.messengers)
+        sender = Sender(patient, messengers, stage.seconds if stage else time.monotonic)
+        duties = Duties(store, seals, sender, words, list_occurrences, url, web.changed, calling)
         store.listen(web.changed)
-        stack.enter_context(repeating(partial(forget_due, store, words, url)))
+        _repeat_upkeep(scheduler, store, platforms, words, url)
         if stage:
             await stack.enter_async_context(stage.performed(duties.tick, _show_months()))
 
         async def start() -> None:
             """Starts what the first request does not have to wait for."""
-            ticker.start()
+            scheduler.start()
             await duties.couriers.start()
             await platforms.warm()
             if stage:
                 print(f"The demonstration is open at {url}/ — stop it with Ctrl+C.", flush=True)  # noqa: T201
 
-        for running in (calling, duties.couriers, ticker):  # the first to end: their rounds need all the rest
+        for running in (
+            calling,
+            duties.couriers,
+            scheduler,
+        ):  # they end first, because they need all the rest
             stack.push_async_callback(running.stop)
         await serve_http(Front(platforms.gates, web.asgi, Readiness(store)), host, port, start, web.close)
+
+
+async def _do_duties(duties: Duties) -> None:
+    await duties.round()
+    metrics.ROUND.set_to_current_time()
+
+
+def _repeat_upkeep(
+    scheduler: Scheduler, store: Store, platforms: Platforms, words: Speeches, url: str
+) -> None:
+    scheduler.repeat(partial(forget_due, store, words, url), is_final=True)
+    scheduler.repeat(platforms.refresh)
+    scheduler.repeat(partial(metrics.measure_backlog, store), metrics.BACKLOG_EVERY)
 
 
 def _show_months() -> Callable[[datetime], None]:
@@ -171,9 +181,7 @@ async def tick(settings: Settings, clock: Clock) -> None:
         calling = WebhookCaller(
             store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), settings.url
         )
-        duties = Duties(
-            store, seals, sender, words, calendar.list_occurrences, settings.url, lambda: None, calling
-        )
+        duties = Duties(store, seals, sender, words, list_occurrences, settings.url, lambda: None, calling)
         await duties.deliverer.begin()
         await forget_due(store, words, settings.url)
         await duties.tick()
@@ -195,9 +203,9 @@ def _set_up_community(tx: Transaction, settings: Settings, words: Speeches, url:
     """Makes sure that the record has our key, and that a community, its meetings and a secretary exist."""
     tx.record.set_public_key(key)
     load_named_community(tx, settings)
-    plan_calendar(tx, calendar.list_occurrences)
+    plan_calendar(tx, list_occurrences)
     replan_prompts(tx)
-    introducing.rename_ids(tx, words)
+    identities.rename_ids(tx, words)
     for group in tx.groups.all():  # earlier versions named leads without their organisations
         represent_leads(tx, group)
     for member in founding.name_secretaries(tx, settings.secretary_keys(), words):

@@ -15,7 +15,7 @@ import pytest
 from prometheus_client import REGISTRY
 
 from adapters.program import metrics, server
-from adapters.program.metrics import WatchedDuties, count_messages
+from adapters.program.metrics import count_messages, measure_backlog
 from adapters.program.server import LATE, SILENT, Readiness, require_free
 from adapters.program.settings import SettingsErrors
 from bot.domain.people.people import Platform
@@ -138,14 +138,9 @@ def test_a_process_that_has_just_begun_is_ready_whatever_an_outage_has_left(data
 def test_what_is_due_can_be_watched(database: Database) -> None:
     database.run(lambda tx: tx.timers.set("vote:42:close", "vote-close", 42, START))
     database.now = START + timedelta(minutes=3)
-    rounds = []
 
-    async def duties() -> None:
-        rounds.append(1)
+    database._loop.run(measure_backlog(database.store))
 
-    database._loop.run(WatchedDuties(duties, database.store)())
-
-    assert rounds == [1]
     assert sample("plenary_oldest_due_seconds", what="timer") == 180
     assert sample("plenary_oldest_due_seconds", what="prompt") == 0
     assert sample("plenary_epoch") == 1

@@ -17,7 +17,6 @@ from tests.standins.teams import FakeTeams
 VOTERS = 2
 HEAVY = {
     "alembic",
-    "apscheduler",
     "botbuilder",
     "botframework",
     "docx",

@@ -34,7 +34,6 @@ PRELOADED = (
     "adapters.program.serving",
     "adapters.teams.botframework",
     "alembic.command",
-    "apscheduler.schedulers.asyncio",
     "store.engine.postgres",
     "store.engine.sqlite",
     "uvicorn.protocols.http.httptools_impl",
