@@ -9,7 +9,7 @@ from bot.ports import Transaction
 from tests.rigs.timely import Timely
 
 
-@pytest.fixture(autouse=True)
+@pytest.fixture
 def training(timely: Timely) -> int:
     """Ana leads Training, Ben is in it, and Eva is not."""
     ana, ben, _ = (timely.member(name) for name in ("ana", "ben", "eva"))

@@ -22,6 +22,8 @@ from tests.rigs.outgoing import claimed
 from tests.rigs.reading import lines, reads
 from tests.rigs.timely import Timely
 
+pytestmark = pytest.mark.usefixtures("training")
+
 LINK = "https://meet.test/j/1?pwd=a&region=b"
 PLAN = f"call training 2026-09-17 15:00 {LINK} Review of the module"
 DAY = timedelta(days=1)
