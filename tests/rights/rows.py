@@ -1,0 +1,444 @@
+"""Who may use each command, and on what."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from bot.domain.meetings.notes import NoteStep
+from bot.requests import Args
+from tests.rights.world import GROUPS, World
+
+ROLES = (
+    "stranger", "person", "delegate", "alternate", "lead", "secretary", "chair", "body-chair",
+    "other-delegate", "other-lead", "child-delegate",
+)  # fmt: skip
+
+CONFIRMED = frozenset(ROLES) - {"stranger", "secretary", "chair"}
+"""In these tests the secretary and the chair do not belong to an organisation."""
+SEEING = CONFIRMED | {"secretary", "chair"}
+EVERYONE = frozenset(ROLES)
+
+
+@dataclass(frozen=True)
+class Row:
+    """A command's arguments for an object, and who may use it."""
+
+    args: tuple[str, ...]
+    who: frozenset[str]
+    form: Mapping[str, str] = field(default_factory=dict)
+    """sent instead of the arguments"""
+
+    def said(self) -> Args:
+        """The arguments for the command."""
+        return Args.from_form(self.form) if self.form else Args.from_button(*self.args)
+
+
+def rows(world: World) -> dict[str, dict[str, Row]]:
+    """The objects of each command, and who may use them."""
+    leads = {
+        "training": frozenset({"lead", "secretary"}),
+        "procurement": frozenset({"other-lead", "secretary"}),
+    }
+    own, other = world.own.name, world.other.name
+    drafts, votes, election = world.drafts, world.votes, str(world.election)
+    plenary_drafters = frozenset({"lead", "other-lead", "chair", "secretary"})
+
+    def reports(*args: str) -> dict[str, Row]:
+        focal_points = {"training": {"body-chair"}, "procurement": set()}
+        return {g: Row((g, *args), leads[g] | focal_points[g]) for g in GROUPS}
+
+    return {
+        "home": {"-": Row((), EVERYONE)},
+        "welcome": {"-": Row((), EVERYONE)},
+        "help": {"-": Row((), EVERYONE), "one": Row(("vote",), EVERYONE)},
+        "me": {"-": Row((), EVERYONE)},
+        "speak": {"-": Row(("fr",), EVERYONE)},
+        "contact": {"-": Row(("Hello",), EVERYONE)},
+        "reply": {"-": Row(("1", "Hello"), frozenset({"secretary"}))},
+        "thanks": {"-": Row((), EVERYONE)},
+        "unsubscribe": {"-": Row((), EVERYONE)},
+        "answer": {"-": Row((str(world.poll), "1"), EVERYONE)},
+        **{
+            command: {"-": Row((str(world.poll),), EVERYONE)}
+            for command in ("unanswer", "answers", "endpoll", "repoll")
+        },
+        "language": {"-": Row(("fr",), EVERYONE)},
+        "web": {"-": Row((), EVERYONE)},
+        "link": {"-": Row((), EVERYONE)},
+        "unlink": {"-": Row((), EVERYONE)},
+        "left": {
+            "own": Row((f"#{world.members['person']}",), frozenset({"person", "delegate", "secretary"})),
+            "other": Row(
+                (f"#{world.members['other-lead']}", "yes"),
+                frozenset({"other-lead", "other-delegate", "secretary"}),
+            ),
+        },
+        "my data": {"-": Row((), EVERYONE)},
+        "who read": {"-": Row((), EVERYONE)},
+        **{
+            verb: {
+                "own": Row((), EVERYONE),
+                "other": Row((f"#{world.members['person']}",), frozenset({"person", "secretary"})),
+            }
+            for verb in ("forget", "keep")
+        },
+        "receipt": {"-": Row(("3NP5-P4NY-E5MJ",), SEEING)},
+        "export": {"-": Row((), SEEING)},
+        "organisation": {"other": Row((world.third.name,), EVERYONE)},
+        "groups": {"-": Row((), EVERYONE)},
+        "show": {g: Row((g,), EVERYONE) for g in GROUPS},
+        "group": {
+            **{
+                g: Row((g, "close", "under", "Decision 4", "report", "Done"), frozenset({"secretary"}))
+                for g in GROUPS
+            },
+            "approve": Row(("training", "approve", "under", "Decision 4"), frozenset({"secretary"})),
+            "rest": Row(
+                ("training", "dormant", "under", "Decision 4"), frozenset({"body-chair", "secretary"})
+            ),
+            "rest of another": Row(("procurement", "dormant"), frozenset({"secretary"})),
+        },
+        "prolong": {"all": Row(("until", "2028-12-31"), frozenset({"secretary"}))},
+        "standing": {
+            "own": Row((), SEEING),
+            **{g: Row((g,), SEEING) for g in GROUPS},
+            **{f"said in {g}": Row((g, own, "active", "because", "They told me."), leads[g]) for g in GROUPS},
+        },
+        "propose": {"-": Row(("Cash",), frozenset({"delegate", "other-delegate", "child-delegate"}))},
+        "mandate": {g: Row((g,), EVERYONE) for g in GROUPS},
+        "amend": {g: Row((g, "until", "2028-12-31"), leads[g]) for g in GROUPS},
+        "adopt": {g: Row((g, "under", "Decision 4"), frozenset({"secretary"})) for g in GROUPS},
+        "deliverable": {g: Row((g, "1"), leads[g]) for g in GROUPS},
+        "review": {g: Row((g,), leads[g]) for g in GROUPS},
+        "updates": {"-": Row((), EVERYONE)},
+        "edit": {"own": Row((str(world.update), "Done twice."), frozenset({"person"}))},
+        "withdraw": {"own": Row((str(world.update),), frozenset({"person"}))},
+        "hide update": {"-": Row((str(world.update), "It names a person."), leads["training"])},
+        "preview-update": {g: Row((g, "Done."), CONFIRMED) for g in GROUPS},
+        **{command: {"-": Row(("1", "training"), CONFIRMED)} for command in ("post-update", "edit-preview")},
+        "no-news": {g: Row((g,), CONFIRMED) for g in GROUPS},
+        "report": {"read": Row(("training",), EVERYONE), **reports("Nothing to report")},
+        "send-report": reports(),
+        "preview-report": reports("Done."),
+        "report-from": reports("update", str(world.update)),
+        "ask for news": reports(),
+        "history": {"-": Row((str(world.update),), EVERYONE)},
+        "digest": {"-": Row((), EVERYONE)},
+        "catch up": {"-": Row((), SEEING)},
+        "agenda": {"-": Row((), SEEING)},
+        "freeze": {"-": Row((str(world.meeting),), frozenset({"secretary"}))},
+        "item": {
+            "new": Row(("Fleet",), CONFIRMED | {"secretary"}),
+            "of a group": Row((str(world.items["Fleet"]), "accept"), leads["training"]),
+            "of none": Row((str(world.items["Weather"]), "order", "1"), frozenset({"secretary"})),
+            "begun": Row((str(world.items["Weather"]), "now"), frozenset({"chair", "secretary"})),
+        },
+        "decide": {
+            "new": Row((str(world.meeting), "We meet in Rome."), frozenset({"chair", "secretary"})),
+            "correct": Row((f"{world.meeting}.1", "We meet in Dakar."), frozenset({"chair", "secretary"})),
+        },
+        "decisions": {"-": Row((), SEEING)},
+        "find": {"-": Row(("Rome",), SEEING)},
+        "discussion": {
+            "-": Row((str(world.items["Fleet"]), "Costs differ."), frozenset({"secretary"})),
+        },
+        "action": {
+            "-": Row(
+                ("Share the list", f"#{world.members['lead']}", "2026-10-01"),
+                frozenset({"chair", "secretary", "lead", "other-lead"}),
+            )
+        },
+        "call": {g: Row((g, "2027-05-14 15:00", "https://meet.example.org/1"), leads[g]) for g in GROUPS},
+        "calls": {"-": Row((), SEEING)},
+        **{f"{verb} call": {"-": Row(("1",), leads["training"])} for verb in ("move", "cancel", "repeat")},
+        "in call": {"-": Row(("1",), CONFIRMED)},
+        "actions": {"-": Row((), SEEING)},
+        "done": {"own": Row((str(world.action),), frozenset({"person", "secretary"}))},
+        "outputs": {"-": Row((), EVERYONE), "of a group": Row(("training",), EVERYONE)},
+        "output": {g: Row((g, "Glossary", "https://example.org/g"), leads[g]) for g in GROUPS},
+        "meetings": {"-": Row((), EVERYONE)},
+        "note": {
+            "see": Row((str(world.meeting),), SEEING),
+            **{s: Row((str(world.meeting), s), frozenset({"secretary"})) for s in map(str, NoteStep)},
+        },
+        "correct": {
+            "a part": Row((str(world.meeting), "agenda", "en", "Words"), frozenset({"secretary"})),
+        },
+        "meeting": {
+            "look": Row((str(world.meeting),), EVERYONE),
+            "move": Row((str(world.meeting), "date", "2027-05-14"), frozenset({"secretary"})),
+            "plan": Row(("new", "Extra", "date", "2027-05-14"), frozenset({"secretary"})),
+            "phase": Row((str(world.meeting), "phase", "record", "2027-05-14"), frozenset({"secretary"})),
+            "link": Row((str(world.meeting), "link", "https://example.org/"), frozenset({"secretary"})),
+            "drop": Row((str(world.meeting), "drop", "Nobody comes."), frozenset({"secretary"})),
+        },
+        "session": {
+            "look": Row((str(world.meeting), "1"), EVERYONE),
+            "add": Row((str(world.meeting), "Opening", "date", "2027-05-14"), frozenset({"secretary"})),
+            "drop": Row((str(world.meeting), "1", "drop"), frozenset({"secretary"})),
+        },
+        "site": {"-": Row((str(world.meeting), "Rome"), frozenset({"secretary"}))},
+        "calendar": {"-": Row((), SEEING), "new": Row(("new",), SEEING)},
+        "attendance": {
+            "look": Row((str(world.meeting),), frozenset({"secretary"})),
+            "mark": Row((str(world.meeting), f"{own} in"), frozenset({"secretary"})),
+        },
+        "timezone": {"-": Row(("Europe/Rome",), SEEING)},
+        "away": {"-": Row(("until", "2027-05-14"), SEEING), "back": Row(("back",), SEEING)},
+        "back": {"-": Row((), SEEING)},
+        "mail": {"-": Row((), SEEING), "off": Row(("off",), SEEING)},
+        "quiet": {"-": Row(("19:00-08:00",), SEEING)},
+        "snooze": {"-": Row(("3d",), SEEING), "end": Row(("back",), SEEING)},
+        "fewer": {"-": Row((), SEEING)},
+        "votes": {"-": Row((), SEEING)},
+        "result": {"closed": Row((str(world.closed),), SEEING)},
+        "own": {"vote": Row((str(votes["training"]),), SEEING)},
+        "why": {
+            "vote": Row((str(votes["training"]),), SEEING),
+            "message": Row(("message",), SEEING),
+            "-": Row((), EVERYONE),
+        },
+        "join": {g: Row((g,), EVERYONE) for g in GROUPS},  # the wish of a newcomer is only kept
+        "links": {
+            **{g: Row((g, "Folder https://example.org/f"), leads[g]) for g in GROUPS},
+            "form": Row((), leads["training"], {"group": "training", "edit": "all"}),
+            "-": Row(("training",), SEEING),
+        },
+        "people": {"-": Row((), SEEING), "one": Row((other,), SEEING)},
+        "add organisation": {"-": Row(("Atlas Aid", "as", "ngo"), frozenset({"secretary"}))},
+        "rename": {"-": Row((own, "to", "Atlas Aid"), frozenset({"secretary"}))},
+        "end membership": {"-": Row((world.third.name,), frozenset({"secretary"}))},
+        "reassign": {
+            "-": Row((str(world.action), f"#{world.members['lead']}"), frozenset({"chair", "secretary"}))
+        },
+        "leave": {g: Row((g,), CONFIRMED) for g in GROUPS},
+        "update": {g: Row((g, "Nothing to report"), CONFIRMED) for g in GROUPS},
+        "signoff": {
+            "-": Row((str(world.meeting), world.own.name), frozenset({"delegate", "alternate", "secretary"}))
+        },
+        "attend": {
+            "-": Row((str(world.meeting), "in"), CONFIRMED),
+            "naming who votes": Row(
+                (str(world.meeting), "in", "delegate", f"#{world.members['person']}"),
+                frozenset({"delegate", "other-delegate", "child-delegate"}),  # only these people can find it
+            ),
+        },
+        "vote": {
+            "ballot": Row((str(votes["training"]), "1"), frozenset({"delegate", "alternate"})),
+            "plenary ballot": Row(
+                (str(votes["plenary"]), "1"), frozenset({"delegate", "alternate", "other-delegate"})
+            ),
+            "look": Row((str(votes["training"]),), SEEING),
+        },
+        "change": {"-": Row((str(votes["training"]),), SEEING)},
+        "nextvote": {"-": Row((), SEEING)},
+        "fill": {
+            "all": Row((), SEEING),
+            "ballot": Row((str(votes["training"]),), frozenset({"delegate", "alternate"})),
+        },
+        "cast": {
+            "nothing": Row((), SEEING),
+            "ballot": Row((), frozenset({"delegate", "alternate"}), {f"vote{votes['training']}": "yes"}),
+        },
+        "object": {
+            "call": Row(
+                (str(world.calls["quiet"]), "Too early"), frozenset({"person", "delegate", "alternate"})
+            ),
+        },
+        **{
+            command: {
+                "group": Row(
+                    (str(votes["training"]), "Who pays?"),
+                    frozenset(
+                        {"person", "delegate", "alternate", "lead", "body-chair", "secretary", "chair"}
+                    ),
+                ),
+                "plenary": Row((str(votes["plenary"]), "Who pays?"), SEEING),
+            }
+            for command in ("comment", "unclear")
+        },
+        "comments": {"-": Row((str(votes["training"]),), SEEING)},
+        "reason": {
+            "ballot": Row((str(votes["training"]), "It helps."), frozenset({"delegate", "alternate"})),
+        },
+        "reword": {"own": Row((str(world.remark), "Who pays for it?"), frozenset({"person"}))},
+        "unsay": {"own": Row((str(world.remark),), frozenset({"person"}))},
+        "hide": {"-": Row((str(world.remark), "A private matter."), frozenset({"secretary"}))},
+        "retract": {"call": Row((str(world.calls["objected"]),), frozenset({"person", "delegate"}))},
+        "move": {"call": Row((str(world.calls["objected"]),), leads["training"])},
+        "poll": {
+            "of this chat": Row((), EVERYONE, {"question": "Tea?", "options": "Green\nBlack"}),
+            # The people of a group may ask each other, and its leads the organisations.
+            "training": Row(
+                ("training", "Tea?", "Green", "Black"), leads["training"] | {"person", "body-chair"}
+            ),
+            "procurement": Row(("procurement", "Tea?", "Green", "Black"), leads["procurement"]),
+        },
+        "askgroup": {g: Row((g, "Tea?", "Green", "Black"), SEEING) for g in GROUPS},
+        "putvote": {"-": Row(("Tea?",), EVERYONE)},
+        "findvote": {"-": Row((), SEEING)},
+        "suggest": {g: Row((g, "Shall we?"), CONFIRMED) for g in GROUPS},
+        "motion": {
+            **{g: Row((g, "Shall we?"), leads[g]) for g in GROUPS},
+            "plenary": Row(("plenary", "Shall we?"), plenary_drafters),
+            "endorsement": Row(
+                ("plenary", "Shall we?", "as", "endorsement", "on", "training"), plenary_drafters
+            ),
+            "sag": Row(("sag", "Shall we?"), frozenset({"body-chair", "secretary"})),
+        },
+        "translate": {
+            **{g: Row((str(drafts[g]), "fr", "Allons-nous ?"), leads[g]) for g in GROUPS},
+            "plenary": Row(
+                (str(drafts["plenary"]), "fr", "Allons-nous ?"), frozenset({"chair", "secretary"})
+            ),
+            "sag": Row((str(drafts["sag"]), "fr", "Allons-nous ?"), frozenset({"body-chair", "secretary"})),
+        },
+        "drafts": {
+            "-": Row((), SEEING),
+            **{g: Row((str(drafts[g]),), leads[g]) for g in GROUPS},
+            "plenary": Row((str(drafts["plenary"]),), frozenset({"chair", "secretary"})),
+        },
+        **{
+            command: {
+                "private": Row((str(world.private_draft), *text), frozenset({"secretary"})),
+                **{g: Row((str(drafts[g]), *text), leads[g]) for g in GROUPS},
+                "plenary": Row((str(drafts["plenary"]), *text), frozenset({"chair", "secretary"})),
+                "sag": Row((str(drafts["sag"]), *text), frozenset({"body-chair"})),
+            }
+            for command, text in (("redraft", ("Shall we now?",)), ("discard", ()))
+        },
+        "briefing": {"-": Row((), SEEING)},
+        "background": {
+            "meeting": Row(("meeting", str(world.meeting), "Welcome."), frozenset({"secretary"})),
+            "item": Row(("item", str(world.items["Fleet"]), "Costs differ."), leads["training"] | {"person"}),
+            "vote": Row(("vote", str(drafts["training"]), "Costs differ."), leads["training"]),
+        },
+        "paper": {"-": Row(("https://example.org/fleet.pdf", "Trucks"), CONFIRMED | {"secretary"})},
+        "hand in": {"plenary": Row((str(drafts["plenary"]),), frozenset({"chair", "secretary"}))},
+        "reuse": {
+            "group": Row((str(world.closed),), leads["training"]),
+            "plenary": Row((str(votes["plenary"]),), plenary_drafters),
+        },
+        "open": {
+            "private": Row((str(world.private_draft),), frozenset({"secretary"})),
+            **{g: Row((str(drafts[g]),), leads[g]) for g in GROUPS},
+            "plenary": Row((str(drafts["plenary"]),), frozenset({"chair", "secretary"})),
+            "sag": Row((str(drafts["sag"]),), frozenset({"body-chair"})),
+        },
+        **{
+            command: {
+                "group": Row((str(votes["training"]), *why), leads["training"]),
+                "plenary": Row((str(votes["plenary"]), *why), frozenset({"chair", "secretary"})),
+                "sag": Row((str(drafts["sag"]), *why), frozenset({"body-chair"})),
+            }
+            for command, why in (
+                ("close", ("All voted.",)),
+                ("extend", ("2 days", "because", "Two travel.")),
+                ("void", ("Wrong version.",)),
+                ("rerun", ("No quorum.",)),
+                ("resume", ()),
+            )
+        },
+        "tiebreak": {
+            "group": Row((str(votes["training"]), "yes"), frozenset()),
+            "sag": Row((str(drafts["sag"]), "yes"), frozenset({"body-chair"})),
+        },
+        "lot": {
+            "group": Row((str(votes["training"]), "7"), frozenset({"chair"})),
+            "sag": Row((str(drafts["sag"]), "7"), frozenset({"body-chair"})),
+        },
+        "challenge": {
+            "own": Row((str(world.closed), "The roll is wrong."), frozenset({"delegate"})),
+            "plenary": Row(
+                (str(votes["plenary"]), "The roll is wrong."), frozenset({"delegate", "other-delegate"})
+            ),
+        },
+        "ruling": {
+            "-": Row((str(votes["plenary"]), "upheld", "The roll is wrong."), frozenset({"body-chair"}))
+        },
+        "desk": {"-": Row((), frozenset({"secretary"}))},
+        "nudge": {"-": Row((), frozenset({"secretary"}))},
+        "brief": {"-": Row(("1",), frozenset({"secretary"}))},
+        "tools": {"-": Row((), frozenset({"secretary"}))},
+        "token": {"-": Row(("Our website",), frozenset({"secretary"}))},
+        "webhook": {"-": Row(("https://tools.example.org/",), frozenset({"secretary"}))},
+        "load": {"-": Row(("name,class\nHeron,ngo",), frozenset({"secretary"}))},
+        "certify": {"-": Row((str(votes["plenary"]),), frozenset({"secretary"}))},
+        "recuse": {
+            "group": Row((str(votes["training"]),), frozenset({"delegate", "alternate"})),
+            "plenary": Row((str(votes["plenary"]),), frozenset({"delegate", "alternate", "other-delegate"})),
+        },
+        "ballot": {
+            "-": Row((str(votes["training"]), own, "yes", "letter", "mail"), frozenset({"secretary"}))
+        },
+        "follow": {g: Row((g,), leads[g]) for g in GROUPS},
+        "unfollow": {g: Row((g,), leads[g]) for g in GROUPS},
+        "claims": {"own": Row((), frozenset({"delegate", "other-delegate", "child-delegate", "secretary"}))},
+        "confirm": {
+            "own": Row((f"#{world.claimants['own']}",), frozenset({"delegate", "secretary"})),
+            "other": Row((f"#{world.claimants['other']}",), frozenset({"other-delegate", "secretary"})),
+        },
+        "refuse": {
+            "own": Row((f"#{world.claimants['own']}",), frozenset({"delegate", "secretary"})),
+            "other": Row((f"#{world.claimants['other']}",), frozenset({"other-delegate", "secretary"})),
+        },
+        "delegate": {
+            "own": Row((own, f"#{world.members['person']}"), frozenset({"delegate", "secretary"})),
+            "other": Row(
+                (other, f"#{world.members['other-lead']}"), frozenset({"other-delegate", "secretary"})
+            ),
+            "parent without one": Row(
+                (world.parent.name, f"#{world.members['child-delegate']}"),
+                frozenset({"child-delegate", "secretary"}),
+            ),
+        },
+        "delegates": {
+            "own": Row((own,), frozenset({"person", "delegate", "alternate", "lead", "secretary"})),
+            "other": Row((other,), frozenset({"other-delegate", "other-lead", "secretary"})),
+            "parent": Row((world.parent.name,), frozenset({"child-delegate", "secretary"})),
+        },
+        "handover": {
+            "own": Row((own,), frozenset({"person", "delegate", "alternate", "lead", "secretary"})),
+            "other": Row((other,), frozenset({"other-delegate", "other-lead", "secretary"})),
+            **{g: Row((g,), SEEING) for g in GROUPS},
+        },
+        "invite": {"-": Row((own, "Somebody New"), frozenset({"secretary"}))},
+        "seat": {
+            "fill": Row(("sag-ngo-2", f"#{world.members['person']}"), frozenset({"secretary"})),
+            "vacate": Row(("sag-ngo-2", "vacant", "moved on"), frozenset({"secretary"})),
+        },
+        "offer": {"-": Row(("sag-ngo-2",), frozenset({"secretary"}))},
+        "call-election": {"-": Row(("sag", "governmental", "until", "2026-10-01"), frozenset({"secretary"}))},
+        "cancel-election": {"-": Row((election, "Another day"), frozenset({"secretary"}))},
+        "election": {"all": Row((), SEEING), "one": Row((election,), SEEING)},
+        "nominate": {
+            "other": Row((election, f"#{world.members['other-delegate']}"), CONFIRMED),
+            "oneself": Row((election, "me"), CONFIRMED),
+        },
+        "second": {"-": Row((election, f"#{world.members['alternate']}"), CONFIRMED)},
+        "accept": {"-": Row((election,), CONFIRMED)},
+        "decline": {"-": Row((election,), CONFIRMED)},
+        "statement": {"-": Row((election, "I have done it before."), CONFIRMED)},
+        "name": {"-": Row(("Ana Reyes",), EVERYONE)},
+        "person": {
+            "-": Row((f"#{world.members['person']}", "zone", "Europe/Rome"), frozenset({"secretary"}))
+        },
+        "invitations": {"-": Row((), frozenset({"secretary"}))},
+        "same": {
+            "-": Row(
+                (f"#{world.members['person']}", "as", f"#{world.members['lead']}"), frozenset({"secretary"})
+            )
+        },
+        "office": {"-": Row((f"#{world.members['person']}", "as", "chair"), frozenset({"secretary"}))},
+        "workspace": {"-": Row(("T-WAITING",), frozenset({"secretary"}))},
+        "admit": {"-": Row(("T-WAITING",), frozenset({"secretary"}))},
+        "role": {
+            "lead": Row(("training", f"#{world.members['person']}", "as", "lead"), frozenset({"secretary"})),
+            "observer": Row(("training", f"#{world.members['person']}", "as", "observer"), leads["training"]),
+            "focal-point": Row(
+                ("training", f"#{world.members['person']}", "as", "focal-point"),
+                frozenset({"secretary", "body-chair"}),
+            ),
+        },
+    }
