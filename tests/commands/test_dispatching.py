@@ -17,8 +17,7 @@ from bot.domain.refusal import Refusal
 from bot.ports import Overloaded
 from bot.requests import Args, Reply, split_command
 from bot.service.dispatch import Busy, Dispatcher
-from tests.commands.test_examples import REGISTRY, WORDS
-from tests.rigs.office import Office
+from tests.rigs.office import REGISTRY, WORDS, Office
 
 ANSWER = Param("answer", Takes.WORD, "Answer", optional=True)
 
