@@ -12,7 +12,8 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.teams.render import LARGEST_CARD, LONGEST_LABEL, LONGEST_SUMMARY, render_view, summarise_view
+from adapters.teams.buttons import LONGEST_LABEL
+from adapters.teams.render import LARGEST_CARD, LONGEST_SUMMARY, render_view, summarise_view
 from adapters.teams.writing import LINE, Reader, Writing
 from adapters.text.moments import format_moment
 from bot.views import (
@@ -274,6 +275,12 @@ def test_an_option_that_stands_above_under_its_letter_is_not_written_out_again()
 
     assert shown == ["A. Panama City and…", "Dakar", "C. The Nairobi…"]
     assert above.count(PLACES[0]) == 1
+
+
+def test_a_label_that_fits_into_a_row_of_its_own_stays_whole() -> None:
+    labels = ["Show Training", "Write to the secretariat"]
+
+    assert labelled(*labels) == (labels, "")
 
 
 def test_short_labels_keep_what_tells_them_apart() -> None:

@@ -1,0 +1,178 @@
+"""Renders buttons, with labels and rows that fit on a phone."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Iterable, Mapping, Sequence
+from functools import lru_cache
+from os.path import commonprefix
+
+from adapters.teams.activity import MENU, ONCE, REFRESHED, VERB, mark_person
+from adapters.teams.inputs import list_defaults, render_choices
+from adapters.teams.writing import Block, Reader
+from adapters.text.wording import cut_text, isolate_names
+from bot.phrases import Speech
+from bot.views import Actions, Button, Element, Fields, Form, Own, Style, plain
+
+MOST_ACTIONS = 6  # in a row; Teams hides further ones
+WIDEST_ROW = 36  # characters; phones cut the labels in wider rows
+EDGES = 4  # of a button, in characters
+LONGEST_LABEL = WIDEST_ROW - EDGES
+SHORT_LABEL = 20  # characters of a label that is written out above its button
+SAME = 32
+"""Titles and rows of buttons to keep, because all voters get the same. Nobody may change these blocks."""
+
+_STYLES = {Style.PRIMARY: "positive", Style.DANGER: "destructive"}
+
+
+def fit_labels(buttons: Sequence[Button], among: Sequence[Element]) -> tuple[list[str], list[str]]:
+    """Returns a label for each button, and lines with the full names of those that it has shortened.
+
+    Labels are shortened if one of them is too long, or if two differ only where a narrow screen may cut them.
+    """
+    whole = [button.label.strip() or "…" for button in buttons]
+    are_distinct = len({label[:SHORT_LABEL] for label in whole}) == len({*whole})
+    if are_distinct and max(map(len, whole), default=0) <= LONGEST_LABEL:
+        return whole, []
+    short, lines, letters = [], [], _find_letters(among)
+    for number, label in enumerate(whole, 1):
+        if len(label) <= SHORT_LABEL:
+            short.append(label)
+            continue
+        if label not in letters:
+            lines.append(f"{number}. {label}")
+        short.append(cut_text(f"{letters.get(label, number)}. {_skip_shared(label, whole)}", SHORT_LABEL))
+    return short, lines
+
+
+def _skip_shared(label: str, labels: Sequence[str]) -> str:
+    """The label from the word in which it differs from the most similar one."""
+    beginnings = (commonprefix([label, other]) for other in labels if other != label)  # noqa: RUF071 - no paths
+    shared = max(map(len, beginnings), default=0)
+    word = label.rfind(" ", 0, shared) + 1
+    start = word if shared - word < SHORT_LABEL // 2 else shared - 3  # some languages have no spaces
+    is_verb = start == label.find(" ") + 1
+    return label[start:] if is_verb or not start else f"…{label[start:]}"
+
+
+def _find_letters(elements: Sequence[Element]) -> Mapping[str, str]:
+    """The letters under which texts are already on the card, such as the options of a vote."""
+    pairs = (pair for element in elements if isinstance(element, Fields) for pair in element.pairs)
+    return {plain(value): label for label, value in pairs if 0 < len(label) <= 2}
+
+
+@lru_cache(SAME)
+def render_rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog: bool) -> tuple[Block, ...]:
+    """Renders the buttons in rows that fit on a phone.
+
+    Teams shows a menu in each row that has secondary buttons, so all of these are in the last row.
+    """
+    rows: list[list[Block]] = [[]]
+    width = 0
+    folded = []
+    for button, title in zip(buttons, titles, strict=True):
+        action = _render_button(button, title, dialog=dialog)
+        if button.style is Style.MUTED:
+            folded.append(action)
+            continue
+        width += len(title) + EDGES
+        if rows[-1] and (width > WIDEST_ROW or len(rows[-1]) == MOST_ACTIONS):
+            rows.append([])
+            width = len(title) + EDGES
+        rows[-1].append(action)
+    rows[-1] += folded
+    return tuple(_row(*row) for row in rows if row)
+
+
+def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) -> Block:
+    """One menu of buttons that differ in their last argument, and a button that sends the choice."""
+    name, (first, *_) = f"{MENU}{number}", actions.buttons
+    choices = [(button.args[-1], button.label) for button in actions.buttons]
+    needed = {"isRequired": True, "errorMessage": speech.words("This is needed.")}
+    menu = render_choices({"id": name, "label": actions.menu, **needed}, choices, "", style="compact")
+    data = {"command": first.command, "args": list(first.args[:-1]), MENU: name}
+    send = _send_inputs({"title": speech.words("Send")}, data, dialog=dialog)
+    columns = [
+        {"type": "Column", "width": "stretch", "items": [menu]},
+        {"type": "Column", "width": "auto", "verticalContentAlignment": "Bottom", "items": [_row(send)]},
+    ]
+    return {"type": "ColumnSet", "columns": columns}
+
+
+def render_submit(form: Form, *, dialog: bool) -> Block:
+    """The row with the button that sends a form."""
+    fields = {**dict(form.args), **list_defaults(form)}
+    data = {"command": form.command, "fields": fields, ONCE: secrets.token_urlsafe(12)}
+    action = {"title": cut_text(form.submit.strip(), LONGEST_LABEL) or "…", "style": _STYLES[Style.PRIMARY]}
+    return _row(_send_inputs(action, data, dialog=dialog))
+
+
+def render_link(title: str, url: str) -> Block:
+    """A row with one button that opens an address."""
+    return _row({"type": "Action.OpenUrl", "title": title, "url": url})
+
+
+def render_refresh(own: Own, reader: Reader) -> Block:
+    """Lets voters see their own view. Others can request it in the message's menu.
+
+    Without ids, Teams refreshes the card for everybody in a conversation of up to sixty people.
+    """
+    data = {"command": own.command, "args": list(own.args), **_name_refreshed(reader)}
+    action = {"type": "Action.Execute", "title": "Refresh", "verb": VERB, "data": data}
+    return {"action": action} if own.label else {"action": action, "userIds": list(reader.voters or ())}
+
+
+def mark_refreshed(body: Iterable[Block], reader: Reader) -> list[Block]:
+    """Notes in each button for whom the message is refreshed: the others get their answer in private too."""
+    marks = _name_refreshed(reader)
+
+    def mark(action: Block) -> Block:
+        return action | {"data": action["data"] | marks} if action["type"] == "Action.Execute" else action
+
+    return [
+        block | {"actions": [*map(mark, block["actions"])]} if "actions" in block else block for block in body
+    ]
+
+
+def _name_refreshed(reader: Reader) -> Block:
+    return {REFRESHED: "".join(map(mark_person, reader.voters or ()))} if reader.crowded else {}
+
+
+def _row(*actions: Block) -> Block:
+    return {"type": "ActionSet", "actions": list(actions)}
+
+
+def _render_button(button: Button, title: str, *, dialog: bool) -> Block:
+    """Renders a button. Dialogs do not support Action.Execute, but answer a submit in the same way."""
+    action = {"title": isolate_names(title)}
+    if button.style in _STYLES:
+        action["style"] = _STYLES[button.style]
+    if button.style is Style.MUTED:
+        action["mode"] = "secondary"
+    if button.url:
+        return {"type": "Action.OpenUrl", **action, "url": button.url}
+    action["associatedInputs"] = "none"  # pressing it must not require the form's inputs
+    data = {"command": button.command, "args": list(button.args)}
+    if dialog:
+        return _submit_action(action, data)
+    fetch = {"msteams": {"type": "task/fetch"}, **data}
+    return _submit_action(action, fetch) if button.form else _execute_action(action, data, fallback=fetch)
+
+
+def _send_inputs(action: Block, data: Block, *, dialog: bool) -> Block:
+    """Its fallback is a plain submit, because a dialog would open without the input."""
+    return _submit_action(action, data) if dialog else _execute_action(action, data, fallback=data)
+
+
+def _submit_action(action: Block, data: Block) -> Block:
+    return {"type": "Action.Submit", **action, "data": data}
+
+
+def _execute_action(action: Block, data: Block, *, fallback: Block) -> Block:
+    return {
+        "type": "Action.Execute",
+        **action,
+        "verb": VERB,
+        "data": data,
+        "fallback": _submit_action(action, fallback),
+    }

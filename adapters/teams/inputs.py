@@ -1,0 +1,115 @@
+"""Renders the inputs of a form."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import assert_never
+
+from adapters.chat import ranking
+from adapters.teams.activity import INPUT
+from adapters.teams.writing import Block, Writing, escape_line
+from adapters.text.wording import add_limit
+from bot.phrases import Speech
+from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
+
+FEW_CHOICES = 3
+MANY_CHOICES = 12  # with more choices, people can search by typing
+MOST_PLACES = 200  # in all ranking lists of a form; each takes 30 bytes of the card
+
+
+def render_inputs(form: Form, writing: Writing, speech: Speech) -> list[Block]:
+    ranked = [field for field in form.inputs if isinstance(field, Ranking) and field.no_opinion]
+    lists = sum(len(field.options) ** 2 for field in ranked) <= MOST_PLACES
+    inputs = _Inputs(writing, speech, lists=lists)
+    return [block for field in form.inputs for block in inputs.render(field)]
+
+
+def list_defaults(form: Form) -> dict[str, str]:
+    """Default values for a submitted form, because some clients leave out empty inputs."""
+    fields: dict[str, str] = {}
+    for field in form.inputs:
+        if isinstance(field, Several):
+            fields[field.name] = ""
+        elif isinstance(field, Ranking):
+            fields |= {ranking_field(field.name, value): "" for value, _ in field.options}
+    return fields
+
+
+class _Inputs:
+    """Renders the inputs of a form. `lists` says whether there is space for lists of places."""
+
+    def __init__(self, writing: Writing, speech: Speech, *, lists: bool) -> None:
+        self._writing = writing
+        self._speech = speech
+        self._lists = lists
+
+    def render(self, field: Input) -> list[Block]:
+        match field:
+            case Line():
+                return [{"type": "Input.Text", **self._block(field), "value": field.value}]
+            case Paragraph():
+                text = {"type": "Input.Text", **self._block(field), "isMultiline": True, "value": field.value}
+                return [text, *self._note(add_limit(replace(field, hint=""), self._speech))]
+            case Choice(options=options):
+                chosen = field.value if any(field.value == value for value, _ in options) else ""
+                style = "filtered" if len(options) > MANY_CHOICES else "compact"
+                if len(options) <= FEW_CHOICES and not (chosen or field.optional or field.hint):
+                    style = "expanded"  # one press instead of two
+                return [render_choices(self._block(field), options, chosen, style=style)]
+            case Several(options=options):
+                chosen = ",".join(value for value, _ in options if value in field.values)
+                boxes = {"style": "expanded", "isMultiSelect": True, "wrap": True}
+                # Checkboxes cannot show a placeholder.
+                return [render_choices(self._block(field), options, chosen, **boxes), *self._note(field.hint)]
+            case Ranking():
+                return self._ranking(field)
+            case _:
+                assert_never(field)
+
+    def _block(self, field: Input) -> Block:
+        block: Block = {"id": f"{INPUT}{field.name}", "label": field.label or " "}
+        if field.hint:
+            block["placeholder"] = field.hint
+        if not field.optional:
+            block |= {"isRequired": True, "errorMessage": self._speech.words("This is needed.")}
+        return block
+
+    def _note(self, words: str) -> list[Block]:
+        return self._writing.paragraphs((words,), self._speech.language, {"isSubtle": True}) if words else []
+
+    def _ranking(self, field: Ranking) -> list[Block]:
+        """Renders a heading and an optional input for each option.
+
+        Number fields are small and easy to use on phones. Lists can name “no opinion” in words, but need more
+        space.
+        """
+        lists, places = self._lists and field.no_opinion, ranking.placed_options(field)
+        heading = self._writing.heading((field.label,), self._speech.language, {"size": "Medium"})
+        blocks = [heading, *self._note(field.hint if lists else ranking.numbers_hint(field, self._speech))]
+        offered = ranking.list_places(field, self._speech) if lists else ()
+        for value, label in field.options:
+            block = {"id": f"{INPUT}{ranking_field(field.name, value)}", "label": label or value or " "}
+            place = places.get(value, ranking.NO_PLACE)
+            blocks.append(
+                render_choices(block, offered, place, style="compact")
+                if lists
+                else _number(field, block, place)
+            )
+        return blocks
+
+
+def _number(field: Ranking, block: Block, place: str) -> Block:
+    """Zero means “no opinion”, if that is allowed."""
+    least = int(ranking.ZERO) if field.no_opinion else 1
+    number: Block = {"type": "Input.Number", **block, "min": least, "max": len(field.options)}
+    if place != ranking.NO_PLACE:
+        number["value"] = least if place == NO_OPINION else int(place)
+    return number
+
+
+def render_choices(block: Block, options: Iterable[tuple[str, str]], chosen: str, **more: object) -> Block:
+    """Only radio buttons and checkboxes read Markdown in their titles."""
+    write = escape_line if more["style"] == "expanded" else str
+    choices = [{"title": write(label or value), "value": value} for value, label in options]
+    return {"type": "Input.ChoiceSet", **block, **more, "choices": choices, "value": chosen}
