@@ -14,6 +14,7 @@ from aiohttp import ClientSession, ClientTimeout, DummyCookieJar, TraceConfig, T
 from adapters.chat.asgi import App
 from adapters.chat.installing import Installer
 from adapters.chat.limits import Limits
+from adapters.microsoft import Login
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import identities
 from bot.people import workspaces as installing
@@ -80,6 +81,10 @@ class ChatApp(Protocol):
     @property
     def shared(self) -> Messenger | None:
         """The messenger for all tenants, if they share one registration."""
+
+    @property
+    def logins(self) -> Mapping[str, Login]:
+        """Logins at Microsoft by tenant, because their secrets expire."""
 
     async def warm(self) -> None:
         """Does the part of the start-up that requests need not wait for."""

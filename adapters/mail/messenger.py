@@ -9,18 +9,19 @@ import re
 import ssl
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from datetime import datetime, timedelta
+from datetime import datetime
 from email.message import EmailMessage
 from email.policy import SMTPUTF8
 from email.utils import format_datetime
+from functools import cached_property
 from urllib.parse import urlsplit
 
-import aiohttp
 import aiosmtplib
-from aiosmtplib import SMTPAuthenticationError, SMTPException, SMTPResponseException
+from aiosmtplib import SMTPException, SMTPResponseException
 
-from adapters.mail import MICROSOFT, MailServer
+from adapters.mail import MailServer
 from adapters.mail.render import Writer
+from adapters.microsoft import Login
 from adapters.text.wording import mark_repeated
 from bot.domain.people.people import Unreachable
 from bot.phrases import Speeches
@@ -63,8 +64,12 @@ class MailMessenger:
         self._url = url
         self._origin = origin
         self._now = now
-        self._token: tuple[str, datetime] | None = None
         self._turns = asyncio.Semaphore(AT_ONCE)
+
+    @cached_property
+    def login(self) -> Login | None:
+        """Our login at Microsoft 365; None for other servers."""
+        return Login(self._server.registration, self._now) if self._server.app else None
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         """Sends a card and returns its Message-ID. Every attempt uses the same one."""
@@ -134,6 +139,7 @@ class MailMessenger:
     @asynccontextmanager
     async def _connect(self) -> AsyncIterator[aiosmtplib.SMTP]:
         server = self._server
+        token = await self.login.token() if self.login else ""
         client = aiosmtplib.SMTP(
             hostname=server.host,
             port=server.port,
@@ -147,38 +153,19 @@ class MailMessenger:
             await client.connect()
             if client.is_ehlo_or_helo_needed:
                 await client.ehlo()
-            if server.app:
-                await client.auth_xoauth2(server.username, await self._fetch_token())
+            if token:
+                await client.auth_xoauth2(server.username, token)
             elif server.username:
                 await client.login(server.username, server.password)
-        except (SMTPException, OSError, ValueError, KeyError, aiohttp.ClientError) as error:
+        except (SMTPException, OSError, ValueError) as error:
             client.close()
-            self._token = None  # a new one has the permissions that were granted in the meantime
+            if self.login:
+                self.login.forget(token)  # a new one has the permissions that were granted in the meantime
             raise _explain_failure(error) from error
         try:
             yield client
         finally:
             client.close()
-
-    async def _fetch_token(self) -> str:
-        """Our token for Microsoft 365. It is used for half of its lifetime."""
-        if self._token and self._now() < self._token[1]:
-            return self._token[0]
-        ours = self._server
-        login, scope = MICROSOFT[ours.host]
-        form = {
-            "grant_type": "client_credentials", "client_id": ours.app, "client_secret": ours.password,
-            "scope": scope,
-        }  # fmt: skip
-        url, timeout = f"{login}/{ours.tenant}/oauth2/v2.0/token", aiohttp.ClientTimeout(PATIENCE)
-        async with aiohttp.request("POST", url, data=form, timeout=timeout, allow_redirects=False) as answer:
-            if answer.status in (400, 401, 403):
-                raise SMTPAuthenticationError(535, (await answer.json())["error_description"])
-            answer.raise_for_status()
-            granted = await answer.json()
-        token = str(granted["access_token"])
-        self._token = token, self._now() + timedelta(seconds=int(granted["expires_in"]) / 2)
-        return token
 
     async def _set_recipient(self, client: aiosmtplib.SMTP, to: str) -> bool:
         """Sends sender and recipient. Returns whether headers may contain non-ASCII characters."""

@@ -11,6 +11,7 @@ from pathlib import Path
 from adapters import community
 from adapters.clock import Clock
 from adapters.program import mark_files
+from adapters.program.client_secrets import find_expiring_secrets
 from adapters.program.metrics import check_connections
 from adapters.program.settings import Settings
 from adapters.seals import KeyFolder, KeysFolderUnusable
@@ -42,7 +43,7 @@ look forged."""
 
 IMPORTANCE = (
     "database", "schema", "backup", "copy", "keys", "key-lost", "disk", "clock", "suspended", "secretary",
-    "connection", "late", "numbers", "undeliverable", "timer-refused", "webhook", "token", "fonts",
+    "connection", "secret", "late", "numbers", "undeliverable", "timer-refused", "webhook", "token", "fonts",
 )  # fmt: skip
 """The codes of all problems. Those that can cost votes come first."""
 NOTES = frozenset({"mandates", "community-file"})
@@ -62,6 +63,7 @@ async def diagnose(settings: Settings) -> Diagnosis:
         return Diagnosis(Clock().now(), None, (missing, *_check_disks(settings)))
     seals, found = _open_keys(settings.keys_folder)
     found += _check_disks(settings)
+    found += find_expiring_secrets(settings, Clock().now())
     epoch, stored = await _check_database(settings, seals)
     found += stored
     found += await check_connections(settings)

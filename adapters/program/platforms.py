@@ -12,13 +12,15 @@ from adapters.chat.installing import Installing
 from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes, ChatApp, Connections, real_now
 from adapters.mail.messenger import MailMessenger
+from adapters.microsoft import Login
 from adapters.program.chat_platforms import PLATFORMS
 from adapters.program.settings import Settings
 from adapters.seals import Vault
 from adapters.web.events import WebMessenger
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
-from bot.ports import MAIL, Store
+from bot.ports import Store
+from bot.ports.messenger import BY_MAIL, Connection
 from bot.service.dispatch import Dispatch
 
 
@@ -31,6 +33,7 @@ class Platforms:
     """includes the web, which needs no credentials; installed workspaces are added later"""
     installing: Installing | None
     """None if workspaces cannot install our app"""
+    logins: dict[Connection, Login]
 
     async def warm(self) -> None:
         """Loads the keys for Teams first, because loading an SDK can block longer than a request may take."""
@@ -54,10 +57,13 @@ async def open_platforms(
 ) -> Platforms:
     gates: dict[str, App] = {}
     messengers = Connections({(Platform.WEB, "web"): WebMessenger()})
+    logins: dict[Connection, Login] = {}
     if server := settings.mail_server:
         founded = await store.read(lambda tx: tx.groups.all()[0].founded_at)
         origin = f"{settings.url} {founded.isoformat()}"
-        messengers[Platform.WEB, MAIL] = MailMessenger(server, words, settings.url, origin, real_now)
+        messengers[BY_MAIL] = mail = MailMessenger(server, words, settings.url, origin, real_now)
+        if mail.login:
+            logins[BY_MAIL] = mail.login
     apps, installers, limits = [], {}, Limits()
     for chat in PLATFORMS:
         if ours := settings.connections(chat):
@@ -65,6 +71,7 @@ async def open_platforms(
             app = await stack.enter_async_context(chat.served(ours, dispatch, words, limits, clock, changes))
             gates[chat.route] = app.asgi
             messengers.update({(chat.platform, tenant): app.messengers[tenant] for tenant in app.messengers})
+            logins |= {(chat.platform, tenant): login for tenant, login in app.logins.items()}
             apps.append(app)
             if app.installer:
                 installers[chat.platform] = app.installer
@@ -75,6 +82,6 @@ async def open_platforms(
     installing = None
     if installers and settings.secret_keys:
         installing = Installing(store, Vault(settings.secret_keys), words, installers, messengers)
-    platforms = Platforms(store, apps, gates, messengers, installing)
+    platforms = Platforms(store, apps, gates, messengers, installing, logins)
     await platforms.refresh()
     return platforms

@@ -13,7 +13,7 @@ from pathlib import Path
 from adapters import community, demo
 from adapters.clock import Clock, list_occurrences
 from adapters.community import CommunityErrors
-from adapters.program import metrics
+from adapters.program import client_secrets, metrics
 from adapters.program.platforms import Platforms, open_platforms
 from adapters.program.scheduler import Scheduler
 from adapters.program.server import Front, Readiness, count_inherited, require_free, run
@@ -25,6 +25,7 @@ from adapters.text.catalogues import languages, load_speeches
 from adapters.web.app import WebApp
 from adapters.webhooks import Webhooks
 from bot.domain.community import FileRefused
+from bot.facts.client_secrets import plan_secret_warnings
 from bot.facts.prompts import replan_prompts
 from bot.groups.joining import represent_leads
 from bot.meetings.calendar import plan_calendar
@@ -153,6 +154,9 @@ def _repeat_upkeep(
 ) -> None:
     scheduler.repeat(partial(forget_due, store, words, url), is_final=True)
     scheduler.repeat(platforms.refresh)
+    scheduler.repeat(
+        partial(client_secrets.check_logins, store, platforms.logins), client_secrets.CHECK_EVERY
+    )
     scheduler.repeat(partial(metrics.measure_backlog, store), metrics.BACKLOG_EVERY)
 
 
@@ -205,6 +209,7 @@ def _set_up_community(tx: Transaction, settings: Settings, words: Speeches, url:
     load_named_community(tx, settings)
     plan_calendar(tx, list_occurrences)
     replan_prompts(tx)
+    plan_secret_warnings(tx, client_secrets.list_secrets(settings))
     identities.rename_ids(tx, words)
     for group in tx.groups.all():  # earlier versions named leads without their organisations
         represent_leads(tx, group)

@@ -25,6 +25,7 @@ from pydantic import (
 from adapters.chat.platform import ChatPlatform
 from adapters.files import decode_text, line_of, write_private
 from adapters.mail import MailServer, parse_server
+from adapters.microsoft import Day
 from adapters.program.chat_platforms import PLATFORMS
 from bot.domain.people.people import IdentityKey, Platform
 
@@ -69,6 +70,7 @@ class Settings(BaseModel):
     secret_key: SecretStr = SecretStr("")
     webhook_hosts: tuple[str, ...] = ()
     smtp_url: SecretStr = SecretStr("")
+    smtp_secret_expires: Day | None = None
     mail_from: Annotated[str, Field(validate_default=True)] = ""
 
     @field_validator("secretaries")

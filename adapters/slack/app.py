@@ -19,6 +19,7 @@ from adapters.chat.asgi import ACKNOWLEDGED, Answer, App, Refused, internal_erro
 from adapters.chat.installing import Installer
 from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes, new_session
+from adapters.microsoft import Login
 from adapters.slack import SlackClient, SlackConnection
 from adapters.slack.api import make_client, quiet_logger
 from adapters.slack.gate import Gate, Payload, Route, Teams
@@ -107,6 +108,7 @@ class SlackApp:
         }
         self.installer: Installer | None = None
         self.shared = None
+        self.logins: Mapping[str, Login] = {}
         self._gate = Gate(connections, now, self.route)
         self._client = client
         if client:

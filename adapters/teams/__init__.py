@@ -6,6 +6,7 @@ import re
 from dataclasses import dataclass, field
 from typing import Literal
 
+from adapters.microsoft import Day, Registration
 from adapters.teams.reference import CLOUDS, GCC, PUBLIC, Cloud
 
 SERVICE_DOMAIN = ".botframework.com"
@@ -39,6 +40,7 @@ class TeamsConnection:
     service_hosts: tuple[str, ...] = ()
     name: str = NAME
     cloud: Literal["public", "gcc", "gcc-high", "dod"] = "public"
+    app_password_expires: Day | None = None
 
     def __post_init__(self) -> None:
         if self.cloud not in CLOUDS:
@@ -72,6 +74,10 @@ class TeamsConnection:
         """The address that issues our token for the Bot Connector."""
         authority = self.tenant if self.app_type == "SingleTenant" else self.place.tenant
         return f"{self.login_url.rstrip('/')}/{authority}/oauth2/v2.0/token"
+
+    @property
+    def registration(self) -> Registration:
+        return Registration(self.token_url, self.app_id, self.app_password, f"{self.place.issuer}/.default")
 
     def serves(self, url: str) -> bool:
         """Whether we may send our token to this service URL."""

@@ -13,10 +13,10 @@ from aiohttp import ClientSession
 
 from adapters.chat.limits import Limits, Profiles
 from adapters.chat.platform import Changes, ChatPlatform, new_session, real_now
+from adapters.microsoft import Login
 from adapters.teams import TeamsConnection
 from adapters.teams.answering import Answering
 from adapters.teams.gate import Gate, Turns
-from adapters.teams.login import Login
 from adapters.teams.messenger import Bots, TeamsMessenger
 from adapters.teams.tokens import Tokens
 from bot.domain.people.people import Platform
@@ -48,9 +48,9 @@ class TeamsApp:
     ) -> None:
         _require_distinct(connections)
         self._tokens = Tokens(connections, session, now)
+        self.logins = {bot.key: Login(bot.registration, now, session) for bot in connections}
         bots = {
-            bot.app_id: TeamsMessenger(bot, session, Login(bot, session, now), words, now)
-            for bot in connections
+            bot.app_id: TeamsMessenger(bot, session, self.logins[bot.key], words, now) for bot in connections
         }
         self.shared: Messenger = Bots(bots)
         self.messengers: Mapping[str, Messenger] = {bot.key: self.shared for bot in connections}
@@ -113,10 +113,12 @@ async def _serve(
 
 async def _check(bot: TeamsConnection, session: ClientSession) -> Problem | None:
     try:
-        await Login(bot, session, real_now).token()
-    except Undelivered:
+        await Login(bot.registration, real_now, session).token()
+    except Undelivered as error:
         remedy = "Check MICROSOFT_APP_ID and MICROSOFT_APP_PASSWORD."
-        return Problem("connection", f"teams:{bot.app_id}", "Microsoft gives the bot no token.", remedy)
+        return Problem(
+            "connection", f"teams:{bot.app_id}", f"Microsoft gives the bot no token: {error}.", remedy
+        )
     return None
 
 
@@ -126,6 +128,7 @@ TEAMS = ChatPlatform(
     {
         "MICROSOFT_APP_ID": "app_id",
         "MICROSOFT_APP_PASSWORD": "app_password",
+        "MICROSOFT_APP_PASSWORD_EXPIRES": "app_password_expires",
         "MICROSOFT_APP_TENANT_ID": "tenant",
         "MICROSOFT_APP_TYPE": "app_type",
         "MICROSOFT_OPENID_METADATA_URL": "openid_url",

@@ -14,10 +14,10 @@ import orjson
 from yarl import URL
 
 from adapters.chat.limits import AnswerCache, Latest
+from adapters.microsoft import PAUSE, Login
 from adapters.teams import TeamsConnection
 from adapters.teams.activity import BOT, LONGEST_ID, THREAD, as_list, as_text
 from adapters.teams.errors import ELSEWHERE, LOST_CHAT, Pace, explain_status
-from adapters.teams.login import PAUSE, Login
 from adapters.teams.reference import CHANNEL, GCC, PERSONAL, Posted, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
 from adapters.teams.writing import Reader

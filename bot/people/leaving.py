@@ -20,7 +20,7 @@ from bot.groups.joining import leave_group
 from bot.people.absences import begin_absence
 from bot.people.identities import end_claim
 from bot.people.prompts import ACTION_OWNERLESS, LEFT, REFUSED_CLAIM, TO_BE_FORGOTTEN
-from bot.people.workspaces import tell_about_cuts
+from bot.people.workspaces import tell_about_cuts, warn_about_secrets
 from bot.phrases import Speeches
 from bot.ports import Transaction
 from bot.ports.outgoing import TimerKind
@@ -208,4 +208,5 @@ PEOPLE_TIMERS: Steps = {
     TimerKind.ABSENCE_BEGINS: begin_absence,
     TimerKind.CONNECTION_CUT: lambda due: tell_about_cuts(due.tx),
     TimerKind.RETENTION: lambda due: erase_expired(due.tx),
+    TimerKind.SECRET_EXPIRES: lambda due: warn_about_secrets(due.tx),
 }

@@ -58,6 +58,7 @@ HANDOVER_ORGANISATION = PromptKind(
 )
 
 CONNECTION_CUT = PromptKind("connection-cut", reach.render_cut)
+SECRET_EXPIRES = PromptKind("secret-expires", reach.render_expiring_secret)
 WORKSPACE_WAITS = PromptKind("workspace-waits", reach.render_waiting_workspace)
 
 LEFT = PromptKind("left", leaving.render_left)
@@ -93,6 +94,7 @@ KINDS: tuple[PromptKind, ...] = (
     AWAY,
     HANDOVER_ORGANISATION,
     CONNECTION_CUT,
+    SECRET_EXPIRES,
     WORKSPACE_WAITS,
     LEFT,
     ACTION_OWNERLESS,

@@ -8,13 +8,15 @@ from datetime import datetime
 from itertools import islice
 
 from bot.domain.people.people import IdentityKey, Member, Unreachable
-from bot.facts.prompts import find_private_address, list_secretaries, replan_prompts, tell
-from bot.people.prompts import CONNECTION_CUT, MAIL_INVITATION, WORKSPACE_WAITS
+from bot.facts.client_secrets import list_expiring_secrets
+from bot.facts.prompts import find_private_address, list_secretaries, list_secretary_ids, replan_prompts, tell
+from bot.people.prompts import CONNECTION_CUT, MAIL_INVITATION, SECRET_EXPIRES, WORKSPACE_WAITS
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL, Connection
-from bot.ports.outgoing import PromptState, TimerKind
+from bot.ports.outgoing import PromptState
 from bot.ports.people import Installation, Tenant
 from bot.requests import ConversationKey
+from bot.sending.sender import mark_cut
 
 REMOVED = "the app was removed there"
 LOOKED_AT = 20
@@ -48,8 +50,7 @@ def record_removal(tx: Transaction, connection: Connection, at: datetime) -> Non
     if installation is None or not installation.token or at <= installation.installed_at:
         return
     tx.installations.save(replace(installation, token=""))
-    tx.senders.mark_broken(connection, REMOVED)
-    tx.timers.hasten(TimerKind.CONNECTION_CUT, TimerKind.CONNECTION_CUT, 0, tx.now)
+    mark_cut(tx, connection, REMOVED)
     tenant = tx.tenants.get(*connection)
     about = {"platform": connection[0].value, "key": connection[1]}
     tx.log.append("workspace-removed", f"tenant:{tenant.id if tenant else 0}", about)
@@ -71,6 +72,11 @@ def tell_about_cuts(tx: Transaction) -> None:
     for (platform, tenant), cut in tx.senders.list_broken().items():
         place = f"{platform.value}:{tenant}"
         tell(tx, f"cut:{place}:{cut.since:%Y-%m-%dT%H:%M:%S}", CONNECTION_CUT, 0, keepers, place)
+
+
+def warn_about_secrets(tx: Transaction) -> None:
+    for secret in list_expiring_secrets(tx):
+        tell(tx, secret.key, SECRET_EXPIRES, 0, list_secretary_ids(tx), secret.key)
 
 
 Invited = Mapping[int, tuple[datetime, str]]

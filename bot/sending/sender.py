@@ -221,7 +221,7 @@ class Sender:
         log.warning("a connection is cut", extra={"connection": ":".join(connection), "reason": reason[:200]})
 
         def note(tx: ports.Transaction) -> timedelta:
-            pause = min(max(tx.now - _mark_cut(tx, connection, reason), SHORTEST_CUT), LONGEST_CUT)
+            pause = min(max(tx.now - mark_cut(tx, connection, reason), SHORTEST_CUT), LONGEST_CUT)
             tx.senders.pause(connection, tx.now + pause, reason)
             parcel.again(tx, tx.now + pause, False)
             return pause
@@ -240,7 +240,7 @@ class Sender:
         def note(tx: ports.Transaction) -> None:
             until = tx.now + timedelta(seconds=throttled.seconds)
             if tx.now - tx.senders.pause(connection, until, throttled.reason) >= AS_GOOD_AS_CUT:
-                _mark_cut(tx, connection, throttled.reason)
+                mark_cut(tx, connection, throttled.reason)
             parcel.again(tx, until, False)
 
         await self.store.run(note)
@@ -257,7 +257,7 @@ class Sender:
         await self.store.run(note)
 
 
-def _mark_cut(tx: ports.Transaction, connection: Connection, reason: str) -> datetime:
+def mark_cut(tx: ports.Transaction, connection: Connection, reason: str) -> datetime:
     """Notes that nothing gets through, and returns since when. The secretariat gets a message."""
     tx.timers.hasten(TimerKind.CONNECTION_CUT, TimerKind.CONNECTION_CUT, 0, tx.now)
     return tx.senders.mark_broken(connection, reason)

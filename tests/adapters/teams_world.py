@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 import aiohttp
 
-from adapters.teams.login import Login
+from adapters.microsoft import Login
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.reference import Reference
 from bot.domain.people.people import IdentityKey, Platform
@@ -27,7 +27,7 @@ class World:
         ours = connection(fake, **changes)
         self.ours = ours
         self.messenger = TeamsMessenger(
-            ours, session, Login(ours, session, lambda: self.now), speech, lambda: self.now
+            ours, session, Login(ours.registration, lambda: self.now, session), speech, lambda: self.now
         )
         self.ann = fake.add_user(fake.tenant, "Ann Otieno")
         fake.directory.install(fake.app, self.ann)

@@ -25,6 +25,7 @@ from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.steps import StepKind
 from bot.domain.votes.votes import Result, Unit, VoteState
 from bot.facts.announcements import find_briefing_time, find_outcome_time
+from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.prompts import REWRITTEN, Planned
 from bot.meetings.notes import draft_note
 from bot.ports import Transaction
@@ -224,6 +225,11 @@ class World:
         self.tx.senders.mark_broken(HERE, "token_revoked")
         return 0, ":".join(HERE)
 
+    def secret(self) -> tuple[int, str]:
+        secret = ClientSecret("mail", self.tx.now.date())
+        plan_secret_warnings(self.tx, [secret])
+        return 0, secret.key
+
     def workspace(self) -> int:
         self.tx.tenants.save_name(Platform.SLACK, "T0PARTNER", "Partner")
         tenant = self.tx.tenants.get(Platform.SLACK, "T0PARTNER")
@@ -328,6 +334,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "confirmed": lambda w: w.ana.id,
     "refused-claim": World.refused,
     "connection-cut": World.cut,
+    "secret-expires": World.secret,
     "workspace-waits": World.workspace,
     "link": lambda w: w.ana.id,
     "same-person": lambda w: (w.ana.id, str(w.ben.id)),

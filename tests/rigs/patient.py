@@ -19,7 +19,7 @@ LIMITS: dict[str, object] = {
     "adapters.slack.people.PATIENCE": SECONDS,
     "adapters.slack.workspace.LONGEST_LOOK": SECONDS,
     "adapters.teams.answering.WAITS": SECONDS,
-    "adapters.teams.login.TIMEOUT": ClientTimeout(total=SECONDS),
+    "adapters.microsoft.TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.teams.messenger.TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.teams.tokens.FETCH_TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.webhooks.TIMEOUT": ClientTimeout(total=SECONDS),

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from bot.domain.community import choose_name
 from bot.domain.people.people import Member, Platform, Unreachable
 from bot.domain.prompts.prompts import Prompt
+from bot.facts.client_secrets import ClientSecret, list_expiring_secrets
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL, Connection
@@ -53,6 +54,27 @@ def render_cut(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
             workspace=Strong(name_workspace(tx.tenants.get(*connection), connection[0], speech)),
         )
     return speech.card(title, headline, *explain_repair(connection, cut, speech))
+
+
+def render_expiring_secret(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    """Warns the secretariat; None once the settings have another date."""
+    secret = next((secret for secret in list_expiring_secrets(tx) if secret.key == prompt.unit), None)
+    return secret and speech.card(describe_expiry(tx, secret, speech), explain_renewal(speech))
+
+
+def describe_expiry(tx: Transaction, secret: ClientSecret, speech: Speech) -> str:
+    service = "Teams" if secret.name.startswith(Platform.TEAMS) else "Microsoft 365"
+    if secret.expires_on < tx.now.date():
+        return speech.words(
+            "My secret for {service} expired on {day}", service=service, day=secret.expires_on
+        )
+    return speech.words("My secret for {service} expires on {day}", service=service, day=secret.expires_on)
+
+
+def explain_renewal(speech: Speech) -> Text:
+    return speech.text(
+        "Ask the operator to renew it and enter the new date. Without it I cannot send messages there."
+    )
 
 
 def name_workspace(tenant: Tenant | None, platform: Platform, speech: Speech) -> str:

@@ -1,0 +1,69 @@
+"""Watches the secrets for Teams and Microsoft 365, which expire after two years at most."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import datetime
+from functools import partial
+
+from prometheus_client import Gauge
+
+from adapters.microsoft import REFUSED, Login
+from adapters.program.settings import Settings
+from adapters.teams.app import TEAMS
+from bot.facts.client_secrets import ClientSecret
+from bot.ports import Severed, Store, Throttled, Transaction
+from bot.ports.messenger import BY_MAIL, Connection
+from bot.sending.sender import mark_cut
+from bot.service.diagnosis import Problem
+
+IS_REFUSED = Gauge("plenary_secret_refused", "1 while Microsoft refuses a client secret", ["connection"])
+CHECK_EVERY = 60.0
+"""Seconds between two checks. Microsoft is only asked when a token is about to expire."""
+
+
+def list_secrets(settings: Settings) -> Iterator[ClientSecret]:
+    """The secrets whose date is in the settings."""
+    for bot in settings.connections(TEAMS):
+        if bot.app_password_expires:
+            yield ClientSecret(f"teams:{bot.app_id}", bot.app_password_expires)
+    if settings.mails and settings.smtp_secret_expires:
+        yield ClientSecret("mail", settings.smtp_secret_expires)
+
+
+def find_expiring_secrets(settings: Settings, now: datetime) -> Iterator[Problem]:
+    for secret in list_secrets(settings):
+        if secret.warning_at <= now:
+            verb = "expired" if secret.expires_on < now.date() else "expires"
+            setting = (
+                "PLENARY_SMTP_SECRET_EXPIRES" if secret.name == "mail" else "MICROSOFT_APP_PASSWORD_EXPIRES"
+            )
+            yield Problem(
+                "secret",
+                secret.name,
+                f"The client secret for {secret.name} {verb} on {secret.expires_on}.",
+                f"Create a new one in Microsoft Entra, set it and its date ({setting}), and restart the bot.",
+            )
+
+
+async def check_logins(store: Store, logins: Mapping[Connection, Login]) -> None:
+    """Reports a refused secret even if no message waits, and sends waiting ones once it works again."""
+    for connection, login in logins.items():
+        try:
+            await login.token()
+            refusal = ""
+        except Severed as severed:
+            refusal = str(severed)
+        except Throttled:
+            continue  # an outage says nothing about the secret
+        IS_REFUSED.labels("mail" if connection == BY_MAIL else f"teams:{connection[1]}").set(bool(refusal))
+        await store.run(partial(_note_refusal, connection=connection, refusal=refusal))
+
+
+def _note_refusal(tx: Transaction, connection: Connection, refusal: str) -> None:
+    cut = tx.senders.list_broken().get(connection)
+    was_refused = cut is not None and cut.reason.startswith(REFUSED)
+    if refusal and not was_refused:
+        mark_cut(tx, connection, refusal)
+    elif was_refused and not refusal:
+        tx.senders.mark_repaired(connection)

@@ -1,0 +1,107 @@
+"""The secrets for Teams and Microsoft 365 expire: there is a warning before, and a refusal is shown."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+import urllib.request
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from adapters.program.client_secrets import find_expiring_secrets, list_secrets
+from adapters.program.settings import SettingsErrors, read_settings
+from bot.facts.client_secrets import plan_secret_warnings
+from bot.prompts.commands.desk import build_desk
+from bot.sending import PatientStore, Sender
+from bot.service.duties import Duties
+from store import open_store
+from tests.rigs.communities import described
+from tests.rigs.migrated import migrated
+from tests.rigs.office import WORDS, Office
+from tests.rigs.outgoing import claimed
+from tests.rigs.server import Server
+from tests.rigs.waiting import until
+from tests.standins.teams import FakeTeams
+
+TEAMS = {"MICROSOFT_APP_ID": "a1", "MICROSOFT_APP_PASSWORD": "p", "MICROSOFT_APP_TENANT_ID": "t1"}
+MAIL = {
+    "PLENARY_SMTP_URL": "smtp://127.0.0.1",
+    "PLENARY_MAIL_FROM": "b@x.test",
+    "PLENARY_URL": "http://x.test",
+}
+DATES = ("MICROSOFT_APP_PASSWORD_EXPIRES", "PLENARY_SMTP_SECRET_EXPIRES")
+
+
+@pytest.mark.parametrize(("setting", "service"), zip(DATES, ("Teams", "Microsoft 365"), strict=True))
+def test_secretariat_and_doctor_warn_from_a_month_before_until_the_secret_is_renewed(
+    office: Office, setting: str, service: str
+) -> None:
+    office.member("clerk", "secretary")
+    sender = Sender(PatientStore(office.store), {}, time.monotonic)
+    duties = Duties(office.store, office.seals, sender, WORDS, lambda *_: (), "", lambda: None)
+    expires_on = office.now.date() + timedelta(days=31)
+
+    def restart(days_later: int, year: int = expires_on.year) -> tuple[bool, bool, int]:
+        """Whether the desk and the doctor warn, and the number of new messages."""
+        settings = read_settings({**TEAMS, **MAIL, setting: str(expires_on.replace(year=year))})
+        office.now += timedelta(days=days_later)
+        office.do(lambda tx: plan_secret_warnings(tx, list_secrets(settings)))
+        office.fire(duties)
+        messages = office.do(lambda tx: claimed(tx, 100, timedelta(days=900)))
+        return (
+            f"My secret for {service} expire" in office.says("clerk", "secretariat"),
+            any(find_expiring_secrets(settings, office.now)),
+            sum(message.prompt.kind == "secret-expires" for message in messages),
+        )
+
+    assert restart(0) == (False, False, 0)
+    assert restart(1) == (True, True, 1)
+    assert restart(40) == (True, True, 0)
+    assert restart(0, expires_on.year + 2) == (False, False, 0)
+
+
+@pytest.mark.parametrize("setting", DATES)
+@pytest.mark.parametrize("day", ["12/31/2028", "2028", "2028-02-30", "0001-01-01"])
+def test_a_date_that_is_none_is_refused_with_an_example(setting: str, day: str) -> None:
+    with pytest.raises(SettingsErrors, match=f"{setting}: write .* 2028-12-31"):
+        read_settings({**TEAMS, setting: day})
+
+
+def test_the_file_takes_a_date_without_quotation_marks(tmp_path: Path) -> None:
+    (file := tmp_path / "plenary.toml").write_text("smtp_secret_expires = 2028-12-31\n")
+
+    settings = read_settings({"PLENARY_SETTINGS": str(file)})
+
+    assert str(settings.smtp_secret_expires) == "2028-12-31"
+
+
+def test_a_refused_secret_is_reported_although_no_message_waits(tmp_path: Path) -> None:
+    url = migrated(tmp_path)
+
+    async def read_desk() -> str:
+        store = open_store(url, parse=described, clock=lambda now: now)
+        try:
+            return str(await store.read(lambda tx: build_desk(tx, WORDS("en"), mails=False)))
+        finally:
+            await store.close()
+
+    def serve(password: str, metric: str) -> str:
+        """The desk after the bot has tried the secret."""
+        given = {"MICROSOFT_APP_PASSWORD": password, DATES[0]: str(datetime.now(UTC).date())}
+        with Server(tmp_path, url, teams.environment() | given) as server:
+            line = f'plenary_secret_refused{{connection="teams:{teams.tenant}"}} {metric}'.encode()
+            until(
+                lambda: (
+                    line in urllib.request.urlopen(f"http://127.0.0.1:{server.metrics_port}/metrics").read()
+                )
+            )
+        return asyncio.run(read_desk())
+
+    with FakeTeams() as teams:
+        assert "client secret is refused (AADSTS7000215" in serve("an old secret", "1.0")
+        desk = serve(teams.app.password, "0.0")
+
+    assert "refused" not in desk
+    assert "My secret for Teams expires" in desk
