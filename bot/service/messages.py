@@ -57,14 +57,14 @@ class MessageBuilder:
 
     def find_connection(self, tx: Transaction, prompt: Prompt) -> Connection:
         """The connection for a prompt. The first one also settles prompts that cannot be sent."""
-        found: Connection | None = BY_MAIL
+        connection: Connection | None = BY_MAIL
         if prompt.kind not in kinds.LETTERS:
             address = None
             with suppress(LookupError):
                 member = _find_reader(tx, prompt)
                 address = find_private_address(tx, member, mails=self._mails) if member else None
-            found = address.connection if address else None
-        return found if found and found in self.connections else next(iter(self.connections))
+            connection = address.connection if address else None
+        return connection if connection and connection in self.connections else next(iter(self.connections))
 
     def notice(self, tx: Transaction, slot: Slot) -> Parcel | None:
         """None until the message that it answers is posted. Raises Refusal if there is nothing to show."""
@@ -117,9 +117,11 @@ class MessageBuilder:
         if tried is None and (rest := sent[reminder_cards.MOST_PARTS :]):
             asking, sent = asking[: reminder_cards.MOST_PARTS], sent[: reminder_cards.MOST_PARTS]
             notes = (*notes, _give_back(rest))
-        speech, cards = self.speeches(member.language), [(one.prompt, card) for one, card in asking]
+        speech, cards = self.speeches(member.language), [(prompt.prompt, card) for prompt, card in asking]
         if address.connection == BY_MAIL:
-            cards = [(one, kinds.adapt_for_mail(tx, one, member, card, speech)) for one, card in cards]
+            cards = [
+                (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech)) for prompt, card in cards
+            ]
             address = self._add_envelope(tx, address, sent, member)
         return PreparedMessage(
             _build_parcel(sent, address, kinds.join_cards(cards, speech), member.id), notes

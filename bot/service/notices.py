@@ -81,8 +81,8 @@ def _find_addition(left: Text, right: Text) -> tuple[Text, ...]:
     rest = right.spans[same:]
     if not rest:
         return ()
-    said = plain(rest).strip()
-    return (replace(right, spans=(said,)),) if same and said.startswith("(") else (right,)
+    addition = plain(rest).strip()
+    return (replace(right, spans=(addition,)),) if same and addition.startswith("(") else (right,)
 
 
 def _join_pair(left: tuple[str, Spans], right: tuple[str, Spans]) -> tuple[str, Spans]:
