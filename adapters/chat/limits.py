@@ -5,41 +5,18 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Awaitable, Callable, Hashable
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Generic, TypeVar
 
 from bot.ports import Undelivered
 from bot.requests import Hints
+from bot.sending.buckets import Bucket
+from bot.sending.buckets import Rate as Rate  # noqa: PLC0414
+from bot.sending.latest import Latest
 
 REMEMBERED = 20_000
 
-
-K = TypeVar("K")
 T = TypeVar("T")
-
-
-class Latest(dict[K, T]):
-    """Keeps the `most` entries that were set last."""
-
-    def __init__(self, most: int) -> None:
-        super().__init__()
-        self._most = most
-
-    def __setitem__(self, key: K, value: T) -> None:
-        self.pop(key, None)
-        super().__setitem__(key, value)
-        if len(self) > self._most:
-            del self[next(iter(self))]
-
-
-@dataclass(frozen=True, slots=True)
-class Rate:
-    """Allows `burst` requests at once, and then `per_second`."""
-
-    burst: int
-    per_second: float
-
 
 PERSON = Rate(burst=30, per_second=2)
 TENANT = Rate(burst=10_000, per_second=1000)
@@ -47,7 +24,7 @@ TENANT = Rate(burst=10_000, per_second=1000)
 
 
 class Limiter:
-    """A token bucket for each key. It only stores the time at which the bucket will be full again.
+    """A token bucket for each key.
 
     `clock` returns monotonic seconds. Only the `remembered` keys used last are kept; other buckets are full.
     """
@@ -55,18 +32,17 @@ class Limiter:
     def __init__(
         self, rate: Rate, clock: Callable[[], float] = time.monotonic, remembered: int = REMEMBERED
     ) -> None:
-        self._interval = 1 / rate.per_second
-        self._depth = (rate.burst - 1) * self._interval
+        self._rate = rate
         self._clock = clock
-        self._full_at = Latest[Hashable, float](remembered)
+        self._buckets = Latest[Hashable, Bucket](remembered)
 
     def take(self, key: Hashable) -> float:
         """Takes a token and returns 0; if there is none, returns the seconds until the next."""
         now = self._clock()
-        full_at = max(now, self._full_at.get(key, now))
-        wait = full_at - now - self._depth
-        self._full_at[key] = full_at if wait > 0 else full_at + self._interval
-        return max(wait, 0.0)
+        bucket = self._buckets[key] = self._buckets.get(key) or Bucket(self._rate)
+        if not (wait := bucket.find_wait(now)):
+            bucket.take(now)
+        return wait
 
 
 class Limits:
@@ -90,7 +66,7 @@ class Limits:
 
 
 PAUSE = timedelta(minutes=1)  # after a failure, so that an outage of a platform does not slow every command
-PATIENCE = 1.5  # seconds; Slack wants our answer within three
+LONGEST_LOOKUP = 1.5  # seconds; Slack wants our answer within three
 MOST = 10_000
 
 
@@ -103,19 +79,19 @@ class AnswerCache(Generic[T]):
         self._kept = kept
         self._known = Latest[str, tuple[datetime, T]](MOST)
 
-    async def get(self, what: str, asked: Callable[[], Awaitable[T]]) -> T:
+    async def get(self, what: str, ask: Callable[[], Awaitable[T]]) -> T:
         """Returns the cached answer, or asks again. If the platform is slow, returns the old answer."""
         now = self._now()
-        until, said = self._known.get(what, (now, self._nothing))
+        until, answer = self._known.get(what, (now, self._nothing))
         if until > now:
-            return said
+            return answer
         try:
-            async with asyncio.timeout(PATIENCE):
-                said, kept = await asked(), self._kept
+            async with asyncio.timeout(LONGEST_LOOKUP):
+                answer, kept = await ask(), self._kept
         except (Undelivered, TimeoutError):
             kept = PAUSE  # the old answer is better than none
-        self._known[what] = (now + kept, said)
-        return said
+        self._known[what] = (now + kept, answer)
+        return answer
 
     def forget(self) -> None:
         self._known.clear()

@@ -29,7 +29,7 @@ from bot.ports import Address, Barred, Deferred, Gone, Severed, Throttled, Uncer
 from bot.views import Card
 
 LONGEST_CALL = 30.0  # seconds for a whole delivery, well within a sender's lease
-PATIENCE = 10.0  # seconds to wait for each answer of the server
+ANSWER_SECONDS = 10.0  # seconds to wait for each answer of the server
 UNREACHABLE = 60.0  # seconds until the next attempt if there is no connection
 GREYLISTED = 300.0  # seconds until the next attempt if the server asks to try later
 AT_ONCE = 3  # connections; Microsoft 365 refuses more
@@ -147,7 +147,7 @@ class MailMessenger:
             use_tls=server.scheme == "smtps",
             start_tls=server.scheme == "smtp+starttls",
             tls_context=ssl.create_default_context() if server.scheme != "smtp" else None,
-            timeout=PATIENCE,
+            timeout=ANSWER_SECONDS,
         )
         try:
             await client.connect()

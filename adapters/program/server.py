@@ -158,7 +158,7 @@ async def serve(
 
 FRESH = 1.0
 """Seconds for which an answer is reused, so that frequent checks do not load the database."""
-PATIENCE = 2.0
+DATABASE_SECONDS = 2.0
 """Seconds to wait for the database before it counts as down."""
 SILENT = "the database does not answer"
 
@@ -179,7 +179,7 @@ class Readiness:
             self._asked_at = self._seconds()
             self._asking = asyncio.create_task(self._find_reason())
         try:
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(DATABASE_SECONDS):
                 reason = await asyncio.shield(self._asking)
         except TimeoutError:
             reason = SILENT

@@ -9,11 +9,12 @@ from datetime import datetime
 from slack_sdk.errors import SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.limits import MOST, PATIENCE, Latest, Profiles
+from adapters.chat.limits import LONGEST_LOOKUP, MOST, Profiles
 from adapters.slack.api import call_slack
 from adapters.slack.fields import value_at
 from bot.ports import Gone, Uncertain, Undelivered
 from bot.requests import Hints
+from bot.sending.latest import Latest
 
 MOST_EXCHANGED = 400
 """Number of people whose new ids Slack returns in one call."""
@@ -48,7 +49,7 @@ class People:
         """
         if user not in self._ours:
             try:
-                async with asyncio.timeout(PATIENCE):
+                async with asyncio.timeout(LONGEST_LOOKUP):
                     answer = await call_slack(self._client().users_info(user=user))
             except Gone:
                 return False

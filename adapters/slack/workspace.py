@@ -14,7 +14,6 @@ from slack_sdk.web.async_client import AsyncWebClient
 from yarl import URL
 
 from adapters.chat.errands import send
-from adapters.chat.limits import Latest
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
 from adapters.slack.api import call_slack, make_client, retry_after
@@ -28,6 +27,7 @@ from bot.domain.refusal import to_type
 from bot.phrases import Speech, Speeches
 from bot.ports import Undelivered
 from bot.requests import Reply, Request
+from bot.sending.latest import Latest
 from bot.views import Card, Code, Form, Language, View
 
 log = logging.getLogger("plenary.slack")

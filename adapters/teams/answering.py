@@ -12,7 +12,7 @@ from typing import Any
 
 from adapters.chat.asgi import Answer, Refused
 from adapters.chat.errands import PASSING, Errands, finish, is_late, send
-from adapters.chat.limits import Latest, Profiles
+from adapters.chat.limits import Profiles
 from adapters.chat.platform import Changes
 from adapters.teams import said
 from adapters.teams.activity import (
@@ -34,6 +34,7 @@ from bot.commands.shaping import offer_as_update
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Gone, Undelivered
 from bot.requests import Args, Hints, Reply, Request, Written, split_command
+from bot.sending.latest import Latest
 from bot.service.answers import answer_busy, ask_to_wait, quote_written
 from bot.service.dispatch import Busy, Dispatch, NotForUs
 from bot.views import Card, Language, View

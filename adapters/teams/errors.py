@@ -24,7 +24,7 @@ from bot.ports.messenger import (
 )
 
 PAUSE = 10.0  # seconds before we replace a refused token
-PATIENCE = 2.0  # seconds to wait if Teams names no duration
+USUAL_WAIT = 2.0  # seconds to wait if Teams names no duration
 LONGEST_WAIT = 3600.0
 
 CODES: Mapping[str, type[Severed | Gone | Missing | Spoilt | Uncertain]] = {
@@ -60,7 +60,7 @@ def explain_status(status: int, retry_after: str, body: bytes) -> Undelivered:
     if status == 429:
         return Deferred(_seconds(retry_after), reason)
     if status == 412:  # two calls at once on one conversation
-        return Deferred(PATIENCE, reason)
+        return Deferred(USUAL_WAIT, reason)
     if known in BLOCKED:
         return Gone(reason, Unreachable.BLOCKED)
     if known:
@@ -106,5 +106,5 @@ def _seconds(retry_after: str) -> float:
     try:
         seconds = float(retry_after)
     except ValueError:
-        return PATIENCE
-    return min(seconds, LONGEST_WAIT) if seconds > 0 else PATIENCE
+        return USUAL_WAIT
+    return min(seconds, LONGEST_WAIT) if seconds > 0 else USUAL_WAIT

@@ -13,7 +13,7 @@ import aiohttp
 import orjson
 from yarl import URL
 
-from adapters.chat.limits import AnswerCache, Latest
+from adapters.chat.limits import AnswerCache
 from adapters.microsoft import PAUSE, Login
 from adapters.teams import TeamsConnection
 from adapters.teams.activity import BOT, LONGEST_ID, THREAD, as_list, as_text
@@ -26,6 +26,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Speeches
 from bot.ports import Address, Deferred, Gone, Spoilt, Throttled, Uncertain, Undelivered
 from bot.requests import Hints
+from bot.sending.latest import Latest
 from bot.views import Card, View
 
 TIMEOUT = aiohttp.ClientTimeout(total=10, sock_connect=2)

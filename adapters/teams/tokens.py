@@ -18,9 +18,9 @@ from jwt.algorithms import RSAAlgorithm
 from jwt.types import Options
 
 from adapters.chat.asgi import Refused
-from adapters.chat.limits import Latest
 from adapters.teams import TeamsConnection
 from adapters.teams.reference import CLOUDS
+from bot.sending.latest import Latest
 
 ISSUERS = frozenset(cloud.issuer for cloud in CLOUDS.values())
 ALGORITHM = "RS256"

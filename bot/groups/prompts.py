@@ -11,7 +11,7 @@ from bot.domain.groups.group_life import review_due
 from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
 from bot.domain.groups.mandates import ends_at
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import AHEAD, EVER, PATIENCE, Matter, Prompt, list_occasions
+from bot.domain.prompts.prompts import AHEAD, EVER, MOST_UNANSWERED, Matter, Prompt, list_occasions
 from bot.facts import groups as facts
 from bot.facts import meetings as meeting_facts
 from bot.facts import reports
@@ -35,7 +35,7 @@ def _ask_in_turn(tx: Transaction, matter: Matter, rule: PromptRule, history: His
         return
     yield from map(Recipient, leads)
     unanswered = max((history.get(member.id, ()) for member in leads), key=len)
-    for sent, (_, rung) in zip(unanswered[PATIENCE - 1 :], rungs, strict=False):
+    for sent, (_, rung) in zip(unanswered[MOST_UNANSWERED - 1 :], rungs, strict=False):
         was = max(
             (occasion.at for occasion in list_occasions(rule, matter) if occasion.at <= sent + AHEAD),
             default=sent,

@@ -13,7 +13,7 @@ from typing import Any
 
 from bot.ports import Overloaded, Transaction
 
-PATIENCE = 8.0
+LONGEST_QUEUEING = 8.0
 """Seconds that a job may wait for its turn: 200 people may vote at the same moment on a slow machine."""
 
 
@@ -37,7 +37,7 @@ class Job:
         """Whether to run the work now. False if its caller has gone or has waited too long."""
         if not self._turn.acquire(blocking=False):
             return False
-        if monotonic() - self._asked_at > PATIENCE:
+        if monotonic() - self._asked_at > LONGEST_QUEUEING:
             self.error = Overloaded("the store was busy")
             answer_jobs([self])
             return False
@@ -45,7 +45,7 @@ class Job:
 
     async def outcome(self) -> Any:  # noqa: ANN401 - whatever the work returns
         """Returns or raises what the work did; raises `Overloaded` if it could not begin in time."""
-        timer = self.loop.call_later(PATIENCE, self._give_up)
+        timer = self.loop.call_later(LONGEST_QUEUEING, self._give_up)
         try:
             return await self._future
         except asyncio.CancelledError:

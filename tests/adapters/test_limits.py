@@ -8,7 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.chat.limits import Limiter, Limits, Rate
+from adapters.chat.limits import Limiter, Limits
+from bot.sending.buckets import Rate
 
 
 class Hand:
@@ -55,7 +56,7 @@ def test_the_keys_used_longest_ago_are_forgotten() -> None:
     limiter.take("cem")
     assert limiter.take("ann") > 0
     assert limiter.take("bob") == 0
-    assert len(limiter._full_at) == 2
+    assert len(limiter._buckets) == 2
 
 
 @given(

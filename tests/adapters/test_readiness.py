@@ -81,7 +81,7 @@ def test_a_database_that_hangs_is_said_to_and_asked_no_more_meanwhile(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     store, clock = Asked(database, hangs=True), Seconds()
-    monkeypatch.setattr(server, "PATIENCE", 0.05)
+    monkeypatch.setattr(server, "DATABASE_SECONDS", 0.05)
 
     async def answers() -> list[str]:
         ready = Readiness(store, clock)  # type: ignore[arg-type]

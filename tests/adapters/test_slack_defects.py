@@ -14,9 +14,10 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.chat.limits import Limits, Rate
+from adapters.chat.limits import Limits
 from adapters.slack import SlackConnection
 from bot.requests import Reply
+from bot.sending.buckets import Rate
 from bot.views import Actions, Button, Form, Line
 from tests.adapters.slack_rig import Scene, card, form_of, scene
 from tests.rigs.waiting import until

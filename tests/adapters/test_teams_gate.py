@@ -14,9 +14,10 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.chat.limits import Limits, Rate
+from adapters.chat.limits import Limits
 from adapters.teams.gate import MOST_BYTES
 from bot.requests import Reply, Request
+from bot.sending.buckets import Rate
 from bot.service.dispatch import Busy
 from tests.adapters.teams_bot import Bot, connection, said, teams_bot
 from tests.rigs.waiting import PATIENCE

@@ -12,11 +12,11 @@ from typing import Any
 
 import pytest
 
-from adapters.chat.limits import Rate
 from adapters.web.api import serving
 from bot.domain.meetings.agenda import EntryKind
 from bot.domain.tools.webhooks import TokenScope
 from bot.ports import Transaction
+from bot.sending.buckets import Rate
 from tests.adapters.web_rig import NAMES, Browser, Page, Website, website
 from tests.rigs.digest import digest
 from tests.rigs.schema import wrong

@@ -11,10 +11,11 @@ from urllib.parse import urlencode
 
 import pytest
 
-from adapters.chat.limits import Limits, Rate
+from adapters.chat.limits import Limits
 from adapters.web import home
 from bot.ports import Overloaded
 from bot.requests import Reply, Request
+from bot.sending.buckets import Rate
 from bot.service.dispatch import Busy, Dispatcher
 from tests.adapters.web_rig import Website, website
 from tests.rigs.digest import digest

@@ -11,12 +11,12 @@ LIMITS: dict[str, object] = {
     "adapters.chat.platform.CONNECT_SECONDS": SECONDS,
     "adapters.chat.platform.TOTAL_SECONDS": SECONDS,
     "adapters.mail.messenger.LONGEST_CALL": SECONDS,
-    "adapters.mail.messenger.PATIENCE": SECONDS,
-    "adapters.chat.limits.PATIENCE": SECONDS,
-    "adapters.program.server.PATIENCE": SECONDS,
+    "adapters.mail.messenger.ANSWER_SECONDS": SECONDS,
+    "adapters.chat.limits.LONGEST_LOOKUP": SECONDS,
+    "adapters.program.server.DATABASE_SECONDS": SECONDS,
     "adapters.slack.app.DRAIN_SECONDS": SECONDS,
     "adapters.slack.handlers.WAITS": SECONDS,
-    "adapters.slack.people.PATIENCE": SECONDS,
+    "adapters.slack.people.LONGEST_LOOKUP": SECONDS,
     "adapters.slack.workspace.LONGEST_LOOK": SECONDS,
     "adapters.teams.answering.WAITS": SECONDS,
     "adapters.microsoft.TIMEOUT": ClientTimeout(total=SECONDS),
@@ -25,8 +25,8 @@ LIMITS: dict[str, object] = {
     "adapters.webhooks.TIMEOUT": ClientTimeout(total=SECONDS),
     "bot.service.last_questions.LONGEST_DELAY": SECONDS,
     "bot.service.dispatch.STORE_SECONDS": SECONDS,
-    "store.engine.jobs.PATIENCE": SECONDS,
-    "store.engine.writer.PATIENCE": SECONDS,
+    "store.engine.jobs.LONGEST_QUEUEING": SECONDS,
+    "store.engine.writer.LONGEST_QUEUEING": SECONDS,
 }
 
 

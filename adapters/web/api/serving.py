@@ -26,13 +26,14 @@ from starlette.responses import Response
 from starlette.routing import Mount, Route
 
 from adapters.chat.asgi import Refused
-from adapters.chat.limits import Limits, Rate
+from adapters.chat.limits import Limits
 from adapters.web.api.content import Reader
 from adapters.web.api.resources import RESOURCES, Resource, Wrong
 from adapters.web.api.shapes import Problem
 from adapters.web.site import Site
 from bot.domain.tools.webhooks import Token
 from bot.ports import CommitUnknown, Overloaded, Transaction
+from bot.sending.buckets import Rate
 
 Json = dict[str, Any]
 

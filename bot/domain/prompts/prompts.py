@@ -155,7 +155,7 @@ AHEAD = timedelta(days=6)
 """The longest time by which a reminder may be moved forward."""
 LAST_DAY = timedelta(hours=24)
 """The last day before a close. Alternates are asked too, and no pause delays reminders."""
-PATIENCE = 2
+MOST_UNANSWERED = 2
 """How many reminders may go unanswered before somebody else is asked too."""
 
 

@@ -10,7 +10,7 @@ from bot.domain.groups.publications import UpdateDraft
 from bot.domain.groups.reports import MOST_UPDATES, TROUBLED
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.people.people import Member, Platform
-from bot.domain.prompts.prompts import PATIENCE, Prompt
+from bot.domain.prompts.prompts import MOST_UNANSWERED, Prompt
 from bot.domain.when import wall
 from bot.facts import reports
 from bot.facts.groups import find_lead, list_roles
@@ -120,7 +120,7 @@ def _explain_escalation(
     """Explains why somebody is asked who does not lead the group."""
     asked = tx.deliveries.sending_times((prompt.kind,), prompt.subject_id, prompt.deadline)
     others = (len(sent) for reader, sent in asked.items() if reader != member.id)
-    if Role.LEAD in held or max(others, default=0) < PATIENCE:
+    if Role.LEAD in held or max(others, default=0) < MOST_UNANSWERED:
         return ()
     return (speech.text("I ask you because nobody has answered so far.", Style.NOTICE),)
 
