@@ -29,6 +29,9 @@ Value = views.Span | views.Spans | Phrase | ToType | Group | Meeting | int | dat
 `Moment`, which each reader sees in their own time zone.
 """
 
+Cell = views.Span | views.Spans | datetime
+"""What a field or a cell of a table can show."""
+
 _PLACEHOLDER = re.compile(r"\{(\w+)\}")
 _SENTENCE_END = re.compile(r"(?<=[.?!])\s+")
 _KEPT = 4096  # parsed sentences to keep, in all languages
@@ -93,6 +96,16 @@ class Speech:
         pieces = _pieces(self.catalogue.ngettext(one, many, count))
         return self._fill(pieces, {**values, "count": count})
 
+    def count_words(self, one: str, many: str, count: int, **values: Value) -> str:
+        """The same as plain text."""
+        return views.plain(self.count(one, many, count, **values))
+
+    def count_text(
+        self, one: str, many: str, count: int, style: views.Style = views.Style.NORMAL, **values: Value
+    ) -> views.Text:
+        """The same as a paragraph."""
+        return views.Text(self.count(one, many, count, **values), self.language, style)
+
     def name(self, context: str, message: str) -> str:
         """The name of something whose translation depends on its context, such as a role or a choice."""
         return self.names(context, message)[0]
@@ -128,11 +141,11 @@ class Speech:
         """A member's text in its shape. Pass plain text through `quote_plain` first."""
         return views.Prose(self.read_markdown(markdown), self.language)
 
-    def fields(self, pairs: Iterable[tuple[str, views.Spans]]) -> views.Fields:
-        return views.Fields(tuple(pairs), self.language)
+    def fields(self, pairs: Iterable[tuple[str, Cell]]) -> views.Fields:
+        return views.Fields(tuple((label, _fill_cell(cell)) for label, cell in pairs), self.language)
 
-    def table(self, header: Iterable[str], rows: Iterable[Sequence[views.Spans]]) -> views.Table:
-        return views.Table(tuple(header), tuple(map(tuple, rows)), self.language)
+    def table(self, header: Iterable[str], rows: Iterable[Sequence[Cell]]) -> views.Table:
+        return views.Table(tuple(header), tuple(tuple(map(_fill_cell, row)) for row in rows), self.language)
 
     def button(
         self,
@@ -188,6 +201,12 @@ class Speech:
                 return (self.length(value),)
             case _:
                 return (value,)
+
+
+def _fill_cell(cell: Cell) -> views.Spans:
+    if isinstance(cell, tuple):
+        return cell
+    return (views.Moment(cell) if isinstance(cell, datetime) else cell,)
 
 
 @lru_cache(_KEPT)

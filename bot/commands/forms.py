@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
 
 from bot.commands.context import Command, Context, Param, Takes
 from bot.commands.values import replace_mentions
 from bot.domain.votes import ballots
 from bot.phrases import Speech
+from bot.requests import Reply
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
 
 ASK = "ask"
@@ -16,6 +18,19 @@ ASK = "ask"
 
 def name_form(command: Command, speech: Speech) -> str:
     return speech.words(command.title or command.summary)
+
+
+def show_form(
+    ctx: Context,
+    values: Mapping[str, str],
+    params: Iterable[Param] = (),
+    intro: Iterable[Element] = (),
+    args: tuple[tuple[str, str], ...] = (),
+) -> Reply:
+    """The running command's form, for all its parameters or these. `args` are values without an input."""
+    command = replace(ctx.command, params=tuple(params) or ctx.command.params)
+    form = build_form(ctx, command, values, tuple(intro))
+    return Reply(replace(form, args=args or form.args))
 
 
 def build_form(

@@ -10,5 +10,5 @@ T = TypeVar("T")
 def expect(value: T | None) -> T:
     """The value. None is a fault of the program, so never pass what depends on somebody's input."""
     if value is None:
-        raise LookupError("a value that must exist is missing")
+        raise AssertionError("a value that must exist is missing")
     return value

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from bot.domain.meetings.attendance import Mark, Presence
 from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.people.delegations import read_unit_id
 from bot.domain.profiles import Body, Kind, Secrecy
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.meetings import list_votes_held
@@ -48,7 +49,7 @@ def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
         if session is None or ballot.is_recorded or not ballot.unit.startswith("o"):
             continue
         if (session.id, ballot.member_id) not in presences:
-            organisation, member = int(ballot.unit[1:]), ballot.member_id
+            organisation, member = read_unit_id(ballot.unit), ballot.member_id
             how = Presence.IN if organisation in in_room else Presence.ONLINE
             marks.append(Mark(session.id, organisation, how, member, member, ballot.cast_at))
     return sorted(marks, key=lambda mark: mark.at)

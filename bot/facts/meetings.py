@@ -16,6 +16,7 @@ from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase, schedule_phases
 from bot.domain.meetings.notes import Note, NoteState
 from bot.domain.meetings.sessions import Room, Session, list_rooms
+from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member, Organisation
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.votes.rolls import find_note_state, unit_of
@@ -148,7 +149,7 @@ def list_voters_in_hall(tx: Transaction, meeting: Meeting) -> frozenset[int]:
     held = [vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN]
     ballots = (ballot for vote in held for ballot in tx.ballots.current_ballots(vote.id))
     return frozenset(
-        int(ballot.unit[1:])
+        read_unit_id(ballot.unit)
         for ballot in ballots
         if ballot.unit.startswith("o")
         and not ballot.is_recorded

@@ -13,6 +13,7 @@ from bot.domain.groups.groups import LEADING, Group, Role
 from bot.domain.groups.publications import Output
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.people import Member, Organisation, Rank
 from bot.domain.policy import Target
 from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Secrecy
@@ -140,7 +141,7 @@ def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit |
         return acting[0] if acting else None
     organisations = tx.organisations.by_id()
     represented = {
-        f"o{unit_of(m.organisation_id, organisations).id}"
+        organisation_unit(unit_of(m.organisation_id, organisations).id)
         for m in tx.groups.of_member(member.id)
         if m.group_id == vote.group_id and m.role is Role.REPRESENTATIVE
     }

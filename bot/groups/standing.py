@@ -17,6 +17,7 @@ from bot.domain.groups.standing import (
 )
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.delegations import organisation_unit
 from bot.facts.groups import find_group_engagements, find_standing
 from bot.facts.prompts import tell
 from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK
@@ -50,7 +51,8 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
             _take(tx, group, step)
             key = join_key("standing-risk", group.id, step.organisation_id, meeting.id)
             told = _representatives(tx, group, step.organisation_id)
-            tell(tx, key, STANDING_RISK, group.id, told, f"o{step.organisation_id}", meeting.starts_at)
+            unit = organisation_unit(step.organisation_id)
+            tell(tx, key, STANDING_RISK, group.id, told, unit, meeting.starts_at)
 
 
 def settle_standings(tx: Transaction, meeting_id: int) -> None:
@@ -71,7 +73,7 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
             leads = {m.member_id for m in tx.groups.list_officers(group.id) if m.role in LEADING}
             told = leads | _representatives(tx, group, step.organisation_id)
             until = tx.now + TOLD_WITHIN
-            tell(tx, key, STANDING_INACTIVE, group.id, told, f"o{step.organisation_id}", until)
+            tell(tx, key, STANDING_INACTIVE, group.id, told, organisation_unit(step.organisation_id), until)
 
 
 def _all_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:

@@ -200,7 +200,7 @@ def build_report(
 
 def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topic:
     path = f"/groups/{group.slug}"
-    posted = plain(speech.count("{count} update by its members", "{count} updates by its members", updates))
+    posted = speech.count_words("{count} update by its members", "{count} updates by its members", updates)
     byline = (Link(posted, url + path),) if updates else ()
     return Topic(
         f"group-{group.id}", group.name_in(speech.language), path, speech.words("No report"), byline=byline

@@ -11,7 +11,6 @@ from bot.meetings.announcements import OUTCOME, SESSION
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.prompts.planning import Case, find_history, list_cases
-from bot.views import plain
 
 _LABELS = {
     "any-news": marked("Request for news"),
@@ -73,6 +72,6 @@ def _forecast(tx: Transaction, case: Case) -> Iterator[Sending]:
 
 def count_audience(people: int, channels: int, speech: Speech) -> str:
     """For example “to 96 people and 2 channels”."""
-    readers = speech.count("to {count} person", "to {count} people", people)
-    places = speech.count("and {count} channel", "and {count} channels", channels)
-    return f"{plain(readers)} {plain(places)}" if channels else plain(readers)
+    readers = speech.count_words("to {count} person", "to {count} people", people)
+    places = speech.count_words("and {count} channel", "and {count} channels", channels)
+    return f"{readers} {places}" if channels else readers

@@ -16,7 +16,7 @@ from bot.people.cards import reach
 from bot.ports.messenger import BY_MAIL
 from bot.prompts import kinds
 from bot.requests import Reply
-from bot.views import Card, Element, Form, Input, Paragraph, Several, Strong, Style, Text, plain
+from bot.views import Card, Element, Form, Input, Paragraph, Several, Strong, Style, Text
 
 MOST_TICKS = 100
 """How many people a form can offer to leave out. Platforms do not accept more."""
@@ -74,7 +74,7 @@ def ask_before_telling(ctx: Context) -> Reply | None:
         return None
     title, submit = name_form(ctx.command, ctx.speech), ctx.speech.words("I am sure")
     if count:
-        title = plain(ctx.speech.count("Tell {count} person?", "Tell {count} people?", count))
+        title = ctx.speech.count_words("Tell {count} person?", "Tell {count} people?", count)
         submit = ctx.speech.words("Yes, tell them")
     fields = {name: value for name, value in {**args.fields, **ctx.said}.items() if name != ASK}
     long = [param for param in ctx.command.params if len(fields.get(param.name, "")) > LONGEST_CARRIED]
@@ -133,7 +133,7 @@ def describe_messages(ctx: Context, told: Sequence[Message], *, named: bool = Fa
             yield ctx.speech.text("{names} read:", names=_join_readers(ctx, message.readers))
         yield from _excerpt(ctx, message.card)
     if rest := told[MOST_SHOWN:]:
-        also = tuple((message.card.title, (_join_readers(ctx, message.readers),)) for message in rest)
+        also = tuple((message.card.title, _join_readers(ctx, message.readers)) for message in rest)
         yield ctx.speech.fields(also)
     languages = {ctx.speeches(ctx.tx.people.member(r).language).language for m in told for r in m.readers}
     if languages - {ctx.language}:

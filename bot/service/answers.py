@@ -32,9 +32,9 @@ def refusal_reply(refusal: Refusal, speech: Speech) -> Reply:
     title = "".join(span for span in cause if isinstance(span, str))
     if len(title) > LONGEST_TITLE or not all(isinstance(span, str) for span in cause):
         title, more = speech.words("That did not work"), speech.phrase(refusal.phrase)
-    body: list[Text | Actions] = [Text(more, speech.language, Style.NOTICE)] if more else []
+    body: list[Text | Actions] = [speech.paragraph(*more, style=Style.NOTICE)] if more else []
     if refusal.remedy:
-        body.append(Text(speech.phrase(refusal.remedy), speech.language))
+        body.append(speech.paragraph(*speech.phrase(refusal.remedy)))
     buttons = tuple(
         Button("".join(str(span) for span in speech.phrase(label)), command, args)
         for label, command, args in refusal.buttons
@@ -98,7 +98,7 @@ def quote_written(reply: Reply, written: Iterable[str], speech: Speech) -> Reply
     texts = [text for text in written if len(text.split()) > 1]  # no choices and numbers
     if not (reply.refused and texts and isinstance(reply.view, Card)):
         return reply
-    kept = (speech.text("You wrote:"), *(Text((text,), speech.language) for text in texts))
+    kept = (speech.text("You wrote:"), *(speech.paragraph(text) for text in texts))
     return replace(reply, view=replace(reply.view, body=(*reply.view.body, *kept)))
 
 
@@ -157,7 +157,10 @@ def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> 
     _refuse_form(ctx)
     ctx.said = raw
     form = build_form(
-        ctx, ctx.command, raw, (Text(ctx.speech.phrase(too_long.phrase), ctx.language, Style.NOTICE),)
+        ctx,
+        ctx.command,
+        raw,
+        (ctx.speech.paragraph(*ctx.speech.phrase(too_long.phrase), style=Style.NOTICE),),
     )
     shown = {field.name for field in form.inputs}
     return Reply(replace(form, args=tuple(pair for pair in fields.items() if pair[0] not in shown)))
@@ -168,7 +171,7 @@ def _describe_vote(ctx: Context, named: str) -> tuple[Element, ...]:
     vote = ctx.tx.votes.get(ballots.parse_vote_number(named))
     if vote is None or not may_see(ctx.tx, ctx.actor, vote):
         return ()
-    return (Text(question_words(vote.rule, ctx.speech), ctx.language), *render_options(vote, ctx.speech))
+    return (ctx.speech.paragraph(*question_words(vote.rule, ctx.speech)), *render_options(vote, ctx.speech))
 
 
 def _refuse_form(ctx: Context) -> None:

@@ -45,6 +45,11 @@ def organisation_unit(organisation_id: int) -> str:
     return f"o{organisation_id}"
 
 
+def read_unit_id(unit: str) -> int:
+    """The id of a unit's organisation, seat or member."""
+    return int(unit[1:])
+
+
 def seat_unit(seat_id: int) -> str:
     return f"s{seat_id}"
 

@@ -153,7 +153,7 @@ def render_steps(tx: Transaction, group: rules.Group, speech: Speech) -> list[El
         )
         for step in taken
     )
-    return [speech.text("Life of the group", Style.HEADING), *(Text(line, speech.language) for line in lines)]
+    return [speech.text("Life of the group", Style.HEADING), *(speech.paragraph(*line) for line in lines)]
 
 
 MOST_PEOPLE, MOST_OUTPUTS = 40, 3
@@ -169,9 +169,9 @@ def render_mandate(tx: Transaction, group: rules.Group, speech: Speech, url: str
     body: list[Element] = [
         speech.fields(
             (
-                (speech.words("Kind"), (kind_name(group, speech),)),
-                (speech.words("State"), (speech.name("group state", group.state),)),
-                (speech.words("Organisations"), (str(units),)),
+                (speech.words("Kind"), kind_name(group, speech)),
+                (speech.words("State"), speech.name("group state", group.state)),
+                (speech.words("Organisations"), str(units)),
             )
         ),
         *render_gaps(tx, group, speech),
@@ -212,8 +212,8 @@ def render_summary(tx: Transaction, group: rules.Group, speech: Speech, *, names
     charter = in_force.charter if in_force else None
     goals = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
     facts = [
-        (speech.words("State"), (speech.name("group state", group.state),)),
-        (speech.words("Organisations"), (str(len(rules.represented_organisations(memberships))),)),
+        (speech.words("State"), speech.name("group state", group.state)),
+        (speech.words("Organisations"), str(len(rules.represented_organisations(memberships)))),
     ]
     return [
         *(speech.paragraph(*text_or_original(texts, speech)) for texts in goals[:MOST_GOALS]),
@@ -247,9 +247,9 @@ def _table(tx: Transaction, memberships: Sequence[rules.Membership], speech: Spe
     header = (speech.words("Person"), speech.words("Organisation"), speech.words("Role"))
     rows = tuple(
         (
-            (tx.people.member(m.member_id).name,),
-            (tx.organisations.get(m.organisation_id).name,),
-            (speech.name("role", m.role.value),),
+            tx.people.member(m.member_id).name,
+            tx.organisations.get(m.organisation_id).name,
+            speech.name("role", m.role.value),
         )
         for m in memberships
     )

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.commands.context import Context, Effect, Param, Takes
-from bot.commands.forms import build_form
+from bot.commands.forms import show_form
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.commands.values import read_move
@@ -17,7 +17,7 @@ from bot.domain.dates import shorten_units
 from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call, check_topic
 from bot.domain.groups.groups import Group, GroupState, require_active
 from bot.domain.groups.publications import checked_link
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.votes.votes import VoteState
@@ -43,7 +43,7 @@ def _list_led(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _may_run(ctx: Context, group_id: int) -> bool:
-    return ctx.is_allowed(Action.RUN_GROUP, Target(group_id=group_id))
+    return ctx.may_run(group_id)
 
 
 def _list_changeable(ctx: Context) -> list[tuple[str, str]]:
@@ -101,7 +101,7 @@ def _sort_words(fields: Mapping[str, str]) -> dict[str, str]:
     if span := _FROM_TO.search(date):
         hour, minute, last_hour, last_minute = map(int, span.groups())
         values["lasts"] = f"{(last_hour - hour) * 60 + last_minute - minute} min"
-        date = date.replace(span[0], join_key(span[1], span[2]))
+        date = date.replace(span[0], f"{span[1]}:{span[2]}")
     values |= {"date": date.strip(), "topic": rest.strip().strip('“”"«»')}
     return {name: words for name, words in values.items() if words}
 
@@ -122,7 +122,7 @@ def _ask_for_plan(ctx: Context, group: Group | None, starts_at: datetime | None)
     if starts_at:
         known["date"] = write_moment(starts_at, ctx.member.zone)
     params = (replace(p, optional=p.name not in ("group", "date")) for p in ctx.command.params)
-    return Reply(build_form(ctx, replace(ctx.command, params=tuple(params)), known))
+    return show_form(ctx, known, params)
 
 
 @name_parameter("date")
@@ -238,7 +238,7 @@ def move_call(ctx: Context) -> Reply:
     if ctx.said.keys() == {"call"}:
         stored = {"date": write_moment(before.starts_at, zone), "link": before.link, "topic": before.topic}
         lasts = f"{before.length // timedelta(minutes=1)} min"
-        return Reply(build_form(ctx, ctx.command, {**ctx.said, **stored, "lasts": lasts}))
+        return show_form(ctx, {**ctx.said, **stored, "lasts": lasts})
     wanted = _read_change(ctx, before)
     call = _change_call(ctx, before, wanted)
     if call.starts_at == before.starts_at:
@@ -352,7 +352,8 @@ def list_calls(ctx: Context) -> Reply:
             Actions((*cards.list_buttons(call, ctx.now, ctx.speech), *_list_changes(ctx, call))),
         ]
     if ctx.in_chat and len(coming) > MOST_LISTED:
-        more = ctx.speech.count("{count} more.", "{count} more.", len(coming) - MOST_LISTED)
-        body.append(ctx.speech.paragraph(*more, style=Style.MUTED))
+        body.append(
+            ctx.speech.count_text("{count} more.", "{count} more.", len(coming) - MOST_LISTED, Style.MUTED)
+        )
     plan = ctx.button("Plan a call", "call", *([group.slug] if group else []), form=True)
     return ctx.done("Calls", *body, plan if (_may_run(ctx, group.id) if group else _list_led(ctx)) else None)

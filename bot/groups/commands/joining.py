@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from bot.commands.context import Context, Effect, Param, Takes
-from bot.commands.params import EVERYTHING, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
+from bot.commands.params import EVERYTHING, I_AM_SURE, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
 from bot.commands.registry import Router
 from bot.domain.groups.groups import (
     IN_CHARGE,
@@ -17,6 +17,7 @@ from bot.domain.groups.groups import (
     require_active,
 )
 from bot.domain.keys import Key, join_key
+from bot.domain.people.delegations import organisation_unit
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.people import find_claim
@@ -60,11 +61,11 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
     )
     rows = (
         (
-            (group.name_in(ctx.language),),
-            (kind_name(group, speech),),
-            (speech.name("group state", group.state.value),),
-            (str(len(represented_organisations(ctx.tx.groups.memberships(group.id)))),),
-            (speech.words("yes") if group.id in own else "",),
+            group.name_in(ctx.language),
+            kind_name(group, speech),
+            speech.name("group state", group.state.value),
+            str(len(represented_organisations(ctx.tx.groups.memberships(group.id)))),
+            speech.words("yes") if group.id in own else "",
         )
         for group in ctx.tx.groups.all()
     )
@@ -143,7 +144,7 @@ def _read_role(ctx: Context) -> Role:
     example="leave {group}",
     params=(
         replace(OWN_GROUP, optional=True),
-        Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes"),
+        I_AM_SURE,
     ),
 )
 def leave(ctx: Context) -> Reply:
@@ -168,7 +169,11 @@ def leave(ctx: Context) -> Reply:
         delegates = {d.member_id for d in ctx.tx.organisations.delegations(last.organisation_id)}
         told = map(ctx.tx.people.member, sorted(delegates - {ctx.member.id}))
         ctx.tell(
-            join_key("unrepresented", last.id), NOT_REPRESENTED, group.id, told, f"o{last.organisation_id}"
+            join_key("unrepresented", last.id),
+            NOT_REPRESENTED,
+            group.id,
+            told,
+            organisation_unit(last.organisation_id),
         )
     ctx.log("left", Key.GROUP.of(group.id), member=ctx.member.id)
     return ctx.show(

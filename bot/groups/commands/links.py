@@ -6,7 +6,7 @@ from dataclasses import replace
 from urllib.parse import urlsplit
 
 from bot.commands.context import Context, Param, Takes
-from bot.commands.forms import build_form
+from bot.commands.forms import show_form
 from bot.commands.params import GROUP
 from bot.commands.registry import Router
 from bot.domain.groups.groups import MOST_LINKS, Group, GroupLink
@@ -40,12 +40,11 @@ def links(ctx: Context) -> Reply:
     ctx.authorise(Action.RUN_GROUP if words or is_form else Action.SEE, Target(group_id=group.id))
     if words == EDIT:
         lines = "\n".join(f"{link.title} {link.url}" for link in ctx.tx.groups.links(group.id))
-        form = build_form(ctx, replace(ctx.command, params=(LINKS,)), {"links": lines})
-        return Reply(replace(form, args=(("group", group.slug), (EDIT, "all"))))
+        return show_form(ctx, {"links": lines}, (LINKS,), args=(("group", group.slug), (EDIT, "all")))
     if words or is_form:
         kept = () if is_form else ctx.tx.groups.links(group.id)
         _store_links(ctx, group, [*kept, *(_read_link(line) for line in words.splitlines() if line.strip())])
-    can_edit = ctx.is_allowed(Action.RUN_GROUP, Target(group_id=group.id))
+    can_edit = ctx.may_run(group.id)
     return ctx.show(
         ctx.speech.words("Links: {group}", group=group),
         *(render_links(ctx.tx, group, ctx.speech) or [ctx.speech.text("There is no link yet.")]),

@@ -25,7 +25,7 @@ from bot.groups.cards.reports import build_report_form, name_state
 from bot.groups.cards.updates import render_update
 from bot.groups.commands.posting import DRAFT, find_draft, is_nothing, list_postable, show_posted
 from bot.requests import Reply
-from bot.views import Actions, Button, Style, plain
+from bot.views import Actions, Button, Style
 
 router = Router()
 
@@ -265,5 +265,7 @@ def ask_for_news(ctx: Context) -> Reply:
         return ctx.done("There is nobody left to ask", finish)
     key = join_key("news", group.id, ctx.now)
     tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, silent, deadline=meeting.starts_at)
-    title = ctx.speech.count("I ask {count} person for news", "I ask {count} people for news", len(silent))
-    return ctx.show(plain(title), ctx.speech.text("Their updates go into the draft."), finish)
+    title = ctx.speech.count_words(
+        "I ask {count} person for news", "I ask {count} people for news", len(silent)
+    )
+    return ctx.show(title, ctx.speech.text("Their updates go into the draft."), finish)

@@ -21,10 +21,10 @@ from bot.groups.cards.updates import shorten_update
 from bot.meetings.cards import meetings
 from bot.people.cards import delegates
 from bot.people.cards.delegates import render_vacancy
-from bot.phrases import Speech, Speeches
+from bot.phrases import Cell, Speech, Speeches
 from bot.ports import Transaction
 from bot.prompts.cards.desk import NeedLine
-from bot.views import Actions, Button, Card, Divider, Element, Moment, Spans, Strong, Style, Text, plain
+from bot.views import Actions, Button, Card, Divider, Element, Moment, Strong, Style, Text, plain
 from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import ballot_buttons
@@ -161,11 +161,11 @@ def _render_waiting(
 
 def about(tx: Transaction, member: Member, speech: Speech, *, asked: bool = False) -> list[Element]:
     """The member's profile. It leaves out the organisation if the page already asks for it."""
-    pairs: list[tuple[str, Spans]] = [
-        (speech.words("You"), (Strong(member.name),)),
+    pairs: list[tuple[str, Cell]] = [
+        (speech.words("You"), Strong(member.name)),
         (speech.words("Organisation"), _name_organisation(tx, member, speech)),
-        (speech.words("Language"), (speech.name("language", member.language),)),
-        (speech.words("Time zone"), (member.zone,)),
+        (speech.words("Language"), speech.name("language", member.language)),
+        (speech.words("Time zone"), member.zone),
         *delegates.render_absence(tx, member, speech),
     ]
     buttons = [
@@ -209,7 +209,7 @@ def render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> 
     states = speech.words("open to you"), speech.words("you are in it")
     lines: list[Element] = [
         speech.text("Groups", Style.HEADING),
-        speech.fields((g.name_in(speech.language), (states[g.id in mine],)) for g in joinable),
+        speech.fields((g.name_in(speech.language), states[g.id in mine]) for g in joinable),
     ]
     lines += endorsements.endorsed_mandates(tx, joinable, speech, url)
     buttons = [joining.build_group_button(g, mine, speech) for g in joinable]
@@ -251,13 +251,13 @@ def build_to_do(
     every.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
     own = [(str(number), task) for number, (_, task) in enumerate(every, 1)]
     own = own[max(first - 1, 0) :] + own[: max(first - 1, 0)]
-    to_do = plain(speech.count("{count} thing to do", "{count} things to do", len(own)))
+    to_do = speech.count_words("{count} thing to do", "{count} things to do", len(own))
     if desk and not (first and own):
-        title = speech.count(
+        title = speech.count_words(
             "{count} thing for the secretariat", "{count} things for the secretariat", len(desk)
         )
         mine = Button(to_do, "home", ("1",)) if own else None
-        return speech.card(plain(title), *_render_secretariat(desk, speech), mine)
+        return speech.card(title, *_render_secretariat(desk, speech), mine)
     buttons = (
         speech.button("Groups", "groups"),
         speech.button("Help", "help"),
@@ -272,7 +272,7 @@ def build_to_do(
     fit = len(own) if heights[-1] <= room else max(sum(height < room for height in heights), 1)
     body: list[Element] = [part for _, task in own[:fit] for part in task]
     if others := tuple(Button(plain(asked.spans[:1]), "home", (number,)) for number, (asked, _) in own[fit:]):
-        more = plain(speech.count("{count} more to do", "{count} more to do", len(others)))
+        more = speech.count_words("{count} more to do", "{count} more to do", len(others))
         body.append(Actions(others, more) if len(others) > 1 else Actions((replace(others[0], label=more),)))
     return speech.card(to_do, *body, *buttons)
 
@@ -307,5 +307,5 @@ def _render_secretariat(desk: Sequence[NeedLine], speech: Speech) -> Iterator[El
         ends = next((at for at, part in enumerate(first.more, 1) if isinstance(part, Actions)), None)
         yield from first.more[:ends]
     if others:
-        yield speech.paragraph(*speech.count("and {count} more", "and {count} more", len(others)))
+        yield speech.count_text("and {count} more", "and {count} more", len(others))
     yield speech.button("Open Secretariat", "desk", style=Style.PRIMARY)

@@ -9,7 +9,7 @@ from datetime import datetime, time, timedelta
 from operator import attrgetter
 
 from bot.commands.context import Context, Effect, Param, Takes
-from bot.commands.forms import build_form
+from bot.commands.forms import show_form
 from bot.commands.params import find_language
 from bot.commands.registry import Router
 from bot.domain.keys import Key
@@ -17,15 +17,14 @@ from bot.domain.people.people import Hours, check_name
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import FRIDAY, SATURDAY, SUNDAY, THURSDAY, weekend
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.spelling import fold_text
 from bot.domain.when import instant, write_moment, zone_called
 from bot.facts.people import name_account, name_voting_rights
 from bot.facts.prompts import replan_prompts
 from bot.people.cards import delegates
-from bot.phrases import marked
+from bot.phrases import Cell, marked
 from bot.prompts.cards import reminders
 from bot.requests import Reply
-from bot.views import Link, Spans, Strong, Style
+from bot.views import Link, Strong, Style
 
 router = Router()
 
@@ -55,20 +54,20 @@ def me(ctx: Context) -> Reply:
         if (unit := ctx.tx.organisations.get(d.organisation_id)).parent_id is None
         and ctx.tx.community.has_group_vote(unit)
     )
-    pairs: tuple[tuple[str, Spans], ...] = (
-        (ctx.speech.words("You"), (Strong(member.name),)),
+    pairs: tuple[tuple[str, Cell], ...] = (
+        (ctx.speech.words("You"), Strong(member.name)),
         (
             ctx.speech.words("Organisation"),
             (own.name, " · ", name_voting_rights(ctx.tx, own, ctx.speech))
             if own
-            else (ctx.speech.words("not confirmed yet"),),
+            else ctx.speech.words("not confirmed yet"),
         ),
-        (ctx.speech.words("You vote for"), (votes_for or "—",)),
-        (ctx.speech.words("Groups"), (groups or "—",)),
-        (ctx.speech.words("Language"), (ctx.speech.name("language", member.language),)),
-        (ctx.speech.words("Time zone"), (member.zone,)),
+        (ctx.speech.words("You vote for"), votes_for or "—"),
+        (ctx.speech.words("Groups"), groups or "—"),
+        (ctx.speech.words("Language"), ctx.speech.name("language", member.language)),
+        (ctx.speech.words("Time zone"), member.zone),
         *reminders.render_settings(member, ctx.now, ctx.speech),
-        (ctx.speech.words("Accounts"), (accounts,)),
+        (ctx.speech.words("Accounts"), accounts),
         *delegates.render_absence(ctx.tx, member, ctx.speech),
     )
     return ctx.done(
@@ -215,7 +214,7 @@ def quiet(ctx: Context) -> Reply:
     """Sets quiet hours and quiet weekends. Reminders then come before them."""
     weekends = "weekends" in ctx.values
     if not ctx.text("hours") and not weekends:
-        return Reply(build_form(ctx, ctx.command, {}))
+        return show_form(ctx, {})
     wanted = _read_hours(ctx.text("hours")) if ctx.text("hours") else ctx.member.hours
     ctx.tx.people.set_hours(ctx.member.id, replace(wanted, weekends=not weekends))
     ctx.tx.deliveries.hurry(ctx.member.id)
@@ -284,7 +283,7 @@ def _write_pause_end(ctx: Context) -> str:
 )
 def snooze(ctx: Context) -> Reply:
     """Pauses reminders. They still come in the last 24 hours before a deadline."""
-    if fold_text(ctx.text("until")) in ctx.list_spellings("choice", "back"):
+    if ctx.means("choice", "back", ctx.text("until")):
         _set_snooze(ctx, None)
         return ctx.done("Reminders are on again.")
     until = instant(ctx.text("until"), ctx.now, ctx.member.zone)

@@ -16,7 +16,6 @@ from bot.domain.policy import ANYTHING, Action, Target, is_allowed
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import Prompt, Stage
 from bot.domain.refusal import Refusal
-from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.prompts import REWRITTEN
 from bot.facts.votes import find_voting_unit
@@ -59,7 +58,7 @@ def why(ctx: Context) -> Reply:
     can do.
     """
     ctx.authorise(Action.HELP)
-    if fold_text(ctx.text("vote")) in ctx.list_spellings("choice", "message"):
+    if ctx.means("choice", "message", ctx.text("vote")):
         return _about_messages(ctx)
     if ctx.text("vote"):
         return _about_vote(ctx)

@@ -19,7 +19,7 @@ from bot.groups.cards.reports import name_state
 from bot.groups.cards.updates import render_body
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Element, Link, Prose, Strong, Style, Text, plain
+from bot.views import Card, Element, Link, Prose, Strong, Style, Text
 from bot.votes.cards import endorsements
 from bot.votes.cards.votes import question_title
 
@@ -54,10 +54,8 @@ def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Tex
     ]
     if questions:
         named = " · ".join([*questions[:MOST_NAMED], "…"][: len(questions)])
-        yield speech.paragraph(
-            *speech.count(
-                "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=named
-            )
+        yield speech.count_text(
+            "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=named
         )
     reports = [report for report in list_reports(tx, meeting) if report.text]
     spans = speech.count("{count} report.", "{count} reports.", len(reports))
@@ -120,5 +118,5 @@ def _render_group(
         for part in render_body(tx, replace(update, links=(), request=""), speech):
             yield part.cut(lines=6, characters=room) if isinstance(part, Prose) else part
     if earlier := len(updates[:-most]):
-        more = speech.count("and {count} earlier update", "and {count} earlier updates", earlier)
-        yield speech.paragraph(plain(more), style=Style.MUTED)
+        more = speech.count_words("and {count} earlier update", "and {count} earlier updates", earlier)
+        yield speech.paragraph(more, style=Style.MUTED)

@@ -25,7 +25,7 @@ from bot.facts.reports import list_groups_without_report
 from bot.meetings.cards import agenda, notes
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Button, Spans, plain
+from bot.views import Button, Spans
 from bot.votes.cards.votes import question_title
 
 
@@ -55,7 +55,7 @@ def _prepare(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task
         and is_asked_for(tx, meeting, "update")
         and (silent := list_groups_without_report(tx, meeting))
     ):
-        title = speech.count(
+        title = speech.count_words(
             "{count} of {all} reports is missing",
             "{count} of {all} reports are missing",
             len(silent),
@@ -65,21 +65,21 @@ def _prepare(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task
             at for at in (phases[Phase.PAPERS], phases[Phase.FREEZE], meeting.starts_at) if at > tx.now
         )
         remind = speech.button("Remind them now", "nudge", "for", "update")
-        yield Task(plain(title), speech.say("Due {at}.", at=due), (remind,))
+        yield Task(title, speech.say("Due {at}.", at=due), (remind,))
     if proposed := [item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED]:
-        title = speech.count(
+        title = speech.count_words(
             "{count} agenda item to accept or drop", "{count} agenda items to accept or drop", len(proposed)
         )
-        yield Task(plain(title), buttons=(_accept_all(proposed, speech),))
+        yield Task(title, buttons=(_accept_all(proposed, speech),))
     yield from _open_votes(tx, meeting, speech)
     if is_next and is_asked_for(tx, meeting, "registration") and (waiting := list_unregistered(tx, meeting)):
-        title = speech.count(
+        title = speech.count_words(
             "{count} organisation has not said if it comes",
             "{count} organisations have not said if they come",
             len(waiting),
         )
         remind = speech.button("Remind them now", "nudge", "for", "registration")
-        yield Task(plain(title), speech.say("Only organisations that sign up can vote."), (remind,))
+        yield Task(title, speech.say("Only organisations that sign up can vote."), (remind,))
     if not meeting.link:
         add = speech.button("Add the link", "meeting", number, "link")
         yield Task(speech.words("There is no link to take part online"), buttons=(add,))
@@ -133,9 +133,11 @@ _MINUTES = {
 def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
     votes, note = list_votes_held(tx, meeting), tx.notes.get(meeting.id)
     if still_open := [vote for vote in votes if vote.state in LIVE_STATES]:
-        title = speech.count("{count} vote is still open", "{count} votes are still open", len(still_open))
+        title = speech.count_words(
+            "{count} vote is still open", "{count} votes are still open", len(still_open)
+        )
         text = speech.say("The minutes can go round after {at}.", at=max(v.closes_at for v in still_open))
-        yield Task(plain(title), text, (speech.button("Remind them now", "nudge", str(still_open[0].id)),))
+        yield Task(title, text, (speech.button("Remind them now", "nudge", str(still_open[0].id)),))
     for vote in votes:
         if (
             vote.state in COUNTED_STATES

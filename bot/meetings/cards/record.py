@@ -25,9 +25,9 @@ from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.groups.cards.reports import name_state, render_statement
 from bot.meetings.cards import agenda, decisions
 from bot.meetings.cards.persons import keep_person, mark_persons
-from bot.phrases import Speech, marked
+from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
-from bot.views import Card, Element, Person, Spans, Strong, Style, Table, Text
+from bot.views import Card, Element, Person, Strong, Style, Table, Text
 from bot.votes.cards import endorsements, sheets, votes
 from bot.votes.cards.rule_words import vote_name
 
@@ -72,7 +72,7 @@ def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[
 
 def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
     taken = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
-    rows: list[tuple[Spans, ...]] = []
+    rows: list[tuple[Cell, ...]] = []
     for slug in election.seats:
         holder = taken.get(slug)
         who = (
@@ -80,7 +80,7 @@ def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
             if holder
             else speech.words("not filled")
         )
-        rows.append(((seat_name(tx, slug, speech),), (who,)))
+        rows.append((seat_name(tx, slug, speech), who))
     return speech.table((speech.words("Seat"), speech.words("Elected")), rows)
 
 
@@ -116,10 +116,10 @@ def render_note_part(tx: Transaction, meeting: Meeting, which: Part, speech: Spe
 
 def _render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     sites = ", ".join(f"{site.name} ({site.zone})" for site in tx.meetings.sites(meeting.id))
-    pairs: list[tuple[str, Spans]] = [
-        (speech.words("Begins"), speech.say("{at}", at=meeting.starts_at)),
-        (speech.words("Ends"), speech.say("{at}", at=meeting.ends_at)),
-        *(((speech.words("Sites"), (sites,)),) if sites else ()),
+    pairs: list[tuple[str, Cell]] = [
+        (speech.words("Begins"), meeting.starts_at),
+        (speech.words("Ends"), meeting.ends_at),
+        *(((speech.words("Sites"), sites),) if sites else ()),
     ]
     facts = speech.fields(pairs)
     sessions = tx.meetings.sessions(meeting.id)
@@ -127,9 +127,9 @@ def _render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[E
         return [facts]
     rows = tuple(
         (
-            (session.sitting.title or str(number),),
-            speech.say("{at}", at=session.starts_at),
-            speech.say("{at}", at=session.ends_at),
+            session.sitting.title or str(number),
+            session.starts_at,
+            session.ends_at,
         )
         for number, session in enumerate(sessions, 1)
     )
@@ -155,13 +155,13 @@ def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> lis
     marks, presences = tx.meetings.attendance(meeting.id), find_presences(tx, meeting)
     if not presences:
         return []
-    counts: list[tuple[str, Spans]] = [
-        (speech.words(_PRESENT[how]).capitalize(), (str(list(presences.values()).count(how)),))
+    counts: list[tuple[str, Cell]] = [
+        (speech.words(_PRESENT[how]).capitalize(), str(list(presences.values()).count(how)))
         for how in _PRESENT
         if how in (Presence.IN, Presence.ONLINE) or how in presences.values()
     ]
     if people := attendance.list_people_present(marks):
-        counts.append((speech.words("People who checked in"), (str(len(people)),)))
+        counts.append((speech.words("People who checked in"), str(len(people))))
     return [
         *(
             []
@@ -176,7 +176,7 @@ def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> lis
 def _render_organisations(tx: Transaction, presences: Mapping[int, Presence | None], speech: Speech) -> Table:
     known = sorted((tx.organisations.get(o) for o in presences), key=lambda o: (o.name.casefold(), o.id))
     seen = [(o, presences[o.id]) for o in known]
-    rows = tuple(((o.name,), (_name_kind(tx, o, speech),), (speech.words(_PRESENT[how]),)) for o, how in seen)
+    rows = tuple((o.name, _name_kind(tx, o, speech), speech.words(_PRESENT[how])) for o, how in seen)
     header = (speech.words("Organisation"), speech.words("Class"), speech.words("Attendance"))
     return speech.table(header, rows)
 
@@ -272,10 +272,10 @@ def _render_decisions(tx: Transaction, meeting: Meeting, speech: Speech) -> list
 def _render_actions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     rows = tuple(
         (
-            (str(action.id),),
-            (action.text,),
-            (keep_person(tx, action.member_id, action.organisation_id, speech),),
-            speech.say("{at}", at=action.due_at),
+            str(action.id),
+            action.text,
+            keep_person(tx, action.member_id, action.organisation_id, speech),
+            action.due_at,
         )
         for action in tx.actions.of_meeting(meeting.id)
     )

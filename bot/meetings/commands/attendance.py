@@ -47,7 +47,7 @@ _CALLED = Param("called", Takes.TEXT, "Organisations", optional=True)
 def attendance(ctx: Context) -> Reply:
     meeting = find_meeting(ctx)
     session = _find_session(ctx, meeting)
-    if fold_text(ctx.text("called")) in ctx.list_spellings("choice", "form"):
+    if ctx.means("choice", "form", ctx.text("called")):
         return _form(ctx, meeting, session)
     if not ctx.text("called"):
         return _show_roll(ctx, meeting, session, [])

@@ -10,7 +10,7 @@ from bot.facts.people import describe_class
 from bot.people.directory import Entry
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Button, Element, Strong, Style, Text, plain
+from bot.views import Button, Element, Strong, Style, Text
 
 MOST_PEOPLE = 40
 """How many people of an organisation a message shows."""
@@ -18,19 +18,17 @@ MOST_NAMES = 6
 
 
 def count_people(count: int, speech: Speech) -> str:
-    return plain(speech.count("{count} person", "{count} people", count))
+    return speech.count_words("{count} person", "{count} people", count)
 
 
 def count_entries(entries: Sequence[Entry], speech: Speech) -> str:
     """“96 people of 40 organisations”."""
     people = count_people(sum(len(entry.people) for entry in entries), speech)
-    return plain(
-        speech.count(
-            "{people} of {count} organisation",
-            "{people} of {count} organisations",
-            len(entries),
-            people=people,
-        )
+    return speech.count_words(
+        "{people} of {count} organisation",
+        "{people} of {count} organisations",
+        len(entries),
+        people=people,
     )
 
 
@@ -73,8 +71,9 @@ def render_people(
         about = describe_person(tx, member, speech, with_address=with_address)
         yield speech.paragraph(member.name, *((" · ", about) if about else ()))
     if len(people) > MOST_PEOPLE:
-        more = speech.count("and {count} more", "and {count} more", len(people) - MOST_PEOPLE)
-        yield speech.paragraph(*more, style=Style.MUTED)
+        yield speech.count_text(
+            "and {count} more", "and {count} more", len(people) - MOST_PEOPLE, Style.MUTED
+        )
 
 
 def render_entry(tx: Transaction, entry: Entry, speech: Speech, *, with_address: bool) -> Iterator[Element]:
@@ -83,7 +82,7 @@ def render_entry(tx: Transaction, entry: Entry, speech: Speech, *, with_address:
     if not entry.people:
         yield speech.text("Nobody from there is here yet.")
     if entry.groups:
-        yield speech.fields([(speech.words("Groups"), (name_groups(entry.groups, speech),))])
+        yield speech.fields([(speech.words("Groups"), name_groups(entry.groups, speech))])
 
 
 def render_line(entry: Entry, speech: Speech) -> Text:

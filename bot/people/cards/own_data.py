@@ -77,16 +77,14 @@ def summarise_data(
         )
         for kept, rows in stored.items()
     )
-    return speech.fields(((speech.words("You"), (known,)), *pairs))
+    return speech.fields(((speech.words("You"), known), *pairs))
 
 
 def exports(tx: Transaction, member: Member, speech: Speech) -> Element:
     reads = tx.keeping.list_exports(member.id)
     if not reads:
         return speech.text("Nobody has exported votes of yours.", Style.MUTED)
-    rows = tuple(
-        ((Moment(read.at),), (tx.people.member(read.member_id).name,), (read.subject,)) for read in reads
-    )
+    rows = tuple((Moment(read.at), tx.people.member(read.member_id).name, read.subject) for read in reads)
     header = (speech.words("When"), speech.words("Who"), speech.words("What"))
     return speech.table(header, rows)
 
@@ -108,7 +106,7 @@ def render_consequences(speech: Speech) -> list[Element]:
             speech.words("mails, files others saved, answers in private chats, and backups until they end"),
         ),
     )
-    return [speech.fields(((label, (words,)) for label, words in pairs))]
+    return [speech.fields(((label, words) for label, words in pairs))]
 
 
 def render_erasure_notice(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:

@@ -49,7 +49,7 @@ def render_entry(tx: Transaction, member: Member, speech: Speech) -> Fields:
         (speech.words("Mandates"), ", ".join(dict.fromkeys(mandates))),
         (speech.words("Accounts"), ", ".join(accounts) or speech.words("no account")),
     )
-    return speech.fields(((label, (words,)) for label, words in pairs if words))
+    return speech.fields(((label, words) for label, words in pairs if words))
 
 
 def render_same_person(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:

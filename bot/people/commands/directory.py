@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.commands.context import Context, Effect, Param, Takes
-from bot.commands.forms import build_form
-from bot.commands.params import CLASS, ORGANISATION, read_class
+from bot.commands.forms import show_form
+from bot.commands.params import CLASS, I_AM_SURE, ORGANISATION, read_class
 from bot.commands.registry import Router
 from bot.domain.community import OrganisationRow
 from bot.domain.expecting import expect
@@ -72,8 +72,7 @@ def _list_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iter
         else:
             yield cards.render_line(entry, ctx.speech)
     if len(hits) > most:
-        more = ctx.speech.count("and {count} more", "and {count} more", len(hits) - most)
-        yield ctx.speech.paragraph(*more, style=Style.MUTED)
+        yield ctx.speech.count_text("and {count} more", "and {count} more", len(hits) - most, Style.MUTED)
     if ctx.in_chat and 0 < len(hits) <= MOST_IN_MENU:
         names = (entry.organisation.name for entry, _ in hits)
         buttons = tuple(Button(name, "people", (name,)) for name in names)
@@ -104,7 +103,7 @@ def add_organisation(ctx: Context) -> Reply:
     if listed := ctx.tx.organisations.find_by_name(name):
         raise _build_taken_refusal(listed)
     if not ctx.text("class") and len(ctx.tx.community.kinds) > 1:
-        return Reply(build_form(ctx, replace(ctx.command, params=(NAME, CLASS)), {"name": name}))
+        return show_form(ctx, {"name": name}, (NAME, CLASS))
     kind = read_class(ctx)
     load_organisations(ctx.tx, [OrganisationRow(name, kind.slug, kind.votes)])
     added = expect(ctx.tx.organisations.find_by_name(name))
@@ -137,8 +136,7 @@ def rename(ctx: Context) -> Reply:
     organisation, organisations = expect(ctx.organisation()), ctx.tx.organisations
     if ctx.request.args.pressed or not (ctx.text("name") or ctx.text("class")):  # a button shows no new name
         present = {"name": ctx.text("name") or organisation.name, "class": organisation.kind}
-        form = build_form(ctx, replace(ctx.command, params=(NAME, CLASS)), present)
-        return Reply(replace(form, args=(("organisation", organisation.name),)))
+        return show_form(ctx, present, (NAME, CLASS), args=(("organisation", organisation.name),))
     name = check_organisation_name(ctx.text("name") or organisation.name)
     other = organisations.find_by_name(name) or organisations.find_unlisted(name)
     if other and other.id != organisation.id:
@@ -164,7 +162,7 @@ def rename(ctx: Context) -> Reply:
     Action.ADMINISTER,
     summary="End the membership of an organisation",
     example="end membership “Blue Ridge Relief”",
-    params=(ORGANISATION, Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes", rare=True)),
+    params=(ORGANISATION, replace(I_AM_SURE, rare=True)),
     title="End a membership",
 )
 def end_membership(ctx: Context) -> Reply:

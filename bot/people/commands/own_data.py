@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.context import Context, Effect, Param, Takes
-from bot.commands.params import PERSON
+from bot.commands.context import Context, Effect
+from bot.commands.params import I_AM_SURE, PERSON
 from bot.commands.registry import Router
 from bot.domain.people.people import Member, Platform
 from bot.domain.people.register import COOLING
@@ -67,7 +67,7 @@ def who_read(ctx: Context) -> Reply:
     Action.ADMINISTER,
     summary="Have your name, accounts and addresses erased",
     example="forget",
-    params=(SOMEBODY, Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes")),
+    params=(SOMEBODY, I_AM_SURE),
     title="Forget me",
 )
 def forget(ctx: Context) -> Reply:

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 
 from bot.commands.context import Context, Param, Takes
-from bot.commands.forms import build_form
-from bot.commands.params import PERSON, offer_names
+from bot.commands.forms import show_form
+from bot.commands.params import I_AM_SURE, PERSON, offer_names
 from bot.commands.registry import Router
 from bot.domain.keys import Key, join_key
 from bot.domain.people.mail import check_address
@@ -44,8 +43,7 @@ def person(ctx: Context) -> Reply:
     given = {field: ctx.text(field) for field in ("name", "mail", "zone") if ctx.text(field)}
     if not given:
         entry = {"name": named.name, "mail": named.mail, "zone": named.zone}
-        form = build_form(ctx, replace(ctx.command, params=ctx.command.params[1:]), entry)
-        return Reply(replace(form, args=(("person", f"#{named.id}"),)))
+        return show_form(ctx, entry, ctx.command.params[1:], args=(("person", f"#{named.id}"),))
     fields = _check_fields(given)
     changes = {field: value for field, value in fields.items() if value != getattr(named, field)}
     if changes:
@@ -76,7 +74,7 @@ def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
     params=(
         PERSON,
         Param("other", Takes.PERSON, "Is the same person as", after="as"),
-        Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes"),
+        I_AM_SURE,
     ),
     title="Same person",
 )

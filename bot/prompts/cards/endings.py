@@ -14,7 +14,7 @@ from bot.facts.votes import read_vote
 from bot.meetings.cards.announcements import describe_start
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Card, Text
+from bot.views import Card
 from bot.votes.cards import asking, votes
 from bot.votes.cards.results import outcome_line
 
@@ -95,7 +95,7 @@ def _end_vacancy(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> 
 def _end_vote(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card:
     vote = read_vote(tx, prompt.subject_id)
     if vote.state in COUNTED_STATES:
-        fate = Text(outcome_line(tx, vote, speech), speech.language)
+        fate = speech.paragraph(*outcome_line(tx, vote, speech))
     elif vote.state is VoteState.VOID:
         fate = speech.text("Cancelled.")
     else:

@@ -93,7 +93,7 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
     closed = [vote for vote in week.closed if not is_mailed and not tx.ballots.find_unit_of(vote, reader.id)]
     if not (updates or closed or names):
         return None
-    have_joined = speech.count(
+    have_joined = speech.count_text(
         "{names} has joined.",
         "{names} have joined.",
         len(names),
@@ -103,7 +103,7 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
         speech.words("{group} this week", group=week.group),
         *_render_lines(updates, lambda update: _describe_posted(tx, update, speech), speech),
         *_render_lines(closed, lambda vote: _describe_closed(vote, speech), speech),
-        speech.paragraph(*have_joined) if names else None,
+        have_joined if names else None,
         not_endorsed(speech) if updates or closed else None,
         speech.button("Show the group", "show", week.group.slug),
         speech.button("Fewer messages", "fewer"),
@@ -121,8 +121,7 @@ def _render_list(
 def _render_lines(entries: Sequence[T], describe: Callable[[T], Spans], speech: Speech) -> list[Element]:
     body: list[Element] = [speech.paragraph(*describe(entry)) for entry in entries[:MOST]]
     if len(entries) > MOST:
-        more = speech.count("{count} more.", "{count} more.", len(entries) - MOST)
-        body.append(speech.paragraph(*more, style=Style.MUTED))
+        body.append(speech.count_text("{count} more.", "{count} more.", len(entries) - MOST, Style.MUTED))
     return body
 
 

@@ -49,17 +49,16 @@ def _build_menu(speech: Speech) -> tuple[Button, ...]:
 def render_sent(tx: Transaction, arrivals: Collection[Arrival], lost: reach.Lost, speech: Speech) -> Card:
     count, waiting = len(arrivals), sum(arrival.stage is Stage.WAITS for arrival in arrivals)
     body: list[Element] = [
-        speech.paragraph(
-            *speech.count("{count} person gets a reminder.", "{count} people get a reminder.", count)
-        )
+        speech.count_text("{count} person gets a reminder.", "{count} people get a reminder.", count)
     ]
     if waiting:
-        later = speech.count(
-            "{count} of them gets it later, in the daytime.",
-            "{count} of them get it later, in their daytime.",
-            waiting,
+        body.append(
+            speech.count_text(
+                "{count} of them gets it later, in the daytime.",
+                "{count} of them get it later, in their daytime.",
+                waiting,
+            )
         )
-        body.append(speech.paragraph(*later))
     body += render_lost(tx, lost, speech)
     body.append(Actions((speech.button("See how far they are", "desk"),)))
     return speech.card(speech.words("Reminders sent"), *body)
@@ -76,8 +75,10 @@ def render_nobody_reached(tx: Transaction, lost: reach.Lost, speech: Speech) -> 
 def render_lost(tx: Transaction, lost: reach.Lost, speech: Speech) -> list[Element]:
     if not lost:
         return []
-    said = speech.count("{count} person cannot be reached:", "{count} people cannot be reached:", len(lost))
-    return [speech.paragraph(*said, style=Style.NOTICE), *reach.name_unreached(tx, lost, speech)]
+    said = speech.count_text(
+        "{count} person cannot be reached:", "{count} people cannot be reached:", len(lost), Style.NOTICE
+    )
+    return [said, *reach.name_unreached(tx, lost, speech)]
 
 
 def render_settings(member: Member, now: datetime, speech: Speech) -> tuple[tuple[str, Spans], ...]:

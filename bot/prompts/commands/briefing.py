@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bot.commands.context import AGAIN, Context, Param, Takes
+from bot.commands.context import AGAIN, Context
+from bot.commands.params import I_AM_SURE
 from bot.commands.registry import Router
 from bot.domain.keys import join_key
 from bot.domain.policy import Action
@@ -25,7 +26,7 @@ router = Router()
     summary="Send the briefing now, or again after a change",
     example="brief 1",
     title="Briefing",
-    params=(MEETING, Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes")),
+    params=(MEETING, I_AM_SURE),
     writes_if=lambda ctx: "yes" in ctx.values,
 )
 def brief(ctx: Context) -> Reply:

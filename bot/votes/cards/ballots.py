@@ -17,7 +17,7 @@ from bot.domain.votes.votes import Ballot, Vote
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.record import Entry
-from bot.views import Actions, Button, Code, Element, Fields, Link, Style, Text
+from bot.views import Actions, Button, Code, Element, Link, Style, Text
 
 MOST_BUTTONS = 6
 """Up to this number, options are buttons in the message; otherwise there is a form."""
@@ -41,10 +41,8 @@ def render_options(vote: Vote, speech: Speech) -> list[Element]:
     """The options with their letters. A motion has buttons instead."""
     if vote.rule.kind is Kind.MOTION or not vote.rule.options:
         return []
-    pairs = tuple(
-        (o.key.upper(), (option_label(vote.rule, o.key, speech.language),)) for o in vote.rule.options
-    )
-    return [Fields(pairs, speech.language)]
+    pairs = tuple((o.key.upper(), option_label(vote.rule, o.key, speech.language)) for o in vote.rule.options)
+    return [speech.fields(pairs)]
 
 
 def list_ranked(vote: Vote, speech: Speech) -> list[Text]:
@@ -52,7 +50,7 @@ def list_ranked(vote: Vote, speech: Speech) -> list[Text]:
     if vote.rule.kind.ballot_form is BallotForm.ONE and len(vote.rule.options) <= MOST_BUTTONS:
         return []
     labels = (option_label(vote.rule, option.key, speech.language) for option in vote.rule.options)
-    return [Text((" · ".join(labels),), speech.language)] if vote.rule.options else []
+    return [speech.paragraph(" · ".join(labels))] if vote.rule.options else []
 
 
 def choice_words(rule: Rule, choice: str, speech: Speech) -> str:

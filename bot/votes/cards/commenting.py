@@ -10,7 +10,7 @@ from bot.domain.votes.votes import LIVE_STATES, Vote
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Form, Paragraph, Strong, Style, Text
+from bot.views import Actions, Button, Card, Form, Paragraph, Strong, Style
 from bot.votes.cards import votes
 from bot.votes.cards.remarks import author
 
@@ -45,7 +45,7 @@ def rewording_form(vote: Vote, remark: Remark, speech: Speech) -> Form:
 def _form(
     vote: Vote, title: str, command: str, about: tuple[str, str], field: Paragraph, speech: Speech
 ) -> Form:
-    question = Text(votes.question_words(vote.rule, speech), speech.language)
+    question = speech.paragraph(*votes.question_words(vote.rule, speech))
     return Form(
         title, command, (field,), speech.words("Send"), speech.language, args=(about,), intro=(question,)
     )

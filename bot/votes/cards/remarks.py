@@ -56,13 +56,15 @@ def render_doubts(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, ..
     doubts = [r for r in tx.remarks.of_vote(vote.id) if r.kind is RemarkKind.UNCLEAR and r.stands]
     if not doubts:
         return ()
-    words = speech.count(
-        "{count} person finds the question unclear: “{text}”",
-        "{count} people find the question unclear: “{text}”",
-        len({doubt.member_id for doubt in doubts}),
-        text=doubts[-1].text,
+    return (
+        speech.count_text(
+            "{count} person finds the question unclear: “{text}”",
+            "{count} people find the question unclear: “{text}”",
+            len({doubt.member_id for doubt in doubts}),
+            Style.NOTICE,
+            text=doubts[-1].text,
+        ),
     )
-    return (Text(words, speech.language, Style.NOTICE),)
 
 
 def render_discussion(
@@ -83,7 +85,7 @@ def render_discussion(
         shown = sorted((*reasons, *others), key=lambda r: r.edited_at or r.at, reverse=True)
     return [
         (
-            Text(_heading(tx, vote, remark, _choice(vote, remark, counted), speech), speech.language),
+            speech.paragraph(*_heading(tx, vote, remark, _choice(vote, remark, counted), speech)),
             remark_text(remark, speech),
             *(_buttons(remark, speech, actor) if actor else ()),
         )

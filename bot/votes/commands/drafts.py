@@ -64,7 +64,7 @@ def drafts(ctx: Context) -> Reply:
         line = (*cards.numbered_question(vote, ctx.speech), f" — {group}")
         see = ctx.button("Preview", "drafts", str(vote.id))
         discard = ctx.button("Discard", "discard", str(vote.id))
-        body += [Text(line, ctx.language), Actions((see, discard))]
+        body += [ctx.speech.paragraph(*line), Actions((see, discard))]
     return ctx.done("Your drafts", *(body or [ctx.speech.text("You have no drafts.")]))
 
 
@@ -199,7 +199,7 @@ def discard(ctx: Context) -> Reply:
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, "")
     return ctx.show(
         ctx.speech.words("Draft discarded"),
-        Text(cards.question_words(vote.rule, ctx.speech), ctx.language),
+        ctx.speech.paragraph(*cards.question_words(vote.rule, ctx.speech)),
         ctx.button("Write it again", "reuse", str(vote.id), form=True),
         ctx.button("Your drafts", "drafts"),
     )

@@ -16,7 +16,7 @@ from bot.facts import votes as facts
 from bot.facts.prompts import tell
 from bot.facts.votes import read_vote
 from bot.requests import Reply
-from bot.views import Element, Style, Text
+from bot.views import Element, Style
 from bot.votes import remarks as remark_steps
 from bot.votes.cards import commenting, votes
 from bot.votes.cards import remarks as cards
@@ -86,7 +86,7 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
 
 
 def _question(ctx: Context, vote: Vote) -> list[Element]:
-    return [Text(votes.question_words(vote.rule, ctx.speech), ctx.language)]
+    return [ctx.speech.paragraph(*votes.question_words(vote.rule, ctx.speech))]
 
 
 @router.command(
