@@ -14,7 +14,6 @@ from bot.domain import tables
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import find_nearest, quote_text
 from bot.domain.tables import ListRefused
-from bot.domain.tables import Problem as tables_Problem
 
 _OLD_OFFICE = b"\xd0\xcf\x11\xe0"
 _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
@@ -104,7 +103,7 @@ def line_of(error: UnicodeDecodeError) -> int:
 
 
 def _refuse_file(line: int, what: Phrase, remedy: Phrase) -> ListRefused:
-    return ListRefused([tables_Problem(line, what, remedy)])
+    return ListRefused([tables.Problem(line, what, remedy)])
 
 
 @dataclass(frozen=True, slots=True)

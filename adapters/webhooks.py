@@ -44,9 +44,9 @@ class CheckedResolver(AbstractResolver):
         self, host: str, port: int = 0, family: socket.AddressFamily = socket.AF_INET
     ) -> list[ResolveResult]:
         """Raises CallFailed if none of the addresses is allowed."""
-        found = await self._inner.resolve(host, port, family)
-        allowed = [one for one in found if can_connect(host, one["host"], self._hosts)]
-        if found and not allowed:
+        addresses = await self._inner.resolve(host, port, family)
+        allowed = [address for address in addresses if can_connect(host, address["host"], self._hosts)]
+        if addresses and not allowed:
             raise CallFailed(Trouble.INSIDE)
         return allowed
 

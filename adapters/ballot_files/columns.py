@@ -63,10 +63,10 @@ def read_place(text: str) -> tuple[int, bool]:
     pairs = zip(numbers, words, [*words[1:], ""], strict=False)
     ordinals = [number for number, word, end in pairs if word in _ORDINALS or end in _ENDINGS]
     named = [number for word, number in zip(words, numbers[1:], strict=False) if word in _CHOICES]
-    found = [*filter(None, ordinals)] or [*filter(None, named)] or [*filter(None, numbers)]
+    places = [*filter(None, ordinals)] or [*filter(None, named)] or [*filter(None, numbers)]
     others = {word for word, number in zip(words, numbers, strict=True) if not number} - _ENDINGS
-    is_place = len(found) == 1 and (not others or not _CHOICES.isdisjoint(others))
-    return (found[0], any(ordinals)) if is_place else (0, False)
+    is_place = len(places) == 1 and (not others or not _CHOICES.isdisjoint(others))
+    return (places[0], any(ordinals)) if is_place else (0, False)
 
 
 @lru_cache(4096)
@@ -240,7 +240,7 @@ class _Columns:
 
     def choose(self, candidates: frozenset[int]) -> Iterator[str]:
         """Keeps the columns of candidates and says what the others are."""
-        for is_other, said in (
+        for is_other, reason in (
             (lambda at: candidates and at not in candidates and not self.is_weight(at), "is no candidate"),
             (self.is_text, "holds no ranks and is no candidate"),
             (self.is_weight, "says how many ballots are alike"),
@@ -249,7 +249,7 @@ class _Columns:
             for at in filter(is_other, [*self.kept]):
                 if len(self.kept) > 1 and at not in candidates:
                     self.kept.remove(at)
-                    yield f"{self.quote_name(at)} {said}"
+                    yield f"{self.quote_name(at)} {reason}"
                     if is_other == self.is_text:
                         self.texts.append(at)
                     if is_other == self.is_number:
@@ -271,11 +271,14 @@ class _Columns:
         if len(self.kept) == 1:
             return bool(beyond) or any(columns)
         shared = {
-            name for one, other in pairwise(columns) for name in {*one} & {*other} if parse_rank(name) is None
+            name
+            for column, other in pairwise(columns)
+            for name in {*column} & {*other}
+            if parse_rank(name) is None
         }
         are_ranked = len(shared) > 1 and not self._are_whole()
         return are_ranked or (
-            2 * beyond > len(self.ballots) and any(len({*one}) < len(one) for one in columns)
+            2 * beyond > len(self.ballots) and any(len({*column}) < len(column) for column in columns)
         )
 
     def quote_name(self, at: int) -> str:
@@ -293,7 +296,7 @@ class _Columns:
             return is_text or (_is_headed(name, _SUMS) and self._adds_up(at))
         cells = [cells[at] for _, cells in self.ballots if at < len(cells)]
         before = (self.header[other] for other in range(at) if any(self.ranks[other]))
-        is_left = all(one.casefold() in {*_SIGNS, "no", ""} or _is_headed(one, NUMBERS) for one in before)
+        is_left = all(text.casefold() in {*_SIGNS, "no", ""} or _is_headed(text, NUMBERS) for text in before)
         are_names = is_left and len({*map(fold_text, cells)} - _ANSWERS) == len(self.ballots)
         return (
             _is_headed(name, TEXTS | NUMBERS)
@@ -393,7 +396,7 @@ def _separate_sums(rows: Sequence[Row]) -> tuple[list[Row], list[int]]:
     for line, cells in rows:
         ranks = [*map(parse_rank, cells)]
         numbers = [rank or 0 for rank in ranks]
-        is_sum = all(not one or one == total for one, total in zip_longest(numbers, added, fillvalue=0))
+        is_sum = all(not part or part == total for part, total in zip_longest(numbers, added, fillvalue=0))
         is_large = is_sum and len(ballots) - start > 1 and max(numbers) > len(cells)
         if is_large or ((is_sum or 1 not in ranks) and says_sum(cells, ballots, start)):
             sums.append(line)

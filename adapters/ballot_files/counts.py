@@ -174,9 +174,9 @@ def _matrix(count: Count, matrix: Mapping[tuple[str, str], int]) -> Iterator[str
     width = max(len(str(votes)) for votes in (*numbers, *matrix.values())) + 1
     margin = name_width + len(str(numbers[-1])) + 3
     yield " " * margin + "".join(f"{number:>{width}}" for number in numbers)
-    for number, one in zip(numbers, count.candidates, strict=True):
-        cells = (str(matrix.get((one, other), "-")) for other in count.candidates)
-        label = f"  {number:>{len(str(numbers[-1]))}} {one:<{name_width}}"
+    for number, candidate in zip(numbers, count.candidates, strict=True):
+        cells = (str(matrix.get((candidate, other), "-")) for other in count.candidates)
+        label = f"  {number:>{len(str(numbers[-1]))}} {candidate:<{name_width}}"
         yield label + "".join(f"{cell:>{width}}" for cell in cells)
 
 

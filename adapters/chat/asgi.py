@@ -123,12 +123,12 @@ async def send_answer(answering: Awaitable[Answer], send: Send, log: logging.Log
 def parse_object(text: bytes | str) -> dict[str, Any]:
     """Parses a JSON object in UTF-8. orjson limits the depth, so that no body exhausts the stack."""
     try:
-        found = orjson.loads(text)
+        parsed = orjson.loads(text)
     except orjson.JSONDecodeError:
         raise Refused(400, "not JSON") from None
-    if not isinstance(found, dict):
+    if not isinstance(parsed, dict):
         raise Refused(400, "no JSON object")
-    return found
+    return parsed
 
 
 def is_deeper_than(value: object, levels: int) -> bool:

@@ -12,7 +12,7 @@ from typing import Protocol
 
 from adapters.seals import Locked, Vault
 from bot.domain.people.people import IdentityKey, Platform
-from bot.people import workspaces as installing
+from bot.people import workspaces
 from bot.people.cards import reach
 from bot.phrases import Speeches
 from bot.ports import Address, Messenger, Overloaded, Severed, Store, Transaction, Undelivered
@@ -78,13 +78,13 @@ class Removed:
     """Replaces the messenger of a workspace that has removed our app, so that its messages wait."""
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
-        raise Severed(installing.REMOVED)
+        raise Severed(workspaces.REMOVED)
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:  # noqa: ARG002
-        raise Severed(installing.REMOVED)
+        raise Severed(workspaces.REMOVED)
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
-        raise Severed(installing.REMOVED)
+        raise Severed(workspaces.REMOVED)
 
 
 @dataclass(slots=True)
@@ -115,7 +115,7 @@ class Installing:
             here = Installation(
                 connection, grant.app, grant.name, grant.installer, grant.scopes, tx.now, sealed
             )
-            installing.record_installation(tx, here)
+            workspaces.record_installation(tx, here)
             tenant = tx.tenants.get(*connection)
             admitted = tenant is not None and tenant.admitted_at is not None
             speech = self.speeches(tx.community.languages[0])
@@ -128,39 +128,44 @@ class Installing:
 
     async def _note_removal(self, platform: Platform, tenant: str, at: datetime) -> None:
         try:
-            await self.store.run(lambda tx: installing.record_removal(tx, (platform, tenant), at))
+            await self.store.run(lambda tx: workspaces.record_removal(tx, (platform, tenant), at))
         except Overloaded as error:
             raise Busy from error  # the platform reports it again
         await self.refresh()
 
     async def refresh(self) -> None:
         """Starts to serve new installations and stops serving removed ones."""
-        for one in await self.store.read(lambda tx: tx.installations.all()):
-            if one.connection in self._set or self._live.get(one.connection) == one.token:
+        for installation in await self.store.read(lambda tx: tx.installations.all()):
+            if (
+                installation.connection in self._set
+                or self._live.get(installation.connection) == installation.token
+            ):
                 continue
-            platform, tenant = one.connection
+            platform, tenant = installation.connection
             installer = self.installers.get(platform)
             if installer is None:
                 continue
-            self.messengers[one.connection] = Removed()
-            self._live[one.connection] = one.token
-            if one.token:
+            self.messengers[installation.connection] = Removed()
+            self._live[installation.connection] = installation.token
+            if installation.token:
                 try:
-                    token = self.vault.open(one.token, *_sealing_place(one.connection, one.app))
+                    token = self.vault.open(
+                        installation.token, *_sealing_place(installation.connection, installation.app)
+                    )
                 except Locked as locked:
                     log.warning("the token of workspace %s cannot be read: %s", tenant, locked)
                     continue
-                self.messengers[one.connection] = installer.connect(tenant, token)
-                if not self.vault.is_current(one.token):
-                    await self._reseal(one, token)
+                self.messengers[installation.connection] = installer.connect(tenant, token)
+                if not self.vault.is_current(installation.token):
+                    await self._reseal(installation, token)
 
-    async def _reseal(self, one: Installation, token: str) -> None:
+    async def _reseal(self, installation: Installation, token: str) -> None:
         """Encrypts the token with the first key, so that the operator can remove the old key."""
-        sealed = self.vault.seal(token, *_sealing_place(one.connection, one.app))
+        sealed = self.vault.seal(token, *_sealing_place(installation.connection, installation.app))
 
         def write(tx: Transaction) -> None:
-            if tx.installations.get(one.connection) == one:
-                tx.installations.save(replace(one, token=sealed))
+            if tx.installations.get(installation.connection) == installation:
+                tx.installations.save(replace(installation, token=sealed))
 
         await self.store.run(write)
 

@@ -16,8 +16,7 @@ from adapters.chat.installing import Installer
 from adapters.chat.limits import Limits
 from adapters.microsoft import Login
 from bot.domain.people.people import IdentityKey, Platform
-from bot.people import identities
-from bot.people import workspaces as installing
+from bot.people import identities, workspaces
 from bot.phrases import Speeches
 from bot.ports import Messenger, Overloaded, Store, Transaction
 from bot.ports.messenger import Connection
@@ -48,7 +47,7 @@ class Changes:
 
     async def leave_conversation(self, by: IdentityKey, here: ConversationKey) -> None:
         """Records that somebody has removed our app from a conversation."""
-        await self._run(lambda tx: installing.leave_conversation(tx, by, here))
+        await self._run(lambda tx: workspaces.leave_conversation(tx, by, here))
 
     async def _run(self, work: Callable[[Transaction], T]) -> T:
         try:
@@ -123,8 +122,8 @@ def trace_clocks(ahead: dict[str, timedelta]) -> TraceConfig:
 
     async def compare(_: ClientSession, __: object, ended: TraceRequestEndParams) -> None:
         with suppress(ValueError):
-            said = parsedate_to_datetime(ended.response.headers.get("Date", ""))
-            ahead[ended.url.host or ""] = real_now() - said.replace(tzinfo=UTC)
+            their_time = parsedate_to_datetime(ended.response.headers.get("Date", ""))
+            ahead[ended.url.host or ""] = real_now() - their_time.replace(tzinfo=UTC)
 
     trace = TraceConfig()
     trace.on_request_end.append(compare)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from importlib.resources import files as shipped
+from importlib import resources
 from pathlib import Path
 
 from pydantic import ValidationError
@@ -51,7 +51,9 @@ def find(name: str) -> tuple[str, str]:
     Raises CommunityErrors if there is none, or it cannot be read.
     """
     if name in list_communities():
-        return (shipped("manifest") / "communities" / f"{name}.yaml").read_text("utf-8"), f"{name}.yaml"
+        return (resources.files("manifest") / "communities" / f"{name}.yaml").read_text(
+            "utf-8"
+        ), f"{name}.yaml"
     try:
         with Path(name).open("rb") as file:
             content = file.read(LARGEST + 1)

@@ -56,64 +56,64 @@ _FIRST_PROMPTS = frozenset({
 
 
 def build_community(shape: CommunityShape) -> Community:
-    name = _names(shape.name)
-    groups = tuple(_group(slug, group) for slug, group in shape.groups.items())
+    name = _build_names(shape.name)
+    groups = tuple(_build_group(slug, group) for slug, group in shape.groups.items())
     meeting = next(group.names for group in groups if group.kind is GroupKind.PLENARY)
     return Community(
         slug=shape.community,
         names=name,
         languages=shape.languages,
         zone=shape.zone,
-        operator=_names(shape.operator) or name,
+        operator=_build_names(shape.operator) or name,
         kinds=tuple(
-            OrganisationKind(slug, _names(kind.name), kind.votes is True, kind.votes != "nowhere")
+            OrganisationKind(slug, _build_names(kind.name), kind.votes is True, kind.votes != "nowhere")
             for slug, kind in shape.organisations.items()
         ),
         groups=groups,
-        seats=tuple(seat for slug, entry in shape.seats.items() for seat in _seats(slug, entry)),
-        profiles=tuple(_profile(slug, entry, shape) for slug, entry in shape.profiles.items()),
-        calendar=_calendar(shape.calendar, shape.zone, meeting) if shape.calendar else None,
+        seats=tuple(seat for slug, entry in shape.seats.items() for seat in _build_seats(slug, entry)),
+        profiles=tuple(_build_profile(slug, entry, shape) for slug, entry in shape.profiles.items()),
+        calendar=_build_calendar(shape.calendar, shape.zone, meeting) if shape.calendar else None,
         prompts=tuple(
-            _prompts(slug, entry) for slug, entry in _add_later_prompts(shape.prompts) if entry.sent
+            _build_prompts(slug, entry) for slug, entry in _add_later_prompts(shape.prompts) if entry.sent
         ),
-        pillar=_names(shape.strategy),
+        pillar=_build_names(shape.strategy),
         standing=StandingRule(**dict(shape.standing)),
-        record=RecordRule(_names(shape.record.name), shape.record.series) if shape.record else None,
+        record=RecordRule(_build_names(shape.record.name), shape.record.series) if shape.record else None,
         keep={kept: getattr(shape.keep, kept.value) for kept in PERIODS},
     )
 
 
-def _names(texts: dict[str, str] | None) -> Names:
+def _build_names(texts: dict[str, str] | None) -> Names:
     return tuple((texts or {}).items())
 
 
-def _group(slug: str, group: GroupShape) -> GroupEntry:
-    charter = _charter(group.mandate) if group.mandate else None
-    return GroupEntry(slug, group.kind, _names(group.name), group.aliases, charter, group.contact)
+def _build_group(slug: str, group: GroupShape) -> GroupEntry:
+    charter = _build_charter(group.mandate) if group.mandate else None
+    return GroupEntry(slug, group.kind, _build_names(group.name), group.aliases, charter, group.contact)
 
 
-def _charter(mandate: MandateShape) -> Charter:
+def _build_charter(mandate: MandateShape) -> Charter:
     return Charter(
-        purpose=_names(mandate.purpose),
-        objectives=tuple(Objective(n, _names(text)) for n, text in enumerate(mandate.objectives, 1)),
+        purpose=_build_names(mandate.purpose),
+        objectives=tuple(Objective(n, _build_names(text)) for n, text in enumerate(mandate.objectives, 1)),
         start=mandate.start,
         end=mandate.end,
         review=mandate.review,
         minimum_units=mandate.minimum_units,
         deliverables=tuple(
-            Deliverable(n, _names(promised.title), promised.due)
+            Deliverable(n, _build_names(promised.title), promised.due)
             for n, promised in enumerate(mandate.deliverables, 1)
         ),
-        pillar=_source(mandate.pillar),
-        plan=_source(mandate.plan),
+        pillar=_build_source(mandate.pillar),
+        plan=_build_source(mandate.plan),
     )
 
 
-def _source(said: SourceShape | None) -> Source | None:
-    return Source(_names(said.title), said.link) if said else None
+def _build_source(said: SourceShape | None) -> Source | None:
+    return Source(_build_names(said.title), said.link) if said else None
 
 
-def _seats(slug: str, seat: SeatShape) -> Iterator[SeatEntry]:
+def _build_seats(slug: str, seat: SeatShape) -> Iterator[SeatEntry]:
     term = seat.term if seat.term is not None else _TERM if seat.kind == "elected" else timedelta(0)
     for number, name in enumerate(number_seats(slug, seat.count), 1):
         mark = f" {number}" if seat.count > 1 else ""
@@ -130,14 +130,14 @@ def _seats(slug: str, seat: SeatShape) -> Iterator[SeatEntry]:
         )
 
 
-def _calendar(calendar: CalendarShape, zone: str, meeting: Names) -> CalendarRule:
+def _build_calendar(calendar: CalendarShape, zone: str, meeting: Names) -> CalendarRule:
     return CalendarRule(
         rule=calendar.rule,
         first=calendar.first,
         at=calendar.at,
         zone=calendar.zone or zone,
         days=calendar.days,
-        names=_names(calendar.name) or meeting,
+        names=_build_names(calendar.name) or meeting,
         lasts=calendar.lasts,
         phases=PhasePlan(**dict(calendar.phases)),
     )
@@ -157,22 +157,22 @@ def _add_later_prompts(own: Mapping[str, PromptShape]) -> Iterator[tuple[str, Pr
         yield slug, PromptShape.model_validate(rule)
 
 
-def _prompts(slug: str, entry: PromptShape) -> PromptRule:
+def _build_prompts(slug: str, entry: PromptShape) -> PromptRule:
     whom = PLANNED[entry.about].whom
     return PromptRule(slug, entry.about, entry.before, whom, entry.at, entry.apart, entry.afterwards)
 
 
-def _profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Profile:
+def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Profile:
     challenge = entry.challenge if entry.challenge is not None else _CHALLENGE * entry.is_certified
     least = CALLED_FOR if entry.kind is Kind.CONSENSUS else _SHORTEST
     breaks = entry.body is Body.SEATS and entry.is_simple and any(s.chair for s in shape.seats.values())
     return Profile(
         slug=slug,
-        names=_names(entry.name),
+        names=_build_names(entry.name),
         body=entry.body,
-        group_kinds=tuple(kind.value for kind in entry.kinds or _kinds(entry.body, shape)),
+        group_kinds=tuple(kind.value for kind in entry.kinds or _list_kinds(entry.body, shape)),
         kind=entry.kind,
-        quorum=_quorum(entry.quorum),
+        quorum=_build_quorum(entry.quorum),
         threshold=Threshold(**dict(entry.threshold)),
         secrecy=entry.secrecy,
         window=entry.window,
@@ -192,7 +192,7 @@ def _profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Profile:
     )
 
 
-def _kinds(body: Body, shape: CommunityShape) -> tuple[GroupKind, ...]:
+def _list_kinds(body: Body, shape: CommunityShape) -> tuple[GroupKind, ...]:
     """The kinds of groups that can use a profile without `for:`."""
     if body is Body.PLENARY:
         return (GroupKind.PLENARY,)
@@ -201,7 +201,7 @@ def _kinds(body: Body, shape: CommunityShape) -> tuple[GroupKind, ...]:
     return tuple(dict.fromkeys(shape.groups[seat.body].kind for seat in shape.seats.values()))
 
 
-def _quorum(quorum: QuorumShape) -> Quorum:
+def _build_quorum(quorum: QuorumShape) -> Quorum:
     counts = quorum.of in {QuorumOf.NONE, QuorumOf.NUMBER} or quorum.number
     return Quorum(quorum.of, None if counts else quorum.share or words.HALF, quorum.number)
 

@@ -72,7 +72,7 @@ def parse_document(source: str, file: str) -> Document:
         mark = error.problem_mark or error.context_mark
         line = mark.line + 1 if mark else 0
         raise CommunityErrors(
-            [Problem(file, line, f"not YAML: {error.problem}", _remedy(error, source, line))]
+            [Problem(file, line, f"not YAML: {error.problem}", _find_remedy(error, source, line))]
         ) from None
     except yaml.reader.ReaderError as error:
         line = source.count("\n", 0, error.position) + 1
@@ -88,21 +88,21 @@ def parse_document(source: str, file: str) -> Document:
     return Document(file, tree, walk.lines, walk.written, tuple(walk.problems))
 
 
-def _remedy(error: yaml.MarkedYAMLError, source: str, line: int) -> str:
+def _find_remedy(error: yaml.MarkedYAMLError, source: str, line: int) -> str:
     if _CURLY.search("".join(source.splitlines()[max(line - 1, 0) : line])):
         return 'write straight quotation marks, "like these"'
-    return _syntax(error)
+    return _explain_syntax(error)
 
 
-def _syntax(error: yaml.MarkedYAMLError) -> str:
-    said = f"{error.context} {error.problem}"
-    if "'\\t'" in said:
+def _explain_syntax(error: yaml.MarkedYAMLError) -> str:
+    message = f"{error.context} {error.problem}"
+    if "'\\t'" in message:
         return "indent with spaces, not tabs"
-    if "more than" in said:
+    if "more than" in message:
         return "a community's file holds names and rules only"
-    if "mapping values" in said:
+    if "mapping values" in message:
         return 'put a text that holds ": " in quotes'
-    if "alias" in said or "anchor" in said or "cannot start any token" in said:
+    if "alias" in message or "anchor" in message or "cannot start any token" in message:
         return "put a text that begins with a special character in quotes"
     return "look at this line and the one before: indentation, quotes, brackets"
 
@@ -143,12 +143,12 @@ class _Walk:
             line = node.start_mark.line + 1
             raise CommunityErrors([Problem(self.file, line, "too many values", "write it without aliases")])
         if isinstance(node, yaml.MappingNode):
-            return dict(self._entries(node, path))
+            return dict(self._read_entries(node, path))
         if isinstance(node, yaml.SequenceNode):
-            return list(self._items(node, path))
-        return self._scalar(node, path)
+            return list(self._read_items(node, path))
+        return self._read_scalar(node, path)
 
-    def _scalar(self, node: yaml.Node, path: Path) -> str | bool:
+    def _read_scalar(self, node: yaml.Node, path: Path) -> str | bool:
         text = str(node.value)
         if node.tag == _BOOL and text.casefold() in _TRUTH:
             self.written[path] = text
@@ -157,7 +157,7 @@ class _Walk:
         curly = _CURLY.fullmatch(text)
         return curly[1].strip() if curly else text
 
-    def _items(self, node: yaml.SequenceNode, path: Path) -> Iterator[Any]:
+    def _read_items(self, node: yaml.SequenceNode, path: Path) -> Iterator[Any]:
         kept = 0
         for item in node.value:
             if self._is_nothing(item, item, "an empty item"):
@@ -166,9 +166,9 @@ class _Walk:
             yield self.value(item, (*path, kept))
             kept += 1
 
-    def _entries(self, node: yaml.MappingNode, path: Path) -> Iterator[tuple[str, Any]]:
+    def _read_entries(self, node: yaml.MappingNode, path: Path) -> Iterator[tuple[str, Any]]:
         for key, value in node.value:
-            name = self._key(key, path)
+            name = self._read_key(key, path)
             if name is None:
                 continue
             self.lines[*path, name] = key.start_mark.line + 1
@@ -185,7 +185,7 @@ class _Walk:
             )
         return node.tag == _NULL or node.tag not in _CORE
 
-    def _key(self, key: yaml.Node, path: Path) -> str | None:
+    def _read_key(self, key: yaml.Node, path: Path) -> str | None:
         """The key's name; None if the entry must be left out."""
         if not isinstance(key, yaml.ScalarNode):
             self.note(key, "a key is one word", "close the brackets or quotes of the line before")

@@ -52,10 +52,10 @@ def explain(error: ValidationError, document: Document) -> Iterator[Problem]:
                 what = f"{quote_text(word)} is not possible here"
                 yield document.problem(path, what, suggest_word(word, among))
             case _:
-                yield document.problem(path, *_describe(detail, document, path))
+                yield document.problem(path, *_describe_error(detail, document, path))
 
 
-def _describe(detail: ErrorDetails, document: Document, path: Path) -> tuple[str, str]:
+def _describe_error(detail: ErrorDetails, document: Document, path: Path) -> tuple[str, str]:
     if detail["type"] == "string_type":
         if path in document.written:
             word = document.written[path]
@@ -74,7 +74,7 @@ def known_keys(path: Path) -> tuple[str, ...]:
     parts = iter(path)
     for part in parts:
         field = next((f for n, f in model.model_fields.items() if part == (f.alias or n)), None)
-        inner = next(_models(field.annotation), None) if field else None
+        inner = next(_list_models(field.annotation), None) if field else None
         if field is None or inner is None:
             break
         model = inner
@@ -83,8 +83,8 @@ def known_keys(path: Path) -> tuple[str, ...]:
     return tuple(field.alias or name for name, field in model.model_fields.items())
 
 
-def _models(annotation: Any) -> Iterator[type[BaseModel]]:  # noqa: ANN401 - an annotation can be anything
+def _list_models(annotation: Any) -> Iterator[type[BaseModel]]:  # noqa: ANN401 - an annotation can be anything
     if isinstance(annotation, type) and issubclass(annotation, BaseModel):
         yield annotation
     for argument in getattr(annotation, "__args__", ()):
-        yield from _models(argument)
+        yield from _list_models(argument)

@@ -134,11 +134,13 @@ class CalendarShape(Entry):
     phases: PhasesShape = PhasesShape()
 
     def faults(self) -> Iterator[Fault]:
-        found = words.find_first_day(self.rule, self.first)
-        if found is None:
+        first_day = words.find_first_day(self.rule, self.first)
+        if first_day is None:
             yield Fault("this rule has no day at all", "compare its days with its months", ("rule",))
-        elif found != self.first:
-            yield Fault(f"{self.first} is no day of the rule", f"write {found}, the next that is", ("first",))
+        elif first_day != self.first:
+            yield Fault(
+                f"{self.first} is no day of the rule", f"write {first_day}, the next that is", ("first",)
+            )
         if not timedelta(0) < self.lasts <= timedelta(days=1):
             yield Fault("a session lasts some time, at most a day", "write one such as `4h`", ("lasts",))
 

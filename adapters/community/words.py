@@ -86,11 +86,11 @@ def _require_text(value: object) -> str:
 def parse_share(value: object) -> Share:
     """Parses `more than 1/2` or `at least 2/3`. Decimals are refused, because they are never exact."""
     text = _require_text(value)
-    found = _SHARE.fullmatch(text)
-    if not found:
+    share = _SHARE.fullmatch(text)
+    if not share:
         raise single_error(f"{quote_text(text)} is not a share", _share_remedy(text, "more than", "at least"))
-    at_least = found[1] == "at least"
-    return Share(_parse_fraction(text, found[2], found[3], whole_is_possible=at_least), at_least)
+    at_least = share[1] == "at least"
+    return Share(_parse_fraction(text, share[2], share[3], whole_is_possible=at_least), at_least)
 
 
 def write_share(value: Share) -> str:
@@ -100,10 +100,10 @@ def write_share(value: Share) -> str:
 def parse_limit(value: object) -> Share:
     """Parses `at most 1/4`."""
     text = _require_text(value)
-    found = _LIMIT.fullmatch(text)
-    if not found:
+    limit = _LIMIT.fullmatch(text)
+    if not limit:
         raise single_error(f"{quote_text(text)} is not a limit", _share_remedy(text, "at most"))
-    return Share(_parse_fraction(text, found[1], found[2], whole_is_possible=True), at_least=False)
+    return Share(_parse_fraction(text, limit[1], limit[2], whole_is_possible=True), at_least=False)
 
 
 def write_limit(value: Share) -> str:
@@ -132,20 +132,20 @@ def _share_remedy(text: str, *flags: str) -> str:
 def parse_duration(value: object) -> timedelta:
     """Parses `5d`, `72h`, `14 days`, `2 weeks` or `2 years` (of 365 days)."""
     text = _require_text(value).casefold()
-    found = _DURATION.fullmatch(text)
-    if not found:
+    duration = _DURATION.fullmatch(text)
+    if not duration:
         raise single_error(
             f"{quote_text(text)} is not a duration", "write a number and a unit: `5d`, `72h`, `14 days`"
         )
-    if found[2].startswith("month"):
-        raise single_error("months differ in length", f"write `{round(int(found[1]) * 365 / 12)} days`")
-    unit = next((unit for unit, names in _UNITS.items() if found[2] in names), None)
+    if duration[2].startswith("month"):
+        raise single_error("months differ in length", f"write `{round(int(duration[1]) * 365 / 12)} days`")
+    unit = next((unit for unit, names in _UNITS.items() if duration[2] in names), None)
     if unit is None:
         known = (names[-1] for names in _UNITS.values())
-        raise single_error(f"{quote_text(found[2])} is no unit of time", suggest_word(found[2], known))
-    if int(found[1]) * unit > _LONGEST:
+        raise single_error(f"{quote_text(duration[2])} is no unit of time", suggest_word(duration[2], known))
+    if int(duration[1]) * unit > _LONGEST:
         raise single_error(f"{quote_text(text)} is too long", "nothing here lasts more than 20 years")
-    return int(found[1]) * unit
+    return int(duration[1]) * unit
 
 
 def write_duration(value: timedelta) -> str:
@@ -216,10 +216,10 @@ def find_first_day(of_rule: str, since: date) -> date | None:
     """The first day of a rule, from `since` on; None if it has none."""
     start = datetime.combine(since, time())
     try:
-        found = next(iter(rrulestr(of_rule, dtstart=start)), None)
+        first = next(iter(rrulestr(of_rule, dtstart=start)), None)
     except ValueError:  # dateutil looked past the year 9999
         return None
-    return found.date() if found else None
+    return first.date() if first else None
 
 
 Duration = Annotated[timedelta, PlainValidator(parse_duration)]

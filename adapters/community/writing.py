@@ -11,7 +11,16 @@ import yaml
 
 from adapters.community.build import list_later_prompts
 from adapters.community.words import write_duration, write_limit, write_share
-from bot.domain import community as domain
+from bot.domain.community import (
+    CalendarRule,
+    Charter,
+    Community,
+    GroupEntry,
+    Names,
+    PromptRule,
+    SeatEntry,
+    Source,
+)
 from bot.domain.profiles import Profile
 
 
@@ -22,41 +31,44 @@ class _Dumper(yaml.SafeDumper):
         return True
 
 
-def write_community(community: domain.Community) -> str:
+def write_community(community: Community) -> str:
     """Writes a file from which `read_community` gets the same community. Durations must be whole minutes."""
     record = community.record
     unsent = list_later_prompts({prompt.slug: prompt.about for prompt in community.prompts})
     tree = {
         "community": community.slug,
-        "name": _text(community.names),
+        "name": _write_text(community.names),
         "languages": community.languages,
         "zone": community.zone,
-        "operator": _text(community.operator),
-        "strategy": _text(community.pillar) if community.pillar else None,
+        "operator": _write_text(community.operator),
+        "strategy": _write_text(community.pillar) if community.pillar else None,
         "organisations": {
-            kind.slug: {"name": _text(kind.names), "votes": kind.votes if kind.votes_in_groups else "nowhere"}
+            kind.slug: {
+                "name": _write_text(kind.names),
+                "votes": kind.votes if kind.votes_in_groups else "nowhere",
+            }
             for kind in community.kinds
         },
-        "groups": {group.slug: _group(group) for group in community.groups},
-        "seats": {seat.slug: _seat(seat) for seat in community.seats},
-        "profiles": {profile.slug: _profile(profile) for profile in community.profiles},
-        "calendar": _calendar(community.calendar) if community.calendar else None,
-        "record": {"name": _text(record.names), "series": record.series} if record else None,
-        "prompts": {prompt.slug: _prompt(prompt) for prompt in community.prompts}
+        "groups": {group.slug: _write_group(group) for group in community.groups},
+        "seats": {seat.slug: _write_seat(seat) for seat in community.seats},
+        "profiles": {profile.slug: _write_profile(profile) for profile in community.profiles},
+        "calendar": _write_calendar(community.calendar) if community.calendar else None,
+        "record": {"name": _write_text(record.names), "series": record.series} if record else None,
+        "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
         | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
         "standing": asdict(community.standing),
         "keep": {kept.value: period for kept, period in community.keep.items()},
     }
-    return yaml.dump(_plain(tree), Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=100)
+    return yaml.dump(_simplify_values(tree), Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=100)
 
 
-def _plain(value: Any) -> Any:  # noqa: ANN401 - a tree of values
+def _simplify_values(value: Any) -> Any:  # noqa: ANN401 - a tree of values
     """Converts a tree to values that YAML has. Entries without a value are left out."""
     match value:
         case dict():
-            return {key: _plain(inner) for key, inner in value.items() if inner is not None}
+            return {key: _simplify_values(inner) for key, inner in value.items() if inner is not None}
         case list() | tuple():
-            return [_plain(inner) for inner in value]
+            return [_simplify_values(inner) for inner in value]
         case timedelta():
             return write_duration(value)
         case time():
@@ -67,27 +79,28 @@ def _plain(value: Any) -> Any:  # noqa: ANN401 - a tree of values
             return value
 
 
-def _text(names: domain.Names) -> str | dict[str, str]:
+def _write_text(names: Names) -> str | dict[str, str]:
     return names[0][1] if len(names) == 1 else dict(names)
 
 
-def _group(group: domain.GroupEntry) -> dict[str, Any]:
+def _write_group(group: GroupEntry) -> dict[str, Any]:
     return {
         "kind": group.kind,
-        "name": _text(group.names),
+        "name": _write_text(group.names),
         "aliases": group.aliases,
         "contact": group.contact or None,
-        "mandate": _mandate(group.charter) if group.charter else None,
+        "mandate": _write_mandate(group.charter) if group.charter else None,
     }
 
 
-def _mandate(charter: domain.Charter) -> dict[str, Any]:
+def _write_mandate(charter: Charter) -> dict[str, Any]:
     return {
-        "purpose": _text(charter.purpose),
-        "pillar": _source(charter.pillar) if charter.pillar else None,
-        "plan": _source(charter.plan) if charter.plan else None,
-        "objectives": [_text(objective.texts) for objective in charter.objectives],
-        "deliverables": [{"title": _text(d.titles), "due": d.due} for d in charter.deliverables] or None,
+        "purpose": _write_text(charter.purpose),
+        "pillar": _write_source(charter.pillar) if charter.pillar else None,
+        "plan": _write_source(charter.plan) if charter.plan else None,
+        "objectives": [_write_text(objective.texts) for objective in charter.objectives],
+        "deliverables": [{"title": _write_text(d.titles), "due": d.due} for d in charter.deliverables]
+        or None,
         "start": charter.start,
         "end": charter.end,
         "review": charter.review,
@@ -95,14 +108,14 @@ def _mandate(charter: domain.Charter) -> dict[str, Any]:
     }
 
 
-def _source(source: domain.Source) -> dict[str, Any]:
-    return {"title": _text(source.titles), "link": source.url or None}
+def _write_source(source: Source) -> dict[str, Any]:
+    return {"title": _write_text(source.titles), "link": source.url or None}
 
 
-def _seat(seat: domain.SeatEntry) -> dict[str, Any]:
+def _write_seat(seat: SeatEntry) -> dict[str, Any]:
     return {
         "body": seat.body,
-        "name": _text(seat.names),
+        "name": _write_text(seat.names),
         "kind": seat.kind,
         "constituency": seat.constituency or None,
         "term": seat.term,
@@ -111,10 +124,10 @@ def _seat(seat: domain.SeatEntry) -> dict[str, Any]:
     }
 
 
-def _profile(profile: Profile) -> dict[str, Any]:
+def _write_profile(profile: Profile) -> dict[str, Any]:
     threshold, quorum = profile.threshold, profile.quorum
     return {
-        "name": _text(profile.names),
+        "name": _write_text(profile.names),
         "body": profile.body,
         "for": profile.group_kinds,
         "kind": profile.kind,
@@ -146,7 +159,7 @@ def _profile(profile: Profile) -> dict[str, Any]:
     }
 
 
-def _calendar(calendar: domain.CalendarRule) -> dict[str, Any]:
+def _write_calendar(calendar: CalendarRule) -> dict[str, Any]:
     return {
         "rule": calendar.rule,
         "first": calendar.first,
@@ -154,12 +167,12 @@ def _calendar(calendar: domain.CalendarRule) -> dict[str, Any]:
         "zone": calendar.zone,
         "days": calendar.days,
         "lasts": calendar.lasts,
-        "name": _text(calendar.names),
+        "name": _write_text(calendar.names),
         "phases": asdict(calendar.phases),
     }
 
 
-def _prompt(prompt: domain.PromptRule) -> dict[str, Any]:
+def _write_prompt(prompt: PromptRule) -> dict[str, Any]:
     return {
         "about": prompt.about,
         "at": prompt.at,

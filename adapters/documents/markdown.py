@@ -17,29 +17,35 @@ _BEGINNING = re.compile(r"^([-+=]|\d+(?=[.)]))", re.MULTILINE)
 
 def write(document: Document) -> bytes:
     title = document.card.title
-    parts = [f"# {_line((title,), document)}", *(_element(e, document) for e in document.card.body)]
-    return ("\n\n".join([*filter(None, parts), f"*{_line((document.mark,), document)}*"]) + "\n").encode()
+    parts = [
+        f"# {_write_line((title,), document)}",
+        *(_write_element(e, document) for e in document.card.body),
+    ]
+    return (
+        "\n\n".join([*filter(None, parts), f"*{_write_line((document.mark,), document)}*"]) + "\n"
+    ).encode()
 
 
-def _element(element: views.Element, document: Document) -> str:
+def _write_element(element: views.Element, document: Document) -> str:
     match element:
         case views.Text(spans=spans, style=views.Style.HEADING):
-            return f"## {_line(spans, document)}"
+            return f"## {_write_line(spans, document)}"
         case views.Text(spans=spans, style=views.Style.SUBHEADING):
-            return f"### {_line(spans, document)}"
+            return f"### {_write_line(spans, document)}"
         case views.Text(spans=spans):
-            return _paragraph(spans, document)
+            return _write_paragraph(spans, document)
         case views.Prose(lines=lines):
-            return "\n\n".join(_block(block, document) for block in nest_blocks(lines))
+            return "\n\n".join(_write_block(block, document) for block in nest_blocks(lines))
         case views.Fields(pairs=pairs):
             return "\n".join(
-                f"- **{_line((k,), document)}**{document.colon}{_line(v, document)}" for k, v in pairs
+                f"- **{_write_line((k,), document)}**{document.colon}{_write_line(v, document)}"
+                for k, v in pairs
             )
         case views.Table(header=header, rows=rows):
-            return _table([tuple((name,) for name in header), *rows], document)
+            return _write_table([tuple((name,) for name in header), *rows], document)
         case views.Chart(title=title, bars=bars):
-            counts = (f"- {_line((label,), document)}: {number}" for label, number in bars)
-            return "\n".join([f"{_line((title,), document)}:", "", *counts])
+            counts = (f"- {_write_line((label,), document)}: {number}" for label, number in bars)
+            return "\n".join([f"{_write_line((title,), document)}:", "", *counts])
         case views.Divider():
             return "---"
         case views.Actions():
@@ -48,9 +54,9 @@ def _element(element: views.Element, document: Document) -> str:
             assert_never(element)
 
 
-def _block(block: Block, document: Document) -> str:
+def _write_block(block: Block, document: Document) -> str:
     def write_run(run: Run) -> str:
-        text = _span(run.text, document)
+        text = _write_span(run.text, document)
         return f"[{text}](<{run.url}>)" if run.url else text
 
     def write_line(runs: tuple[Run, ...]) -> str:
@@ -60,26 +66,26 @@ def _block(block: Block, document: Document) -> str:
     for item in block.items:
         marker = f"{item.number}. " if item.number else "- "
         items.append(marker + write_line(item.runs))
-        items += [indent(_block(inner, document), " " * len(marker)) for inner in item.inner]
+        items += [indent(_write_block(inner, document), " " * len(marker)) for inner in item.inner]
     return "\n".join(items) or "\\\n".join(map(write_line, block.lines))
 
 
-def _table(rows: list[tuple[views.Spans, ...]], document: Document) -> str:
-    lines = ["| " + " | ".join(_line(cell, document) for cell in row) + " |" for row in rows]
+def _write_table(rows: list[tuple[views.Spans, ...]], document: Document) -> str:
+    lines = ["| " + " | ".join(_write_line(cell, document) for cell in row) + " |" for row in rows]
     return "\n".join([lines[0], "|" + " --- |" * len(rows[0]), *lines[1:]])
 
 
-def _paragraph(spans: views.Spans, document: Document) -> str:
+def _write_paragraph(spans: views.Spans, document: Document) -> str:
     """Blank lines separate paragraphs; other line breaks stay."""
-    written = "".join(_span(span, document) for span in spans).strip()
+    written = "".join(_write_span(span, document) for span in spans).strip()
     lines = (_BEGINNING.sub(_escape_list, line.strip()) for line in written.split("\n"))
     paragraphs = re.split(r"\n\n+", "\n".join(lines))
     return "\n\n".join(paragraph.replace("\n", "\\\n") for paragraph in paragraphs)
 
 
-def _line(spans: views.Spans, document: Document) -> str:
+def _write_line(spans: views.Spans, document: Document) -> str:
     """Writes spans on one line, for places where a line break would end the element."""
-    line = " ".join("".join(_span(span, document) for span in spans).split())
+    line = " ".join("".join(_write_span(span, document) for span in spans).split())
     return _BEGINNING.sub(_escape_list, line)
 
 
@@ -88,13 +94,13 @@ def _escape_list(found: re.Match[str]) -> str:
     return f"{found[0]}\\" if found[0].isdecimal() else f"\\{found[0]}"
 
 
-def _span(span: views.Span, document: Document) -> str:
+def _write_span(span: views.Span, document: Document) -> str:
     text = _SPECIAL.sub(r"\\\1", document.words(span))
     match span:
         case views.Strong():
             return _surround("**", text)
         case views.Code() | views.Typed():
-            return _code(document.words(span))
+            return _write_code(document.words(span))
         case views.Link() if url := web_address(span):
             return f"[{text}](<{url}>)"
         case _:
@@ -107,7 +113,7 @@ def _surround(marks: str, text: str) -> str:
     return text.replace(core, f"{marks}{core}{marks}") if core else text
 
 
-def _code(text: str) -> str:
+def _write_code(text: str) -> str:
     longest = max((len(run) for run in re.findall("`+", text)), default=0)
     fence = "`" * (longest + 1)
     pad = " " if text.startswith("`") or text.endswith("`") else ""

@@ -23,7 +23,7 @@ STANDARD: typst.PDFStandard = "ua-1"
 
 
 def write(document: Document) -> bytes:
-    source, at = _source(document).encode(), document.at.replace(microsecond=0)
+    source, at = _write_source(document).encode(), document.at.replace(microsecond=0)
     try:
         return typst.compile(source, format="pdf", timestamp=at, pdf_standards=[STANDARD])
     except typst.TypstError:
@@ -39,7 +39,7 @@ def find_unwritable(letters: str) -> str:
 
 
 def _can_write(letters: str) -> bool:
-    source = f'#set document(title: "x")\n#{_string(" ".join(letters))}'
+    source = f'#set document(title: "x")\n#{_quote(" ".join(letters))}'
     try:
         typst.compile(source.encode(), format="pdf", pdf_standards=[STANDARD])
     except typst.TypstError:
@@ -47,46 +47,48 @@ def _can_write(letters: str) -> bool:
     return True
 
 
-def _source(document: Document) -> str:
+def _write_source(document: Document) -> str:
     at = document.at
-    said = {
-        "title": _string(document.card.title),
+    settings = {
+        "title": _quote(document.card.title),
         "subtitle": _join_spans(document.subtitle, document),
-        "author": _string(document.author),
-        "mark": _string(document.mark),
-        "language": _string(document.language),
+        "author": _quote(document.author),
+        "mark": _quote(document.mark),
+        "language": _quote(document.language),
         "at": f"datetime(year: {at.year}, month: {at.month}, day: {at.day})",
     }
-    show = ", ".join(f"{name}: {value}" for name, value in said.items())
+    show = ", ".join(f"{name}: {value}" for name, value in settings.items())
     body = (
-        f"{'#pagebreak(weak: true)' if element is document.annex else ''}#{_element(element, document)}"
+        f"{'#pagebreak(weak: true)' if element is document.annex else ''}#{_write_element(element, document)}"
         for element in document.body
     )
     return "\n".join((_STYLES, f"#show: written.with({show})", *body))
 
 
-def _element(element: views.Element, document: Document) -> str:
+def _write_element(element: views.Element, document: Document) -> str:
     match element:
         case views.Text(spans=spans, style=views.Style.HEADING):
             return f"heading({_join_spans(spans, document)})"
         case views.Text(spans=spans, style=views.Style.SUBHEADING):
             return f"heading(level: 2, {_join_spans(spans, document)})"
         case views.Text(spans=spans, style=style):
-            paragraph = f"paragraph({_string(style.value)}, {_join_spans(spans, document)})"
+            paragraph = f"paragraph({_quote(style.value)}, {_join_spans(spans, document)})"
             return _set_direction(spans, paragraph, document)
         case views.Prose(lines=lines):
             written = _write_blocks(nest_blocks(lines))
             return _set_direction((element.words,), written, document)
         case views.Fields(pairs=pairs):
-            facts = _list(f"({_string(label)}, {_join_spans(value, document)})" for label, value in pairs)
-            return f"facts({_string(document.colon)}, {facts})"
+            facts = _write_list(
+                f"({_quote(label)}, {_join_spans(value, document)})" for label, value in pairs
+            )
+            return f"facts({_quote(document.colon)}, {facts})"
         case views.Table(header=header, rows=rows):
             cells = (
                 _set_direction(cell, _join_spans(cell, document), document) for row in rows for cell in row
             )
-            return f"sheet({_list(map(_string, header))}, {_list(cells)})"
+            return f"sheet({_write_list(map(_quote, header))}, {_write_list(cells)})"
         case views.Chart(title=title, bars=bars):
-            return f"chart({_string(title)}, {_list(f'({_string(label)}, {n})' for label, n in bars)})"
+            return f"chart({_quote(title)}, {_write_list(f'({_quote(label)}, {n})' for label, n in bars)})"
         case views.Divider():
             return "rule"
         case views.Actions():
@@ -106,16 +108,16 @@ def _write_block(block: Block) -> str:
         (item.number, f"{_write_runs(item.runs)} + {_write_blocks(item.inner)}") for item in block.items
     ]
     if block.items[0].number:
-        return f"enum{_list(f'enum.item({number}, {body})' for number, body in bodies)}"
-    return f"list{_list(body for _, body in bodies)}"
+        return f"enum{_write_list(f'enum.item({number}, {body})' for number, body in bodies)}"
+    return f"list{_write_list(body for _, body in bodies)}"
 
 
 def _write_runs(runs: Iterable[Run]) -> str:
     written = []
     for run in runs:
-        text = f"emph({_string(run.text)})" if run.italic else f"text({_string(run.text)})"
+        text = f"emph({_quote(run.text)})" if run.italic else f"text({_quote(run.text)})"
         text = f"strong({text})" if run.bold else text
-        written.append(f"link({_string(run.url)}, {text})" if run.url else text)
+        written.append(f"link({_quote(run.url)}, {text})" if run.url else text)
     return " + ".join(written)
 
 
@@ -124,27 +126,27 @@ def _set_direction(spans: views.Spans, written: str, document: Document) -> str:
 
 
 def _join_spans(spans: views.Spans, document: Document) -> str:
-    return "{ " + "; ".join(_span(span, document) for span in spans) + " }"
+    return "{ " + "; ".join(_write_span(span, document) for span in spans) + " }"
 
 
-def _span(span: views.Span, document: Document) -> str:
-    text = _string(document.words(span))
+def _write_span(span: views.Span, document: Document) -> str:
+    text = _quote(document.words(span))
     match span:
         case views.Strong():
             return f"strong({text})"
         case views.Code() | views.Typed():
             return f"raw({text})"
         case views.Link() if url := web_address(span):
-            return f"link({_string(url)}, {text})"
+            return f"link({_quote(url)}, {text})"
         case _:
             return text
 
 
-def _list(items: Iterable[str]) -> str:
+def _write_list(items: Iterable[str]) -> str:
     return "(" + "".join(f"{item}, " for item in items) + ")"
 
 
-def _string(text: str) -> str:
+def _quote(text: str) -> str:
     """A Typst string literal with exactly this text."""
     escaped = make_printable(text).replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n")
     return f'"{escaped}"'

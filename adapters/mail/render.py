@@ -52,18 +52,18 @@ class Writer:
         if not envelope.is_private:
             links.append((speech.words("Fewer mails"), self.unsubscribe))
             links.append((speech.words("All messages"), f"{self.url}/chat"))
-        reasons = [self._plain(reason.spans, reason.language) for reason in envelope.reasons]
+        reasons = [self._write_plain(reason.spans, reason.language) for reason in envelope.reasons]
         foot = "\n".join(("-- ", *reasons, *(f"{label}: {url}" for label, url in links)))
         is_headed = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
-        blocks = (block for element in body for block in self._lines(element))
+        blocks = (block for element in body for block in self._write_text(element))
         text = "\n\n".join(filter(None, ("" if is_headed else isolate_names(card.title), *blocks, foot)))
-        html = _macros().letter(
+        html = _load_macros().letter(
             title=card.title,
             is_headed=is_headed,
             lang=card.language,
             community=envelope.community,
-            body=[self._html(element) for element in body],
-            reasons=[self._spans(reason.spans, reason.language) for reason in envelope.reasons],
+            body=[self._write_html(element) for element in body],
+            reasons=[self._render_spans(reason.spans, reason.language) for reason in envelope.reasons],
             links=links,
         )
         subject = cut_text(isolate_names(" ".join(card.title.split())), LONGEST_SUBJECT)
@@ -73,22 +73,24 @@ class Writer:
     def unsubscribe(self) -> str:
         return f"{self.url}/chat?fewer=mails"
 
-    def _lines(self, element: views.Element) -> Iterator[str]:
+    def _write_text(self, element: views.Element) -> Iterator[str]:
         match element:
             case views.Text(spans=spans, language=language):
-                yield self._plain(spans, language)
+                yield self._write_plain(spans, language)
             case views.Prose():
                 yield write_plain(element.lines)
             case views.Fields(pairs=pairs, language=language):
                 colon = self._colon(language)
-                yield "\n".join(self._plain((label, colon, *value), language) for label, value in pairs)
+                yield "\n".join(self._write_plain((label, colon, *value), language) for label, value in pairs)
             case views.Table(header=header, rows=rows, language=language):
                 lines = ([span for cell in row for span in (" · ", *cell)] for row in rows)
-                said = (self._plain(tuple(line[1:]), language) for line in lines)
-                yield "\n".join((" · ".join(header), *said))
+                written = (self._write_plain(tuple(line[1:]), language) for line in lines)
+                yield "\n".join((" · ".join(header), *written))
             case views.Chart(title=title, bars=bars, language=language):
                 colon = self._colon(language)
-                yield "\n".join((title, *(self._plain((label, f"{colon}{n}"), "") for label, n in bars)))
+                yield "\n".join(
+                    (title, *(self._write_plain((label, f"{colon}{n}"), "") for label, n in bars))
+                )
             case views.Divider():
                 yield "* * *"
             case views.Actions(buttons=buttons):
@@ -98,19 +100,19 @@ class Writer:
             case _:
                 assert_never(element)
 
-    def _html(self, element: views.Element) -> str:
-        made: Any = _macros()
+    def _write_html(self, element: views.Element) -> str:
+        made: Any = _load_macros()
         match element:
             case views.Text(spans=spans, language=language, style=style):
                 name = made.heading if style is views.Style.HEADING else made.paragraph
-                return str(name(self._spans(spans, language), style.value, language))
+                return str(name(self._render_spans(spans, language), style.value, language))
             case views.Prose():
                 return write_html(nest_blocks(element.lines))
             case views.Fields(pairs=pairs, language=language):
-                rows = [(label, self._spans(value, language)) for label, value in pairs]
+                rows = [(label, self._render_spans(value, language)) for label, value in pairs]
                 return str(made.fields(rows, language))
             case views.Table(header=header, rows=rows, language=language):
-                cells = [[self._spans(cell, language) for cell in row] for row in rows]
+                cells = [[self._render_spans(cell, language) for cell in row] for row in rows]
                 return str(made.table(header, cells, language))
             case views.Chart(title=title, bars=bars, language=language):
                 return str(made.chart(title, bars, language, self._colon(language)))
@@ -134,10 +136,10 @@ class Writer:
     def _colon(self, language: views.Language) -> str:
         return self.speeches(language).words(": ")
 
-    def _plain(self, spans: views.Spans, language: views.Language) -> str:
-        return "".join(self._word(span, language) for span in prepare_paragraph(spans))
+    def _write_plain(self, spans: views.Spans, language: views.Language) -> str:
+        return "".join(self._write_word(span, language) for span in prepare_paragraph(spans))
 
-    def _word(self, span: views.Span, language: views.Language) -> str:
+    def _write_word(self, span: views.Span, language: views.Language) -> str:
         match span:
             case str():
                 return span
@@ -152,12 +154,12 @@ class Writer:
             case _:
                 assert_never(span)
 
-    def _spans(self, spans: views.Spans, language: views.Language) -> list[Any]:
+    def _render_spans(self, spans: views.Spans, language: views.Language) -> list[Any]:
         """The parts of a paragraph. The template escapes plain text."""
-        return [self._piece(span, language) for span in prepare_paragraph(spans)]
+        return [self._render_span(span, language) for span in prepare_paragraph(spans)]
 
-    def _piece(self, span: views.Span, language: views.Language) -> Any:  # noqa: ANN401 - text, or markup that a macro made
-        made: Any = _macros()
+    def _render_span(self, span: views.Span, language: views.Language) -> Any:  # noqa: ANN401 - text, or markup that a macro made
+        made: Any = _load_macros()
         match span:
             case str():
                 return span
@@ -196,7 +198,7 @@ def _is_heading(element: views.Element) -> bool:
 
 
 @lru_cache(maxsize=1)
-def _macros() -> ModuleType:
+def _load_macros() -> ModuleType:
     """The template's macros. They escape everything except their own markup."""
     environment = Environment(
         loader=PackageLoader("adapters.mail"), autoescape=True, undefined=StrictUndefined,

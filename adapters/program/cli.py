@@ -14,7 +14,7 @@ import typer
 from adapters.program import setup_questions
 from bot.domain.counting import stv
 from bot.domain.counting.methods import Method
-from manifest import verify as verifier
+from manifest import verify
 
 if TYPE_CHECKING:
     from adapters.program import serving
@@ -52,7 +52,7 @@ NumberArgument = Annotated[int, typer.Argument(help="Number of the meeting or vo
 FolderOption = Annotated[Path, typer.Option("--to", help="A new folder.")]
 VersionOption = Annotated[
     bool,
-    typer.Option("--version", callback=lambda asked: _version(asked), is_eager=True, help="Print it."),  # noqa: PLW0108
+    typer.Option("--version", callback=lambda asked: _print_version(asked), is_eager=True, help="Print it."),  # noqa: PLW0108
 ]
 LotOption = Annotated[
     str | None,
@@ -68,33 +68,33 @@ def build(root: Root) -> typer.Typer:
     app = typer.Typer(no_args_is_help=True, add_completion=False, pretty_exceptions_enable=False,
                       rich_markup_mode=None,  # loading Rich takes longer than everything else in --help
                       help="Working groups and formal votes across Slack, Teams and the web.")  # fmt: skip
-    _about(app)
+    _add_about(app)
     setup_questions.add_command(app, lambda file: root.set_up(file))  # noqa: PLW0108 - loads the bot only when the command runs
-    _running(app, root)
-    _data(app, root)
-    _people(app, root)
-    _keeping(app, root)
-    _record(app, root)
-    _platforms(app)
-    _counts(app)
+    _add_running(app, root)
+    _add_data(app, root)
+    _add_people(app, root)
+    _add_upkeep(app, root)
+    _add_record(app, root)
+    _add_platforms(app)
+    _add_counts(app)
     for command in app.registered_commands:  # otherwise the list cuts each summary after one line
         command.short_help = (command.callback.__doc__ or "").partition("\n")[0]
     return app
 
 
-def _about(app: typer.Typer) -> None:
+def _add_about(app: typer.Typer) -> None:
     @app.callback()
     def main(version: VersionOption = False) -> None:
         pass
 
 
-def _version(asked: bool) -> None:
+def _print_version(asked: bool) -> None:
     if asked:
         typer.echo(f"plenary {version('plenary-bot')}")
         raise typer.Exit
 
 
-def _running(app: typer.Typer, root: Root) -> None:
+def _add_running(app: typer.Typer, root: Root) -> None:
     @app.command()
     def serve(host: HostOption = "127.0.0.1", port: PortOption = 3978) -> None:
         """Run Plenary: the website, Slack, Teams, mail and reminders."""
@@ -113,22 +113,22 @@ def _running(app: typer.Typer, root: Root) -> None:
     @app.command()
     def report(weeks: WeeksOption = 4, json: LinesOption = False) -> None:
         """List the coming reminders, and what will be erased; changes nothing."""
-        from adapters.program import previews as foreseen
+        from adapters.program import previews
 
-        found = root.report(weeks)
-        typer.echo(foreseen.write_json(found) if json else foreseen.describe_prompts(found))
+        prompts = root.report(weeks)
+        typer.echo(previews.write_json(prompts) if json else previews.describe_prompts(prompts))
         if not json:
-            typer.echo(foreseen.describe_ending(root.ending(weeks)))
+            typer.echo(previews.describe_ending(root.ending(weeks)))
 
     @app.command()
     def doctor(json: DiagnosisOption = False) -> None:
         """List every problem and its remedy; changes nothing. Exit code 1 if there are any."""
-        found = root.doctor()
-        typer.echo(found.as_json() if json else found.as_text())
-        raise typer.Exit(1 if found.problems else 0)
+        diagnosis = root.doctor()
+        typer.echo(diagnosis.as_json() if json else diagnosis.as_text())
+        raise typer.Exit(1 if diagnosis.problems else 0)
 
 
-def _data(app: typer.Typer, root: Root) -> None:
+def _add_data(app: typer.Typer, root: Root) -> None:
     community = typer.Typer(no_args_is_help=True, help="The community file.")
     app.add_typer(community, name="community")
 
@@ -142,8 +142,8 @@ def _data(app: typer.Typer, root: Root) -> None:
 
         source, label = find(file)
         require_spoken(source, label)
-        found = read_community(source, label)
-        typer.echo(f"{file}: {len(found.groups)} groups, {len(found.profiles)} vote profiles, no errors.")
+        checked = read_community(source, label)
+        typer.echo(f"{file}: {len(checked.groups)} groups, {len(checked.profiles)} vote profiles, no errors.")
         for line in root.compare_community(source, label):
             typer.echo(line)
 
@@ -164,7 +164,7 @@ def _data(app: typer.Typer, root: Root) -> None:
         typer.echo(write_community(read_community(*find(file))), nl=False)
 
 
-def _people(app: typer.Typer, root: Root) -> None:
+def _add_people(app: typer.Typer, root: Root) -> None:
     organisations = typer.Typer(no_args_is_help=True, help="The organisations on the list.")
     app.add_typer(organisations, name="organisations")
 
@@ -198,7 +198,7 @@ def _people(app: typer.Typer, root: Root) -> None:
         typer.echo(root.invite_secretary(name))
 
 
-def _keeping(app: typer.Typer, root: Root) -> None:
+def _add_upkeep(app: typer.Typer, root: Root) -> None:
     @app.command()
     def migrate() -> None:
         """Update the database to this version; `serve` also does it."""
@@ -207,15 +207,15 @@ def _keeping(app: typer.Typer, root: Root) -> None:
     @app.command()
     def backup(file: Path) -> None:
         """Write a backup of the database to a new FILE, also while Plenary runs."""
-        typer.echo(root.backup(file, _progress()))
+        typer.echo(root.backup(file, _make_progress()))
 
     @app.command()
     def restore(file: FileArgument, replace: ReplaceOption = False) -> None:
         """Replace the database by a backup, while Plenary is stopped."""
-        typer.echo(root.restore(file, replace, _progress()))
+        typer.echo(root.restore(file, replace, _make_progress()))
 
 
-def _progress() -> Progress:
+def _make_progress() -> Progress:
     shown = -1
 
     def show(done: int, total: int) -> None:
@@ -228,26 +228,28 @@ def _progress() -> Progress:
     return show
 
 
-def _record(app: typer.Typer, root: Root) -> None:
+def _add_record(app: typer.Typer, root: Root) -> None:
     @app.command()
     def export(to: FolderOption, what: WhatArgument = What.COMMUNITY, number: NumberArgument = 0) -> None:
         """Write the signed record of votes, with which anybody can check them."""
         if to.exists():
             raise typer.BadParameter(f"{to} already exists; name a new folder")
-        said = root.export(what, number, to)
-        if not said:
+        confirmation = root.export(what, number, to)
+        if not confirmation:
             raise typer.BadParameter(f"there is no {what} {number} to export")
-        typer.echo(said)
+        typer.echo(confirmation)
 
     @app.command(
-        add_help_option=False, context_settings={"allow_extra_args": True, "ignore_unknown_options": True}
+        "verify",
+        add_help_option=False,
+        context_settings={"allow_extra_args": True, "ignore_unknown_options": True},
     )
-    def verify(context: typer.Context) -> None:
+    def verify_record(context: typer.Context) -> None:
         """Check an exported record; `--help` explains it."""
-        raise typer.Exit(verifier.main(context.args))
+        raise typer.Exit(verify.main(context.args))
 
 
-def _platforms(app: typer.Typer) -> None:
+def _add_platforms(app: typer.Typer) -> None:
     manifest = typer.Typer(no_args_is_help=True, help="The files to create the app in Slack or Teams.")
     app.add_typer(manifest, name="manifest")
 
@@ -280,7 +282,7 @@ def _platforms(app: typer.Typer) -> None:
             typer.echo(f"Wrote {written}.")
 
 
-def _counts(app: typer.Typer) -> None:
+def _add_counts(app: typer.Typer) -> None:
     @app.command()
     def count(
         files: FilesArgument,

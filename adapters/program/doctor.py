@@ -61,16 +61,19 @@ async def diagnose(settings: Settings) -> Diagnosis:
     """Checks everything without changing anything. It can run next to the bot."""
     if missing := _find_missing(settings):  # opening the keys would create a folder
         return Diagnosis(Clock().now(), None, (missing, *_check_disks(settings)))
-    seals, found = _open_keys(settings.keys_folder)
-    found += _check_disks(settings)
-    found += find_expiring_secrets(settings, Clock().now())
+    seals, findings = _open_keys(settings.keys_folder)
+    findings += _check_disks(settings)
+    findings += find_expiring_secrets(settings, Clock().now())
     epoch, stored = await _check_database(settings, seals)
-    found += stored
-    found += await check_connections(settings)
+    findings += stored
+    findings += await check_connections(settings)
     problems = sorted(
-        (one for one in found if one.code not in NOTES), key=lambda one: IMPORTANCE.index(one.code)
+        (finding for finding in findings if finding.code not in NOTES),
+        key=lambda finding: IMPORTANCE.index(finding.code),
     )
-    return Diagnosis(Clock().now(), epoch, tuple(problems), tuple(one for one in found if one.code in NOTES))
+    return Diagnosis(
+        Clock().now(), epoch, tuple(problems), tuple(finding for finding in findings if finding.code in NOTES)
+    )
 
 
 def _find_missing(settings: Settings) -> Problem | None:
@@ -145,19 +148,19 @@ async def _check_stored_state(
     marks = mark_files.read_marks(keys)  # read before the database, which may grow in the meantime
     before = Clock().now()
     epoch, waiting, now = await store.read(_read_epoch)
-    found = await store.read(lambda tx: find_problems(tx, seals))
+    problems = await store.read(lambda tx: find_problems(tx, seals))
     reached = await store.read(lambda tx: tx.epochs.read_progress())
-    found += _check_numbers(keys, marks, reached, now)
-    found += _check_fonts(await store.read(_collect_letters))
+    problems += _check_numbers(keys, marks, reached, now)
+    problems += _check_fonts(await store.read(_collect_letters))
     if await store.read(_lacks_secretary):
         what = "There is no secretary, so nobody can invite people or settle anything."
-        found.append(Problem("secretary", "community", what, "Run “plenary invite-secretary NAME”."))
+        problems.append(Problem("secretary", "community", what, "Run “plenary invite-secretary NAME”."))
     if await store.read(lambda tx: tx.find_replaced_setting()) == settings.community:
         what = f"Changes to {settings.community} are ignored, because another file was loaded in its place."
         remedy = f"Name that file in PLENARY_COMMUNITY, or run “plenary community load {settings.community}”."
-        found.append(Problem("community-file", "community", what, remedy))
+        problems.append(Problem("community-file", "community", what, remedy))
     if waiting:
-        found.append(
+        problems.append(
             Problem(
                 "backup",
                 "database",
@@ -169,10 +172,10 @@ async def _check_stored_state(
         what = (
             f"The record was written on {reached.at:%Y-%m-%d}, and this machine's clock shows {now:%Y-%m-%d}."
         )
-        found.append(Problem("clock", "machine", what, "Set it by NTP."))
+        problems.append(Problem("clock", "machine", what, "Set it by NTP."))
     apart = max(before - now, now - Clock().now())
     if apart > CLOCKS_APART:
-        found.append(
+        problems.append(
             Problem(
                 "clock",
                 "database",
@@ -180,7 +183,7 @@ async def _check_stored_state(
                 "Set both by NTP.",
             )
         )
-    return epoch, found
+    return epoch, problems
 
 
 def _lacks_secretary(tx: Transaction) -> bool:
@@ -190,8 +193,14 @@ def _lacks_secretary(tx: Transaction) -> bool:
 def _collect_letters(tx: Transaction) -> Mapping[str, str]:
     """One letter of each script in which people and organisations write their names, by its name."""
     organisations = tx.organisations.all()
-    people = (member.name for one in organisations for member in tx.people.list_confirmed(one.id))
-    letters = {letter for name in (*(one.name for one in organisations), *people) for letter in name}
+    people = (
+        member.name for organisation in organisations for member in tx.people.list_confirmed(organisation.id)
+    )
+    letters = {
+        letter
+        for name in (*(organisation.name for organisation in organisations), *people)
+        for letter in name
+    }
     foreign = sorted(letter for letter in letters if letter > LAST_LATIN and letter.isalpha())
     return {unicodedata.name(letter, "?").split()[0].capitalize(): letter for letter in foreign}
 

@@ -29,9 +29,9 @@ def read_marks(folder: Path) -> Marks:
     known: dict[str, HighWater] = {}
     unreadable = []
     for file in sorted(folder.iterdir()) if folder.is_dir() else ():
-        if found := _FILE.fullmatch(file.name):
+        if name := _FILE.fullmatch(file.name):
             try:
-                known[found[1]] = _parse_mark(found[1], file.read_text("utf-8"))
+                known[name[1]] = _parse_mark(name[1], file.read_text("utf-8"))
             except (OSError, ValueError, LookupError, TypeError):
                 unreadable.append(file)
     return Marks(known, tuple(unreadable))
@@ -50,7 +50,7 @@ def raise_mark(folder: Path, reached: HighWater) -> None:
     if mark == before:
         return
     file = folder / f"numbers-{mark.life}.json"
-    said = {
+    content = {
         "entries": mark.entries,
         "at": mark.at and mark.at.isoformat(),
         "numbers": {**mark.numbers},
@@ -59,16 +59,21 @@ def raise_mark(folder: Path, reached: HighWater) -> None:
     }
     draft = file.with_name(f"{file.name}.{secrets.token_hex(8)}")
     try:
-        write_private(draft, json.dumps(said, indent=1).encode())
+        write_private(draft, json.dumps(content, indent=1).encode())
         draft.replace(file)
     finally:
         draft.unlink(missing_ok=True)
 
 
 def _parse_mark(life: str, text: str) -> HighWater:
-    said = json.loads(text)
-    numbers = {str(name): int(number) for name, number in said["numbers"].items()}
-    gone = frozenset(map(int, said.get("forgotten", ())))
+    content = json.loads(text)
+    numbers = {str(name): int(number) for name, number in content["numbers"].items()}
+    gone = frozenset(map(int, content.get("forgotten", ())))
     return HighWater(
-        life, int(said["entries"]), datetime.fromisoformat(said["at"]), numbers, said.get("birth", ""), gone
+        life,
+        int(content["entries"]),
+        datetime.fromisoformat(content["at"]),
+        numbers,
+        content.get("birth", ""),
+        gone,
     )

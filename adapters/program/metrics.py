@@ -229,16 +229,16 @@ def configure_logging(level: int = logging.INFO) -> None:
 async def check_connections(settings: Settings) -> list[Problem]:
     ahead: dict[str, timedelta] = {}
     async with new_session(trace_clocks(ahead)) as session:
-        found = [
+        troubles = [
             await chat.trouble(ours, session) for chat in PLATFORMS for ours in settings.connections(chat)
         ]
     others = _check_clock(ahead), _check_sealing(settings), await _check_mail(settings)
-    return [problem for problem in (*found, *others) if problem]
+    return [problem for problem in (*troubles, *others) if problem]
 
 
 def _check_clock(ahead: Mapping[str, timedelta]) -> Problem | None:
     """Compares our clock with the platforms', which take our requests for forged if it is wrong."""
-    host, apart = max(ahead.items(), key=lambda one: abs(one[1]), default=("", timedelta(0)))
+    host, apart = max(ahead.items(), key=lambda entry: abs(entry[1]), default=("", timedelta(0)))
     if abs(apart) < CLOCKS_APART:
         return None
     side = "ahead of" if apart > timedelta(0) else "behind"

@@ -12,25 +12,25 @@ from bot.people.leaving import ErasureForecast
 from bot.prompts.planning import ForecastPrompt
 
 
-def describe_prompts(found: list[ForecastPrompt]) -> str:
+def describe_prompts(prompts: list[ForecastPrompt]) -> str:
     """One line per prompt: when, to whom, about what, and which rule of the plan asks."""
-    return "\n".join(map(_describe_prompt, found)) or "No reminders are due in this time."
+    return "\n".join(map(_describe_prompt, prompts)) or "No reminders are due in this time."
 
 
-def _describe_prompt(one: ForecastPrompt) -> str:
-    local = one.at.astimezone(ZoneInfo(one.member.zone))
-    unit = f" for {one.unit}" if one.unit else ""
+def _describe_prompt(prompt: ForecastPrompt) -> str:
+    local = prompt.at.astimezone(ZoneInfo(prompt.member.zone))
+    unit = f" for {prompt.unit}" if prompt.unit else ""
     return (
-        f"{local:%a %Y-%m-%d %H:%M} {one.member.zone} ({one.at:%Y-%m-%d %H:%M} UTC)  {one.member.name}  "
-        f"{one.about} {one.subject_id}{unit}: {one.rule} asks {_describe_occasion(one)}; it ends "
-        f"{one.deadline:%Y-%m-%d %H:%M} UTC and has not been done"
+        f"{local:%a %Y-%m-%d %H:%M} {prompt.member.zone} ({prompt.at:%Y-%m-%d %H:%M} UTC)  "
+        f"{prompt.member.name}  {prompt.about} {prompt.subject_id}{unit}: {prompt.rule} asks "
+        f"{_describe_occasion(prompt)}; it ends {prompt.deadline:%Y-%m-%d %H:%M} UTC and has not been done"
     )
 
 
-def _describe_occasion(one: ForecastPrompt) -> str:
-    minutes = one.occasion.removesuffix("m")
+def _describe_occasion(prompt: ForecastPrompt) -> str:
+    minutes = prompt.occasion.removesuffix("m")
     if not minutes.isdecimal():
-        return f"at the {one.occasion}" if one.occasion == "opening" else one.occasion
+        return f"at the {prompt.occasion}" if prompt.occasion == "opening" else prompt.occasion
     return f"{write_duration(timedelta(minutes=int(minutes)))} before the end"
 
 
@@ -41,22 +41,22 @@ def describe_ending(ending: ErasureForecast) -> str:
     return "\n".join([*people, f"Erased in this time: {entries or 'nothing'}."])
 
 
-def write_json(found: list[ForecastPrompt]) -> str:
+def write_json(prompts: list[ForecastPrompt]) -> str:
     """One line of JSON per prompt, with the time in UTC and in the reader's zone."""
-    return "\n".join(orjson.dumps(_fields(one)).decode() for one in found)
+    return "\n".join(orjson.dumps(_list_fields(prompt)).decode() for prompt in prompts)
 
 
-def _fields(one: ForecastPrompt) -> dict[str, object]:
+def _list_fields(prompt: ForecastPrompt) -> dict[str, object]:
     return {
-        "at": one.at.isoformat(),
-        "local": one.at.astimezone(ZoneInfo(one.member.zone)).isoformat(),
-        "zone": one.member.zone,
-        "member": one.member.id,
-        "name": one.member.name,
-        "about": one.about,
-        "subject": one.subject_id,
-        "unit": one.unit,
-        "rule": one.rule,
-        "occasion": _describe_occasion(one),
-        "deadline": one.deadline.isoformat(),
+        "at": prompt.at.isoformat(),
+        "local": prompt.at.astimezone(ZoneInfo(prompt.member.zone)).isoformat(),
+        "zone": prompt.member.zone,
+        "member": prompt.member.id,
+        "name": prompt.member.name,
+        "about": prompt.about,
+        "subject": prompt.subject_id,
+        "unit": prompt.unit,
+        "rule": prompt.rule,
+        "occasion": _describe_occasion(prompt),
+        "deadline": prompt.deadline.isoformat(),
     }

@@ -75,7 +75,7 @@ class Settings(BaseModel):
 
     @field_validator("secretaries")
     @classmethod
-    def _secretaries(cls, values: tuple[str, ...]) -> tuple[str, ...]:
+    def _check_secretaries(cls, values: tuple[str, ...]) -> tuple[str, ...]:
         keys = tuple(f"web:{value}" if "@" in value and ":" not in value else value for value in values)
         for key in keys:
             if not _SECRETARY.fullmatch(key):
@@ -84,7 +84,7 @@ class Settings(BaseModel):
 
     @field_validator("metrics")
     @classmethod
-    def _metrics(cls, value: str) -> str:
+    def _check_metrics(cls, value: str) -> str:
         port = re.fullmatch(r"[^\s/]+:(\d{1,5})", value)
         if value and not (port and int(port[1]) <= LAST_PORT):
             raise ValueError("write ADDRESS:PORT, such as 127.0.0.1:9464, or nothing to switch metrics off")
@@ -92,14 +92,14 @@ class Settings(BaseModel):
 
     @field_validator("url")
     @classmethod
-    def _url(cls, value: str) -> str:
+    def _check_url(cls, value: str) -> str:
         if value and not re.fullmatch(r"https?://[^\s/]+(/[^\s]*)?", value):
             raise ValueError("write the whole address members use, for example https://plenary.example.org")
         return value.rstrip("/")
 
     @field_validator("webhook_hosts")
     @classmethod
-    def _hosts(cls, values: tuple[str, ...], known: ValidationInfo) -> tuple[str, ...]:
+    def _check_hosts(cls, values: tuple[str, ...], known: ValidationInfo) -> tuple[str, ...]:
         for host in values:
             if not _HOST.fullmatch(host):
                 raise ValueError(f"{host!r} is not a host; write tools.example.org or tools.example.org:8443")
@@ -109,7 +109,7 @@ class Settings(BaseModel):
 
     @field_validator("smtp_url")
     @classmethod
-    def _smtp(cls, value: SecretStr, known: ValidationInfo) -> SecretStr:
+    def _check_smtp(cls, value: SecretStr, known: ValidationInfo) -> SecretStr:
         if value.get_secret_value():
             parse_server(value.get_secret_value(), "Plenary <plenary@example.org>")
             if not known.data.get("url", "unknown"):
@@ -118,7 +118,7 @@ class Settings(BaseModel):
 
     @field_validator("mail_from")
     @classmethod
-    def _sender(cls, value: str, known: ValidationInfo) -> str:
+    def _check_sender(cls, value: str, known: ValidationInfo) -> str:
         url = known.data.get("smtp_url")
         if url and url.get_secret_value():
             parse_server(url.get_secret_value(), value)
@@ -126,7 +126,7 @@ class Settings(BaseModel):
 
     @field_validator("database_url")
     @classmethod
-    def _database(cls, value: str) -> str:
+    def _check_database(cls, value: str) -> str:
         if value and not re.match(r"sqlite:///.|postgresql(\+psycopg)?://", value):
             raise ValueError("a database is sqlite:///FILE or postgresql://USER@HOST/NAME")
         try:
@@ -170,10 +170,10 @@ class Settings(BaseModel):
 
     def secretary_keys(self) -> tuple[IdentityKey, ...]:
         """The identities that become secretaries while there is none."""
-        found = (_SECRETARY.fullmatch(value) for value in self.secretaries)
+        matches = (_SECRETARY.fullmatch(value) for value in self.secretaries)
         return tuple(
             IdentityKey(Platform(m[1]), m[2], m[3]) if m[1] else IdentityKey(Platform.WEB, "web", m[4])
-            for m in found
+            for m in matches
             if m
         )
 
@@ -199,9 +199,13 @@ def read_settings(environ: Mapping[str, str] = os.environ) -> Settings:
         for name in environ
         if name.startswith("PLENARY_") and name not in VARIABLES
     ]
-    for name, said in nest_variables(environ).items():
+    for name, given in nest_variables(environ).items():
         own = tree.get(name, []) if name in _CHATS else []
-        tree[name] = [*own, *(one for one in said if one not in own)] if name in _CHATS else said
+        tree[name] = (
+            [*own, *(connection for connection in given if connection not in own)]
+            if name in _CHATS
+            else given
+        )
     try:
         settings = _WHOLE.model_validate(tree)
     except ValidationError as error:
@@ -224,11 +228,11 @@ def _read_variables(environ: Mapping[str, str], names: Mapping[str, str]) -> dic
 
 def _drop_empty(tree: Mapping[str, Any]) -> dict[str, Any]:
     """The values that are set. An empty one is the default, except that it switches metrics off."""
-    said = {name: value.strip() if isinstance(value, str) else value for name, value in tree.items()}
-    for name in _LISTS & said.keys():
-        if isinstance(said[name], str):
-            said[name] = [*filter(None, re.split(r"[,;\s]+", said[name]))]
-    return {name: value for name, value in said.items() if value not in ("", []) or name == "metrics"}
+    values = {name: value.strip() if isinstance(value, str) else value for name, value in tree.items()}
+    for name in _LISTS & values.keys():
+        if isinstance(values[name], str):
+            values[name] = [*filter(None, re.split(r"[,;\s]+", values[name]))]
+    return {name: value for name, value in values.items() if value not in ("", []) or name == "metrics"}
 
 
 def _read_file(path: str) -> tuple[dict[str, Any], Mapping[str, str]]:
@@ -242,7 +246,7 @@ def _read_file(path: str) -> tuple[dict[str, Any], Mapping[str, str]]:
         raise _file_error(f"{place}: not UTF-8; save the file as UTF-8") from None
     first = next((line for line in map(str.strip, lines) if line and line[0] != "#"), "")
     if _VARIABLE.fullmatch(first):
-        return {}, _variables(path, lines)
+        return {}, _parse_variables(path, lines)
     try:
         return tomllib.loads("\n".join(lines)), {}
     except tomllib.TOMLDecodeError as error:
@@ -258,15 +262,15 @@ def _file_error(what: str) -> SettingsErrors:
     return SettingsErrors([f"PLENARY_SETTINGS: {what}"])
 
 
-def _variables(path: str, lines: list[str]) -> dict[str, str]:
-    found = {}
+def _parse_variables(path: str, lines: list[str]) -> dict[str, str]:
+    variables = {}
     for number, line in enumerate(map(str.strip, lines), 1):
         if line and line[0] != "#":
             variable = _VARIABLE.fullmatch(line)
             if not variable:
                 raise _file_error(f"{path}, line {number}: write NAME=value, as on the lines before")
-            found[variable[1]] = variable[2]
-    return found
+            variables[variable[1]] = variable[2]
+    return variables
 
 
 def _describe_error(error: Any) -> str:  # noqa: ANN401 - pydantic's own shape
@@ -291,10 +295,10 @@ def hide_secrets(text: str) -> str:
 
 def write_settings_file(path: Path, tree: Mapping[str, Any]) -> None:
     """Writes a TOML file that only its owner can read, whole or not at all; raises OSError."""
-    plain = [(name, value) for name, value in tree.items() if not _tables(value)]
-    parts = ["".join(_lines(plain))]
+    plain = [(name, value) for name, value in tree.items() if not _list_tables(value)]
+    parts = ["".join(_write_lines(plain))]
     for name, value in tree.items():
-        parts += [f"[[{name}]]\n{''.join(_lines(table.items()))}" for table in _tables(value)]
+        parts += [f"[[{name}]]\n{''.join(_write_lines(table.items()))}" for table in _list_tables(value)]
     draft = path.with_name(f"{path.name}.new")
     draft.unlink(missing_ok=True)
     try:
@@ -304,11 +308,11 @@ def write_settings_file(path: Path, tree: Mapping[str, Any]) -> None:
         draft.unlink(missing_ok=True)
 
 
-def _tables(value: Any) -> list[dict[str, Any]]:  # noqa: ANN401 - a tree of TOML values
+def _list_tables(value: Any) -> list[dict[str, Any]]:  # noqa: ANN401 - a tree of TOML values
     return [each for each in value if isinstance(each, dict)] if isinstance(value, list) else []
 
 
-def _lines(values: Iterable[tuple[str, Any]]) -> Iterator[str]:
+def _write_lines(values: Iterable[tuple[str, Any]]) -> Iterator[str]:
     """Writes texts and lists of texts, which look the same in TOML and JSON."""
     for name, value in values:
         yield f"{name} = {json.dumps(value, ensure_ascii=False)}\n"

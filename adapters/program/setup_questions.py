@@ -132,12 +132,12 @@ def add_command(app: typer.Typer, set_up: SetUp) -> None:
 
         Questions that an option or an environment variable answers are left out.
         """
-        said = (
+        given = (
             community, url, secretary, smtp_url, mail_from, slack_signing_secret, slack_bot_token,
             teams_app_id, teams_password, teams_tenant,
         )  # fmt: skip
         from adapters.program import setup_steps  # noqa: PLC0415 - only this command needs it
 
         variables = (question.variable for question in QUESTIONS.values())
-        options = dict(zip(variables, said, strict=True))
+        options = dict(zip(variables, given, strict=True))
         setup_steps.run(options, file.absolute(), set_up, yes=yes)

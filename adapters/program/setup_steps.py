@@ -45,12 +45,12 @@ def run(options: Mapping[str, str | None], file: Path, set_up: SetUp, *, yes: bo
     _write(file, answers)
     typer.echo("\nCreating the database and checking everything …")
     try:
-        link, found = set_up(file)
+        link, diagnosis = set_up(file)
     except Exception:
         if earlier is not None:  # the bot may be running with these settings
             file.write_bytes(earlier)
         raise
-    _finish(file, _port_option(answers["PLENARY_URL"]), link, found)
+    _finish(file, _port_option(answers["PLENARY_URL"]), link, diagnosis)
 
 
 def _require_free(file: Path, *, asks: bool, yes: bool) -> None:
@@ -95,10 +95,10 @@ def _ask(question: Question, default: str | None, answers: Answers) -> str:
         return answer.strip()
 
     typer.echo(f"\n{question.why}{' Press Enter to skip it.' if default == '' else ''}")
-    said: str = typer.prompt(
+    reply: str = typer.prompt(
         question.asks, default, question.hidden, value_proc=good, show_default=bool(default)
     )
-    return said
+    return reply
 
 
 def _check_answer(name: str, answers: Mapping[str, str]) -> list[str]:
@@ -129,9 +129,9 @@ def _port_option(url: str) -> str:
     return f" --port {parts.port}" if is_trial and parts.port else ""
 
 
-def _finish(file: Path, port: str, link: str, found: Diagnosis) -> None:
-    typer.echo(f"\nWrote {file}. Only you can read it.\n{found.as_text()}")
-    if found.problems:
+def _finish(file: Path, port: str, link: str, diagnosis: Diagnosis) -> None:
+    typer.echo(f"\nWrote {file}. Only you can read it.\n{diagnosis.as_text()}")
+    if diagnosis.problems:
         typer.echo(f"\nCorrect this in {file}, and check it with “plenary doctor”. After that:")
     called = Path(sys.argv[0])  # in a checkout the program is not on the PATH
     program = called if called.name == "plenary" and not shutil.which("plenary") else "plenary"
@@ -140,4 +140,4 @@ def _finish(file: Path, port: str, link: str, found: Diagnosis) -> None:
         typer.echo(f"When Plenary runs, the secretary signs in here, within 24 hours:\n{link}")
     else:  # somebody is the secretary already, whatever the settings say
         typer.echo(f"To invite another secretary, use “{program} invite-secretary NAME”.")
-    raise typer.Exit(1 if found.problems else 0)
+    raise typer.Exit(1 if diagnosis.problems else 0)

@@ -16,7 +16,7 @@ from adapters.program.cli import Progress
 from adapters.program.doctor import diagnose
 from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
-from adapters.record import files as record
+from adapters.record.files import Files, find_scope, sign_files, write_record
 from adapters.seals import KeyFolder
 from adapters.text.catalogues import load_speeches
 from bot.domain.community import Succession
@@ -71,8 +71,10 @@ async def open_checked_store(
         if restoring or staged:
             yield store
             return
-        if found := await highwater.continue_numbering(store, settings.keys_folder):
-            log.warning("%s", _describe_restored(found, "An older copy of the database was put in place, of"))
+        if restored := await highwater.continue_numbering(store, settings.keys_folder):
+            log.warning(
+                "%s", _describe_restored(restored, "An older copy of the database was put in place, of")
+            )
         async with highwater.note_progress(store, settings.keys_folder):
             yield store
     finally:
@@ -115,12 +117,12 @@ class Upkeep:
         loaded, settings = community.read_community(source, label), read_settings()
         instead_of = find_replaced_setting(settings, source)
         run(run_in_store(settings, lambda tx: founding.load_community(tx, loaded, source, instead_of)))
-        said = f"Loaded {label}: {len(loaded.groups)} groups, {len(loaded.profiles)} vote profiles."
+        summary = f"Loaded {label}: {len(loaded.groups)} groups, {len(loaded.profiles)} vote profiles."
         if instead_of:
-            said += (
+            summary += (
                 f"\nPLENARY_COMMUNITY still names {instead_of}. It is not loaded again until you change it."
             )
-        return said
+        return summary
 
     def compare_community(self, source: str, label: str) -> list[str]:
         """What loading a file would change, one line each. Empty if there is no database yet."""
@@ -138,10 +140,10 @@ class Upkeep:
         if len(content) > LARGEST:
             raise ListRefused([TOO_LARGE])
         saved = files.read_table_text(content)
-        found, (added, known) = run(_load_list(settings, saved.text))
+        listed, (added, known) = run(_load_list(settings, saved.text))
         lines = [f"Added {added} organisations; {known} were on the list before and stay as they are."]
-        if found.unread:
-            lines.append(f"Columns left out: {', '.join(map(quote_text, found.unread))}.")
+        if listed.unread:
+            lines.append(f"Columns left out: {', '.join(map(quote_text, listed.unread))}.")
         if saved.note:
             lines.append(f"Check the list ({saved.note}).")
         return "\n".join(lines)
@@ -201,16 +203,16 @@ class Upkeep:
         settings = read_settings()
         signer = KeyFolder(settings.keys_folder).signer
 
-        def write(tx: Transaction) -> record.Files | None:
-            found = record.find_scope(tx, what, number)
-            return record.write_record(tx, found, signer.public_key) if found else None
+        def write(tx: Transaction) -> Files | None:
+            scope = find_scope(tx, what, number)
+            return write_record(tx, scope, signer.public_key) if scope else None
 
         content = run(read_beside(settings, write))
         if content is None:
             return ""
         folder.mkdir(mode=0o700, parents=True)  # it is for members, not for every account here
-        for name, said in record.sign_files(content, signer).items():
-            (folder / name).write_bytes(said)
+        for name, file_content in sign_files(content, signer).items():
+            (folder / name).write_bytes(file_content)
         return f"Wrote {folder}. Anybody can check it: python3 verify.py {folder}"
 
 
@@ -235,13 +237,13 @@ def find_replaced_setting(settings: Settings, source: str) -> str:
     return "" if named == source else settings.community
 
 
-def _describe_changes(what: str, found: Succession) -> Iterator[str]:
-    renamed = [f"{old} becomes {new}" for old, new in found.renamed.items()]
+def _describe_changes(what: str, changes: Succession) -> Iterator[str]:
+    renamed = [f"{old} becomes {new}" for old, new in changes.renamed.items()]
     for does, which in (
-        ("new", found.added),
+        ("new", changes.added),
         ("renamed", renamed),
-        ("dropped, for nobody has used them", found.dropped),
-        ("over, and kept in the record", found.recorded),
+        ("dropped, for nobody has used them", changes.dropped),
+        ("over, and kept in the record", changes.recorded),
     ):
         if which:
             yield f"{what} {does}: {', '.join(which)}."

@@ -42,17 +42,17 @@ def find_scope(tx: Transaction, what: str, number: int = 0) -> Scope | None:
         case "community":
             known = tx.votes.list_in_state(states=(*LIVE_STATES, *COUNTED_STATES, VoteState.VOID), limit=ALL)
             meetings = [meeting.id for meeting in tx.meetings.all()]
-            return _scope("community", known, meetings)
+            return _build_scope("community", known, meetings)
         case "meeting" if tx.meetings.get(number):
-            return _scope(f"meeting-{number}", tx.votes.of_meeting(number), [number])
+            return _build_scope(f"meeting-{number}", tx.votes.of_meeting(number), [number])
         case "vote":
             vote = tx.votes.get(number)
-            return _scope(f"vote-{number}", [vote], []) if vote and vote.opened_at else None
+            return _build_scope(f"vote-{number}", [vote], []) if vote and vote.opened_at else None
         case _:
             return None
 
 
-def _scope(name: str, votes: Iterable[Vote], meetings: Iterable[int]) -> Scope:
+def _build_scope(name: str, votes: Iterable[Vote], meetings: Iterable[int]) -> Scope:
     opened = sorted((vote for vote in votes if vote.opened_at), key=lambda vote: vote.id)
     return Scope(name, tuple(opened), tuple(f"note:{meeting}" for meeting in meetings))
 
@@ -71,11 +71,11 @@ def write_record(tx: Transaction, scope: Scope, key: str) -> Files:
         of[entry.subject].append(entry)
     told = [votes.record_vote(tx, vote, of[f"vote:{vote.id}"]) for vote in scope.votes]
     files = {
-        "log.jsonl": "".join(f"{line}\n" for line in _log(tx, entries, told)).encode(),
-        "votes.jsonl": "".join(f"{canonical_json(one.line)}\n" for one in told).encode(),
-        "votes.csv": tables.write_csv([votes.SUMMARY, *(one.summary() for one in told)]).encode(),
+        "log.jsonl": "".join(f"{line}\n" for line in _write_log(tx, entries, told)).encode(),
+        "votes.jsonl": "".join(f"{canonical_json(record.line)}\n" for record in told).encode(),
+        "votes.csv": tables.write_csv([votes.SUMMARY, *(record.summary() for record in told)]).encode(),
         "ballots.csv": tables.write_csv(
-            [votes.BALLOTS, *(row for one in told for row in one.ballots())]
+            [votes.BALLOTS, *(row for record in told for row in record.ballots())]
         ).encode(),
     }
     size, root = tx.log.root()
@@ -105,12 +105,12 @@ def pack_files(files: Files) -> bytes:
     return held.getvalue()
 
 
-def _log(tx: Transaction, entries: Iterable[Entry], told: Collection[VoteRecord]) -> Iterator[str]:
+def _write_log(tx: Transaction, entries: Iterable[Entry], told: Collection[VoteRecord]) -> Iterator[str]:
     """The record in order: public entries, the hashes of secret and erased ones, and hashes of the rest."""
     shown = {entry.number: entry for entry in (*entries, *tx.record.erasures())}
-    openly = {f"vote:{one.vote.id}" for one in told if one.openly}
-    lines = {number: _entry(entry, openly) for number, entry in shown.items()}
-    roots = (one.line.get(when, "").partition(":")[0] for one in told for when in ("opened", "closed"))
+    openly = {f"vote:{record.vote.id}" for record in told if record.openly}
+    lines = {number: _write_entry(entry, openly) for number, entry in shown.items()}
+    roots = (record.line.get(when, "").partition(":")[0] for record in told for when in ("opened", "closed"))
     for first, size in covering_subtrees(tx.record.size(), shown.keys(), map(int, filter(None, roots))):
         lines[first] = canonical_json(
             {"first": first, "node": tx.record.hash_range(first, size), "size": size}
@@ -118,11 +118,11 @@ def _log(tx: Transaction, entries: Iterable[Entry], told: Collection[VoteRecord]
     return (lines[number] for number in sorted(lines))
 
 
-def _entry(entry: Entry, openly: Collection[str]) -> str:
+def _write_entry(entry: Entry, openly: Collection[str]) -> str:
     """Writes an entry as it was hashed. Secret ballots are reduced to their hash and receipt."""
     if entry.canonical and (entry.kind not in votes.CASTING or entry.subject in openly):
         return f'{{"entry":{entry.canonical},"leaf":"{entry.leaf}"}}'
-    said = {"kind": entry.kind, "leaf": entry.leaf, "number": entry.number, "subject": entry.subject}
+    summary = {"kind": entry.kind, "leaf": entry.leaf, "number": entry.number, "subject": entry.subject}
     return canonical_json(
-        said | ({"receipt": receipt_code(entry.nonce)} if entry.canonical else {"at": entry.at})
+        summary | ({"receipt": receipt_code(entry.nonce)} if entry.canonical else {"at": entry.at})
     )

@@ -51,8 +51,8 @@ class VoteRecord:
         counting = _counted_ballots(self.entries)
         for unit in self.vote.rule.units:
             entry, choice = counting.get(unit, (None, ""))
-            found = (str(entry.number), receipt_code(entry.nonce)) if entry else ("", "")
-            yield number, unit, self.line["roll"][unit], choice, *found
+            receipt = (str(entry.number), receipt_code(entry.nonce)) if entry else ("", "")
+            yield number, unit, self.line["roll"][unit], choice, *receipt
 
 
 def record_vote(tx: Transaction, vote: Vote, entries: Sequence[Entry]) -> VoteRecord:
@@ -62,55 +62,55 @@ def record_vote(tx: Transaction, vote: Vote, entries: Sequence[Entry]) -> VoteRe
         "vote": vote.id,
         "code": vote.code,
         "rule": json.loads(vote.rule.canonical()),
-        "people": _people(vote.rule),
+        "people": _list_people(vote.rule),
         "roll": {unit.id: unit.name for unit in tx.ballots.roll(vote.id)},
         "opened": vote.root,
         "state": vote.state.value if counted or vote.state not in COUNTED_STATES else "open",
-        "words": _words(tx, entries),
+        "words": _list_reasons(tx, entries),
     }
     if witness := tx.record.witness(vote.id):
         line["closed"] = f"{witness.size}:{witness.root}"
     if counted and vote.result:
-        line |= {"result": vote.result.value, **_count(tx, vote)}
+        line |= {"result": vote.result.value, **_describe_count(tx, vote)}
     openly = counted and vote.rule.secrecy is Secrecy.OPEN and vote.rule.kind is not Kind.CONSENSUS
     return VoteRecord(vote, entries, line, openly)
 
 
-def _people(rule: Rule) -> dict[str, object]:
+def _list_people(rule: Rule) -> dict[str, object]:
     """The names of people with the salts that prove them. Erased names have no salt."""
     return {veil.over: {"names": rule.names_under(veil.over), "salt": veil.salt} for veil in rule.veils}
 
 
-def _words(tx: Transaction, entries: Iterable[Entry]) -> dict[str, object]:
+def _list_reasons(tx: Transaction, entries: Iterable[Entry]) -> dict[str, object]:
     """The reasons that members gave, unless they were erased."""
     payloads = [json.loads(entry.canonical)["payload"] for entry in entries if entry.canonical]
-    found = tx.record.quotes(
-        str(said[name]) for said in payloads for name in ("reason", "letter") if name in said
+    quotes = tx.record.quotes(
+        str(payload[name]) for payload in payloads for name in ("reason", "letter") if name in payload
     )
-    return {digest: {"salt": quote.salt, "words": quote.words} for digest, quote in found.items()}
+    return {digest: {"salt": quote.salt, "words": quote.words} for digest, quote in quotes.items()}
 
 
-def _count(tx: Transaction, vote: Vote) -> dict[str, object]:
+def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:
     figures, around = facts.find_shown_figures(tx, vote), facts.find_circumstances(tx, vote)
-    said: dict[str, object] = {"cast": tx.ballots.turnout(vote.id).cast, "present": around.present}
+    count: dict[str, object] = {"cast": tx.ballots.turnout(vote.id).cast, "present": around.present}
     if figures and vote.rule.secrecy is not Secrecy.OPEN:
-        said["choices"] = dict(facts.choices(tx, vote))
+        count["choices"] = dict(facts.choices(tx, vote))
     if isinstance(figures, Contest):
-        said["winners"] = figures.count.winners
+        count["winners"] = figures.count.winners
     if around.lot and not awaits_lot(vote):
-        said["lot"] = [str(number) for number in around.lot]  # too large for many JSON parsers
-    return said
+        count["lot"] = [str(number) for number in around.lot]  # too large for many JSON parsers
+    return count
 
 
 def _counted_ballots(entries: Iterable[Entry]) -> Mapping[str, tuple[Entry, str]]:
     """The last ballot of each unit. An alternate's only counts if the delegate has not voted."""
     stands: dict[tuple[str, bool], tuple[Entry, str]] = {}
     for entry in entries:
-        said = json.loads(entry.canonical)["payload"] if entry.canonical else {}
+        payload = json.loads(entry.canonical)["payload"] if entry.canonical else {}
         if entry.kind in CASTING:
-            stands[said["unit"], said.get("rank") != Rank.ALTERNATE] = entry, said["choice"]
+            stands[payload["unit"], payload.get("rank") != Rank.ALTERNATE] = entry, payload["choice"]
         elif entry.kind == "unit-recused":
-            stands = {place: ballot for place, ballot in stands.items() if place[0] != said["unit"]}
+            stands = {place: ballot for place, ballot in stands.items() if place[0] != payload["unit"]}
     return {unit: stands[unit, by_delegate] for unit, by_delegate in sorted(stands)}
 
 

@@ -66,8 +66,8 @@ def fit_elements(body: Sequence[Element], room: Room) -> tuple[tuple[Element, ..
         whole = whole and element == body[at]
         if element is not None:
             kept[at] = element
-            blocks -= _blocks(element)
-            characters -= _weight(element)
+            blocks -= _count_blocks(element)
+            characters -= _weigh_element(element)
     return tuple(kept[at] for at in sorted(kept)), whole
 
 
@@ -75,8 +75,8 @@ def _fits(body: Sequence[Element], room: Room) -> bool:
     """Whether everything fits, which is true for nearly every card."""
     blocks, characters = room.blocks, room.characters
     for element in body:
-        weight = _weight(element)
-        blocks -= _blocks(element)
+        weight = _weigh_element(element)
+        blocks -= _count_blocks(element)
         characters -= weight
         if not _is_whole(element, weight):
             return False
@@ -108,17 +108,19 @@ def _shorten(element: Element, room: Room) -> Element | None:
         case Prose():
             return _cut_prose(element, room.characters)
         case Fields(pairs=pairs):
-            return replace(element, pairs=_take_leading(pairs, _pair, room.characters))
+            return replace(element, pairs=_take_leading(pairs, _weigh_pair, room.characters))
         case Table():
             return _cut_table(element, room.characters)
         case Chart(title=title, bars=bars):
             left_over = room.characters - len(title) - A_PART
-            return replace(element, bars=_take_leading(bars, _bar, left_over)) if left_over > 0 else None
+            return (
+                replace(element, bars=_take_leading(bars, _weigh_bar, left_over)) if left_over > 0 else None
+            )
         case Divider():
             return element
         case Actions(buttons=buttons):
             small = tuple(filter(is_small, buttons))
-            kept = _take_leading(small, _button, room.characters)[: room.blocks * BUTTONS_A_BLOCK]
+            kept = _take_leading(small, _weigh_button, room.characters)[: room.blocks * BUTTONS_A_BLOCK]
             return replace(element, buttons=kept)
         case _:
             assert_never(element)
@@ -135,15 +137,15 @@ def _take_leading(items: tuple[Item, ...], weight: Callable[[Item], int], room: 
 
 def _cut_spans(spans: Spans, room: int) -> Spans:
     """Returns the first spans that fit, and the start of the next one if it is plain text."""
-    kept = _take_leading(spans, _span, room)
-    left_over = room - _words(kept) - A_PART
+    kept = _take_leading(spans, _weigh_span, room)
+    left_over = room - _weigh_spans(kept) - A_PART
     following = spans[len(kept)] if len(kept) < len(spans) else None
     return (*kept, cut_text(following, left_over)) if isinstance(following, str) and left_over > 1 else kept
 
 
 def _cut_prose(prose: Prose, room: int) -> Prose | None:
     characters = len(prose.words)
-    while not (_weight(prose) <= room and _count_parts(prose) <= MOST_PARTS):
+    while not (_weigh_element(prose) <= room and _count_parts(prose) <= MOST_PARTS):
         characters = min(characters * 9 // 10, room)
         if characters <= 0:
             return None
@@ -162,38 +164,38 @@ def _cut_table(table: Table, room: int) -> Table | None:
         table = Table(
             table.header[:MOST_COLUMNS], tuple(row[:MOST_COLUMNS] for row in table.rows), table.language
         )
-    left_over = room - _row(tuple((name,) for name in table.header))
-    rows = _take_leading(table.rows, _row, left_over)[:MOST_LINES]
+    left_over = room - _weigh_row(tuple((name,) for name in table.header))
+    rows = _take_leading(table.rows, _weigh_row, left_over)[:MOST_LINES]
     return replace(table, rows=rows) if left_over >= 0 else None
 
 
-def _blocks(element: Element) -> int:
+def _count_blocks(element: Element) -> int:
     if isinstance(element, Actions):
         return math.ceil(len(element.buttons) / BUTTONS_A_BLOCK) + bool(element.above)
     return 1
 
 
-def _weight(element: Element) -> int:
+def _weigh_element(element: Element) -> int:
     match element:
         case Text():
-            return _words(element.spans)
+            return _weigh_spans(element.spans)
         case Prose():
             return len(element.words) + A_PART * _count_parts(element)
         case Actions():
-            return len(element.above) + sum(map(_button, element.buttons))
+            return len(element.above) + sum(map(_weigh_button, element.buttons))
         case Fields(pairs=pairs):
-            return sum(map(_pair, pairs))
+            return sum(map(_weigh_pair, pairs))
         case Table(header=header, rows=rows):
-            return _row(tuple((name,) for name in header)) + sum(map(_row, rows))
+            return _weigh_row(tuple((name,) for name in header)) + sum(map(_weigh_row, rows))
         case Chart(title=title, bars=bars):
-            return len(title) + A_PART + sum(map(_bar, bars))
+            return len(title) + A_PART + sum(map(_weigh_bar, bars))
         case Divider():
             return 0
         case _:
             assert_never(element)
 
 
-def _span(span: Span) -> int:
+def _weigh_span(span: Span) -> int:
     match span:
         case str():
             return len(span) + A_PART
@@ -207,23 +209,23 @@ def _span(span: Span) -> int:
             assert_never(span)
 
 
-def _words(spans: Spans) -> int:
-    return sum(map(_span, spans))
+def _weigh_spans(spans: Spans) -> int:
+    return sum(map(_weigh_span, spans))
 
 
-def _pair(pair: tuple[str, Spans]) -> int:
+def _weigh_pair(pair: tuple[str, Spans]) -> int:
     label, value = pair
-    return len(label) + A_PART + _words(value)
+    return len(label) + A_PART + _weigh_spans(value)
 
 
-def _row(row: tuple[Spans, ...]) -> int:
-    return sum(_words(cell) + A_PART for cell in row)
+def _weigh_row(row: tuple[Spans, ...]) -> int:
+    return sum(_weigh_spans(cell) + A_PART for cell in row)
 
 
-def _bar(bar: tuple[str, int]) -> int:
+def _weigh_bar(bar: tuple[str, int]) -> int:
     label, _ = bar
     return len(label) + 30 + A_PART
 
 
-def _button(button: Button) -> int:
+def _weigh_button(button: Button) -> int:
     return min(len(button.label), LONGEST_LABEL) + len(button_value(button.command, button.args))

@@ -62,7 +62,7 @@ class Gate:
 
     async def _answer(self, scope: Scope, receive: Receive) -> Answer:
         if scope["method"] != "POST":
-            return _certificate_check(scope)
+            return _answer_certificate_check(scope)
         headers = dict(scope["headers"])
         body = await read_body(scope, receive, MOST_BYTES)
         teams = self._verify(headers, body)
@@ -70,7 +70,7 @@ class Gate:
         if payload.get("ssl_check") == "1":
             return ACKNOWLEDGED
         if payload.get("type") == "url_verification":
-            return _challenge_of(payload)
+            return _repeat_challenge(payload)
         return await self._route(teams, payload)
 
     def _verify(self, headers: Mapping[bytes, bytes], body: bytes) -> Teams:
@@ -100,17 +100,17 @@ async def _answer_challenge(scope: Scope, receive: Receive) -> Answer:
     )
     if payload.get("type") != "url_verification":
         raise Refused(404, "Slack is not connected")
-    return _challenge_of(payload)
+    return _repeat_challenge(payload)
 
 
-def _certificate_check(scope: Scope) -> Answer:
+def _answer_certificate_check(scope: Scope) -> Answer:
     """Answers the GET request with which Slack sometimes checks our certificate."""
     if scope["method"] == "GET" and b"ssl_check=1" in scope.get("query_string", b"").split(b"&"):
         return ACKNOWLEDGED
     raise Refused(405, "only POST")
 
 
-def _challenge_of(payload: Payload) -> Answer:
+def _repeat_challenge(payload: Payload) -> Answer:
     challenge = payload.get("challenge")
     if not isinstance(challenge, str) or len(challenge) > MOST_CHALLENGE:
         raise Refused(400, "no challenge")

@@ -93,10 +93,10 @@ class SlackMessenger:
             if isinstance(refused, Severed) and str(refused) not in UNABLE:
                 raise
             return None  # we may still be able to write
-        for found in answer["messages"]:
-            metadata = found.get("metadata") or {}
+        for message in answer["messages"]:
+            metadata = message.get("metadata") or {}
             if metadata.get("event_type") == EVENT_TYPE and metadata.get("event_payload") == {"mark": mark}:
-                return f"{channel}:{found['ts']}"
+                return f"{channel}:{message['ts']}"
         return None if answer.get("has_more") and len(answer["messages"]) < limit else ""
 
     async def _channel(self, address: Address) -> str:

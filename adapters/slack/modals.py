@@ -56,21 +56,21 @@ def modal_view(view: View, place: Place, channel: str) -> Json:
     match view:
         case Card():
             made = render_blocks(view.title, view.body, view.language, place, VIEW)
-            return _modal(view, made, place, FormNote(channel=channel))
+            return _render_modal(view, made, place, FormNote(channel=channel))
         case Form():
             speech = place.speeches(view.language)
-            inputs = [block for each in view.inputs for block in _input(each, speech)]
+            inputs = [block for each in view.inputs for block in _render_input(each, speech)]
             room = Room(VIEW.blocks - len(inputs), VIEW.characters)
             made = render_blocks(view.title, view.intro, view.language, place, room) + inputs
             if (ranking.is_ballot(view) and not _is_whole(view, made)) or any(map(_is_cut, view.inputs)):
                 return modal_view(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
             note = FormNote(view.command, dict(view.args), channel, missing_messages(view.inputs, speech))
-            return _modal(view, made, place, note)
+            return _render_modal(view, made, place, note)
         case _:
             assert_never(view)
 
 
-def _modal(view: View, made: list[Json], place: Place, note: FormNote) -> Json:
+def _render_modal(view: View, made: list[Json], place: Place, note: FormNote) -> Json:
     submit = {"submit": plain_text(view.submit, LONGEST_TITLE)} if isinstance(view, Form) else {}
     title = " ".join(view.title.split())
     if len(title) <= LONGEST_TITLE and len(made) > 1:
@@ -111,7 +111,7 @@ def _is_offered(field: Input) -> bool:
     """Whether Slack accepts every option of the input, and all that are already selected."""
     match field:
         case Several(options=options, values=values):
-            return len(_options(options)) == len(options) and len(values) <= MOST_CHOSEN
+            return len(_render_options(options)) == len(options) and len(values) <= MOST_CHOSEN
         case Ranking(name=name, options=options):
             return all(len(ranking_field(name, value)) <= LONGEST_ID for value, _ in options)
         case Line() | Paragraph() | Choice():
@@ -120,36 +120,36 @@ def _is_offered(field: Input) -> bool:
             assert_never(field)
 
 
-def _input(field: Input, speech: Speech) -> list[Json]:
+def _render_input(field: Input, speech: Speech) -> list[Json]:
     """The blocks of an input; none for a choice without options."""
     match field:
         case Line() if field.holds:
-            chosen = [_block(*each) for each in pickers(field, speech)]
-            return [*chosen, *_input(typed_line(field, speech), speech)]
+            chosen = [_render_block(*each) for each in pickers(field, speech)]
+            return [*chosen, *_render_input(typed_line(field, speech), speech)]
         case Line():
             element: Json = {"type": "plain_text_input"}
             value = field.value
         case Paragraph(shaped=True):  # a plain input takes 3,000 characters, and has no lists
             lines = speech.prose(field.value).lines
             element = {"type": "rich_text_input", **({"initial_value": write_input(lines)} if lines else {})}
-            return [_block(replace(field, hint=add_limit(field, speech)), element)]
+            return [_render_block(replace(field, hint=add_limit(field, speech)), element)]
         case Paragraph():
             most = min(max(field.limit, len(field.value), 1), LONGEST_INPUT)
             element = {"type": "plain_text_input", "multiline": True, "max_length": most}
             value = field.value
         case Choice() | Several():
-            options = _options(field.options)
-            return [_block(field, _among(field, options))] if options else []
+            options = _render_options(field.options)
+            return [_render_block(field, _render_choice(field, options))] if options else []
         case Ranking():
-            return _ranking(field, speech)
+            return _render_ranking(field, speech)
         case _:
             assert_never(field)
     if value:
         element["initial_value"] = value
-    return [_block(field, element)]
+    return [_render_block(field, element)]
 
 
-def _block(field: Input, element: Json) -> Json:
+def _render_block(field: Input, element: Json) -> Json:
     made: Json = {
         "type": "input",
         "block_id": field.name,
@@ -162,13 +162,13 @@ def _block(field: Input, element: Json) -> Json:
     return made
 
 
-def _options(options: Iterable[tuple[str, str]]) -> list[Json]:
+def _render_options(options: Iterable[tuple[str, str]]) -> list[Json]:
     """Removes duplicate values and those that are too long for Slack."""
     offered = {value: label for value, label in options if 0 < len(value) <= LONGEST_OPTION_VALUE}
-    return [_option(*each) for each in offered.items()][: MOST_GROUPS * MOST_IN_GROUP]
+    return [_render_option(*each) for each in offered.items()][: MOST_GROUPS * MOST_IN_GROUP]
 
 
-def _option(value: str, label: str) -> Json:
+def _render_option(value: str, label: str) -> Json:
     """Continues a long label in the description below it."""
     made: Json = {"text": plain_text(label, LONGEST_LABEL), "value": value}
     if len(label) > LONGEST_LABEL:
@@ -177,19 +177,19 @@ def _option(value: str, label: str) -> Json:
     return made
 
 
-def _among(field: Choice | Several, options: list[Json]) -> Json:
+def _render_choice(field: Choice | Several, options: list[Json]) -> Json:
     """Shows a few options as buttons or boxes, and many as a list, if necessary in groups.
 
     A choice that is already made is a list too, because most people keep it.
     """
-    one = isinstance(field, Choice)
+    is_single = isinstance(field, Choice)
     if len(options) <= MOST_SHOWN and not (isinstance(field, Choice) and field.value):
-        element: Json = {"type": "radio_buttons" if one else "checkboxes", "options": options}
+        element: Json = {"type": "radio_buttons" if is_single else "checkboxes", "options": options}
     else:
-        element = {"type": "static_select" if one else "multi_static_select", **_option_list(options)}
+        element = {"type": "static_select" if is_single else "multi_static_select", **_option_list(options)}
     values = (field.value,) if isinstance(field, Choice) else field.values
     if chosen := [option for option in options if option["value"] in values]:
-        element |= {"initial_option": chosen[0]} if one else {"initial_options": chosen}
+        element |= {"initial_option": chosen[0]} if is_single else {"initial_options": chosen}
     return element
 
 
@@ -197,29 +197,29 @@ def _option_list(options: list[Json]) -> Json:
     if len(options) <= MOST_IN_GROUP:
         return {"options": options}
     groups = [options[at : at + MOST_IN_GROUP] for at in range(0, len(options), MOST_IN_GROUP)]
-    return {"option_groups": [_group(group) for group in groups]}
+    return {"option_groups": [_render_group(group) for group in groups]}
 
 
-def _ranking(field: Ranking, speech: Speech) -> list[Json]:
+def _render_ranking(field: Ranking, speech: Speech) -> list[Json]:
     """Shows a list of places for each option, or number fields if there are many options."""
     lists, places = len(field.options) <= MOST_LISTED, ranking.placed_options(field)
     hint = field.hint if lists else ranking.numbers_hint(field, speech)
-    options = _options(ranking.list_places(field, speech)) if lists else []
+    options = _render_options(ranking.list_places(field, speech)) if lists else []
     made = [bold(field.label), *([context(hint)] if hint.strip() else [])]
     for value, label in field.options:
         place = places.get(value, ranking.NO_PLACE)
-        element = _list(options, place) if lists else _number(field, place)
+        element = _render_list(options, place) if lists else _render_number(field, place)
         # A list has a value for “no place”; a number field can stay empty.
-        made.append(_block(Line(ranking_field(field.name, value), label, optional=not lists), element))
+        made.append(_render_block(Line(ranking_field(field.name, value), label, optional=not lists), element))
     return made
 
 
-def _list(options: list[Json], place: str) -> Json:
+def _render_list(options: list[Json], place: str) -> Json:
     chosen = next(option for option in options if option["value"] == place)
     return {"type": "static_select", "options": options, "initial_option": chosen}
 
 
-def _number(field: Ranking, place: str) -> Json:
+def _render_number(field: Ranking, place: str) -> Json:
     least = ranking.ZERO if field.no_opinion else "1"
     element: Json = {
         "type": "number_input",
@@ -232,7 +232,7 @@ def _number(field: Ranking, place: str) -> Json:
     return element
 
 
-def _group(options: list[Json]) -> Json:
+def _render_group(options: list[Json]) -> Json:
     """Labels a group of options with its first and last label."""
     half = LONGEST_LABEL // 2 - 2
     first, last = (cut_text(options[at]["text"]["text"], half) for at in (0, -1))

@@ -80,23 +80,23 @@ class People:
         # An unconfirmed mail address may belong to somebody else.
         confirmed = value_at(person, "is_email_confirmed") is not False
         return Hints(
-            name=_words(person, "profile", "real_name") or _words(person, "real_name"),
-            locale=_words(person, "locale"),
-            zone=_words(person, "tz"),
-            mail=_words(person, "profile", "email") if confirmed else "",
-            workspace=await self._name(),
+            name=_read_text(person, "profile", "real_name") or _read_text(person, "real_name"),
+            locale=_read_text(person, "locale"),
+            zone=_read_text(person, "tz"),
+            mail=_read_text(person, "profile", "email") if confirmed else "",
+            workspace=await self._fetch_workspace_name(),
         )
 
-    async def _name(self) -> str:
+    async def _fetch_workspace_name(self) -> str:
         """What the workspace calls itself, asked once."""
         if not self._called:
             try:
-                self._called = _words((await call_slack(self._client().auth_test())).data, "team")
+                self._called = _read_text((await call_slack(self._client().auth_test())).data, "team")
             except Undelivered:
                 return ""
         return self._called
 
 
-def _words(person: object, *path: str) -> str:
+def _read_text(person: object, *path: str) -> str:
     value = value_at(person, *path)
     return value if isinstance(value, str) else ""

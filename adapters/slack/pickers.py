@@ -63,12 +63,12 @@ def picked_value(state: object) -> str | None:
 
 def merge_picked(fields: Mapping[str, str]) -> dict[str, str]:
     """Returns the fields, with values from pickers instead of words. The words may be older."""
-    said = {name: text for name, text in fields.items() if _PICKED not in name}
-    for name in sorted(fields.keys() - said.keys()):
+    typed = {name: text for name, text in fields.items() if _PICKED not in name}
+    for name in sorted(fields.keys() - typed.keys()):
         if fields[name]:
             line, _, end = name.partition(_PICKED)
-            said[line] = f"{said.get(line, '')}-{fields[name]}" if end else fields[name]
-    return said
+            typed[line] = f"{typed.get(line, '')}-{fields[name]}" if end else fields[name]
+    return typed
 
 
 def missing_errors(fields: Mapping[str, str], sentences: Mapping[str, str]) -> dict[str, str]:

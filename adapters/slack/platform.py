@@ -83,11 +83,11 @@ async def _serve(
 ) -> AsyncIterator[SlackApp]:
     async with new_session() as session:
         connections = [
-            one.connection(one.team or await one.team_of_token(session))
-            for one in workspaces
-            if one.bot_token.get_secret_value()
+            credentials.connection(credentials.team or await credentials.team_of_token(session))
+            for credentials in workspaces
+            if credentials.bot_token.get_secret_value()
         ]
-    client = next((one.client for one in workspaces if one.client), None)
+    client = next((credentials.client for credentials in workspaces if credentials.client), None)
     app = SlackApp(connections, dispatch, real_now, words, limits, clock, client, changes)
     if client:
         app.installer = SlackInstaller(app, client)

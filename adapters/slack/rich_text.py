@@ -25,20 +25,20 @@ _MRKDWN = re.compile(
 _NAMED = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
 
 
-def read_message(message: object, said: str, bot: object = None) -> Written:
+def read_message(message: object, mrkdwn: str, bot: object = None) -> Written:
     """A message in its shape. `said` is its mrkdwn, after the mention of the `bot` if there is one."""
-    line, text = decode_text(said), _text_at(message, "text")
+    line, text = decode_text(mrkdwn), _text_at(message, "text")
     if len(line) > LONGEST_SHAPE:
         return Written(line, ())
     blocks = [block for block in _list_at(message, "blocks") if value_at(block, "type") == "rich_text"]
     named = {tag[1]: tag[0] for tag in _NAMED.finditer(text)}
     lines = [line for block in blocks for line in _read_block(block, named)]
-    if lines and text != said:
+    if lines and text != mrkdwn:
         lines = _drop_mention(lines, f"<@{bot}|" if isinstance(bot, str) else "<@")
     files = (
         name_file(_text_at(file, "name"), _text_at(file, "permalink")) for file in _list_at(message, "files")
     )
-    return Written(line, join_lines(lines or split_runs(_read_mrkdwn(said, Run("")))), tuple(files))
+    return Written(line, join_lines(lines or split_runs(_read_mrkdwn(mrkdwn, Run("")))), tuple(files))
 
 
 def read_input(block: object) -> Lines:

@@ -70,30 +70,30 @@ def summarise_card(card: Card, place: Place) -> str:
 def _summarise(element: Element, place: Place) -> list[str]:
     match element:
         case Text():
-            return [_plain(element.spans, place)]
+            return [_write_spans(element.spans, place)]
         case Prose(lines=lines):
             return ["".join(run.text for run in runs) for runs in draw_lines(lines)]
         case Actions():
             return [element.above]
         case Fields(pairs=pairs, language=language):
             colon = place.colon(language)
-            return [_plain((label, colon, *value), place) for label, value in pairs]
+            return [_write_spans((label, colon, *value), place) for label, value in pairs]
         case Table(header=header, rows=rows):
-            return [" · ".join(header), *(_plain(join_cells(row), place) for row in rows)]
+            return [" · ".join(header), *(_write_spans(join_cells(row), place) for row in rows)]
         case Chart(title=title, bars=bars, language=language):
             colon = place.colon(language)
-            return [title, *(_plain((label, f"{colon}{count}"), place) for label, count in bars)]
+            return [title, *(_write_spans((label, f"{colon}{count}"), place) for label, count in bars)]
         case Divider():
             return []
         case _:
             assert_never(element)
 
 
-def _plain(spans: Spans, place: Place) -> str:
-    return "".join([_word(span, place) for span in prepare_paragraph(spans)])
+def _write_spans(spans: Spans, place: Place) -> str:
+    return "".join([_write_span(span, place) for span in prepare_paragraph(spans)])
 
 
-def _word(span: Span, place: Place) -> str:
+def _write_span(span: Span, place: Place) -> str:
     match span:
         case str():
             return span
@@ -117,11 +117,11 @@ def join_cells(cells: tuple[Spans, ...]) -> Spans:
 
 def format_instant(at: datetime, zone: str) -> str:
     """Formats a time in an IANA zone, or in UTC if the zone is unknown."""
-    return _minute(int(at.timestamp() // 60), zone)
+    return _format_minute(int(at.timestamp() // 60), zone)
 
 
 @lru_cache(2048)  # by the minute, because ballots have different seconds
-def _minute(minutes: int, zone: str) -> str:
+def _format_minute(minutes: int, zone: str) -> str:
     at = EPOCH + timedelta(minutes=minutes)
     try:
         local = at.astimezone(ZoneInfo(zone))

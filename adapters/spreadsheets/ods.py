@@ -18,22 +18,22 @@ _GAPS = {f"{_TEXT}s": " ", f"{_TEXT}tab": "\t", f"{_TEXT}line-break": "\n"}
 
 def read_sheets(file: ZipFile) -> Iterator[Sheet]:
     """Yields the visible sheets."""
-    found = events(file, "content.xml", {"style", "table", "table-column", "table-row"}, ("start", "end"))
+    parsed = events(file, "content.xml", {"style", "table", "table-column", "table-row"}, ("start", "end"))
     hidden = set[str | None]()
-    for event, element in found:
+    for event, element in parsed:
         if event == "end" and element.tag == f"{_STYLE}style":
             if any(part.get(f"{_TABLE}display") == "false" for part in element):
                 hidden.add(element.get(f"{_STYLE}name"))
         elif event == "start" and element.tag == f"{_TABLE}table" and not hidden & {element.get(_STYLED)}:
             sheet = Sheet(element.get(f"{_TABLE}name", ""))
-            sheet.rows = _rows(found, sheet)
+            sheet.rows = _read_rows(parsed, sheet)
             yield sheet
 
 
-def _rows(found: Iterator[tuple[str, Element]], sheet: Sheet) -> Iterator[Row]:
+def _read_rows(parsed: Iterator[tuple[str, Element]], sheet: Sheet) -> Iterator[Row]:
     """Yields the rows up to the end of the sheet."""
     number, width = 1, 1
-    for event, element in found:
+    for event, element in parsed:
         if event == "start":
             continue
         if element.tag == f"{_TABLE}table":

@@ -57,10 +57,10 @@ def events(
     file: ZipFile, part: str, names: Collection[str], which: Sequence[Literal["start", "end"]]
 ) -> Iterator[tuple[str, Element]]:
     """Yields the `start` or `end` of elements with these names. It keeps nothing that has ended."""
-    found = _find_part(file, part)
-    if found.file_size > LARGEST:  # zipfile never unpacks more than this, even if the size is wrong
+    member = _find_part(file, part)
+    if member.file_size > LARGEST:  # zipfile never unpacks more than this, even if the size is wrong
         raise TooLarge
-    source = file.read(found)
+    source = file.read(member)
     if source.count(b"<") - source.count(b"</") > MOST_ELEMENTS:
         raise TooLarge
     if b"\0" not in source[:4] and not any(name.encode() in source for name in names):

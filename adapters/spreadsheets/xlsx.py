@@ -27,11 +27,11 @@ _LITERAL = re.compile(r'"[^"]*"|\[[^]]*]|[\\_*].')
 
 def read_sheets(file: ZipFile) -> Iterator[Sheet]:
     """Yields the visible sheets."""
-    workbook = dict(_links(file, "").values())["officeDocument"]
-    links = _links(file, workbook)
+    workbook = dict(_read_links(file, "").values())["officeDocument"]
+    links = _read_links(file, workbook)
     parts = dict(links.values())
     strings = [_read_text(string) for string in _read_optional(file, parts.get("sharedStrings"), "si")]
-    formats = _formats(_read_optional(file, parts.get("styles"), "numFmt", "cellXfs"))
+    formats = _read_formats(_read_optional(file, parts.get("styles"), "numFmt", "cellXfs"))
     first_day = _FIRST_DAY
     for sheet in elements(file, workbook, "workbookPr", "sheet"):
         if sheet.tag.endswith("workbookPr"):
@@ -39,24 +39,24 @@ def read_sheets(file: ZipFile) -> Iterator[Sheet]:
             continue
         kind, part = next(links[value] for name, value in sheet.items() if name.endswith("}id"))
         if kind == "worksheet" and sheet.get("state", "visible") == "visible":
-            found = Sheet(sheet.get("name", ""))
+            table = Sheet(sheet.get("name", ""))
             areas = (area.get("ref", "").partition(":") for area in elements(file, part, "mergeCell"))
             merged = {first: last for first, _, last in areas}
             shown = elements(file, part, "row", "col")
-            found.rows = _rows(shown, _Book(strings, formats, first_day), found, merged)
-            yield found
+            table.rows = _read_rows(shown, _Book(strings, formats, first_day), table, merged)
+            yield table
 
 
-def _links(file: ZipFile, part: str) -> Mapping[str, tuple[str, str]]:
+def _read_links(file: ZipFile, part: str) -> Mapping[str, tuple[str, str]]:
     """The parts to which a part refers: kind and name by id."""
     folder, name = posixpath.split(part)
-    found = elements(file, posixpath.join(folder, "_rels", f"{name}.rels"), "Relationship")
+    links = elements(file, posixpath.join(folder, "_rels", f"{name}.rels"), "Relationship")
     return {
         link.attrib["Id"]: (
             posixpath.basename(link.attrib["Type"]),
             posixpath.join("/", folder, link.attrib["Target"])[1:],
         )
-        for link in found
+        for link in links
     }
 
 
@@ -64,14 +64,14 @@ def _read_optional(file: ZipFile, part: str | None, *names: str) -> Iterator[Ele
     return elements(file, part, *names) if part else iter(())
 
 
-def _formats(styles: Iterator[Element]) -> Sequence[str]:
+def _read_formats(styles: Iterator[Element]) -> Sequence[str]:
     """The number format of each cell style, without its literal parts."""
-    formats, found = dict(_BUILT_IN), list[str]()
+    formats, by_style = dict(_BUILT_IN), list[str]()
     for element in styles:
         if number := element.get("numFmtId"):
             formats[number] = _LITERAL.sub("", element.get("formatCode", "")).lower()
-        found += (formats.get(style.get("numFmtId", ""), "") for style in element)
-    return found
+        by_style += (formats.get(style.get("numFmtId", ""), "") for style in element)
+    return by_style
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,7 +83,9 @@ class _Book:
     first_day: datetime
 
 
-def _rows(parts: Iterator[Element], book: _Book, sheet: Sheet, merged: Mapping[str, str]) -> Iterator[Row]:
+def _read_rows(
+    parts: Iterator[Element], book: _Book, sheet: Sheet, merged: Mapping[str, str]
+) -> Iterator[Row]:
     """Yields the rows. `merged` has the last cell of each merged area by its first."""
     number = 0
     for part in parts:
@@ -96,17 +98,17 @@ def _rows(parts: Iterator[Element], book: _Book, sheet: Sheet, merged: Mapping[s
         column, cells = 0, dict[int, str]()
         for cell in part:
             place = cell.get("r", "")
-            column = _column(place) or column + 1
-            if value := _value(cell, book):
+            column = _read_column(place) or column + 1
+            if value := _read_value(cell, book):
                 cells[column] = value
-                if _column(last := merged.get(place, "")) == column:
+                if _read_column(last := merged.get(place, "")) == column:
                     sheet.merged[column] = int(last.lstrip(ascii_uppercase)), value
         cells = sheet.repeat_merged(number, cells)
         sheet.hidden_rows.update((number,) if is_hidden and cells else ())
         yield number, cells
 
 
-def _column(place: str) -> int:
+def _read_column(place: str) -> int:
     """The column's number in a cell reference such as AB12."""
     number = 0
     for letter in place.rstrip("0123456789"):
@@ -114,7 +116,7 @@ def _column(place: str) -> int:
     return number
 
 
-def _value(cell: Element, book: _Book) -> str:
+def _read_value(cell: Element, book: _Book) -> str:
     kind, parts = cell.get("t", "n"), {part.tag.rpartition("}")[2]: part for part in cell}
     if "is" in parts:
         return _read_text(parts["is"])
@@ -129,14 +131,14 @@ def _value(cell: Element, book: _Book) -> str:
         case "b":
             return {"1": "TRUE", "0": "FALSE"}[value]
         case "n":
-            return _number(
+            return _read_number(
                 value, book.formats[int(cell.get("s") or 0)] if book.formats else "", book.first_day
             )
         case _:
             return _unescape(value)
 
 
-def _number(value: str, shown: str, first_day: datetime) -> str:
+def _read_number(value: str, shown: str, first_day: datetime) -> str:
     """A number as text; a share or a date must not pass for another number."""
     if "%" in shown:
         return f"{100 * float(value):g}%"

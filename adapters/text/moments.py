@@ -39,11 +39,11 @@ def format_moment(at: datetime, zone: str, language: Language, *, own: bool = Fa
     """
     skeleton = "MMMEd" if at.year == year else "yMMMEd"
     local = at.astimezone(_find_zone(zone))
-    said = f"{format_skeleton(skeleton, local, locale=_find_locale(language))}, {local:%H:%M}"
+    moment = f"{format_skeleton(skeleton, local, locale=_find_locale(language))}, {local:%H:%M}"
     offset = f"{local:%z}"
     if offset == "+0000":
-        return f"{said} (UTC)"
-    return said if own else f"{said} (UTC{offset[0].replace('-', '−')}{offset[1:3]}:{offset[3:5]})"
+        return f"{moment} (UTC)"
+    return moment if own else f"{moment} (UTC{offset[0].replace('-', '−')}{offset[1:3]}:{offset[3:5]})"
 
 
 def format_near(at: datetime, zone: str, language: Language, now: datetime | None = None) -> str:
@@ -78,9 +78,9 @@ def format_distance(at: datetime, now: datetime, language: Language) -> str:
 
 def _count_units(time: timedelta, language: Language, *, directed: bool = False) -> str:
     """Uses whole units, and a larger unit only if it is precise enough: 10 days are not “1 week”."""
-    unit, one = next((unit, one) for unit, one, most in _UNITS if abs(time) < most)
-    count = max(int(abs(time) / one + _ALMOST), 1)
-    whole = count * one if time >= timedelta(0) else -count * one
+    unit, length = next((unit, length) for unit, length, most in _UNITS if abs(time) < most)
+    count = max(int(abs(time) / length + _ALMOST), 1)
+    whole = count * length if time >= timedelta(0) else -count * length
     return format_timedelta(
         whole, granularity=unit, threshold=inf, add_direction=directed, locale=_find_locale(language)
     )

@@ -95,7 +95,9 @@ def _split_span(span: Span) -> Iterator[Span]:
         case str():
             yield from _split_text(span)
         case Strong(text=text):
-            yield from (replace(span, text=one) if isinstance(one, str) else one for one in _split_text(text))
+            yield from (
+                replace(span, text=piece) if isinstance(piece, str) else piece for piece in _split_text(text)
+            )
         case _:
             yield span
 
@@ -136,11 +138,11 @@ _NAMED = re.compile(r"(?<!\w):([a-z0-9_+'-]+):(?!\w)")
 
 def replace_emoji_names(text: str) -> str:
     """Replaces names such as :tada: by the emoji. Names of a workspace's own emoji stay."""
-    return _NAMED.sub(lambda found: _pictures().get(found[1], found[0]), text) if ":" in text else text
+    return _NAMED.sub(lambda found: _load_emoji().get(found[1], found[0]), text) if ":" in text else text
 
 
 @lru_cache(1)
-def _pictures() -> Mapping[str, str]:
+def _load_emoji() -> Mapping[str, str]:
     """Emoji by name. Each line of the file contains an emoji and its names."""
     lines = (files("adapters.text") / "emoji.txt").read_text("utf-8").splitlines()
     said = (line.split() for line in lines if not line.startswith("#"))

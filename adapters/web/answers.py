@@ -20,8 +20,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 
 from adapters.chat.asgi import Refused
-from adapters.web import forms as intake
-from adapters.web import session
+from adapters.web import forms, session
 from bot.ports import Transaction
 from bot.requests import Reply, from_json, to_json
 from bot.views import Actions, Card, Form
@@ -73,7 +72,7 @@ class Answer:
 def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
     """Stores an answer for its reader. Returns the last part of the page's address."""
     token = session.new_token()
-    said = {
+    content = {
         "reader": _name_reader(visit),
         "reply": to_json(answer.reply),
         "form": to_json(answer.form),
@@ -83,7 +82,7 @@ def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
         "back": answer.back,
         "unsent": answer.unsent,
     }
-    sealed = Fernet(f"{token}=").encrypt(zlib.compress(json.dumps(said).encode())).decode()
+    sealed = Fernet(f"{token}=").encrypt(zlib.compress(json.dumps(content).encode())).decode()
     lasts = FILLED_IN if answer.asks or answer.unsent[0] else READ
     tx.codes.issue(token, _KIND, {"sealed": sealed}, tx.now + lasts)
     return token
@@ -95,15 +94,15 @@ def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
     if payload is None:
         return None
     try:
-        said: dict[str, Any] = json.loads(zlib.decompress(Fernet(f"{token}=").decrypt(payload["sealed"])))
+        content: dict[str, Any] = json.loads(zlib.decompress(Fernet(f"{token}=").decrypt(payload["sealed"])))
     except InvalidToken:
         return None
-    if said["reader"] != _name_reader(visit):
+    if content["reader"] != _name_reader(visit):
         return None
     # Answers stored by the previous version have fewer fields.
-    reply = replace(from_json(said["reply"]), about=said.get("about", ""))
-    back, unsent = said.get("back", ""), tuple(said.get("unsent", ("", {})))
-    return Answer(reply, from_json(said["form"]), said["vote"], said["typed"], back, unsent)
+    reply = replace(from_json(content["reply"]), about=content.get("about", ""))
+    back, unsent = content.get("back", ""), tuple(content.get("unsent", ("", {})))
+    return Answer(reply, from_json(content["form"]), content["vote"], content["typed"], back, unsent)
 
 
 def _name_reader(visit: Visit) -> list[str]:
@@ -123,14 +122,14 @@ LONGEST = 64 * 1024
 
 def keep_form(site: Site, form: Mapping[str, str]) -> Response:
     """Redirects to the sign-in page and keeps the form in a cookie. Shortens its texts if necessary."""
-    said = {name: value for name, value in form.items() if name not in ("token", "once")}
+    kept = {name: value for name, value in form.items() if name not in ("token", "once")}
     response = site.redirect("/sign-in")
-    texts = [name for name in said if name.startswith(("text", "field-"))]
-    while len(packed := _pack_form(said)) > LARGEST:
-        longest = max(texts, key=lambda name: len(said[name]), default="")
-        if not said.get(longest):
+    texts = [name for name in kept if name.startswith(("text", "field-"))]
+    while len(packed := _pack_form(kept)) > LARGEST:
+        longest = max(texts, key=lambda name: len(kept[name]), default="")
+        if not kept.get(longest):
             return response  # our own pages never send this much
-        said[longest] = said[longest][: len(said[longest]) * 3 // 4]
+        kept[longest] = kept[longest][: len(kept[longest]) * 3 // 4]
     site.remember(response, COOKIE, packed, LIFETIME)
     return response
 
@@ -139,13 +138,13 @@ def kept_form(request: HttpRequest) -> dict[str, str]:
     """The form that this browser has kept; empty if there is none."""
     try:
         unpacking = zlib.decompressobj()
-        found = json.loads(unpacking.decompress(urlsafe_b64decode(request.cookies.get(COOKIE, "")), LONGEST))
-        if not isinstance(found, dict) or not all(isinstance(value, str) for value in found.values()):
+        form = json.loads(unpacking.decompress(urlsafe_b64decode(request.cookies.get(COOKIE, "")), LONGEST))
+        if not isinstance(form, dict) or not all(isinstance(value, str) for value in form.values()):
             return {}
-        intake.parse_form(found)
+        forms.parse_form(form)
     except (ValueError, zlib.error, Refused):
         return {}
-    return found
+    return form
 
 
 def forget_form(response: Response) -> None:

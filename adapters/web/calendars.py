@@ -31,31 +31,31 @@ Feed = tuple[str, list[Event]]
 def routes(site: Site) -> list[Route]:
     async def public(request: HttpRequest) -> Response:
         visit = await site.visit(request)
-        feed = await site.find(lambda tx: _public(tx, site, visit) if site.board != "off" else None)
-        return _calendar_file(request, feed, "public")
+        feed = await site.find(lambda tx: _build_public(tx, site, visit) if site.board != "off" else None)
+        return _send_feed(request, feed, "public")
 
     async def own(request: HttpRequest) -> Response:
         await site.visit(request)
         token = request.path_params["token"]
-        return _calendar_file(request, await site.find(lambda tx: _own(tx, site, token)), "private")
+        return _send_feed(request, await site.find(lambda tx: _build_own(tx, site, token)), "private")
 
     async def session(request: HttpRequest) -> Response:
         visit, number = await site.visit(request), request.path_params["number"]
         sees = visit.session is not None or site.board != "off"
-        feed = await site.find(lambda tx: _session(tx, number, visit) if sees else None)
-        return _calendar_file(request, feed, "private")
+        feed = await site.find(lambda tx: _build_session(tx, number, visit) if sees else None)
+        return _send_feed(request, feed, "private")
 
     async def meeting(request: HttpRequest) -> Response:
         visit, number = await site.visit(request), request.path_params["number"]
         sees = visit.session is not None or site.board != "off"
-        feed = await site.find(lambda tx: _meeting(tx, number, visit) if sees else None)
-        return _calendar_file(request, feed, "private")
+        feed = await site.find(lambda tx: _build_meeting(tx, number, visit) if sees else None)
+        return _send_feed(request, feed, "private")
 
     async def call(request: HttpRequest) -> Response:
         visit, number = await site.visit(request), request.path_params["number"]
         if not visit.sees:
             return site.refuse(request, visit)
-        return _calendar_file(request, await site.find(lambda tx: _call(tx, number, visit)), "private")
+        return _send_feed(request, await site.find(lambda tx: _build_call(tx, number, visit)), "private")
 
     return [
         Route("/calendar/calls/{number:int}.ics", call),
@@ -66,13 +66,13 @@ def routes(site: Site) -> list[Route]:
     ]
 
 
-def _public(tx: Transaction, site: Site, visit: Visit) -> Feed:
+def _build_public(tx: Transaction, site: Site, visit: Visit) -> Feed:
     """Uses the community's first language, so that everybody gets the same file."""
     speech = site.speeches(tx.community.languages[0])
     return choose_name(tx.community.names, speech.language), feeds.list_public(tx, speech, visit.url)
 
 
-def _own(tx: Transaction, site: Site, token: str) -> Feed | None:
+def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
     """A member's calendar, as far as they may see it today; None if the token is unknown."""
     member_id = tx.feeds.find_owner(token) if _TOKEN.fullmatch(token) else None
     if member_id is None:
@@ -89,7 +89,7 @@ def _sees(tx: Transaction, member: Member, key: IdentityKey) -> bool:
     return is_allowed(find_actor(tx, key, member), Action.SEE)
 
 
-def _meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
+def _build_meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
@@ -97,14 +97,14 @@ def _meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     return visit.speech.title(meeting), events
 
 
-def _call(tx: Transaction, number: int, visit: Visit) -> Feed | None:
+def _build_call(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     call = tx.calls.get(number)
     if call is None:
         return None
     return calls.name_call(tx, call, visit.speech), [calls.build_event(tx, call, visit.speech, visit.url)]
 
 
-def _session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
+def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     session = tx.meetings.session(number)
     meeting = tx.meetings.get(session.meeting_id) if session else None
     if session is None or meeting is None:
@@ -113,7 +113,7 @@ def _session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     return visit.speech.title(meeting), [event for event in events if event.uid == session.uid]
 
 
-def _calendar_file(request: HttpRequest, feed: Feed, scope: str) -> Response:
+def _send_feed(request: HttpRequest, feed: Feed, scope: str) -> Response:
     """Returns the file, or status 304 if the client already has it."""
     # Importing this library takes long, and most processes never need it.
     from adapters.feeds import TYPE, write_calendar  # noqa: PLC0415

@@ -105,12 +105,12 @@ def routes(site: Site) -> list[Route]:
     return [
         Route("/decisions", decisions),
         Route("/", board),
-        *(Route(f"/{kind}s/{{number:int}}", _page(site, kind)) for kind in pieces),
+        *(Route(f"/{kind}s/{{number:int}}", _show_piece(site, kind)) for kind in pieces),
     ]
 
 
 def find_decisions(tx: Transaction, asked: Asked, visit: Visit, speeches: Speeches) -> Content:
-    speech, wanted = visit.speech, _search_terms(tx, asked, visit, speeches)
+    speech, wanted = visit.speech, _read_search(tx, asked, visit, speeches)
     listed = tx.archive.find(wanted, AT_ONCE, (asked.page - 1) * AT_ONCE)
     number = tx.archive.count(wanted)
     has_more = number > asked.page * AT_ONCE and asked.page < MOST_PAGES
@@ -132,15 +132,15 @@ def _describe_search(asked: Asked, number: int, speech: Speech) -> str:
     if asked.q:
         if not number:
             return speech.words("Nothing found for “{text}”", text=asked.q)
-        found = speech.count("{count} found for “{text}”", "{count} found for “{text}”", number, text=asked.q)
-        return plain(found)
+        count = speech.count("{count} found for “{text}”", "{count} found for “{text}”", number, text=asked.q)
+        return plain(count)
     if asked.narrowed:
-        found = speech.count("{count} found", "{count} found", number)
-        return plain(found) if number else speech.words("Nothing found")
+        count = speech.count("{count} found", "{count} found", number)
+        return plain(count) if number else speech.words("Nothing found")
     return speech.words("Newest first") if number else speech.words("Nothing yet.")
 
 
-def _search_terms(tx: Transaction, asked: Asked, visit: Visit, speeches: Speeches) -> Wanted:
+def _read_search(tx: Transaction, asked: Asked, visit: Visit, speeches: Speeches) -> Wanted:
     only = None if visit.sees else public_pieces(tx)
     if asked.endorsed:
         only = _intersect(endorsed_pieces(tx), only)
@@ -182,15 +182,15 @@ def build_board(tx: Transaction, visit: Visit) -> Content:
     meeting = tx.meetings.next()
     shared = tx.archive.find(Wanted(kinds=(PieceKind.UPDATE,)), MOST_NEWS) if visit.sees else ()
     return {
-        "meeting": _next(meeting, visit) if meeting else (),
-        "new": render_part(lambda: _new(tx, visit), ()),
+        "meeting": _describe_meeting(meeting, visit) if meeting else (),
+        "new": render_part(lambda: _render_news(tx, visit), ()),
         "open": list_panels(tx, visit, MOST_VOTES) if visit.sees else (),
-        "decided": render_part(lambda: _rows(tx, _list_decided(tx, visit), visit), []),
-        "updates": render_part(lambda: _rows(tx, shared, visit), []),
+        "decided": render_part(lambda: _find_rows(tx, _list_decided(tx, visit), visit), []),
+        "updates": render_part(lambda: _find_rows(tx, shared, visit), []),
     }
 
 
-def _next(meeting: Meeting, visit: Visit) -> Spans:
+def _describe_meeting(meeting: Meeting, visit: Visit) -> Spans:
     return visit.speech.say(
         "Next meeting: {meeting}, {at}",
         meeting=Link(visit.speech.title(meeting), f"{HERE}/meetings/{meeting.id}"),
@@ -198,7 +198,7 @@ def _next(meeting: Meeting, visit: Visit) -> Spans:
     )
 
 
-def _new(tx: Transaction, visit: Visit) -> Sequence[Element]:
+def _render_news(tx: Transaction, visit: Visit) -> Sequence[Element]:
     """News since a member's last visit. Nobody else sees when that was."""
     if visit.member is None or not visit.sees:
         return ()
@@ -215,7 +215,7 @@ def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
     return [p for p in latest if p.kind is not PieceKind.VOTE or p.number not in under_way][:MOST_NEWS]
 
 
-def _rows(tx: Transaction, found: Sequence[Piece], visit: Visit) -> list[Row]:
+def _find_rows(tx: Transaction, found: Sequence[Piece], visit: Visit) -> list[Row]:
     return list_rows(archive.hits(tx, found, visit.speech, HERE), visit)
 
 
@@ -232,7 +232,7 @@ class Row:
     """the address of its page, if the reader may open it"""
 
 
-def _page(site: Site, kind: PieceKind) -> Callable[[HttpRequest], Awaitable[Response]]:
+def _show_piece(site: Site, kind: PieceKind) -> Callable[[HttpRequest], Awaitable[Response]]:
     async def page(request: HttpRequest) -> Response:
         visit = await site.visit(request)
         number, board = request.path_params["number"], site.shows_board(visit)

@@ -127,7 +127,7 @@ def routes(site: Site, hub: Hub) -> list[Route]:
         if visit.session is None or not visit.sees:
             raise Refused(403, "no events without a sign-in")
         hub.admit(visit.session.identity)
-        look = _desk if visit.runs and "desk" in request.query_params else _live
+        look = _read_desk if visit.runs and "desk" in request.query_params else _read_votes
         news = _stream(site, hub, visit, request.query_params.get("shown", ""), look)
         return StreamingResponse(news, 200, _HEADERS, "text/event-stream")
 
@@ -138,11 +138,11 @@ async def _stream(site: Site, hub: Hub, visit: Visit, known: str, look: Look) ->
     assert visit.session is not None  # noqa: S101 - the route has checked this
     with hub.page(visit.session.identity) as page:
         yield "retry: 5000\n\n"
-        async for part in _news(site, page, visit, known, look):
+        async for part in _stream_news(site, page, visit, known, look):
             yield part
 
 
-async def _news(site: Site, page: Page, visit: Visit, known: str, look: Look) -> AsyncIterator[str]:
+async def _stream_news(site: Site, page: Page, visit: Visit, known: str, look: Look) -> AsyncIterator[str]:
     told: dict[str, Mapping[str, int | str]] = {}
     while True:
         try:
@@ -163,16 +163,16 @@ async def _news(site: Site, page: Page, visit: Visit, known: str, look: Look) ->
             return
 
 
-def _desk(tx: Transaction, visit: Visit, known: str) -> Live | None:
+def _read_desk(tx: Transaction, visit: Visit, known: str) -> Live | None:
     """The progress of reminders and invitations; None after the session has ended."""
     if session.look(tx, visit.token) is None:
         return None
     sent = count_recent_sendings(tx)
-    said = {key: {"said": words} for key, words in progress(sent, visit.speech)}
-    return Live(said, known, any(one.under_way for one in sent))
+    counts = {key: {"said": words} for key, words in progress(sent, visit.speech)}
+    return Live(counts, known, any(sending.under_way for sending in sent))
 
 
-def _live(tx: Transaction, visit: Visit, known: str) -> Live | None:
+def _read_votes(tx: Transaction, visit: Visit, known: str) -> Live | None:
     """The current counts and the page's fingerprint; None after the session has ended."""
     if visit.member is None or session.look(tx, visit.token) is None:
         return None

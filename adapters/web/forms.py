@@ -36,10 +36,10 @@ async def read_fields(request: HttpRequest) -> dict[str, str]:
         )
     except ValueError:  # includes UnicodeDecodeError
         raise Refused(400, "not a form") from None
-    found = {name: clean_text(value) for name, value in pairs}
-    if len(found) != len(pairs):
+    fields = {name: clean_text(value) for name, value in pairs}
+    if len(fields) != len(pairs):
         raise Refused(400, "a field came twice")
-    return found
+    return fields
 
 
 def clean_text(value: str) -> str:
@@ -85,8 +85,8 @@ def _merge_fields(form: Mapping[str, str]) -> dict[str, str]:
         if name.startswith("field-")
     }
     for name, value in form.items():
-        if found := _TICK.fullmatch(name):
-            filled[found[1]] = ",".join(filter(None, (filled.get(found[1]), value)))
+        if tick := _TICK.fullmatch(name):
+            filled[tick[1]] = ",".join(filter(None, (filled.get(tick[1]), value)))
     return carried | filled
 
 
@@ -95,8 +95,8 @@ def request_id(form: Mapping[str, str]) -> str:
     once = form.get("once", "")
     if not _ONCE.fullmatch(once):
         raise Refused(400, "unknown form")
-    said = json.dumps(sorted(form.items()), ensure_ascii=True)
-    return f"{once}{hashlib.sha256(said.encode()).hexdigest()[:24]}"
+    content = json.dumps(sorted(form.items()), ensure_ascii=True)
+    return f"{once}{hashlib.sha256(content.encode()).hexdigest()[:24]}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,14 +115,14 @@ def refill_form(form: views.Form, fields: Mapping[str, str]) -> views.Form:
 def _refill_input(field: views.Input, fields: Mapping[str, str]) -> views.Input:
     match field:
         case views.Ranking():
-            return replace(field, places=tuple(_places(fields.get(field.name, ""))))
+            return replace(field, places=tuple(_read_places(fields.get(field.name, ""))))
         case views.Several():
             return replace(field, values=tuple(fields.get(field.name, "").split(",")))
         case _:
             return replace(field, value=fields.get(field.name, ""))
 
 
-def _places(order: str) -> Iterator[tuple[str, str]]:
+def _read_places(order: str) -> Iterator[tuple[str, str]]:
     """The place of each value in “a > c = d ? b”, the text of a submitted ranking."""
     ranked, _, without = order.partition(views.NO_OPINION)
     for place, values in enumerate(ranked.split(">"), 1):
@@ -141,21 +141,21 @@ def explain_refusal(form: views.Form, reply: Reply, reader: Reader) -> Fault:
     if not isinstance(refused, views.Card):
         return Fault({}, ())
     cause = views.Text((views.Strong(refused.title),), refused.language)
-    said = [part for part in refused.body if isinstance(part, views.Text)]
+    texts = [part for part in refused.body if isinstance(part, views.Text)]
     for field in form.inputs:
         value = "" if isinstance(field, views.Ranking | views.Several) else field.value.strip()
         in_title = bool(value and re.search(rf"[“«]\s?{re.escape(value)}\s?[”»]", refused.title))
         is_about = field.name == reply.about and refused.title != speech.words("That did not work")
-        quoted = len(value) > 1 and any(value in text.spans for text in said)
+        quoted = len(value) > 1 and any(value in text.spans for text in texts)
         if in_title or quoted or field.name == reply.about:
             # There is no room for buttons next to an input.
             told = [f"{refused.title.rstrip('.')}."] if in_title or is_about else []
-            beside = " ".join([*told, *(_words(text.spans, reader) for text in said)])
+            beside = " ".join([*told, *(_write_words(text.spans, reader) for text in texts)])
             return Fault({field.name: beside}, tuple(p for p in refused.body if isinstance(p, views.Actions)))
     return Fault({}, (cause, *refused.body))
 
 
-def _words(spans: views.Spans, reader: Reader) -> str:
+def _write_words(spans: views.Spans, reader: Reader) -> str:
     """The words of a sentence, with times in the reader's zone."""
     return "".join(
         reader.time(span.at) if isinstance(span, views.Moment) else views.plain((span,)) for span in spans

@@ -64,7 +64,7 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
         "units": speech.count(
             "{count} organisation", "{count} organisations", len(represented_organisations(people))
         ),
-        "mandate": _measures(tx, mandate, speech) if mandate else (),
+        "mandate": _measure_mandate(tx, mandate, speech) if mandate else (),
         "about": [endorsements.subject_line(tx, subject, speech, HERE)] if subject else [],
         "can_be_joined": can_be_joined(group),
     }
@@ -173,15 +173,15 @@ def _describe_people(tx: Transaction, people: Sequence[Membership], speech: Spee
     }
 
 
-def _measures(tx: Transaction, mandate: Mandate, speech: Speech) -> list[Measure]:
+def _measure_mandate(tx: Transaction, mandate: Mandate, speech: Speech) -> list[Measure]:
     """Two bars: how many deliverables are done, and how much of the time has passed."""
     zone = tx.community.zone
     come = deliverable_progress(mandate, tx.now, zone)
-    time_over = _time(mandate, tx.now, zone, speech)
-    return [_deliverables(come, speech), time_over] if come.total else [time_over]
+    time_over = _measure_time(mandate, tx.now, zone, speech)
+    return [_measure_deliverables(come, speech), time_over] if come.total else [time_over]
 
 
-def _deliverables(come: DeliverableProgress, speech: Speech) -> Measure:
+def _measure_deliverables(come: DeliverableProgress, speech: Speech) -> Measure:
     done, late = len(come.done), len(come.overdue)
     words = (
         speech.words("{done} of {of} deliverables done, {late} overdue", done=done, of=come.total, late=late)
@@ -191,7 +191,7 @@ def _deliverables(come: DeliverableProgress, speech: Speech) -> Measure:
     return words, 100 * done // come.total, 100 * late // come.total
 
 
-def _time(mandate: Mandate, now: datetime, zone: str, speech: Speech) -> Measure:
+def _measure_time(mandate: Mandate, now: datetime, zone: str, speech: Speech) -> Measure:
     begins = datetime.combine(mandate.charter.start, time(), ZoneInfo(zone))
     ends = ends_at(mandate.charter, zone)
     share = min(max((now - begins) / (ends - begins), 0), 1)

@@ -45,9 +45,9 @@ Decided = tuple[Spans, Spans, int]
 def list_decided(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Decided]:
     """The decisions of a meeting so far: first by vote, then in the room."""
     in_the_room = visit.speech.say("Decided in the room, without a vote")
-    entries = (one for one in tx.decisions.of_meeting(meeting.id) if one.kind is EntryKind.DECISION)
+    entries = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.kind is EntryKind.DECISION)
     return [
-        *(_result(vote, visit) for vote in _list_counted(tx, meeting)),
+        *(_describe_result(vote, visit) for vote in _list_counted(tx, meeting)),
         *((in_the_room, (entry.text,), 0) for entry in entries),
     ]
 
@@ -56,7 +56,7 @@ def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
     return (vote for vote in list_votes_held(tx, meeting) if vote.state in COUNTED_STATES and vote.result)
 
 
-def _result(vote: Vote, visit: Visit) -> Decided:
+def _describe_result(vote: Vote, visit: Visit) -> Decided:
     assert vote.result is not None  # noqa: S101 - the caller has checked this
     return outcome_name(vote.result, visit.speech), question_words(vote.rule, visit.speech), vote.id
 
@@ -68,7 +68,7 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
     speech, where = visit.speech, find_progress(list_agenda_items(tx, meeting))
     held = [(number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)]
     votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
-    first = _of_the_room(votes, where.now)
+    first = _find_current_vote(votes, where.now)
     results = [
         v for v in _list_counted(tx, meeting) if _is_under(v, where.now) and v.ended_at > tx.now - HOUR
     ]
@@ -76,7 +76,7 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
     if first and last and last.opened_at and first.opened_at and first.opened_at < last.opened_at:
         first = None  # a vote that is open for days does not hide the result of a show of hands
     others = [vote for vote in votes if vote != first]
-    there = _gathering(tx, meeting)
+    there = _count_present(tx, meeting)
     return {
         "session": " · ".join(sessions.name_session(session, number, speech) for number, session in held),
         "now": agenda.title(tx, where.now, speech) if where.now else "",
@@ -89,13 +89,13 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
         "counted": last,
         "closable": [vote.id for vote in votes if may_lead(tx, visit) and is_complete(tx, vote)],
         "there": there,
-        "here": _here(there, visit),
-        "enough": _enough(there, visit),
-        "lead": _lead(tx, meeting, visit),
+        "here": _describe_presence(there, visit),
+        "enough": _describe_quorum(there, visit),
+        "lead": _list_chair_buttons(tx, meeting, visit),
     }
 
 
-def _of_the_room(votes: Sequence[Vote], item: Item | None) -> Vote | None:
+def _find_current_vote(votes: Sequence[Vote], item: Item | None) -> Vote | None:
     """The vote on the current item. If there is none, the latest vote opened during this item."""
     about = (vote for vote in votes if item and item.source == Source(SourceKind.VOTE, vote.id))
     since = [vote for vote in votes if _is_under(vote, item)]
@@ -107,7 +107,7 @@ def _is_under(vote: Vote, item: Item | None) -> bool:
     return begun is None or (vote.opened_at is not None and vote.opened_at >= begun)
 
 
-def _gathering(tx: Transaction, meeting: Meeting) -> Gathering:
+def _count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     """Counts who is at the current session; during a break, who was at any session."""
     on = {session.id for session in tx.meetings.sessions(meeting.id) if session.admits(tx.now)}
     marks = list_marks_with_voters(tx, meeting)
@@ -121,7 +121,7 @@ def _gathering(tx: Transaction, meeting: Meeting) -> Gathering:
     return replace(there, here=max([there.here, *(tx.ballots.turnout(vote.id).cast for vote in shown)]))
 
 
-def _here(there: Gathering, visit: Visit) -> str:
+def _describe_presence(there: Gathering, visit: Visit) -> str:
     if not there.here:
         return visit.speech.words("Nobody has checked in yet")
     return plain(
@@ -134,7 +134,7 @@ def _here(there: Gathering, visit: Visit) -> str:
     )
 
 
-def _enough(there: Gathering, visit: Visit) -> str:
+def _describe_quorum(there: Gathering, visit: Visit) -> str:
     if not there.needed:
         return ""
     if not there.missing:
@@ -146,7 +146,7 @@ def _enough(there: Gathering, visit: Visit) -> str:
     )
 
 
-def _lead(tx: Transaction, meeting: Meeting, visit: Visit) -> tuple[Button, ...]:
+def _list_chair_buttons(tx: Transaction, meeting: Meeting, visit: Visit) -> tuple[Button, ...]:
     if not may_lead(tx, visit):
         return ()
     return tuple(replace(one, style=Style.NORMAL) for one in agenda.to_next(tx, meeting, visit.speech))
@@ -170,7 +170,7 @@ def hall_fingerprint(tx: Transaction, meeting: Meeting) -> str:
         [(vote.id, vote.state, is_complete(tx, vote)) for vote in votes],
         [format_length(left, "en") for left in closes if left < HOUR],
         [(entry.id, entry.version) for entry in tx.decisions.of_meeting(meeting.id)],
-        _gathering(tx, meeting) if is_under_way(meeting, tx.now) else None,
+        _count_present(tx, meeting) if is_under_way(meeting, tx.now) else None,
     )
     return f"{meeting.id}.{hashlib.sha256(repr(parts).encode()).hexdigest()[:12]}"
 

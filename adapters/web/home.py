@@ -51,17 +51,17 @@ def list_messages(tx: Transaction, visit: Visit) -> list[Content]:
     """
     member, speech = visit.member, visit.speech
     assert member is not None  # noqa: S101 - comes with the session
-    found: dict[tuple[str, int, str], Content] = {}
+    messages: dict[tuple[str, int, str], Content] = {}
     for prompt, at in tx.deliveries.list_sent_to(member.id, MOST):
         key = (prompt.kind, prompt.subject_id, prompt.unit)
-        if key not in found and prompt.kind != REWRITTEN.name:
-            found[key] = {
+        if key not in messages and prompt.kind != REWRITTEN.name:
+            messages[key] = {
                 "sent": speech.say("Sent {at}", at=at),
                 "about": kinds.name_topic(tx, prompt, speech),
                 "card": render_part(partial(kinds.render_prompt, tx, prompt, member, speech, HERE), None)
                 or render_part(partial(kinds.render_answer, tx, prompt, member, speech, HERE), None),
             }
-    return list(found.values())
+    return list(messages.values())
 
 
 def newest_message(tx: Transaction, member: Member) -> datetime | None:
@@ -85,7 +85,7 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
     open_votes = list_panels(tx, visit) if visit.sees else []
     waiting = [panel for panel in open_votes if panel["waiting"]]
     duties = [card for _, card in list_duties(tx, member, speech, HERE)]
-    number, room = len(waiting) + len(duties), _ballots_that_fit(waiting)
+    number, room = len(waiting) + len(duties), _count_fitting(waiting)
     units = {panel["unit"] for panel in waiting}
     heading = speech.count("{count} thing to do", "{count} things to do", number)
     asker, most_results = asker_of(tx, visit), 1 if number else MOST_RESULTS
@@ -100,35 +100,37 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
         "folded": waiting[room:],
         "others": [panel for panel in open_votes if not panel["waiting"]],
         "duties": duties,
-        "polls": render_part(lambda: list(_polls(tx, member, speech)), []) if visit.sees else (),
-        "results": render_part(lambda: list(_results(tx, visit, most_results)), []) if visit.sees else (),
-        "meeting": render_part(lambda: _meeting(tx, member, visit, duties, busy=number > 0), None),
+        "polls": render_part(lambda: list(_render_polls(tx, member, speech)), []) if visit.sees else (),
+        "results": render_part(lambda: list(_list_results(tx, visit, most_results)), [])
+        if visit.sees
+        else (),
+        "meeting": render_part(lambda: _describe_meeting(tx, member, visit, duties, busy=number > 0), None),
         "starts": may_start(asker),
         "asks": bool(list_askable_groups(tx, asker)),
-        "more": () if awaited else _more(visit, duties, several=len(waiting) > 1),
+        "more": () if awaited else _list_buttons(visit, duties, several=len(waiting) > 1),
         "shown": page_fingerprint((panel["number"] for panel in open_votes), newest_message(tx, member)),
         "typed": (*(panel["typed"] for panel in open_votes[:1]), speech.name("verb", "help")),
     }
 
 
-def _ballots_that_fit(waiting: Sequence[Content]) -> int:
+def _count_fitting(waiting: Sequence[Content]) -> int:
     """How many ballots fit on the page, at least one."""
     heights = accumulate(
-        BALLOT + len(plain(panel["question"])) + _letters(panel["about"]) for panel in waiting
+        BALLOT + len(plain(panel["question"])) + _count_characters(panel["about"]) for panel in waiting
     )
     return max(1, sum(height <= ROOM for height in heights))
 
 
-def _letters(about: Iterable[Element]) -> int:
+def _count_characters(about: Iterable[Element]) -> int:
     return sum(len(plain(part.spans)) for part in about if isinstance(part, Text))
 
 
-def _polls(tx: Transaction, member: Member, speech: Speech) -> Iterator[Card]:
+def _render_polls(tx: Transaction, member: Member, speech: Speech) -> Iterator[Card]:
     for poll in list_group_polls(tx, member)[:MOST_POLLS]:
         yield quick_polls.card(tx, poll, speech, member.id)
 
 
-def _results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[int, str, str, Spans]]:
+def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[int, str, str, Spans]]:
     """Recent results: the vote's number, the outcome with its colour, and the question."""
     speech = visit.speech
     for vote in tx.votes.list_in_state(states=COUNTED_STATES, limit=most, latest=True):
@@ -142,7 +144,7 @@ def _results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[int, st
             )
 
 
-def _meeting(
+def _describe_meeting(
     tx: Transaction, member: Member, visit: Visit, duties: Iterable[Card], *, busy: bool
 ) -> Content | None:
     """The next meeting, and whether the reader's organisation takes part."""
@@ -151,7 +153,7 @@ def _meeting(
         return None
     coming = tuple(meetings.render_participation(tx, member, meeting, visit.speech))
     home, ahead = member.organisation_id, meeting.starts_at > tx.now
-    if _asks(duties, "attend"):
+    if _has_button(duties, "attend"):
         coming = ()
     elif ahead and home is not None and tx.meetings.registration(meeting.id, home):
         # The meeting's page has the buttons.
@@ -166,17 +168,17 @@ def _meeting(
     }
 
 
-def _asks(asked: Iterable[Card], command: str) -> bool:
+def _has_button(asked: Iterable[Card], command: str) -> bool:
     """Whether one of the duties already has a button for this command."""
     return any(button.command == command for card in asked for button in card.buttons)
 
 
-def _more(visit: Visit, asked: Iterable[Card], *, several: bool) -> tuple[Button, ...]:
+def _list_buttons(visit: Visit, asked: Iterable[Card], *, several: bool) -> tuple[Button, ...]:
     speech = visit.speech
     if visit.member and visit.member.organisation_id is None:
         return (speech.button("My organisation", "organisation"), speech.button("Help", "help"))
     at_once = (speech.button("Vote on all", "fill"),) if several else ()
-    update = () if _asks(asked, "update") else (speech.button("Write an update", "update"),)
+    update = () if _has_button(asked, "update") else (speech.button("Write an update", "update"),)
     return (
         *at_once,
         *update,

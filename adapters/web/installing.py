@@ -34,7 +34,7 @@ _WHY = {
 
 def routes(site: Site, installing: Installing) -> list[Route]:
     async def begin(request: HttpRequest) -> Response:
-        return await _page(site, installing, await site.visit(request))
+        return await _show_link(site, installing, await site.visit(request))
 
     async def back(request: HttpRequest) -> Response:
         visit = await site.visit(request)
@@ -42,10 +42,10 @@ def routes(site: Site, installing: Installing) -> list[Route]:
         try:
             if "error" in given:
                 raise NotInstalled(Failure.CANCELLED, given["error"][:60])
-            await _check(site, given.get("state", ""), visit)
+            await _check_state(site, given.get("state", ""), visit)
             await installing.install(Platform.SLACK, given.get("code", ""), site.url + BACK)
         except NotInstalled as failed:
-            return await _page(site, installing, visit, failed.why)
+            return await _show_link(site, installing, visit, failed.why)
         return site.redirect("/slack/installed")
 
     async def finish(request: HttpRequest) -> Response:
@@ -55,7 +55,9 @@ def routes(site: Site, installing: Installing) -> list[Route]:
     return [Route("/slack/install", begin), Route(BACK, back), Route("/slack/installed", finish)]
 
 
-async def _page(site: Site, installing: Installing, visit: Visit, why: Failure | None = None) -> Response:
+async def _show_link(
+    site: Site, installing: Installing, visit: Visit, why: Failure | None = None
+) -> Response:
     """Shows the link to Slack. It works once, in this browser and for a limited time."""
     state = session.new_token()
     await site.store.run(
@@ -68,7 +70,7 @@ async def _page(site: Site, installing: Installing, visit: Visit, why: Failure |
     )  # fmt: skip
 
 
-async def _check(site: Site, state: str, visit: Visit) -> None:
+async def _check_state(site: Site, state: str, visit: Visit) -> None:
     """Refuses links that were made for another browser, used before or have expired."""
     known = await site.store.run(lambda tx: tx.codes.use(state, _KIND)) if state else None
     if known is None or known["browser"] != _hash(visit.token):

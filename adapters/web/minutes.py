@@ -165,7 +165,8 @@ def _choose_language(visit: Visit) -> str:
 def _list_tones(speech: Speech) -> Mapping[str, str]:
     """The colour of a badge by its words."""
     states = {
-        name_state(one, speech): "good" if one is ReportState.ON_TRACK else "soon" for one in ReportState
+        name_state(state, speech): "good" if state is ReportState.ON_TRACK else "soon"
+        for state in ReportState
     }
     settled = {speech.words(word): "good" for word in outcomes.SETTLED}
     return states | settled | {speech.words(word): "soon" for word in outcomes.PENDING}
@@ -230,7 +231,10 @@ def _build_document(tx: Transaction, minutes: Minutes, edition: Edition, speech:
     # The details begin a new page, and the hash follows them. Early versions have no such order.
     details = {part.title for which, part in written.list_parts(speech.language) if which in _FOLDED}
     headings = [part for part in card.body if isinstance(part, Text) and part.style is Style.HEADING]
-    annex = next((one for one in headings if written.outcomes and plain(one.spans) in details), headings[-1])
+    annex = next(
+        (heading for heading in headings if written.outcomes and plain(heading.spans) in details),
+        headings[-1],
+    )
     at = note.published_at or (version.at if version else tx.now)
     author = choose_name(tx.community.names, speech.language)
     return Document(card, minutes.meeting.zone, at, author, card.title, annex)

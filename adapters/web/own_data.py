@@ -16,7 +16,7 @@ from adapters.web.site import Content, Site, Visit, attach_file
 from bot.domain.community import GroupKind
 from bot.facts.people import collect_own_data
 from bot.home.cards import start
-from bot.people.cards import own_data as notice
+from bot.people.cards import own_data as cards
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
 from bot.views import Moment, Spans, Table, plain
@@ -33,8 +33,8 @@ def routes(site: Site) -> list[Route]:
                 page.headers["content-disposition"] = 'attachment; filename="my-data.html"'
                 return page
             case "json":
-                found = await site.store.read(lambda tx: _write_data(tx, visit))
-                return attach_file(found.encode(), "application/json", "my-data.json")
+                content = await site.store.read(lambda tx: _write_data(tx, visit))
+                return attach_file(content.encode(), "application/json", "my-data.json")
             case _:
                 raise Refused(404, "there is no such page")
 
@@ -54,61 +54,62 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
     return {
         "sections": [
             {
-                "title": notice.title(kept, speech),
-                "why": notice.why(kept, speech),
-                "until": plain(notice.until(tx, kept, speech)),
-                "table": _table(tx, rows, visit),
+                "title": cards.title(kept, speech),
+                "why": cards.why(kept, speech),
+                "until": plain(cards.until(tx, kept, speech)),
+                "table": _render_table(tx, rows, visit),
             }
             for kept, rows in collect_own_data(tx, visit.member).items()
         ],
-        "exports": (notice.exports(tx, visit.member, speech),),
+        "exports": (cards.exports(tx, visit.member, speech),),
         "forget": (speech.button("Forget me", "forget"),),
     }
 
 
-def _table(tx: Transaction, rows: Sequence[StoredRow], visit: Visit) -> Table:
+def _render_table(tx: Transaction, rows: Sequence[StoredRow], visit: Visit) -> Table:
     speech = visit.speech
     written = sorted(
-        ((_when(row), row) for row in rows), key=lambda one: (one[0] is None, one[0]), reverse=True
+        ((_find_time(row), row) for row in rows), key=lambda pair: (pair[0] is None, pair[0]), reverse=True
     )
     lines = tuple(
-        ((Moment(at),) if at else ("–",), _where(tx, row, visit), (_what(row),)) for at, row in written
+        ((Moment(at),) if at else ("–",), _name_place(tx, row, visit), (_describe_row(row),))
+        for at, row in written
     )
     return Table((speech.words("When"), speech.words("Where"), speech.words("What")), lines, speech.language)
 
 
-def _when(row: StoredRow) -> datetime | None:
+def _find_time(row: StoredRow) -> datetime | None:
     return next((value for value in row.values.values() if isinstance(value, datetime)), None)
 
 
-def _where(tx: Transaction, row: StoredRow, visit: Visit) -> Spans:
+def _name_place(tx: Transaction, row: StoredRow, visit: Visit) -> Spans:
     """The group, organisation, meeting or vote to which an entry belongs."""
-    said, speech = row.values, visit.speech
-    found = []
-    if "vote_id" in said:
-        found.append(speech.words("vote {number}", number=said["vote_id"]))
-    if "group_id" in said:
-        found.append(tx.groups.get(said["group_id"]).name_in(speech.language))
-    if "organisation_id" in said:
-        found.append(tx.organisations.get(said["organisation_id"]).name)
-    if meeting := tx.meetings.get(said["meeting_id"]) if "meeting_id" in said else None:
-        found.append(speech.title(meeting))
-    return (", ".join(found) or "–",)
+    values, speech = row.values, visit.speech
+    places = []
+    if "vote_id" in values:
+        places.append(speech.words("vote {number}", number=values["vote_id"]))
+    if "group_id" in values:
+        places.append(tx.groups.get(values["group_id"]).name_in(speech.language))
+    if "organisation_id" in values:
+        places.append(tx.organisations.get(values["organisation_id"]).name)
+    if meeting := tx.meetings.get(values["meeting_id"]) if "meeting_id" in values else None:
+        places.append(speech.title(meeting))
+    return (", ".join(places) or "–",)
 
 
-def _what(row: StoredRow) -> str:
+def _describe_row(row: StoredRow) -> str:
     """All other values, with the names of their columns."""
-    said = {
+    values = {
         name: value
         for name, value in row.values.items()
         if not name.endswith("id") and not isinstance(value, datetime)
     }
     return " · ".join(
-        (row.table.replace("_", " "), *(f"{name}: {_text(value)}" for name, value in said.items()))
+        (row.table.replace("_", " "), *(f"{name}: {_write_value(value)}" for name, value in values.items()))
     )
 
 
-def _text(value: Any) -> str:  # noqa: ANN401 - the value of any column
+def _write_value(value: Any) -> str:  # noqa: ANN401 - the value of any column
     return json.dumps(value, ensure_ascii=False) if isinstance(value, dict | list) else str(value)
 
 
@@ -119,17 +120,17 @@ def _write_data(tx: Transaction, visit: Visit) -> str:
     kept = [
         {
             "kind": kind.value,
-            "what": notice.title(kind, speech),
-            "why": notice.why(kind, speech),
-            "until": plain(notice.until(tx, kind, speech)),
-            "entries": [{"table": row.table, **_jsonable(row.values)} for row in rows],
+            "what": cards.title(kind, speech),
+            "why": cards.why(kind, speech),
+            "until": plain(cards.until(tx, kind, speech)),
+            "entries": [{"table": row.table, **_write_times(row.values)} for row in rows],
         }
         for kind, rows in collect_own_data(tx, visit.member).items()
     ]
     return json.dumps({"at": tx.now.isoformat(), "kept": kept}, ensure_ascii=False, indent=1)
 
 
-def _jsonable(values: Mapping[str, Any]) -> dict[str, Any]:
+def _write_times(values: Mapping[str, Any]) -> dict[str, Any]:
     return {
         name: value.isoformat() if isinstance(value, datetime) else value for name, value in values.items()
     }
@@ -142,5 +143,5 @@ def build_profile(tx: Transaction, visit: Visit) -> Content:
     groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
     return {
         "about": start.about(tx, visit.member, visit.speech)[1:],
-        "groups": [(f"/groups/{one.slug}", one.name_in(visit.speech.language)) for one in groups],
+        "groups": [(f"/groups/{group.slug}", group.name_in(visit.speech.language)) for group in groups],
     }

@@ -94,7 +94,7 @@ def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit:
 
 
 def build_organisation(tx: Transaction, visit: Visit, number: int, start: int) -> Content | None:
-    organisation = next((one for one in tx.organisations.all() if one.id == number), None)
+    organisation = next((listed for listed in tx.organisations.all() if listed.id == number), None)
     if organisation is None:
         return None
     (entry,), speech, end = list_entries(tx, organisation), visit.speech, start + PER_PAGE

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from importlib.resources import files as shipped
+from importlib import resources
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
@@ -23,10 +23,10 @@ TOO_LARGE = 2**31
 
 
 def routes(site: Site) -> list[Route]:
-    return [*_downloads(site), *_pages(site)]
+    return [*_route_downloads(site), *_route_pages(site)]
 
 
-def _pages(site: Site) -> list[Route]:
+def _route_pages(site: Site) -> list[Route]:
     async def record(_: HttpRequest, visit: Visit) -> Response:
         return await site.page(visit, "record.html", key=site.signer.public_key)
 
@@ -47,11 +47,11 @@ def _pages(site: Site) -> list[Route]:
     ]
 
 
-def _downloads(site: Site) -> list[Route]:
+def _route_downloads(site: Site) -> list[Route]:
     async def export(of: str, number: int = 0) -> files.Files:
         def write(tx: Transaction) -> files.Files | None:
-            found = files.find_scope(tx, of, number) if number < TOO_LARGE else None
-            return files.write_record(tx, found, site.signer.public_key) if found else None
+            scope = files.find_scope(tx, of, number) if number < TOO_LARGE else None
+            return files.write_record(tx, scope, site.signer.public_key) if scope else None
 
         return files.sign_files(await site.find(write), site.signer)
 
@@ -63,8 +63,8 @@ def _downloads(site: Site) -> list[Route]:
         return attach_file(content, "application/zip", f"{of}-{number}.zip" if number else "record.zip")
 
     async def bundle(request: HttpRequest, _: Visit) -> Response:
-        found = await export("vote", request.path_params["number"])
-        texts = {name: content.decode() for name, content in found.items()}
+        signed = await export("vote", request.path_params["number"])
+        texts = {name: content.decode() for name, content in signed.items()}
         return JSONResponse(texts, headers={"cache-control": "no-store"})
 
     async def receipt(request: HttpRequest, visit: Visit) -> Response:
@@ -77,7 +77,9 @@ def _downloads(site: Site) -> list[Route]:
 
     async def verifier(request: HttpRequest) -> Response:
         await site.visit(request)
-        return attach_file((shipped("manifest") / "verify.py").read_bytes(), "text/x-python", "verify.py")
+        return attach_file(
+            (resources.files("manifest") / "verify.py").read_bytes(), "text/x-python", "verify.py"
+        )
 
     return [
         Route("/record.zip", site.for_members(pack, confirmed=True)),
@@ -97,10 +99,10 @@ async def _log_download(site: Site, visit: Visit, subject: str) -> None:
 
 def _find_checked(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """A vote whose result can be checked after it has closed."""
-    found = files.find_scope(tx, "vote", number) if number < TOO_LARGE else None
-    if found is None:
+    scope = files.find_scope(tx, "vote", number) if number < TOO_LARGE else None
+    if scope is None:
         return None
-    (vote,) = found.votes
+    (vote,) = scope.votes
     return {
         "number": vote.id,
         "title": votes.vote_title(tx, vote, visit.speech),

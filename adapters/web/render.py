@@ -113,17 +113,17 @@ class Renderer:
 
     def elements(self, elements: tuple[views.Element, ...], level: int = 3) -> str:
         """Renders elements; headings among them have this `level`."""
-        return self._join(self._element(element, min(level, DEEPEST)) for element in elements)
+        return self._join(self._render_element(element, min(level, DEEPEST)) for element in elements)
 
     def spans(self, spans: views.Spans) -> str:
         """Renders a text that may itself be part of a link."""
-        return self._join(self._span(span) for span in isolate_spans(spans))
+        return self._join(self._render_span(span) for span in isolate_spans(spans))
 
     def linking(self, spans: views.Spans) -> str:
         """Renders a text and turns addresses in it into links."""
-        return self._join(self._span(span) for span in prepare_paragraph(spans))
+        return self._join(self._render_span(span) for span in prepare_paragraph(spans))
 
-    def _element(self, element: views.Element, level: int) -> str:
+    def _render_element(self, element: views.Element, level: int) -> str:
         match element:
             case views.Text(spans=spans, language=language, style=style):
                 name = "heading" if style in (views.Style.HEADING, views.Style.SUBHEADING) else "paragraph"
@@ -137,10 +137,10 @@ class Renderer:
                 rows = [(label, self.linking(value)) for label, value in pairs]
                 return self._call("fields", rows=rows, lang=self._lang(language))
             case views.Table():
-                return self._table(element)
+                return self._render_table(element)
             case views.Chart(title=title, bars=bars, language=language):
                 most = max((number for _, number in bars), default=0)
-                shown = [(label, number, _share(number, most)) for label, number in bars]
+                shown = [(label, number, _measure_bar(number, most)) for label, number in bars]
                 long = any(len(label) > BESIDE for label, _ in bars)
                 return self._call("chart", title=title, bars=shown, lang=self._lang(language), long=long)
             case views.Divider():
@@ -226,7 +226,7 @@ class Renderer:
         inputs = caller(fields if is_refused else {})
         return self._call("send", command=command, args=args, inputs=inputs, keys=self.keys, root=self._root)
 
-    def _table(self, table: views.Table) -> str:
+    def _render_table(self, table: views.Table) -> str:
         rows = [[self.linking(cell) for cell in row] for row in table.rows]
         return self._call(
             "table", header=table.header, rows=rows, lang=self._lang(table.language),
@@ -235,18 +235,20 @@ class Renderer:
 
     def form(self, form: views.Form, level: int = 0, wrong: Mapping[str, str] | None = None) -> str:
         """Renders a form, with the errors in `wrong` next to their inputs. It folds many optional inputs."""
-        said = wrong or {}
+        errors = wrong or {}
         optional = [field.name for field in form.inputs if field.optional]
         # A form with one required input, such as a proposal, is mostly about the others.
         folded = optional if len(optional) > MOST_OPTIONAL and len(form.inputs) - len(optional) > 1 else ()
-        inputs = [(field.name, self._input(field, said.get(field.name, ""))) for field in form.inputs]
+        inputs = [
+            (field.name, self._render_input(field, errors.get(field.name, ""))) for field in form.inputs
+        ]
         return self._call(
             "form",
             form=form,
             intro=self.elements(form.intro, level + 1 if level else 3),
             inputs=[made for name, made in inputs if name not in folded],
             folded=[made for name, made in inputs if name in folded],
-            unfolds=any(name in said for name in folded),
+            unfolds=any(name in errors for name in folded),
             keys=self.keys,
             lang=self._lang(form.language),
             level=level,
@@ -259,10 +261,11 @@ class Renderer:
     def inputs(self, form: views.Form, wrong: Mapping[str, str]) -> list[tuple[str, str]]:
         """Renders a form's inputs by name, with date pickers, and the errors in `wrong` next to them."""
         return [
-            (field.name, self._input(field, wrong.get(field.name, ""), picks=True)) for field in form.inputs
+            (field.name, self._render_input(field, wrong.get(field.name, ""), picks=True))
+            for field in form.inputs
         ]
 
-    def _input(self, field: views.Input, wrong: str, *, picks: bool = False) -> str:
+    def _render_input(self, field: views.Input, wrong: str, *, picks: bool = False) -> str:
         shared = {
             "field": field,
             "id": f"in{next(self._numbers)}",
@@ -282,11 +285,11 @@ class Renderer:
             case views.Several():
                 return self._call("several", **shared, words=self._reader.speech.words)
             case views.Ranking():
-                return self._ranking(field, shared)
+                return self._render_ranking(field, shared)
             case _:
                 assert_never(field)
 
-    def _ranking(self, field: views.Ranking, shared: dict[str, Any]) -> str:
+    def _render_ranking(self, field: views.Ranking, shared: dict[str, Any]) -> str:
         places, name = ranking.placed_options(field), field.name
         rows = [
             (views.ranking_field(name, value), label or value, places.get(value, ""))
@@ -299,7 +302,7 @@ class Renderer:
     def _word_optional(self, field: views.Input) -> str:
         return self._reader.speech.words("optional") if field.optional else ""
 
-    def _span(self, span: views.Span) -> str:
+    def _render_span(self, span: views.Span) -> str:
         match span:
             case str():
                 return span
@@ -339,7 +342,7 @@ def render_prose(text: views.Prose | str) -> str:
     return do_mark_safe(f'<div class="text">{write_html(nest_blocks(lines))}</div>')
 
 
-def _share(number: int, most: int) -> int:
+def _measure_bar(number: int, most: int) -> int:
     """The length of a bar in per cent of the longest. Small numbers stay visible."""
     return max(round(100 * number / most), 2) if number > 0 else 0
 
@@ -360,13 +363,13 @@ def _compact_css(source: bytes) -> bytes:
 
 
 def load_assets() -> Mapping[str, Asset]:
-    found = {}
+    assets = {}
     for file in (files("adapters.web") / "static").iterdir():
         kind = file.name.rpartition(".")[2]
         if kind in _TYPES:
             content = _compact_css(file.read_bytes()) if kind == "css" else file.read_bytes()
-            found[file.name] = Asset(content, _TYPES[kind], hashlib.sha256(content).hexdigest()[:8])
-    return found
+            assets[file.name] = Asset(content, _TYPES[kind], hashlib.sha256(content).hexdigest()[:8])
+    return assets
 
 
 @cache

@@ -12,8 +12,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.web import answers, chat, session
-from adapters.web import forms as intake
+from adapters.web import answers, chat, forms, session
 from adapters.web.session import Session
 from adapters.web.site import LANGUAGE_COOKIE, Content, Site, Visit, own_path
 from bot.domain.groups.groups import can_be_joined
@@ -44,7 +43,7 @@ def welcome_routes(site: Site) -> list[Route]:
         if visit.session is None:
             return site.redirect("/sign-in")
         for slug in (name.removeprefix(_GROUP) for name in form if name.startswith(_GROUP)):
-            once = f"{intake.request_id(form)}:{slug}"
+            once = f"{forms.request_id(form)}:{slug}"
             reply = await site.dispatch(visit.request(once, "join", Args.from_button(slug)))
             if reply.refused:
                 return await chat.show_reply(site, visit, reply)
@@ -75,13 +74,13 @@ def routes(site: Site) -> list[Route]:
     async def ask(request: HttpRequest) -> Response:
         # Chat programs open every link to preview it, so GET must not use up the code.
         visit, query = await site.visit(request), request.query_params
-        said = _read_answers(request) if "answered" in query else {}
+        answered = _read_answers(request) if "answered" in query else {}
         mails = site.mails and await site.store.read(lambda tx: BY_MAIL not in tx.senders.list_broken())
-        code, press, to = (said.get(name, query.get(name, "")) for name in ("code", "press", "to"))
+        code, press, to = (answered.get(name, query.get(name, "")) for name in ("code", "press", "to"))
         return await site.page(
             visit, "sign_in.html", site.renderer(visit, forms=True), code=code[:LONGEST_CODE], press=press,
-            to=own_path(to), failed="failed" in said, mailed=said.get("mailed", "") if mails else "",
-            odd=said.get("odd"), mails=mails, kept=bool(answers.kept_form(request)),
+            to=own_path(to), failed="failed" in answered, mailed=answered.get("mailed", "") if mails else "",
+            odd=answered.get("odd"), mails=mails, kept=bool(answers.kept_form(request)),
         )  # fmt: skip
 
     async def enter(request: HttpRequest) -> Response:

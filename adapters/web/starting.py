@@ -64,14 +64,14 @@ def is_form(at: str) -> bool:
     return _FORM.fullmatch(at) is not None
 
 
-def form_at(tx: Transaction, at: str, visit: Visit, said: Mapping[str, str] | None = None) -> Form | None:
+def form_at(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] | None = None) -> Form | None:
     """The form on one of these pages; None on other pages, or if the reader may not fill it in."""
-    found = _FORM.fullmatch(at)
-    if found is None:
+    address = _FORM.fullmatch(at)
+    if address is None:
         return None
-    if found["door"]:
-        return drafting.start_form(tx, asker_of(tx, visit), Door(found["door"]), visit.speech, said)
-    vote = tx.votes.get(int(found["draft"]))
+    if address["door"]:
+        return drafting.start_form(tx, asker_of(tx, visit), Door(address["door"]), visit.speech, values)
+    vote = tx.votes.get(int(address["draft"]))
     if vote is None or not drafting.can_be_changed(tx, asker_of(tx, visit), vote):
         return None
     return drafting.draft_form(tx, vote, visit.speech, visit.zone)
@@ -156,10 +156,10 @@ def _build_form_page(tx: Transaction, at: str, asked: Mapping[str, str], visit: 
     """The refused form with its errors, or an empty form with the values from the page's address."""
     answer = answers.find_answer(tx, asked.get("answer", ""), visit)
     vote = tx.votes.get(parse_vote_number(asked.get("like", "")))
-    said = {"group": asked.get("group", "")}
+    values = {"group": asked.get("group", "")}
     if vote and repeat_address(tx, vote, list_doors(tx, visit)):
-        said = drafting.repeated_values(tx, vote, visit.speech)
-    form = answer.form if answer and answer.form else form_at(tx, at, visit, said)
+        values = drafting.repeated_values(tx, vote, visit.speech)
+    form = answer.form if answer and answer.form else form_at(tx, at, visit, values)
     if form is None:
         return None
     fault = explain_refusal(form, answer.reply, visit.reader) if answer else Fault({}, ())
@@ -183,13 +183,13 @@ def _fill_pickers(form: Form, now: datetime, visit: Visit) -> Form:
         if not isinstance(field, Line) or field.holds != "moment":
             return field
         return replace(
-            field, value=_local(field.value, now, visit.zone), hint=f"{clock} {field.hint}".strip()
+            field, value=_localise_time(field.value, now, visit.zone), hint=f"{clock} {field.hint}".strip()
         )
 
     return replace(form, inputs=tuple(map(pick, form.inputs)))
 
 
-def _local(words: str, now: datetime, zone: str) -> str:
+def _localise_time(words: str, now: datetime, zone: str) -> str:
     try:
         return f"{wall(instant(words, now, zone), zone):%Y-%m-%dT%H:%M}"
     except Refusal:

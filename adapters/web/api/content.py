@@ -10,11 +10,11 @@ from adapters.web.votes import is_for_all
 from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
-from bot.domain.groups import groups as group_rules
 from bot.domain.groups.calls import Call
+from bot.domain.groups.groups import Group, represented_organisations
 from bot.domain.groups.publications import Update
-from bot.domain.meetings import meetings as meeting_rules
 from bot.domain.meetings.agenda import Entry
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
 from bot.domain.tools.webhooks import TokenScope
 from bot.domain.votes.endorsements import Subject, gives_endorsement
@@ -78,25 +78,25 @@ class Reader:
         return found.is_endorsed and found.vote is not None and found.vote.id == vote.id
 
 
-def describe_group(reader: Reader, found: group_rules.Group) -> shapes.Group:
+def describe_group(reader: Reader, group: Group) -> shapes.Group:
     """A group without its people, as everybody may see it."""
-    page = f"/{found.slug}" if found.kind is GroupKind.WORKING else ""
+    page = f"/{group.slug}" if group.kind is GroupKind.WORKING else ""
     return shapes.Group(
-        id=found.slug,
-        kind=found.kind.value,
-        state=found.state.value,
-        name=reader.texts(found.names),
-        organisations=len(group_rules.represented_organisations(reader.tx.groups.memberships(found.id))),
-        mandate=_mandate(reader, found),
+        id=group.slug,
+        kind=group.kind.value,
+        state=group.state.value,
+        name=reader.texts(group.names),
+        organisations=len(represented_organisations(reader.tx.groups.memberships(group.id))),
+        mandate=_describe_mandate(reader, group),
         url=f"{reader.url}/groups{page}",
     )
 
 
-def _mandate(reader: Reader, found: group_rules.Group) -> shapes.Mandate | None:
-    mandate = reader.tx.mandates.get_current(found.id)
+def _describe_mandate(reader: Reader, group: Group) -> shapes.Mandate | None:
+    mandate = reader.tx.mandates.get_current(group.id)
     if mandate is None:
         return None
-    endorsed = facts.find_endorsement(reader.tx, Subject.of_mandate(found, mandate.version)).is_endorsed
+    endorsed = facts.find_endorsement(reader.tx, Subject.of_mandate(group, mandate.version)).is_endorsed
     worth, charter = shapes.Worth.ENDORSED if endorsed else shapes.Worth.SHARED, mandate.charter
     return shapes.Mandate(
         worth=worth,
@@ -109,23 +109,28 @@ def _mandate(reader: Reader, found: group_rules.Group) -> shapes.Mandate | None:
     )
 
 
-def describe_meeting(reader: Reader, found: meeting_rules.Meeting) -> shapes.Meeting:
+def describe_meeting(reader: Reader, meeting: Meeting) -> shapes.Meeting:
     """A meeting. Only members get the link to take part."""
-    note = reader.tx.notes.get(found.id)
+    note = reader.tx.notes.get(meeting.id)
     return shapes.Meeting(
-        id=found.id,
-        title=found.title,
-        cancelled=found.dropped_at is not None,
-        starts_at=found.starts_at,
-        ends_at=found.ends_at,
-        zone=found.zone,
+        id=meeting.id,
+        title=meeting.title,
+        cancelled=meeting.dropped_at is not None,
+        starts_at=meeting.starts_at,
+        ends_at=meeting.ends_at,
+        zone=meeting.zone,
         sessions=[
-            shapes.Session(id=one.id, title=one.sitting.title, starts_at=one.starts_at, ends_at=one.ends_at)
-            for one in reader.tx.meetings.sessions(found.id)
+            shapes.Session(
+                id=session.id,
+                title=session.sitting.title,
+                starts_at=session.starts_at,
+                ends_at=session.ends_at,
+            )
+            for session in reader.tx.meetings.sessions(meeting.id)
         ],
-        online_url=(found.link or None) if reader.is_member else None,
-        note_url=f"{reader.url}/notes/{found.id}" if note and note.number else None,
-        url=f"{reader.url}/meetings/{found.id}",
+        online_url=(meeting.link or None) if reader.is_member else None,
+        note_url=f"{reader.url}/notes/{meeting.id}" if note and note.number else None,
+        url=f"{reader.url}/meetings/{meeting.id}",
     )
 
 
@@ -169,7 +174,7 @@ def describe_vote(reader: Reader, vote: Vote) -> shapes.Decision | None:
     return shapes.Decision(
         id=f"vote-{vote.id}",
         decided_at=vote.ended_at,
-        text=reader.texts(_question(reader, vote)),
+        text=reader.texts(_find_question(reader, vote)),
         worth=worth,
         notice=reader.notice(worth),
         outcome=vote.result.value if vote.result else None,
@@ -206,8 +211,8 @@ def describe_result(reader: Reader, vote: Vote) -> shapes.Result | None:
     worth, about_people = reader.worth(vote), reader.tx.elections.of_vote(vote.id) is not None
     return shapes.Result(
         id=vote.id,
-        state=_state(vote),
-        question=reader.texts(_question(reader, vote)),
+        state=_name_state(vote),
+        question=reader.texts(_find_question(reader, vote)),
         worth=worth,
         notice=reader.notice(worth),
         kind=vote.rule.kind.value,
@@ -217,16 +222,18 @@ def describe_result(reader: Reader, vote: Vote) -> shapes.Result | None:
         opened_at=vote.opened_at,
         closes_at=vote.closes_at,
         outcome=vote.result.value if vote.result else None,
-        turnout=_turnout(reader, vote, counts),
+        turnout=_describe_turnout(reader, vote, counts),
         figures=shapes.Figures(yes=counts.yes, no=counts.no, abstained=counts.abstain)
         if isinstance(counts, Tally)
         else None,
-        options=_options(reader, vote, counts) if isinstance(counts, Contest) and not about_people else None,
+        options=_describe_options(reader, vote, counts)
+        if isinstance(counts, Contest) and not about_people
+        else None,
         url=f"{reader.url}/votes/{vote.id}",
     )
 
 
-def _state(vote: Vote) -> str:
+def _name_state(vote: Vote) -> str:
     if vote.state in LIVE_STATES:
         return vote.state.value
     if vote.state is VoteState.VOID:
@@ -234,13 +241,13 @@ def _state(vote: Vote) -> str:
     return "final" if is_final(vote) else "closed"
 
 
-def _question(reader: Reader, vote: Vote) -> Names:
+def _find_question(reader: Reader, vote: Vote) -> Names:
     """The question. For an election it comes from the election, because the vote's may name a person."""
     election = reader.tx.elections.of_vote(vote.id)
     return election.question if election else vote.rule.question
 
 
-def _turnout(reader: Reader, vote: Vote, counts: Tally | Contest | None) -> shapes.Turnout | None:
+def _describe_turnout(reader: Reader, vote: Vote, counts: Tally | Contest | None) -> shapes.Turnout | None:
     """The final turnout, or the current one of an open vote, which only members see."""
     if vote.state in LIVE_STATES:
         now = reader.tx.ballots.turnout(vote.id)
@@ -250,7 +257,7 @@ def _turnout(reader: Reader, vote: Vote, counts: Tally | Contest | None) -> shap
     return shapes.Turnout(voted=counts.cast, eligible=counts.eligible, stayed_out=counts.recused)
 
 
-def _options(reader: Reader, vote: Vote, contest: Contest) -> list[shapes.Option]:
+def _describe_options(reader: Reader, vote: Vote, contest: Contest) -> list[shapes.Option]:
     count = contest.count
     first = count.stages[0].totals if count.stages else {}
     return [

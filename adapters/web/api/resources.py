@@ -71,7 +71,7 @@ class Resource(Generic[S, P]):
     one: Callable[[Reader, str], S | None]
 
 
-def _number(key: str) -> int:
+def _read_number(key: str) -> int:
     """The number in an id; 0, which is never used, if the id is not a number."""
     return int(key) if re.fullmatch(r"[1-9][0-9]{0,9}", key) and int(key) <= LARGEST else 0
 
@@ -80,78 +80,78 @@ def _slice_list(
     reader: Reader, every: Sequence[Any], params: Paging, describe: Callable[[Reader, Any], S]
 ) -> Found[S]:
     """The part of a short list after the item in the cursor."""
-    places = {str(one.id): place for place, one in enumerate(every, 1)}
+    places = {str(item.id): place for place, item in enumerate(every, 1)}
     if params.cursor is not None and params.cursor not in places:
         raise Wrong("cursor", NO_CURSOR)
     begin = places[params.cursor] if params.cursor is not None else 0
     shown = every[begin : begin + params.limit]
     cursor = str(shown[-1].id) if begin + len(shown) < len(every) else None
-    return Found([describe(reader, one) for one in shown], cursor)
+    return Found([describe(reader, item) for item in shown], cursor)
 
 
-def _groups(reader: Reader, params: Paging) -> Found[shapes.Group]:
+def _list_groups(reader: Reader, params: Paging) -> Found[shapes.Group]:
     return _slice_list(reader, reader.tx.groups.all(), params, content.describe_group)
 
 
-def _group(reader: Reader, key: str) -> shapes.Group | None:
+def _get_group(reader: Reader, key: str) -> shapes.Group | None:
     found = next((one for one in reader.tx.groups.all() if one.slug == key), None)
     return content.describe_group(reader, found) if found else None
 
 
-def _meetings(reader: Reader, params: Paging) -> Found[shapes.Meeting]:
+def _list_meetings(reader: Reader, params: Paging) -> Found[shapes.Meeting]:
     return _slice_list(reader, reader.tx.meetings.all()[::-1], params, content.describe_meeting)
 
 
-def _meeting(reader: Reader, key: str) -> shapes.Meeting | None:
-    found = reader.tx.meetings.get(_number(key))
+def _get_meeting(reader: Reader, key: str) -> shapes.Meeting | None:
+    found = reader.tx.meetings.get(_read_number(key))
     return content.describe_meeting(reader, found) if found else None
 
 
-def _pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[Piece]:
+def _list_pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[Piece]:
     """Pieces of the archive, newest first. Without a member's token, only those of the global meeting."""
-    every = {one.slug: one for one in reader.tx.groups.all()}
+    every = {group.slug: group for group in reader.tx.groups.all()}
     if params.group is not None and params.group not in every:
         raise Wrong("group", "there is no group with this id")
     groups = [every[params.group]] if params.group is not None else list(every.values())
     if not reader.is_member:
-        groups = [one for one in groups if one.kind is GroupKind.PLENARY]
+        groups = [group for group in groups if group.kind is GroupKind.PLENARY]
         kinds = tuple(kind for kind in kinds if kind is PieceKind.VOTE)
     if not (groups and kinds):
         return Found([])
-    room = (NO_GROUP,) if any(one.kind is GroupKind.PLENARY for one in groups) else ()
-    wanted = Wanted(kinds=kinds, groups=(*(one.id for one in groups), *room), since=params.since)
-    found = reader.tx.archive.list_after(_place(params.cursor), wanted, params.limit + 1)
-    shown = found[: params.limit]
-    more = "-".join(map(str, shown[-1][0])) if len(found) > len(shown) else None
+    room = (NO_GROUP,) if any(group.kind is GroupKind.PLENARY for group in groups) else ()
+    wanted = Wanted(kinds=kinds, groups=(*(group.id for group in groups), *room), since=params.since)
+    pieces = reader.tx.archive.list_after(_read_cursor(params.cursor), wanted, params.limit + 1)
+    shown = pieces[: params.limit]
+    more = "-".join(map(str, shown[-1][0])) if len(pieces) > len(shown) else None
     return Found([piece for _, piece in shown], more)
 
 
-def _place(cursor: str | None) -> Place | None:
+def _read_cursor(cursor: str | None) -> Place | None:
     if cursor is None:
         return None
-    found = re.fullmatch(r"([0-9]{1,18})-([0-9]{1,18})", cursor)
-    if found is None:
+    place = re.fullmatch(r"([0-9]{1,18})-([0-9]{1,18})", cursor)
+    if place is None:
         raise Wrong("cursor", NO_CURSOR)
-    return int(found[1]), int(found[2])
+    return int(place[1]), int(place[2])
 
 
-def _read(
+def _list_visible(
     reader: Reader, params: Narrowing, read: Callable[[Reader, Piece], S | None], *kinds: PieceKind
 ) -> Found[S]:
     """Reads the visible pieces. If too many are hidden, it returns fewer, so that no request takes long."""
-    found: list[S] = []
+    items: list[S] = []
     rest = params
     for _ in range(MOST_ROUNDS):
-        pieces = _pieces(reader, rest, *kinds)
-        found += [one for piece in pieces.items if (one := read(reader, piece))]
-        rest = rest.model_copy(update={"cursor": pieces.cursor, "limit": params.limit - len(found)})
+        pieces = _list_pieces(reader, rest, *kinds)
+        items += [item for piece in pieces.items if (item := read(reader, piece))]
+        rest = rest.model_copy(update={"cursor": pieces.cursor, "limit": params.limit - len(items)})
         if not (rest.limit and rest.cursor):
             break
-    return Found(found, rest.cursor)
+    return Found(items, rest.cursor)
 
 
-def _decisions(reader: Reader, params: Narrowing) -> Found[shapes.Decision]:
-    return _read(reader, params, _find_decision, *DECIDED)
+def _list_decisions(reader: Reader, params: Narrowing) -> Found[shapes.Decision]:
+    return _list_visible(reader, params, _find_decision, *DECIDED)
 
 
 def _find_decision(reader: Reader, piece: Piece) -> shapes.Decision | None:
@@ -162,40 +162,46 @@ def _find_decision(reader: Reader, piece: Piece) -> shapes.Decision | None:
     return content.describe_vote(reader, vote) if vote else None
 
 
-def _decision(reader: Reader, key: str) -> shapes.Decision | None:
+def _get_decision(reader: Reader, key: str) -> shapes.Decision | None:
     kinds = {"vote": PieceKind.VOTE, "room": PieceKind.DECISION}
     kind, _, number = key.partition("-")
-    return _find_decision(reader, Piece(kinds[kind], _number(number))) if kind in kinds else None
+    return _find_decision(reader, Piece(kinds[kind], _read_number(number))) if kind in kinds else None
 
 
-def _results(reader: Reader, params: Narrowing) -> Found[shapes.Result]:
-    return _read(reader, params, lambda _, piece: _result(reader, str(piece.number)), PieceKind.VOTE)
+def _list_results(reader: Reader, params: Narrowing) -> Found[shapes.Result]:
+    return _list_visible(
+        reader, params, lambda _, piece: _get_result(reader, str(piece.number)), PieceKind.VOTE
+    )
 
 
-def _result(reader: Reader, key: str) -> shapes.Result | None:
-    vote = reader.tx.votes.get(_number(key))
+def _get_result(reader: Reader, key: str) -> shapes.Result | None:
+    vote = reader.tx.votes.get(_read_number(key))
     return content.describe_result(reader, vote) if vote else None
 
 
-def _calls(reader: Reader, params: Narrowing) -> Found[shapes.Call]:
-    return _read(reader, params, lambda _, piece: _call(reader, str(piece.number)), PieceKind.CALL)
+def _list_calls(reader: Reader, params: Narrowing) -> Found[shapes.Call]:
+    return _list_visible(
+        reader, params, lambda _, piece: _get_call(reader, str(piece.number)), PieceKind.CALL
+    )
 
 
-def _call(reader: Reader, key: str) -> shapes.Call | None:
-    call = reader.tx.calls.get(_number(key))
+def _get_call(reader: Reader, key: str) -> shapes.Call | None:
+    call = reader.tx.calls.get(_read_number(key))
     return content.describe_call(reader, call) if call and reader.is_member else None
 
 
-def _updates(reader: Reader, params: Narrowing) -> Found[shapes.Update]:
-    return _read(reader, params, lambda _, piece: _update(reader, str(piece.number)), PieceKind.UPDATE)
+def _list_updates(reader: Reader, params: Narrowing) -> Found[shapes.Update]:
+    return _list_visible(
+        reader, params, lambda _, piece: _get_update(reader, str(piece.number)), PieceKind.UPDATE
+    )
 
 
-def _update(reader: Reader, key: str) -> shapes.Update | None:
-    update = reader.tx.updates.get(_number(key)) if reader.is_member else None
+def _get_update(reader: Reader, key: str) -> shapes.Update | None:
+    update = reader.tx.updates.get(_read_number(key)) if reader.is_member else None
     return content.describe_update(reader, update) if update and update.withdrawn_at is None else None
 
 
-def _reports(reader: Reader, params: Paging) -> Found[shapes.Update]:
+def _list_reports(reader: Reader, params: Paging) -> Found[shapes.Update]:
     meetings = reader.tx.meetings.all()[::-1] if reader.is_member else ()
     reports = [
         report for meeting in meetings for report in list_reports(reader.tx, meeting) if report.is_report
@@ -203,41 +209,45 @@ def _reports(reader: Reader, params: Paging) -> Found[shapes.Update]:
     return _slice_list(reader, reports, params, content.describe_update)
 
 
-def _report(reader: Reader, key: str) -> shapes.Update | None:
-    update = _update(reader, key)
+def _get_report(reader: Reader, key: str) -> shapes.Update | None:
+    update = _get_update(reader, key)
     return update if update and update.kind == "report" else None
 
 
 RESOURCES: tuple[Resource[Any, Any], ...] = (
-    Resource("groups", "Groups, with their mandates.", shapes.Group, shapes.Groups, Paging, _groups, _group),
+    Resource(
+        "groups",
+        "Groups, with their mandates.",
+        shapes.Group, shapes.Groups, Paging, _list_groups, _get_group,
+    ),
     Resource(
         "meetings",
         "Global meetings, the latest first.",
-        shapes.Meeting, shapes.Meetings, Paging, _meetings, _meeting,
+        shapes.Meeting, shapes.Meetings, Paging, _list_meetings, _get_meeting,
     ),
     Resource(
         "decisions",
         "What was decided by a vote or in the room of a meeting, the newest first.",
-        shapes.Decision, shapes.Decisions, Narrowing, _decisions, _decision,
+        shapes.Decision, shapes.Decisions, Narrowing, _list_decisions, _get_decision,
     ),
     Resource(
         "results",
         "Votes with their figures, the newest first.",
-        shapes.Result, shapes.Results, Narrowing, _results, _result,
+        shapes.Result, shapes.Results, Narrowing, _list_results, _get_result,
     ),
     Resource(
         "updates",
         "Updates and reports of groups, the newest first. Only for members.",
-        shapes.Update, shapes.Updates, Narrowing, _updates, _update,
+        shapes.Update, shapes.Updates, Narrowing, _list_updates, _get_update,
     ),
     Resource(
         "reports",
         "Reports of groups, those for the latest meeting first. Only for members.",
-        shapes.Update, shapes.Updates, Paging, _reports, _report,
+        shapes.Update, shapes.Updates, Paging, _list_reports, _get_report,
     ),
     Resource(
         "calls",
         "Calls of groups, the latest first. Only for members.",
-        shapes.Call, shapes.Calls, Narrowing, _calls, _call,
+        shapes.Call, shapes.Calls, Narrowing, _list_calls, _get_call,
     ),
 )  # fmt: skip

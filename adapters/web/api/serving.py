@@ -55,7 +55,7 @@ HIDDEN = "The token does not see this. Whether it exists is not said."
 
 def describe_api(url: str) -> Json:
     """Returns the whole document. `url` is our address."""
-    shapes = [shape for one in RESOURCES for shape in (one.shape, one.part)]
+    shapes = [shape for resource in RESOURCES for shape in (resource.shape, resource.part)]
     every: list[tuple[type[BaseModel], Any]] = [(shape, "serialization") for shape in (*shapes, Problem)]
     _, schemas = models_json_schema(every, ref_template="#/components/schemas/{model}")
     return {
@@ -63,7 +63,7 @@ def describe_api(url: str) -> Json:
         "info": {"title": "Plenary", "version": "1", "description": ABOUT},
         "servers": [{"url": f"{url}/api/v1"}],
         "security": [{"token": []}],
-        "paths": dict(_paths()),
+        "paths": dict(_describe_paths()),
         "components": {
             "schemas": schemas["$defs"],
             "securitySchemes": {"token": {"type": "http", "scheme": "bearer"}},
@@ -71,30 +71,40 @@ def describe_api(url: str) -> Json:
     }
 
 
-def _paths() -> Iterator[tuple[str, Json]]:
-    for one in RESOURCES:
-        item = one.shape.__name__
+def _describe_paths() -> Iterator[tuple[str, Json]]:
+    for resource in RESOURCES:
+        item = resource.shape.__name__
         key = {"name": "id", "in": "path", "required": True, "schema": {"type": "string"}}
-        yield f"/{one.name}", _reading(one.name, one.about, one.part.__name__, [*_parameters(one)], {})
+        yield (
+            f"/{resource.name}",
+            _describe_operation(
+                resource.name, resource.about, resource.part.__name__, [*_describe_parameters(resource)], {}
+            ),
+        )
         known = {"403": HIDDEN, "404": "There is none with this `id`."}
-        yield f"/{one.name}/{{id}}", _reading(f"{one.name}_one", f"One of them: {item}.", item, [key], known)
+        yield (
+            f"/{resource.name}/{{id}}",
+            _describe_operation(f"{resource.name}_one", f"One of them: {item}.", item, [key], known),
+        )
 
 
-def _reading(name: str, about: str, shape: str, parameters: list[Json], refusals: dict[str, str]) -> Json:
+def _describe_operation(
+    name: str, about: str, shape: str, parameters: list[Json], refusals: dict[str, str]
+) -> Json:
     answers: Json = {
-        "200": {"description": "Here it is.", "content": _of("application/json", shape)},
+        "200": {"description": "Here it is.", "content": _refer_to("application/json", shape)},
         "304": {"description": "Nothing has changed since the answer with this `ETag`."},
     }
     for status, why in sorted((REFUSALS | refusals).items()):
-        answers[status] = {"description": why, "content": _of("application/problem+json", "Problem")}
+        answers[status] = {"description": why, "content": _refer_to("application/problem+json", "Problem")}
     return {"get": {"operationId": name, "summary": about, "parameters": parameters, "responses": answers}}
 
 
-def _of(kind: str, shape: str) -> Json:
+def _refer_to(kind: str, shape: str) -> Json:
     return {kind: {"schema": {"$ref": f"#/components/schemas/{shape}"}}}
 
 
-def _parameters(one: Resource[Any, Any]) -> Iterator[Json]:
+def _describe_parameters(one: Resource[Any, Any]) -> Iterator[Json]:
     for name, schema in one.params.model_json_schema()["properties"].items():
         about = schema.pop("description", "")
         yield {"name": name, "in": "query", "description": about, "schema": schema}
@@ -111,9 +121,12 @@ Read = Callable[[HttpRequest, Reader], BaseModel]
 
 def routes(site: Site) -> list[Mount]:
     api = Api(site)
-    paths = [Route("/openapi.json", _description(site.url))]
-    for one in RESOURCES:
-        paths += [Route(f"/{one.name}", api.several(one)), Route(f"/{one.name}/{{id}}", api.single(one))]
+    paths = [Route("/openapi.json", _serve_description(site.url))]
+    for resource in RESOURCES:
+        paths += [
+            Route(f"/{resource.name}", api.several(resource)),
+            Route(f"/{resource.name}/{{id}}", api.single(resource)),
+        ]
     errors = (Refused, Wrong, HTTPException, Overloaded, Exception)
     # Compression is safe here: other sites cannot make a browser send the token.
     shrunk, handlers = Middleware(GZipMiddleware), dict.fromkeys(errors, _answer_error)
@@ -128,10 +141,10 @@ class Api:
     def several(self, resource: Resource[Any, Any]) -> Serve:
 
         def part(request: HttpRequest, reader: Reader) -> BaseModel:
-            found = resource.listed(reader, _params(request, resource))
-            here = request.url.include_query_params(cursor=found.cursor)
-            more = f"{reader.url}/api/v1/{resource.name}?{here.query}" if found.cursor else None
-            return resource.part(items=found.items, next=more)
+            page = resource.listed(reader, _read_params(request, resource))
+            here = request.url.include_query_params(cursor=page.cursor)
+            more = f"{reader.url}/api/v1/{resource.name}?{here.query}" if page.cursor else None
+            return resource.part(items=page.items, next=more)
 
         return partial(self._serve, part)
 
@@ -139,10 +152,10 @@ class Api:
         """Serves one item. A public token does not reveal whether a hidden item exists."""
 
         def one(request: HttpRequest, reader: Reader) -> BaseModel:
-            found: BaseModel | None = resource.one(reader, request.path_params["id"])
-            if found is None:
+            item: BaseModel | None = resource.one(reader, request.path_params["id"])
+            if item is None:
                 raise Refused(404, "there is none with this id") if reader.is_member else Refused(403, HIDDEN)
-            return found
+            return item
 
         return partial(self._serve, one)
 
@@ -151,12 +164,12 @@ class Api:
         if wait := self.limits.take(secret, request.client.host if request.client else ""):
             raise Refused(429, "too many requests", wait)
         if scheme.lower() != "bearer" or not secret:
-            raise _unknown("send a token: “Authorization: Bearer plenary_…”")
+            raise _refuse_token("send a token: “Authorization: Bearer plenary_…”")
 
         def find(tx: Transaction) -> tuple[bytes, Token, bool]:
             token = tx.tokens.find_by_secret(secret.strip())
             if token is None:
-                raise _unknown("this token is unknown or has ended")
+                raise _refuse_token("this token is unknown or has ended")
             answer = read(request, Reader(tx, self.site.speeches, self.site.url, token.sees))
             used_today = token.used_at is not None and token.used_at.date() == tx.now.date()
             return answer.model_dump_json().encode(), token, used_today
@@ -164,15 +177,15 @@ class Api:
         content, token, used_today = await self.site.store.read(find)
         response = _send_content(request, content)
         if not used_today:  # once a day and after the answer, so that no client waits for a write
-            response.background = BackgroundTask(self._note, token)
+            response.background = BackgroundTask(self._note_use, token)
         return response
 
-    async def _note(self, token: Token) -> None:
+    async def _note_use(self, token: Token) -> None:
         with suppress(Overloaded, CommitUnknown):
             await self.site.store.run(lambda tx: tx.tokens.mark_used(token.id))
 
 
-def _params(request: HttpRequest, resource: Resource[Any, Any]) -> Any:  # noqa: ANN401 - the resource's own type
+def _read_params(request: HttpRequest, resource: Resource[Any, Any]) -> Any:  # noqa: ANN401 - the resource's own type
     """Parses the query; refuses unknown and repeated parameters."""
     given = request.query_params
     if twice := next((name for name in given if len(given.getlist(name)) > 1), None):
@@ -184,7 +197,7 @@ def _params(request: HttpRequest, resource: Resource[Any, Any]) -> Any:  # noqa:
         raise Wrong(str(first["loc"][0]), first["msg"]) from None
 
 
-def _description(url: str) -> Serve:
+def _serve_description(url: str) -> Serve:
     """Everybody may read the description, because it contains no data."""
     made: list[bytes] = []
 
@@ -203,17 +216,17 @@ def _send_content(request: HttpRequest, content: bytes) -> Response:
     """
     tag = f'W/"{hashlib.sha256(content).hexdigest()[:32]}"'
     headers = {"etag": tag, "cache-control": "private, no-cache", "vary": "Authorization"}
-    known = {one.strip() for one in request.headers.get("if-none-match", "").split(",")}
+    known = {sent_tag.strip() for sent_tag in request.headers.get("if-none-match", "").split(",")}
     if known & {tag, tag.removeprefix("W/"), "*"}:
         return Response(status_code=304, headers=headers)
     return Response(content, headers=headers, media_type="application/json")
 
 
-def _unknown(why: str) -> Refused:
+def _refuse_token(why: str) -> Refused:
     return Refused(401, why, headers=((b"www-authenticate", b"Bearer"),))
 
 
-def _problem(
+def _send_problem(
     status: int, detail: str, parameter: str | None = None, headers: Mapping[str, str] | None = None
 ) -> Response:
     said = Problem(title=HTTPStatus(status).phrase, status=status, detail=detail, parameter=parameter)
@@ -226,15 +239,15 @@ async def _answer_error(_: HttpRequest, error: Exception) -> Response:
             headers = {name.decode(): value.decode() for name, value in error.headers}
             if error.wait:
                 headers["retry-after"] = str(math.ceil(error.wait))
-            return _problem(error.status, error.reason, headers=headers)
+            return _send_problem(error.status, error.reason, headers=headers)
         case Wrong():
-            return _problem(400, f"{error.parameter}: {error}", error.parameter)
+            return _send_problem(400, f"{error.parameter}: {error}", error.parameter)
         case HTTPException():
             what = "/api/v1/openapi.json says what can be read"
-            return _problem(error.status_code, what, headers=error.headers)
+            return _send_problem(error.status_code, what, headers=error.headers)
         case Overloaded():
-            return _problem(503, "too busy just now", headers={"retry-after": "2"})
+            return _send_problem(503, "too busy just now", headers={"retry-after": "2"})
         case _:
             reference = secrets.token_hex(4)
             log.error("an answer failed", extra={"reference": reference}, exc_info=error)
-            return _problem(500, f"something went wrong here; reference {reference}")
+            return _send_problem(500, f"something went wrong here; reference {reference}")
