@@ -33,6 +33,7 @@ from bench.sink import RECORDED, Sink
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Transaction
 from bot.requests import Args, Request, split_command
+from bot.service.dispatch import Dispatcher
 from bot.views import Button
 from tests.rigs.databases import libpq_url, postgres
 from tests.standins.teams import FakeTeams
@@ -116,7 +117,7 @@ async def measure_slack(bench: Bench) -> list[Figure]:
     early, everybody = range(bench.scale(EARLY)), range(bench.scale(EARLY), bench.scale(EARLY) + bench.voters)
     usual, large = bench.folder / "usual", bench.folder / "large"
     bench.say("Slack: seeding")
-    vote = await _prepare(usual, everybody.stop)
+    vote = await prepare_hall(find_database(usual), usual, everybody.stop)
     shutil.copytree(usual, large)
     await _add_crowd(large, vote, everybody.stop * (LARGER - 1))
     samples: dict[Act, list[tuple[float, Cost, Cost]]] = defaultdict(list)
@@ -210,9 +211,8 @@ async def _measure_cpu(server: Server, requests: Sequence[bytes]) -> float:
     return (server.cpu() - before) / len(requests)
 
 
-async def _prepare(folder: Path, people: int) -> OpenVote:
+async def prepare_hall(url: str, folder: Path, people: int) -> OpenVote:
     """Creates a community during a meeting, with a vote, a poll, a call and the next meeting."""
-    url = find_database(folder)
     seeded = await seed_slack(url, folder, people, 1)
 
     def plan(tx: Transaction) -> None:
@@ -237,9 +237,14 @@ async def _add_crowd(folder: Path, vote: OpenVote, people: int) -> None:
     core = build_core(store, folder / "keys")
     try:
         for act, number in product(ACTS[1:], range(FIRST, FIRST + people)):
-            person, (command, *words) = IdentityKey(Platform.SLACK, TEAM, f"U{number}"), act.words
-            args = split_command(" ".join(act.words))[1] if act.is_typed else Args.from_button(*words)
-            reply = await core(Request(act.name, person, HALL, command, args))
-            require(not reply.refused, f"{act.name}: {reply.view}")
+            await dispatch_act(core, act, f"U{number}", vote)
     finally:
         await store.close()
+
+
+async def dispatch_act(core: Dispatcher, act: Act, user: str, vote: OpenVote) -> None:
+    """Gives an act to the core directly, without Slack."""
+    command, *words = act.words or ("vote", vote.called, "1")
+    args = split_command(" ".join(act.words))[1] if act.is_typed else Args.from_button(*words)
+    reply = await core(Request(act.name, IdentityKey(Platform.SLACK, TEAM, user), HALL, command, args))
+    require(not reply.refused, f"{act.name}: {reply.view}")

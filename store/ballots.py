@@ -89,7 +89,7 @@ class Ballots:
 
     def current_ballots(self, vote_id: int) -> Sequence[Ballot]:
         """The current ballots, by unit and rank."""
-        rows = self._sql.rows(_current, vote=vote_id)
+        rows = self._sql.execute(select(ballots).where(ballots.c.vote_id == vote_id))
         return sorted(map(casting.ballot_of, rows), key=lambda ballot: (ballot.unit, ballot.rank))
 
     def count_choices(self, vote_id: int) -> Mapping[str, int]:
@@ -98,7 +98,8 @@ class Ballots:
 
     def list_changed(self, vote_id: int, since: datetime) -> Mapping[str, str]:
         """The nonces of ballots cast since then, by unit. If there are two, the delegate's counts."""
-        return {row.unit: row.nonce or "" for row in self._sql.rows(_changes, vote=vote_id, since=since)}
+        cast = select(ballots).where(ballots.c.vote_id == vote_id, ballots.c.cast_at >= since)
+        return {row.unit: row.nonce or "" for row in self._sql.execute(cast.order_by(ballots.c.rank))}
 
     def of_unit(self, vote_id: int, unit: str) -> Sequence[Ballot]:
         """A unit's current ballots, the alternate's first."""
@@ -161,10 +162,6 @@ def _ballots_of() -> Select[Any]:
     return select(ballots).where(ballots.c.vote_id == bindparam("vote"), ballots.c.unit == bindparam("unit"))
 
 
-def _current() -> Select[Any]:
-    return select(ballots).where(ballots.c.vote_id == bindparam("vote"))
-
-
 def _choices() -> Select[Any]:
     first = ballots.alias("delegates")
     is_outranked = exists().where(
@@ -182,12 +179,6 @@ def _choices() -> Select[Any]:
 
 def _recused_units() -> Select[Any]:
     return select(recusals.c.unit).where(recusals.c.vote_id == bindparam("vote"))
-
-
-def _changes() -> Select[Any]:
-    since = bindparam("since", type_=ballots.c.cast_at.type)
-    cast = select(ballots.c.unit, ballots.c.nonce).where(ballots.c.vote_id == bindparam("vote"))
-    return cast.where(ballots.c.cast_at >= since).order_by(ballots.c.rank)
 
 
 def _vote_awaiting() -> Select[Any]:

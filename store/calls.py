@@ -6,8 +6,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import asdict, replace
 from datetime import datetime
 from functools import partial
+from typing import Any
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, Select, bindparam, select
 
 from bot.domain.groups.calls import Call
 from bot.domain.meetings.archive import PieceKind
@@ -54,7 +55,7 @@ class Calls(Subject):
         return self._store_in_archive(changed)
 
     def get(self, call_id: int) -> Call | None:
-        return next(iter(self._read(calls.c.id == call_id)), None)
+        return self._sql.find(calls, call_id, partial(read_row, Call))
 
     def get_next(self, group_id: int) -> Call | None:
         """The call of a group that is under way or comes next, without cancelled ones."""
@@ -75,13 +76,11 @@ class Calls(Subject):
 
     def add_presence(self, call_id: int, member_id: int, organisation_id: int) -> None:
         """Stores that a member is in a call. Repeating this changes nothing."""
-        if member_id not in self.list_present(call_id):
-            presence = {"call_id": call_id, "member_id": member_id, "organisation_id": organisation_id}
-            self._sql.insert(call_presences, **presence, at=self._sql.now)
-
-    def list_present(self, call_id: int) -> Sequence[int]:
-        present = select(call_presences.c.member_id).where(call_presences.c.call_id == call_id)
-        return self._sql.execute(present.distinct().order_by(call_presences.c.member_id)).scalars().all()
+        presence = {"call_id": call_id, "member_id": member_id}
+        if self._sql.row(_presence, **presence) is None:
+            self._sql.insert_prepared(
+                call_presences, **presence, organisation_id=organisation_id, at=self._sql.now
+            )
 
     def _store_in_archive(self, call: Call) -> Call:
         words = f"call {call.topic}"  # the archive keeps nothing without words
@@ -91,3 +90,9 @@ class Calls(Subject):
     def _read(self, *conditions: ColumnElement[bool]) -> list[Call]:
         query = select(calls).where(*conditions).order_by(calls.c.starts_at, calls.c.id)
         return self._list(partial(read_row, Call), query)
+
+
+def _presence() -> Select[Any]:
+    return select(call_presences.c.id).filter_by(
+        call_id=bindparam("call_id"), member_id=bindparam("member_id")
+    )

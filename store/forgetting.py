@@ -28,6 +28,7 @@ from bot.domain.votes.rule import Rule, read_rule
 from bot.ports.people import Mention
 from store.accounts import member_of, with_roles
 from store.engine.sql import Sql
+from store.quick_polls import drop_counts
 from store.rules import replace_rule
 from store.schema import metadata
 from store.schema.groups import memberships
@@ -125,6 +126,7 @@ def erase_member(sql: Sql, member_id: int, called: str) -> None:
         sql.execute(delete(requests).where(requests.c.id.startswith(f"{account}:")))
     told = type_coerce(codes.c.payload, Text)
     sql.execute(delete(codes).where(or_(*(told.contains(f'"member":{member_id}{end}') for end in ",}"))))
+    drop_counts(sql, member_id)
     for table in reversed(metadata.sorted_tables):
         holding = HOLDINGS[table.name]
         if holding.goes and member_columns(table):
@@ -226,6 +228,7 @@ def _drop_doubles(sql: Sql, gone: int, kept: int) -> None:
         sql.execute(delete(mailboxes).where(mailboxes.c.member_id == gone))
     if sql.execute(select(feeds.c.since).where(feeds.c.member_id == kept)).first():
         sql.execute(delete(feeds).where(feeds.c.member_id == gone))
+    drop_counts(sql, gone)
     answered = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == kept)
     sql.execute(
         delete(quick_answers).where(quick_answers.c.member_id == gone, quick_answers.c.poll_id.in_(answered))

@@ -10,7 +10,6 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
-    Select,
     Table,
     Text,
     delete,
@@ -113,7 +112,7 @@ class Keeping(Subject):
 
     def pending_erasures(self) -> Sequence[Erasure]:
         """Scheduled erasures, by due date."""
-        return [*map(_erasure, self._sql.rows(_pending_erasures))]
+        return self._list(_erasure, select(erasures).filter_by(done_at=None).order_by(erasures.c.due_at))
 
     def find_mentions(self, member_id: int, limit: int) -> Sequence[Mention]:
         """The first texts in which others mention a member's name or address."""
@@ -220,10 +219,6 @@ def _own(table: Table, row: Mapping[str, Any], member_id: int) -> Mapping[str, A
     if "member_id" in hidden:
         hidden |= {*HOLDINGS[table.name].own.split()}
     return {name: value for name, value in row.items() if name not in hidden and value not in (None, "")}
-
-
-def _pending_erasures() -> Select[Any]:
-    return select(erasures).where(erasures.c.done_at.is_(None)).order_by(erasures.c.due_at)
 
 
 _erasure = partial(read_row, Erasure)

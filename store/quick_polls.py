@@ -6,12 +6,16 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Select, bindparam, delete, func, select, update
+from sqlalchemy import Insert, Select, Update, bindparam, case, delete, func, select, update
 
-from bot.domain.votes.quick_polls import Answers, QuickPoll
-from store.engine.queries import among, read_row
+from bot.domain.votes.quick_polls import Answers, QuickPoll, count_answers
+from store.engine.queries import among, read_row, upsert
+from store.engine.sql import Sql
 from store.engine.subject import Subject
-from store.schema.votes import quick_answers, quick_polls
+from store.schema.people import members
+from store.schema.votes import quick_answers, quick_counts, quick_polls
+
+ANY_OPTION = 0
 
 
 class QuickPolls(Subject):
@@ -41,7 +45,10 @@ class QuickPolls(Subject):
             "closes_at": closes_at,
             "group_id": group_id,
         }
-        return _read_poll(self._sql.add(quick_polls, **values))
+        poll = _read_poll(self._sql.add(quick_polls, **values))
+        for option in range(ANY_OPTION, len(options) + 1):
+            self._sql.insert(quick_counts, poll_id=poll.id, option=option, people=0)
+        return poll
 
     def get(self, poll_id: int) -> QuickPoll | None:
         return self._sql.find(quick_polls, poll_id, _read_poll)
@@ -53,7 +60,9 @@ class QuickPolls(Subject):
 
     def list_of_groups(self, group_ids: Collection[int], since: datetime) -> Sequence[QuickPoll]:
         """The polls to these groups that were open after `since`, the latest first."""
-        return list(map(_read_poll, self._sql.rows(_asked_lately, groups=tuple(group_ids), since=since)))
+        ends_at = func.coalesce(quick_polls.c.closed_at, quick_polls.c.closes_at)
+        asked = select(quick_polls).where(quick_polls.c.group_id.in_(group_ids), ends_at > since)
+        return self._list(_read_poll, asked.order_by(quick_polls.c.id.desc()))
 
     def close(self, poll_id: int) -> None:
         """Ends a poll now, unless it has ended."""
@@ -65,25 +74,58 @@ class QuickPolls(Subject):
         rows = self._sql.execute(query.where(quick_answers.c.poll_id == poll_id).order_by(quick_answers.c.at))
         return {row.member_id: tuple(row.choices) for row in rows}
 
+    def get_answer(self, poll_id: int, member_id: int) -> tuple[int, ...]:
+        row = self._sql.row(_answer, poll=poll_id, member=member_id)
+        return () if row is None else tuple(row.choices)
+
+    def count(self, poll: QuickPoll) -> tuple[int, Sequence[int]]:
+        """How many people have answered, and how many chose each option."""
+        if rows := self._sql.rows(_counts, poll=poll.id) if poll.is_open(self._sql.now) else ():
+            people, *counts = (max(row.people, 0) for row in rows)  # an older replica may not have counted
+            return people, counts
+        answers = self.answers(poll.id)
+        return len(answers), count_answers(poll, answers.values())
+
     def answer(self, poll_id: int, member_id: int, choices: Sequence[int]) -> None:
-        """Stores what somebody chose, in place of an earlier answer."""
-        values = {"choices": list(choices), "at": self._sql.now}
-        key = {"poll_id": poll_id, "member_id": member_id}
-        self._sql.upsert(quick_answers, list(key), **key, **values)
+        """Stores what somebody chose, in place of an earlier answer. Without choices it takes that back."""
+        self._sql.claim("member", member_id)
+        self._sql.lock(_lock_member, member=member_id)
+        before, own = self.get_answer(poll_id, member_id), {"poll": poll_id, "member": member_id}
+        if choices:
+            self._sql.run(_store_answer, **own, chosen=list(choices), now=self._sql.now)
+        else:
+            self._sql.execute(delete(quick_answers).filter_by(poll_id=poll_id, member_id=member_id))
+        was, becomes = ({ANY_OPTION, *options} if options else set() for options in (before, choices))
+        self._sql.run(_change_counts, poll=poll_id, changed=sorted(was ^ becomes), added=sorted(becomes))
 
-    def withdraw(self, poll_id: int, member_id: int) -> None:
-        own = (quick_answers.c.poll_id == poll_id, quick_answers.c.member_id == member_id)
-        self._sql.execute(delete(quick_answers).where(*own))
+
+def drop_counts(sql: Sql, member_id: int) -> None:
+    """Has the polls that a member answered counted from their answers. Call this before deleting any."""
+    answered = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == member_id)
+    sql.execute(delete(quick_counts).where(quick_counts.c.poll_id.in_(answered)))
 
 
-def _asked_lately() -> Select[Any]:
-    since = bindparam("since", type_=quick_polls.c.closes_at.type)
-    return (
-        select(quick_polls)
-        .where(among(quick_polls.c.group_id, "groups"))
-        .where(func.coalesce(quick_polls.c.closed_at, quick_polls.c.closes_at) > since)
-        .order_by(quick_polls.c.id.desc())
-    )
+def _lock_member() -> Select[Any]:
+    return select(members.c.id).where(members.c.id == bindparam("member")).with_for_update(key_share=True)
+
+
+def _answer() -> Select[Any]:
+    return select(quick_answers.c.choices).filter_by(poll_id=bindparam("poll"), member_id=bindparam("member"))
+
+
+def _store_answer() -> Insert:
+    key: dict[str, Any] = {"poll_id": bindparam("poll"), "member_id": bindparam("member")}
+    return upsert(quick_answers, list(key), **key, choices=bindparam("chosen"), at=bindparam("now"))
+
+
+def _counts() -> Select[Any]:
+    return select(quick_counts.c.people).filter_by(poll_id=bindparam("poll")).order_by(quick_counts.c.option)
+
+
+def _change_counts() -> Update:
+    counts = quick_counts.c
+    changed = update(quick_counts).where(counts.poll_id == bindparam("poll"), among(counts.option, "changed"))
+    return changed.values(people=counts.people + case((among(counts.option, "added"), 1), else_=-1))
 
 
 def _read_poll(row: Any) -> QuickPoll:  # noqa: ANN401 - a row

@@ -11,7 +11,7 @@ from sqlalchemy import Select, bindparam, delete, func, select
 
 from bot.domain.tools.webhooks import News, Webhook
 from bot.ports.people import Call, RecordEntry
-from store.engine.queries import is_free, read_row, take_lease, update_leased
+from store.engine.queries import is_free, read_row, update_leased
 from store.engine.subject import Subject
 from store.schema.record import NEWS, events, webhooks
 
@@ -54,7 +54,7 @@ class Webhooks(Subject):
         entry = self._next(row) if row else None
         if row is None or entry is None:
             return None
-        until = take_lease(self._sql, webhooks, [row], time)
+        until = self._sql.lease(webhooks, [row], time)
         return Call(_webhook(row), entry, row.attempts + 1, until)
 
     def mark_told(self, call: Call, *, heard: bool = True) -> None:

@@ -128,7 +128,7 @@ def list_people_in_charge(tx: Transaction, group: Group) -> list[Member]:
 
 def find_lead(tx: Transaction, group: Group) -> Member | None:
     """The lead of a group, or else a co-lead."""
-    held = {m.role: m.member_id for m in tx.groups.memberships(group.id) if m.role in LEADING}
+    held = {m.role: m.member_id for m in tx.groups.list_officers(group.id) if m.role in LEADING}
     found = held.get(Role.LEAD) or held.get(Role.COLEAD)
     return tx.people.member(found) if found else None
 

@@ -97,14 +97,13 @@ def describe_affiliation(tx: Transaction, member: rules.Member, speech: Speech) 
 
 def list_related(tx: Transaction, organisation: rules.Organisation) -> tuple[rules.Organisation, ...]:
     """The organisations of its voting unit. The first is the topmost, whose delegate votes for all."""
-    known = tx.organisations.by_id()
-    top = unit_of(organisation.id, known)
-    others = rules.find_subtree(top.id, known) - {top.id}
-    return (top, *(o for o in tx.organisations.all() if o.id in others))
+    unit = tx.organisations.of_unit(organisation.id)
+    top = unit_of(organisation.id, unit)
+    return (top, *(other for other in unit.values() if other != top and not other.unlisted))
 
 
 def list_people_of(tx: Transaction, organisation: rules.Organisation) -> list[rules.Member]:
-    known = tx.organisations.by_id()
+    known = tx.organisations.of_unit(organisation.id)
     return [
         member
         for organisation_id in sorted(rules.find_subtree(organisation.id, known))

@@ -61,10 +61,10 @@ def close_if_over(tx: Transaction, group_id: int) -> None:
 
 def activate_if_ready(tx: Transaction, group: rules.Group) -> None:
     """Activates an approved group once it has enough organisations."""
+    if group.state is not rules.GroupState.APPROVED:
+        return
     mandate = tx.mandates.get_current(group.id)
-    least = mandate.charter.minimum_units if mandate else 1
-    there = rules.represented_organisations(tx.groups.memberships(group.id))
-    if group.state is rules.GroupState.APPROVED and len(there) >= least:
+    if tx.groups.count_represented(group.id) >= (mandate.charter.minimum_units if mandate else 1):
         take_step(tx, group.id, rules.GroupStep(rules.GroupState.ACTIVE, tx.now))
 
 

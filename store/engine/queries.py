@@ -1,11 +1,11 @@
-"""Leases keep a second sender from taking the same message. Only the holder of a lease stores the outcome."""
+"""Parts of statements that several subjects use."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from datetime import datetime, timedelta
+from collections.abc import Sequence
+from datetime import datetime
 from functools import cache
-from typing import TYPE_CHECKING, Any, Self, TypeVar
+from typing import Any, Self, TypeVar
 
 from sqlalchemy import (
     Boolean,
@@ -17,6 +17,7 @@ from sqlalchemy import (
     Update,
     bindparam,
     or_,
+    select,
     update,
 )
 from sqlalchemy.dialects.postgresql import Insert, insert
@@ -25,10 +26,8 @@ from sqlalchemy.sql import operators
 from sqlalchemy.sql.compiler import SQLCompiler
 
 from bot.ports.messenger import Connection
+from store.engine.prepared import Build
 from store.schema.types import Several
-
-if TYPE_CHECKING:
-    from store.engine.sql import Sql
 
 T = TypeVar("T")
 
@@ -67,19 +66,21 @@ def among(column: ColumnElement[Any], name: str) -> ColumnElement[bool]:
     return _Among(column, bindparam(name, type_=Several()))
 
 
-def take_lease(sql: Sql, table: Table, rows: Sequence[Any], time: timedelta) -> datetime:
-    """Leases rows to the caller until the returned instant, and counts the attempt."""
-    until = sql.now + time
-    if rows:
-        sql.run(_lease(table), leased=[row.id for row in rows], until=until)
-    return until
-
-
 @cache
-def _lease(table: Table) -> Callable[[], Update]:
+def prepare_lease(table: Table) -> Build:
     until = bindparam("until", type_=table.c.lease_until.type)
     leased = update(table).where(among(table.c.id, "leased"))
     return lambda: leased.values(lease_until=until, attempts=table.c.attempts + 1)
+
+
+@cache
+def prepare_find(table: Table) -> Build:
+    return lambda: select(table).where(table.c.id == bindparam("id"))
+
+
+@cache
+def prepare_insert(table: Table, *columns: str) -> Build:
+    return lambda: insert_or(table).values({name: bindparam(name) for name in columns})
 
 
 def update_row(table: Table, row_id: int) -> Update:
@@ -117,5 +118,5 @@ def upsert(table: Table, key: Sequence[str], **values: Any) -> Insert:  # noqa: 
 
 def read_row(kind: type[T], row: Any, /, **changed: Any) -> T:  # noqa: ANN401 - a row, and any fields
     """A value whose fields are the columns with the same names, except those in `changed`."""
-    found = {**row._asdict(), **changed}
-    return kind(**{name: found[name] for name in kind.__match_args__ if name in found})  # type: ignore[attr-defined]
+    values = {**row._asdict(), **changed}
+    return kind(**{name: values[name] for name in kind.__match_args__ if name in values})  # type: ignore[attr-defined]

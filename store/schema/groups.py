@@ -75,6 +75,7 @@ memberships = table(
     instant("since"),
     instant_if_any("until"),
     CheckConstraint("founder IN (0, 1)", name="founder"),
+    Index(None, "group_id", "role"),
 )
 """At most one current row for each group, member and role. Ended ones stay."""
 
@@ -240,6 +241,7 @@ call_presences = table(
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False),
     instant("at"),
+    Index(None, "member_id", "call_id"),
 )
 """Who was in a call. Merged members can have two rows."""
 

@@ -120,6 +120,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "lots": Holding(),
     "quick_polls": Holding(Kept.WORK, words="question options"),
     "quick_answers": _erased_with_member(Kept.WORK, codes="choices"),
+    "quick_counts": Holding(),
     "subjects": Holding(codes="subject"),
     # other tools
     "tokens": Holding(Kept.WORK, words="name", codes="sees hash"),

@@ -277,3 +277,15 @@ quick_answers = table(
     instant("at"),
     keyed=True,
 )
+
+quick_counts = table(
+    "quick_counts",
+    Column("poll_id", Id, ForeignKey("quick_polls.id"), primary_key=True),
+    Column("option", Integer, primary_key=True),
+    Column("people", Integer, nullable=False),
+    keyed=True,
+)
+"""Running counts of an open poll; option 0 counts everybody who has answered.
+
+The answers are the truth. They are counted instead if a poll is closed or has no rows here.
+"""

@@ -10,7 +10,6 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
 from bot.domain.people.people import Claim, Member
 from bot.domain.prompts.prompts import EVER, Prompt
-from bot.domain.votes.rolls import unit_of
 from bot.facts.groups import find_lead
 from bot.facts.people import list_confirmers, mention
 from bot.groups.cards.mandates import render_latest
@@ -80,19 +79,18 @@ def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech
 
 def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech) -> Spans:
     """For whom a member is in a group, and from when that organisation can vote there."""
-    memberships = [m for m in tx.groups.memberships(group.id) if m.role is Role.REPRESENTATIVE]
-    own = next((m for m in memberships if m.member_id == member.id), None)
+    held = (m for m in tx.groups.of_member(member.id) if m.group_id == group.id)
+    own = next((m for m in held if m.role is Role.REPRESENTATIVE), None)
     if own is None:
         name = tx.organisations.get(expect(member.organisation_id)).name
         return speech.say("You represent {organisation} as an observer, without a vote.", organisation=name)
-    organisations, wait = tx.organisations.by_id(), tx.community.founding_period
-    organisation = organisations[own.organisation_id]
+    unit, wait = tx.organisations.of_unit(own.organisation_id), tx.community.founding_period
+    organisation = unit[own.organisation_id]
     if group.kind is not GroupKind.WORKING:
         return speech.say("You represent {organisation}.", organisation=organisation.name)
     if not tx.community.has_group_vote(organisation):
         return speech.say("You represent {organisation}, which has no vote.", organisation=organisation.name)
-    unit = unit_of(organisation.id, organisations)
-    related = (m for m in memberships if unit_of(m.organisation_id, organisations) == unit)
+    related = (m for other in unit for m in tx.groups.list_representatives(group.id, other))
     begins = min(m.since if m.founder else m.since + wait for m in related)
     if begins <= tx.now:
         return speech.say(

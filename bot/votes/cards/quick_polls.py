@@ -14,7 +14,7 @@ from bot.domain.counting.motion import NO, YES
 from bot.domain.dates import find_dates
 from bot.domain.prompts.prompts import EVER
 from bot.domain.votes.drafts import LONGEST_QUESTION, split_link
-from bot.domain.votes.quick_polls import QuickPoll, count_answers
+from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import Vote
 from bot.domain.when import instant
 from bot.facts.people import mention
@@ -28,21 +28,21 @@ MOST_BUTTONS = 5
 
 def card(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = None) -> views.Card:
     """The question and the answers so far, or the result. A `reader` alone with it sees their own answer."""
-    answers = tx.quick_polls.answers(poll.id)
-    counts = count_answers(poll, answers.values())
+    people, counts = tx.quick_polls.count(poll)
     body: list[views.Element] = [*render_link(poll.question, speech)]
     if poll.dates:
         body.append(_list_dates(poll, speech))
     if poll.is_open(tx.now):
-        body += _buttons(poll, speech, is_charted=bool(answers))
-        if own := [_labels(poll)[number - 1] for number in answers.get(reader or 0, ())]:
+        body += _buttons(poll, speech, is_charted=people > 0)
+        chosen = tx.quick_polls.get_answer(poll.id, reader) if reader else ()
+        if own := [_labels(poll)[number - 1] for number in chosen]:
             body.append(speech.text("Your answer: {answer}", answer=views.Strong(", ".join(own))))
     else:
-        body.append(_result(poll, counts, len(answers), speech))
-    if answers:
+        body.append(_result(poll, counts, people, speech))
+    if people:
         body.append(views.Chart("", tuple(zip(_labels(poll), counts, strict=True)), speech.language))
     if poll.is_open(tx.now):
-        body.append(_foot(tx, poll, len(answers), speech))
+        body.append(_foot(tx, poll, people, speech))
     shown = speech.card(split_link(poll.question)[0], *body, *_offer_best(tx, poll, counts, speech))
     if not poll.dates:
         return shown

@@ -154,7 +154,7 @@ def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
 )
 def answer(ctx: Context) -> Reply:
     poll, option = _find_open(ctx), ctx.text("option")
-    before = ctx.tx.quick_polls.answers(poll.id).get(ctx.member.id, ())
+    before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
     chosen = change_answer(poll, before, int(option) if option.isdecimal() and len(option) < 4 else 0)
     if chosen != before:
         ctx.tx.quick_polls.answer(poll.id, ctx.member.id, chosen)
@@ -173,7 +173,7 @@ def answer(ctx: Context) -> Reply:
 )
 def unanswer(ctx: Context) -> Reply:
     poll = _find_open(ctx)
-    ctx.tx.quick_polls.withdraw(poll.id, ctx.member.id)
+    ctx.tx.quick_polls.answer(poll.id, ctx.member.id, ())
     return _show_again(ctx, poll)
 
 

@@ -2,96 +2,131 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
+from collections.abc import Iterator
+from datetime import timedelta
+from pathlib import Path
 from typing import Any
 
 import psycopg
-from sqlalchemy import create_engine
-from sqlalchemy.dialects import registry
+import pytest
+from sqlalchemy import Engine, create_engine, event
 
-from store import accounts as usage
-from store import (
-    ballots,
-    casting,
-    groups,
-    organisations,
-    people,
-    requests,
-    seats,
-    tenants,
-    voters,
-    votes,
-)
-from store.engine.prepared import Build, Prepared
+from bench.ballots import name_voter
+from bench.presses import ACTS, dispatch_act, prepare_hall
+from bench.seeding import build_core, opened
+from bot.ports import Transaction
+from store.engine.prepared import Prepared
 from store.schema.record import NEWS
-from tests.rigs.databases import libpq_url
-from tests.store.engine.test_prepared import VALUES
+from tests.rigs.databases import PostgresServer, libpq_url
+from tests.rigs.outgoing import HERE
 from tests.store.scene import Database
 
-HOT: list[Build] = [
-    casting._vote_for_casting,
-    casting.locked_vote,
-    casting._unit_for_casting,
-    casting._standing,
-    casting._earlier,
-    casting._keep,
-    casting._place,
-    casting._place_first,
-    groups._groups_of,
-    seats._seats_held_by,
-    organisations._delegations_of,
-    people._identity,
-    people._member,
-    people._conversation,
-    requests._answer,
-    tenants._tenant,
-    usage.known_person,
-    voters._delegations_around,
-    voters._delegations_around_locked,
-    voters._delegations_for,
-    voters._seat,
-    ballots._ballots_of,
-    votes._light,
-]
-FEW = {"seats"}
-"""Tables of which a community only has a few rows."""
+OWN_ROWS = {
+    "ballots": "unit|member_id=. AND vote_id",
+    "call_presences": "member_id",
+    "clicks": "identity_id",
+    "delegations": "member_id|organisation_id",
+    "deliveries": "sent_to|platform|due_at",
+    "identities": "member_id|external|rowid",
+    "members": "rowid|organisation_id",
+    "memberships": "member_id|organisation_id|role",
+    "organisations": "rowid|parent_id",
+    "quick_answers": "member_id",
+    "registrations": "organisation_id",
+    "requests": "id",
+    "rolls": "unit",
+    "sign_ups": "member_id",
+    "superseded": "unit|member_id=. AND vote_id",
+    "updates": "rowid|group_id",
+    "events": "number|rowid",
+    "marks": "organisation_id",
+}
+"""Tables that grow with the community, and the columns of an index that lead to few of their rows."""
+BRIEFINGS = "WHERE deliveries.member_id IS NOT NULL AND deliveries.kind IN"
+"""Signing up reads the briefings that the secretariat has sent again by hand. Usually there are none."""
 
 
-def test_sqlite_walks_through_no_table(sqlite: Database) -> None:
-    engine = create_engine(sqlite.url)
+def look_for_work(tx: Transaction) -> None:
+    """What the server asks after every press."""
+    tx.log.sequence(10)
+    tx.deliveries.list_unrouted(10)
+    tx.deliveries.has_waiting(HERE)
+    tx.deliveries.claim(HERE, 10, timedelta(minutes=1))
+
+
+def record_statements(url: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
+    """The statements of everything that many people do at once, each with its parameters."""
+    statements: dict[str, Any] = {}
+    encode = Prepared.parameters
+
+    def note_built(_: object, __: object, text: str, parameters: Any, *___: object) -> None:
+        statements[text] = parameters
+
+    def note_prepared(prepared: Prepared, values: Any) -> Any:
+        statements[prepared.text] = encode(prepared, values)
+        return statements[prepared.text]
+
+    async def act() -> None:
+        vote, store = await prepare_hall(url, folder, 2), opened(url)
+        monkeypatch.setattr(Prepared, "parameters", note_prepared)
+        event.listen(Engine, "before_cursor_execute", note_built)
+        try:
+            for each in ACTS:
+                await dispatch_act(build_core(store, folder / "keys"), each, name_voter(1), vote)
+            await store.run(look_for_work)
+        finally:
+            event.remove(Engine, "before_cursor_execute", note_built)
+            await store.close()
+
+    asyncio.run(act())
+    queries = {text: values for text, values in statements.items() if re.search(r"\bFROM\b|^UPDATE", text)}
+    assert len(queries) > 40
+    return queries
+
+
+def test_sqlite_reads_only_the_rows_of_the_person_who_acts(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    engine = create_engine(f"sqlite:///{tmp_path / 'plenary.db'}")
+    walks = []
     with engine.connect() as connection:
-        for build in HOT:
-            prepared = Prepared(build(), connection.dialect)
-            plan = connection.exec_driver_sql(
-                f"EXPLAIN QUERY PLAN {prepared.text}", tuple(prepared.parameters(_values(prepared)))
-            ).all()
-            steps = [row[3] for row in plan]
-            assert not [step for step in steps if step.startswith("SCAN ") and step.split()[1] not in FEW], (
-                build
-            )
-            # A ballot's key starts with its vote, so this reads the whole vote.
-            assert not [
-                step for step in steps if "ballots" in step and re.search(r"\(vote_id.\?[^u]*\)", step)
-            ], build
-            # This reads all ballots that a member has ever cast.
-            assert not [step for step in steps if "vote_id (member_id=?)" in step], build
+        for text, values in record_statements(str(engine.url), tmp_path, monkeypatch).items():
+            for *_, step in connection.exec_driver_sql(f"EXPLAIN QUERY PLAN {text}", tuple(values)):
+                read = re.match(r"(?:SCAN|SEARCH) (\w+)[^(]*(.*)", step)
+                if not read or read[1] not in OWN_ROWS or "ix_events_unnumbered" in step:
+                    continue
+                if not re.search(OWN_ROWS[read[1]], read[2]):
+                    walks.append((step, text))
     engine.dispose()
 
-
-def test_postgres_walks_through_no_table_where_it_can_help_it(postgres: Database) -> None:
-    with psycopg.connect(libpq_url(postgres.url)) as connection:
-        connection.execute("SET enable_seqscan = off")
-        for build in HOT:
-            prepared = Prepared(build(), registry.load("postgresql.psycopg")())
-            plan = connection.execute(
-                f"EXPLAIN {prepared.text}".encode(), prepared.parameters(_values(prepared))
-            ).fetchall()
-            assert not [line for (line,) in plan if "Seq Scan" in line], build
+    assert [(step, text) for step, text in walks if BRIEFINGS not in " ".join(text.split())] == []
 
 
-def _values(prepared: Prepared) -> dict[str, Any]:
-    values = {**VALUES, "id": "1"} if "requests" in prepared.text else VALUES
-    return {name: value for name, value in values.items() if name in prepared.names}
+def list_steps(plan: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    yield plan
+    for step in plan.get("Plans", ()):
+        yield from list_steps(step)
+
+
+def test_postgres_walks_through_no_table_where_it_can_help_it(
+    postgres_server: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    url, walks = postgres_server.create(), []
+    with psycopg.connect(libpq_url(url)) as connection:
+        statements = record_statements(url, tmp_path, monkeypatch)
+        for method in ("seqscan", "hashjoin", "mergejoin"):  # they suit tables as small as these
+            connection.execute(f"SET enable_{method} = off")
+        for text, values in statements.items():
+            (((answer,),),) = connection.execute(f"EXPLAIN (FORMAT JSON) {text}".encode(), values).fetchall()
+            for step in list_steps(answer["Plan"]):
+                is_read = step["Node Type"].endswith("Scan") and step.get("Relation Name") in OWN_ROWS
+                if is_read and not {"Index Cond", "Recheck Cond"} & step.keys():
+                    walks.append((step["Relation Name"], text))
+    postgres_server.drop(url)
+
+    assert walks == []
 
 
 def test_what_is_due_is_found_by_an_index(sqlite: Database) -> None:

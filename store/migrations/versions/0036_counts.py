@@ -1,0 +1,27 @@
+"""Adds what keeps answering a poll, checking in and joining from reading the rows of everybody else."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0036"
+down_revision = "0035"
+branch_labels = None
+depends_on = None
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    """Polls that exist already get no counts. Their answers are counted when they are shown."""
+    op.create_table(
+        "quick_counts",
+        sa.Column("poll_id", big, sa.ForeignKey("quick_polls.id"), primary_key=True),
+        sa.Column("option", sa.Integer, primary_key=True),
+        sa.Column("people", sa.Integer, nullable=False),
+        sqlite_strict=True,
+        sqlite_with_rowid=False,
+    )
+    op.create_index("ix_call_presences_member_id_call_id", "call_presences", ["member_id", "call_id"])
+    op.create_index("ix_memberships_group_id_role", "memberships", ["group_id", "role"])

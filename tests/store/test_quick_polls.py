@@ -1,0 +1,63 @@
+"""The running counts of a quick poll are those of its answers."""
+
+from __future__ import annotations
+
+import asyncio
+import random
+from collections.abc import Sequence
+
+import pytest
+
+from bot.domain.votes.quick_polls import QuickPoll, count_answers
+from bot.ports import Transaction
+from bot.requests import Hints
+from tests.store.scene import DAY, START, Database, account, delegate, on_both, private
+
+PEOPLE = 4
+
+
+@pytest.fixture
+def poll(database: Database) -> QuickPoll:
+    def ask(tx: Transaction) -> QuickPoll:
+        for number in range(PEOPLE):
+            delegate(tx, f"Voter {number}", f"Organisation {number}")
+        tx.people.meet(account("Voter 0"), private("Voter 0"), Hints())
+        return tx.quick_polls.add(1, "Tea?", ["Black", "Green", "No"], START + DAY, conversation_id=1)
+
+    return database.run(ask)
+
+
+def count(database: Database, poll: QuickPoll) -> tuple[int, Sequence[int]]:
+    people, counts = database.read(lambda tx: tx.quick_polls.count(poll))
+    return people, tuple(counts)
+
+
+@on_both
+def test_answers_changed_and_taken_back_at_the_same_moment_are_counted_once(
+    database: Database, poll: QuickPoll
+) -> None:
+    dice = random.Random(7)
+    presses = [(dice.randint(1, PEOPLE), dice.sample((1, 2, 3), dice.randint(0, 2))) for _ in range(40)]
+
+    async def press_all() -> None:
+        works = (lambda tx, press=press: tx.quick_polls.answer(poll.id, *press) for press in presses)
+        await asyncio.gather(*map(database.store.run, works))
+
+    database._loop.run(press_all())
+
+    answers = database.read(lambda tx: tx.quick_polls.answers(poll.id))
+    assert answers
+    assert count(database, poll) == (len(answers), count_answers(poll, answers.values()))
+
+
+@on_both
+@pytest.mark.parametrize("is_erased", [True, False])
+def test_somebody_who_is_erased_or_merged_no_longer_counts(
+    database: Database, poll: QuickPoll, is_erased: bool
+) -> None:
+    database.run(lambda tx: [tx.quick_polls.answer(poll.id, member, [member]) for member in (1, 2, 3)])
+
+    database.run(lambda tx: tx.keeping.forget(2, "Gone") if is_erased else tx.people.merge_members(2, 3))
+    database.run(lambda tx: tx.quick_polls.answer(poll.id, 4, [1]))
+
+    assert count(database, poll) == (3, (2, 0, 1))
