@@ -6,12 +6,12 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from difflib import SequenceMatcher
 from functools import lru_cache
 from itertools import takewhile
 
 from bot.domain import tables
 from bot.domain.community import OrganisationKind, OrganisationRow
+from bot.domain.people.list_headers import find_columns, find_misspelt, name_columns
 from bot.domain.people.mail import is_address, read_address, split_address
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import (
@@ -28,7 +28,9 @@ from bot.domain.words import split_texts
 
 LARGEST = 5_000_000
 """Longest list, in characters."""
-MOST_LINES = 200_000
+MOST_ROWS, MOST_COLUMNS = 50_000, 1_000
+_MOST_LINES = 4 * MOST_ROWS
+"""Spreadsheets also write their empty rows."""
 _MOST_FAULTS = 500
 """After so many, the rest of a list is not read."""
 COLUMNS = ("name", "class", "parent", "votes", "delegate", "alternate", "mail", "language")
@@ -76,17 +78,10 @@ def read_list(
     codes, and `chosen` the values that somebody chose for wrong ones. The last list is cached: it is
     read on a snapshot first, because everybody waits for the one writer that loads it.
     """
-    if len(text) > LARGEST:
-        raise ListRefused([TOO_LARGE])
-    if max(text.count("\n"), text.count("\r")) > MOST_LINES:
-        raise ListRefused([Problem(0, phrase("more than {limit} lines", limit=MOST_LINES), TOO_LARGE.remedy)])
-    table = tables.read_rows(text)
-    if not table:
-        begin = phrase("begin with {header}", header=_HEADER)
-        raise ListRefused([Problem(1, phrase("an empty list"), begin)])
+    table = _read_table(text)
     called = dict(names)
     header = max(
-        range(min(len(table), _ABOVE)), key=lambda at: (len(_find_columns(table[at][1], called)), -at)
+        range(min(len(table), _ABOVE)), key=lambda at: (len(find_columns(table[at][1], called)), -at)
     )
     reading = _Reading(kinds, _TRUTH | dict(truths), languages, dict(chosen))
     body = table[header + 1 :]
@@ -101,6 +96,28 @@ def read_list(
     return OrganisationList(tuple(row for _, row in reading.rows), tuple(reading.unread))
 
 
+def _read_table(text: str) -> list[tables.Row]:
+    """The rows that are not empty. Refuses too many before it looks at any cell."""
+    if len(text) > LARGEST:
+        raise ListRefused([TOO_LARGE])
+    too_long = Problem(0, phrase("more than {limit} lines", limit=MOST_ROWS), TOO_LARGE.remedy)
+    if max(text.count("\n"), text.count("\r")) > _MOST_LINES:
+        raise ListRefused([too_long])
+    table = tables.read_rows(text)
+    if len(table) > MOST_ROWS:
+        raise ListRefused([too_long])
+    if not table:
+        raise ListRefused(
+            [Problem(1, phrase("an empty list"), phrase("begin with {header}", header=_HEADER))]
+        )
+    for line, cells in table:
+        if any(cells[MOST_COLUMNS:]):
+            what = phrase("more than {limit} columns", limit=MOST_COLUMNS)
+            raise ListRefused([Problem(line, what, phrase("the first line is {header}", header=_HEADER))])
+        del cells[MOST_COLUMNS:]
+    return table
+
+
 def write_sample(kinds: Sequence[OrganisationKind]) -> str:
     """A list to fill in, with an organisation of each class. The first one uses all columns."""
     rows = [f"Organisation {at},{kind.slug},,,,,,\n" for at, kind in enumerate(kinds[1:], 2)]
@@ -113,52 +130,10 @@ def name_choice(column: str, value: str) -> str:
     return f"{column}_{hash_json(fold_text(value))[:12]}"
 
 
-def _find_columns(header: Iterable[str], called: Mapping[str, str]) -> list[str]:
-    return [column for cell in header if (column := called.get(_fold_cell(cell)))]
-
-
-def _name_columns(header: Sequence[str], called: Mapping[str, str], body: Sequence[tables.Row]) -> list[str]:
-    """The meaning of each header, or "".
-
-    Of “Category” and “Type”, one is the class. The French “Adresse” is a street if no cell has an @.
-    """
-    names = [_fold_cell(cell) for cell in header]
-    best = next((word for word, column in called.items() if column == "class" and word in names), "")
-    columns = []
-    for at, name in enumerate(names):
-        column = called.get(name, "")
-        is_street = column == "mail" and "mail" not in name and _lacks_addresses(body, at)
-        columns.append("" if is_street or (column == "class" and name != best) else column)
-    return columns
-
-
-def _lacks_addresses(body: Iterable[tables.Row], at: int) -> bool:
-    return not any("@" in cell for _, cells in body for cell in cells[at : at + 1])
-
-
-def _find_misspelt(cell: str, missing: Mapping[str, str]) -> str | None:
-    """The missing column of which a header is a slip. “Notes” and “Region” only resemble ours."""
-    name = _fold_cell(cell)
-    for word, column in missing.items():
-        least = 0.8 if column in ("name", "class") else 0.88
-        is_other_form = name in (word, f"{word}s")
-        if (
-            abs(len(name) - len(word)) < 2
-            and not is_other_form
-            and SequenceMatcher(None, name, word).ratio() >= least
-        ):
-            return word
-    return None
-
-
 def _read_cell(cell: str) -> str:
     """The text of a cell. A dash stands for nothing."""
-    text = tables.clean_cell(cell)
+    text = cell and tables.clean_cell(cell)
     return "" if tables.DASH.fullmatch(text) else text
-
-
-def _fold_cell(cell: str) -> str:
-    return fold_text(tables.clean_cell(cell).replace("_", " ").replace("'", "’"))
 
 
 def _suggest_word(word: str, among: Iterable[str]) -> Phrase:
@@ -185,7 +160,7 @@ class _Reading:
     rows: list[tuple[int, OrganisationRow]] = field(default_factory=list)
     lines: dict[str, int] = field(default_factory=dict)
     """line numbers by folded name; the first if a name appears more than once"""
-    found: dict[str, OrganisationRow] = field(default_factory=dict)
+    first_rows: dict[str, OrganisationRow] = field(default_factory=dict)
     """the first row of each organisation, by folded name"""
     unread: list[str] = field(default_factory=list)
     faults: int = 0
@@ -210,7 +185,7 @@ class _Reading:
         self, line: int, header: Sequence[str], called: Mapping[str, str], body: Sequence[tables.Row]
     ) -> list[str]:
         """The columns in the order of the file, "" for each that is ignored."""
-        columns = _name_columns(header, called, body)
+        columns = name_columns(header, called, body)
         while columns and not clean_text(header[len(columns) - 1]):
             columns.pop()
         missing = {word: column for word, column in called.items() if column not in columns}
@@ -220,7 +195,7 @@ class _Reading:
                     "{word} is one of two columns for {column}", word=quote_text(cell), column=column
                 )
                 self.note(line, what, phrase("keep one"))
-            elif cell and not column and (near := _find_misspelt(cell, missing)):
+            elif cell and not column and (near := find_misspelt(cell, missing)):
                 self.note(
                     line, phrase("an unknown column {word}", word=quote_text(cell)), _ask_if_meant(near)
                 )
@@ -241,27 +216,29 @@ class _Reading:
         if any(cell.strip() for cell in cells[len(columns) :]):
             what = phrase("{cells} cells under {columns} columns", cells=len(cells), columns=len(columns))
             self.note(line, what, phrase("put a cell that holds the delimiter in quotes"))
-        written = {column: cell for column, cell in zip(columns, cells, strict=False) if column}
+        pairs = zip(columns, cells, strict=False)
+        written = {column: cell[: _LONGEST + 1] for column, cell in pairs if column and cell}
         given = {column: self._clean(column, written.get(column, "")) for column in COLUMNS}
         class_word = _read_cell(written.get("class", ""))
-        delegate, address = split_address(given["delegate"])
+        delegate, address = split_address(given["delegate"]) if given["delegate"] else ("", "")
         row = OrganisationRow(
             given["name"],
             *self._kind(line, given["class"], given["votes"], alone="class" not in columns),
             given["parent"],
             delegate or given["delegate"],
-            split_address(given["alternate"])[0] or given["alternate"],
-            read_address(given["mail"]) or given["mail"] or address,
+            given["alternate"] and (split_address(given["alternate"])[0] or given["alternate"]),
+            (read_address(given["mail"]) or given["mail"]) if given["mail"] else address,
             self._language(line, given["language"]),
             class_word if class_word != given["class"] else "",
         )
         for what, remedy in (*_find_unsafe(written), *_find_faults(row)):
             self.note(line, what, remedy)
-        if self.found.setdefault(fold_text(row.name), row) == row and fold_text(row.name) in self.lines:
+        name = fold_text(row.name)
+        if self.first_rows.setdefault(name, row) == row and name in self.lines:
             return  # the same line again
         self.rows.append((line, row))
-        first = self.lines.setdefault(fold_text(row.name), line)
-        if first != line and fold_text(row.name):
+        first = self.lines.setdefault(name, line)
+        if first != line and name:
             what = phrase("{word} is on line {line} already", word=quote_text(row.name), line=first)
             self.note(line, what, phrase("keep one line for each organisation"))
 
@@ -277,8 +254,8 @@ class _Reading:
         code = cell.lower().replace("_", "-")
         if not cell or LANGUAGE.fullmatch(code):
             return code
-        said = split_texts(cell)
-        named = {code for name, code in self.languages if _is_part(split_texts(name), said)}
+        words = split_texts(cell)
+        named = {code for name, code in self.languages if _is_part(split_texts(name), words)}
         if len(named) == 1:
             return named.pop()
         what = phrase("{word} is no language", word=quote_text(cell))
@@ -321,9 +298,8 @@ class _Reading:
                 remedy = _ask_if_meant(near) if near else phrase("give it a line of its own")
                 what = phrase("no organisation is called {word}", word=quote_text(row.parent))
                 self.note(line, what, remedy, "parent", row.parent if near else "", (near,) if near else ())
-        for circle in _find_circles(
-            {fold_text(row.name): fold_text(row.parent) for _, row in self.rows if row.parent}
-        ):
+        parents = {fold_text(row.name): fold_text(row.parent) for _, row in self.rows if row.parent}
+        for circle in takewhile(lambda _: self.faults < _MOST_FAULTS, _find_circles(parents)):
             word = quote_text(names[circle[0]])
             what = phrase("{word} is its own parent", word=word)
             if through := ", ".join(quote_text(names[key]) for key in circle[1:]):
@@ -341,14 +317,13 @@ def find_kind(kinds: tuple[OrganisationKind, ...], name: str) -> OrganisationKin
     """The class with this name, or the only one that begins or ends so, as with “Red Crescent”."""
     if named := next((kind for kind in kinds if fold_text(name) in _list_kind_names(kind)), None):
         return named
-    said = split_texts(name)
-    found = [
-        kind
-        for kind in kinds
-        for called in [[split_texts(word) for word in _list_kind_names(kind)]]
-        if said and any(said == c[: len(said)] or (len(said) > 1 and said == c[-len(said) :]) for c in called)
-    ]
-    return found[0] if len(found) == 1 else None
+    words = split_texts(name)
+
+    def fits(called: Sequence[str]) -> bool:
+        return words == called[: len(words)] or (len(words) > 1 and words == called[-len(words) :])
+
+    fitting = [kind for kind in kinds if words and any(map(fits, map(split_texts, _list_kind_names(kind))))]
+    return fitting[0] if len(fitting) == 1 else None
 
 
 def _is_part(words: Sequence[str], line: Sequence[str]) -> bool:

@@ -377,6 +377,8 @@ def test_a_wrong_header_is_said_with_its_remedy(header: str, what: str, remedy: 
         (b'name,class\nOtter,ngo\n"Heron,ngo\n', 3, "not CSV"),
         (b'name,class\n"Her"on,ngo\n', 2, "not CSV"),
         (b"x" * (LARGEST + 1), 0, "larger than 5 MB"),
+        pytest.param(b"name,parent\n" + b"Otter,Nobody\n" * 50_000, 0, "more than 50", id="long"),
+        pytest.param(b"name,class\nOtter" + b"," * 1_000 + b"ngo", 2, "more than 1", id="wide"),
     ],
 )
 def test_what_is_no_table_is_refused_at_once(source: bytes, line: int, what: str) -> None:
@@ -388,7 +390,13 @@ def test_what_is_no_table_is_refused_at_once(source: bytes, line: int, what: str
     assert_can_be_said(problem.remedy)
     assert problem.line == line
     assert said(problem.what).startswith(what)
-    is_encoded_wrongly = what not in {"an empty list", "not CSV", "larger than 5 MB"}
+    is_encoded_wrongly = what not in {
+        "an empty list",
+        "not CSV",
+        "larger than 5 MB",
+        "more than 50",
+        "more than 1",
+    }
     assert is_encoded_wrongly == ("File, Save as, `CSV UTF-8`" in said(problem.remedy))
 
 
@@ -461,4 +469,4 @@ def test_the_type_of_an_organisation_is_its_class(column: str) -> None:
 
 def test_a_long_list_of_wrong_lines_is_not_read_to_its_end() -> None:
     assert len(problems(*(f"Heron {number},class {number}" for number in range(5000)))) == 500
-    assert said(problems(*["x"] * 200_001)[0].what) == "more than 200000 lines"
+    assert said(problems(*["x"] * 200_001)[0].what) == "more than 50000 lines"
