@@ -56,8 +56,8 @@ async def check_logins(store: Store, logins: Mapping[Connection, Login]) -> None
             refusal = str(severed)
         except Throttled:
             continue  # an outage says nothing about the secret
-        IS_REFUSED.labels("mail" if connection == BY_MAIL else f"teams:{connection[1]}").set(bool(refusal))
         await store.run(partial(_note_refusal, connection=connection, refusal=refusal))
+        IS_REFUSED.labels("mail" if connection == BY_MAIL else f"teams:{connection[1]}").set(bool(refusal))
 
 
 def _note_refusal(tx: Transaction, connection: Connection, refusal: str) -> None:
