@@ -26,6 +26,7 @@ from bot.views import (
     ranking_field,
 )
 from tests.rigs.cards import CARDS, WORD
+from tests.rigs.office import WORDS
 
 
 def words(value: object) -> Iterator[str]:
@@ -141,3 +142,10 @@ def test_plain_words_of_every_span() -> None:
 def test_the_fields_of_a_ranking_are_told_apart_by_option(name: str, one: str, other: str) -> None:
     assert (ranking_field(name, one) == ranking_field(name, other)) is (one == other)
     assert ranking_field(name, one).partition("#") == (name, "#", one)
+
+
+def test_an_excerpt_keeps_the_number_with_which_a_line_begins() -> None:
+    assert (
+        WORDS("en").prose("1. Mai is a holiday.\n\n- **No** course").words
+        == "1. Mai is a holiday.\nNo course"
+    )
