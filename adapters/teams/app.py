@@ -72,7 +72,7 @@ class TeamsApp:
 
     async def close(self) -> None:
         """Ends what is under way."""
-        await self._answering.close(DRAIN_SECONDS)
+        await self._answering.replies.close(DRAIN_SECONDS)
         await self._tokens.close()
         under_way = [task for task in (self._starting, self._loading) if task is not None]
         await asyncio.gather(*under_way, return_exceptions=True)
@@ -89,7 +89,7 @@ class TeamsApp:
 
 
 def _require_distinct(connections: Sequence[TeamsConnection]) -> None:
-    for names in ([c.app_id for c in connections], [c.key for c in connections]):
+    for names in ([bot.app_id for bot in connections], [bot.key for bot in connections]):
         if len(set(names)) < len(names):
             raise ValueError("two Teams connections have the same app id or the same tenant")
 

@@ -17,6 +17,7 @@ from adapters.chat.errands import PASSING
 from adapters.teams.activity import Arrival, as_text
 from adapters.teams.answering import Answering
 from adapters.teams.reference import Reference
+from adapters.teams.replies import Replies
 from bot.ports import Undelivered
 from bot.requests import Reply
 
@@ -30,7 +31,7 @@ class SdkTurns:
     """Runs a turn of the SDK for each activity."""
 
     def __init__(self, answering: Answering) -> None:
-        self._adapter = _Adapter(answering)
+        self._adapter = _Adapter(answering.replies)
         self._handler = _Handler(answering)
 
     async def process(self, arrival: Arrival) -> Answer:
@@ -64,9 +65,9 @@ def _sdk_activity(arrival: Arrival) -> Activity:
 class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
     """Sends the SDK's messages with our messenger."""
 
-    def __init__(self, answering: Answering) -> None:
+    def __init__(self, replies: Replies) -> None:
         super().__init__()
-        self._answering = answering
+        self._replies = replies
 
     async def send_activities(
         self, context: TurnContext, activities: list[Activity]
@@ -82,7 +83,7 @@ class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
             }
             if activity.reply_to_id and target == arrival.thread:
                 message["replyToId"] = activity.reply_to_id
-            sent.append(ResourceResponse(id=await self._answering.deliver(arrival, target, message)))
+            sent.append(ResourceResponse(id=await self._replies.deliver(arrival, target, message)))
         return sent
 
     async def update_activity(self, context: TurnContext, activity: Activity) -> None:
@@ -134,10 +135,11 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
 
     async def _say(self, turn: TurnContext, reply: Reply) -> None:
         arrival: Arrival = turn.turn_state[ARRIVAL]
+        replies = self._answering.replies
         try:
-            messages = await self._answering.messages(arrival, reply)
+            messages = await replies.place(arrival, reply)
         except PASSING:
-            self._answering.say_later(arrival, reply)
+            replies.run_later(replies.say(arrival, reply))
             return
         for target, message in messages:
             turn.turn_state[TARGET] = target

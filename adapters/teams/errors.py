@@ -55,10 +55,10 @@ LOST_CHAT = "ConversationNotFound"
 
 def explain_status(status: int, retry_after: str, body: bytes) -> Undelivered:
     """Converts an error to an exception."""
-    known, said = _codes(body)
-    reason = f"status {status}{f' {said}' if said else ''}"
+    known, codes = _read_codes(body)
+    reason = f"status {status}{f' {codes}' if codes else ''}"
     if status == 429:
-        return Deferred(_seconds(retry_after), reason)
+        return Deferred(_read_wait(retry_after), reason)
     if status == 412:  # two calls at once on one conversation
         return Deferred(USUAL_WAIT, reason)
     if known in BLOCKED:
@@ -92,17 +92,17 @@ class Pace:
         return Throttled(refusal.seconds, str(refusal))
 
 
-def _codes(body: bytes) -> tuple[str, str]:
+def _read_codes(body: bytes) -> tuple[str, str]:
     """Returns the most specific code that we know, and all codes in the answer."""
     try:
         error = orjson.loads(body)["error"]
-        said = [str(error[key]) for key in ("subCode", "code") if error.get(key)]
+        codes = [str(error[key]) for key in ("subCode", "code") if error.get(key)]
     except (ValueError, TypeError, KeyError, AttributeError):
         return "", ""
-    return next((code for code in said if code in CODES or code in BLOCKED), ""), " ".join(said)[:100]
+    return next((code for code in codes if code in CODES or code in BLOCKED), ""), " ".join(codes)[:100]
 
 
-def _seconds(retry_after: str) -> float:
+def _read_wait(retry_after: str) -> float:
     try:
         seconds = float(retry_after)
     except ValueError:

@@ -30,18 +30,20 @@ THUMBNAIL = "application/vnd.microsoft.card.thumbnail"
 async def answer(arrival: Arrival, answering: Answering) -> Answer:
     """The answer to one invoke of the extension. Raises `Refused` for those that we do not offer."""
     value = as_object(arrival.raw.get("value"))
+    message = as_object(value.get("messagePayload"))
     match arrival.name.removeprefix(PREFIX), value.get("commandId"):
         case "fetchTask", _ if "command" in as_object(value.get("data")):  # a button on a pasted card
             return Answer.json(await answer_dialog(arrival, answering))
         case "fetchTask", command if command == PUT:
-            return Answer.json(await _open_form(arrival, as_object(value.get("messagePayload")), answering))
+            return Answer.json(await _open_form(arrival, message, answering))
         case "fetchTask", command if command == POST:
-            reply = await answering.offer_update(
-                arrival, read_chosen_message(as_object(value.get("messagePayload")))
+            reply = await answering.offer_update(arrival, read_chosen_message(message))
+            return Answer.json(
+                write_dialog(reply.view, answering.replies.render(arrival, reply.view, dialog=True))
             )
-            return Answer.json(write_dialog(reply.view, answering.card(arrival, reply.view, dialog=True)))
         case "onCardButtonClicked", _:  # Teams shows nothing of our answer to this
-            answering.say_later(arrival, await answering.press(arrival, value))
+            reply = await answering.press(arrival, value)
+            answering.replies.run_later(answering.replies.say(arrival, reply))
             return Answer.json({})
         case "submitAction", _:
             return Answer.json(await answer_dialog(arrival, answering))
@@ -56,11 +58,11 @@ async def _open_form(arrival: Arrival, message: Json, answering: Answering) -> d
     fields = {"question": " ".join(read_chosen_message(message).line.split()), "link": _read_link(message)}
     if await _is_absent(arrival, answering):
         form = _ask_to_install(fields, answering.speech(arrival))
-        card = answering.card(arrival, form, dialog=True)
+        card = answering.replies.render(arrival, form, dialog=True)
         card["body"][-1]["actions"][0]["data"]["msteams"] = {"justInTimeInstall": True}
         return write_dialog(form, card)
     reply = await answering.press(arrival, {"command": PUT, "fields": fields})
-    return write_dialog(reply.view, answering.card(arrival, reply.view, dialog=True))
+    return write_dialog(reply.view, answering.replies.render(arrival, reply.view, dialog=True))
 
 
 def _read_link(message: Json) -> str:
@@ -74,11 +76,9 @@ async def _is_absent(arrival: Arrival, answering: Answering) -> bool:
     if arrival.thread.kind == PERSONAL:
         return False
     try:
-        await answering.messenger(arrival).profile(arrival.thread, arrival.identity.user)
-    except Gone:
-        return True
-    except Undelivered:
-        return False
+        await answering.replies.messenger(arrival).profile(arrival.thread, arrival.identity.user)
+    except Undelivered as error:
+        return isinstance(error, Gone)
     return False
 
 
@@ -95,21 +95,25 @@ def _ask_to_install(fields: dict[str, str], speech: Speech) -> Form:
 
 async def _find_votes(arrival: Arrival, query: Json, answering: Answering) -> dict[str, Any]:
     """The votes that match the typed words, each as a card to send, or a sentence if there is none."""
-    typed = [as_object(one) for one in as_list(query.get("parameters"))]
-    words = next((as_text(one.get("value")) for one in typed if one.get("name") == SEARCH), "").strip()
+    parameters = map(as_object, as_list(query.get("parameters")))
+    words = next(
+        (as_text(field.get("value")) for field in parameters if field.get("name") == SEARCH), ""
+    ).strip()
     reply = await answering.press(arrival, {"command": FIND, "args": [words] if words else []})
     if not reply.found:
         return {"composeExtension": {"type": "message", "text": reply.view.title}}
-    attachments = [_offer(card, answering.shared_card(arrival, card)) for card in reply.found]
+    attachments = [
+        _write_result(card, answering.replies.render_shared(arrival, card)) for card in reply.found
+    ]
     return {"composeExtension": {"type": "result", "attachmentLayout": "list", "attachments": attachments}}
 
 
-def _offer(card: Card, shown: Block) -> dict[str, Any]:
+def _write_result(card: Card, content: Block) -> dict[str, Any]:
     """A result of the search: a card, and its question with the line below as a preview."""
-    lines = (block["inlines"] for block in shown["body"] if block["type"] == "RichTextBlock")
+    lines = (block["inlines"] for block in content["body"] if block["type"] == "RichTextBlock")
     preview = {"title": card.title, "text": "".join(run["text"] for run in next(lines, ()))}
     return {
         "contentType": CONTENT_TYPE,
-        "content": shown,
+        "content": content,
         "preview": {"contentType": THUMBNAIL, "content": preview},
     }

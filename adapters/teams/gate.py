@@ -19,16 +19,15 @@ from adapters.chat.asgi import (
 )
 from adapters.chat.limits import Limits
 from adapters.teams import activity, extension
-from adapters.teams import answering as invokes
 from adapters.teams.activity import Arrival
-from adapters.teams.answering import Answering
+from adapters.teams.answering import Answering, answer
 from adapters.teams.tokens import Tokens, Unauthorised, Verified
 from bot.service.dispatch import Busy
 
 MOST_BYTES = 256 * 1024
 DEEPEST = 32  # levels of objects and lists; Teams' own activities have about ten
 BUSY_SECONDS = 1.0
-SAID = frozenset({"invoke", "message", "messageDelete", "messageUpdate"})
+BY_PEOPLE = frozenset({"invoke", "message", "messageDelete", "messageUpdate"})
 """Types of activities that people cause by what they write or press."""
 
 log = logging.getLogger("plenary.teams")
@@ -64,32 +63,32 @@ class Gate:
     async def _process(self, scope: Scope, receive: Receive) -> Answer:
         if scope["method"] != "POST":
             raise Refused(405, "only POST", headers=((b"allow", b"POST"),))
-        verified = await self._tokens.check(_authorization(scope))
-        arrival = _arrival(verified, await read_body(scope, receive, MOST_BYTES))
+        verified = await self._tokens.check(_read_authorization(scope))
+        arrival = _read_arrival(verified, await read_body(scope, receive, MOST_BYTES))
         # Automatic requests of a client must not use up the limit of its person.
-        by_itself = arrival.is_refresh or arrival.name == extension.QUERY
-        who = (arrival.identity.tenant, arrival.identity.user, by_itself)
+        is_automatic = arrival.is_refresh or arrival.name == extension.QUERY
+        who = (arrival.identity.tenant, arrival.identity.user, is_automatic)
         wait = self._limits.take(who, arrival.thread.tenant)
         if wait:
             raise Refused(429, "too many requests", wait)
-        if arrival.type in SAID:
+        if arrival.type in BY_PEOPLE:
             arrival = await self._answering.recognise(arrival)
         if arrival.type == "invoke" and arrival.name.startswith(extension.PREFIX):
             return await extension.answer(arrival, self._answering)
         if arrival.type == "invoke":
-            return await invokes.answer(arrival, self._answering)
+            return await answer(arrival, self._answering)
         turns = await self._turns()
         return await turns.process(arrival)
 
 
-def _authorization(scope: Scope) -> str:
+def _read_authorization(scope: Scope) -> str:
     values = [value for name, value in scope["headers"] if name == b"authorization"]
     if len(values) != 1:
         raise Unauthorised("there is not one Authorization header")
     return str(values[0], "latin-1")
 
 
-def _arrival(verified: Verified, body: bytes) -> Arrival:
+def _read_arrival(verified: Verified, body: bytes) -> Arrival:
     raw = _parse_activity(body)
     verified.require(raw.get("channelId"), raw.get("serviceUrl"))
     return activity.read_activity(raw, verified.connection)

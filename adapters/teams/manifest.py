@@ -90,16 +90,17 @@ def _translate(manifest: dict[str, Any], speech: Speech) -> dict[str, str]:
     texts = {"$schema": _SCHEMA, "name.short": manifest["name"]["short"]}
     texts |= {key: speech.words(TEXTS[key]) for key in TEXTS}
     texts["name.full"] = texts["name.full"].replace(NAME, texts["name.short"])
-    for i, several in enumerate(manifest["bots"][0]["commandLists"]):
-        for j, command in enumerate(several["commands"]):
+    for i, menu in enumerate(manifest["bots"][0]["commandLists"]):
+        for j, command in enumerate(menu["commands"]):
             place = f"bots[0].commandLists[{i}].commands[{j}]"
             texts[f"{place}.title"] = speech.name("verb", command["title"])
             texts[f"{place}.description"] = speech.words(command["description"])
     for i, command in enumerate(manifest["composeExtensions"][0]["commands"]):
         place = f"composeExtensions[0].commands[{i}]"
-        shown = [(place, command)]
-        shown += [(f"{place}.parameters[{j}]", one) for j, one in enumerate(command.get("parameters", ()))]
-        for key, named in shown:
+        parameters = {
+            f"{place}.parameters[{j}]": field for j, field in enumerate(command.get("parameters", ()))
+        }
+        for key, named in {place: command, **parameters}.items():
             texts[f"{key}.title"] = speech.words(named["title"])
             texts[f"{key}.description"] = speech.words(named["description"])
     return texts

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -16,9 +17,9 @@ from yarl import URL
 from adapters.chat.limits import AnswerCache
 from adapters.microsoft import PAUSE, Login
 from adapters.teams import TeamsConnection
-from adapters.teams.activity import BOT, LONGEST_ID, THREAD, as_list, as_text
+from adapters.teams.activity import BOT, LONGEST_ID, as_list, as_object, as_text
 from adapters.teams.errors import ELSEWHERE, LOST_CHAT, Pace, explain_status
-from adapters.teams.reference import CHANNEL, GCC, PERSONAL, Posted, Reference
+from adapters.teams.reference import CHANNEL, GCC, PERSONAL, THREAD, Posted, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
 from adapters.teams.writing import Reader
 from adapters.text.wording import mark_repeated
@@ -71,27 +72,27 @@ class TeamsMessenger:
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
         """Posts a card and returns its reference. A repeated card says so, because we cannot find `mark`."""
-        target = await self._target(address)
+        target = await self._find_target(address)
         if repeat:
             card = mark_repeated(card, self._speeches(card.language))
-        activity = self.message(card, await self._reader(address, target, card))
+        activity = self.message(card, await self._find_reader(address, target, card))
         try:
             message = await self.send(target, activity)
         except Gone as gone:
             if address.person is None or target.kind != PERSONAL or LOST_CHAT not in str(gone):
                 raise
-            target = await self._chat_of(address.person, target)
+            target = await self._open_chat(address.person, target)
             message = await self.send(target, activity)
         return Posted(target.conversation, message).dump()
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:
         """Replaces a posted card."""
         posted = Posted.load(reference)
-        target = _reference(address, self._connection)
+        target = _load_reference(address, self._connection)
         if address.person is not None:  # it was posted in their private chat with us
             target = replace(target, kind=PERSONAL)
-        activity = self.message(card, await self._reader(address, target, card))
-        await self._call("PUT", target, _activities(posted.conversation, posted.message), activity)
+        activity = self.message(card, await self._find_reader(address, target, card))
+        await self._call("PUT", target, _write_path(posted.conversation, posted.message), activity)
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
         """Returns None for “unknown”, because bots cannot read old messages in Teams."""
@@ -110,14 +111,14 @@ class TeamsMessenger:
     async def send(self, target: Reference, activity: dict[str, Any]) -> str:
         """Posts an activity and returns its id."""
         try:
-            return _id(await self._call("POST", target, _activities(target.conversation), activity))
+            return _read_id(await self._call("POST", target, _write_path(target.conversation), activity))
         except Gone as gone:
             if LOST_CHAT in str(gone):
                 self._chats.clear()  # it may be one of these, and creating a chat again finds it
             raise
 
     async def replace_answer(self, target: Reference, message: str, activity: dict[str, Any]) -> None:
-        await self._call("PUT", target, _activities(target.conversation, message), activity)
+        await self._call("PUT", target, _write_path(target.conversation, message), activity)
 
     async def whisper(self, target: Reference, user: str, activity: dict[str, Any]) -> bool:
         """Posts a message in a conversation of many that only `user` sees; returns whether Teams took it.
@@ -126,7 +127,7 @@ class TeamsMessenger:
         """
         if not user or target.tenant in self._without_targeted:
             return False
-        path = f"{_activities(target.conversation)}?isTargetedActivity=true"
+        path = f"{_write_path(target.conversation)}?isTargetedActivity=true"
         try:
             await self._call("POST", target, path, {**activity, "recipient": {"id": user}})
         except Spoilt as refused:
@@ -147,26 +148,21 @@ class TeamsMessenger:
                 "tenantId": person.tenant,
                 "channelData": {"tenant": {"id": person.tenant}},
             }
-            self._chats[person] = _id(await self._call("POST", near, "", parameters))
+            self._chats[person] = _read_id(await self._call("POST", near, "", parameters))
         return Reference(near.service_url, self._chats[person], PERSONAL, near.bot, person.tenant)
 
     async def members(self, near: Reference, ids: Iterable[str]) -> dict[str, str]:
         """Returns the Entra ids of members by the ids that this bot knows, as far as we find them."""
-        found: dict[str, str] = {}
+        entra_ids: dict[str, str] = {}
         for known_as in list(ids)[:MOST_LOOKUPS]:
-            path = f"/{quote(near.conversation, safe='')}/members/{quote(known_as, safe='')}"
-            try:
-                member = await self._call("GET", near, path)
-            except Undelivered:
-                continue
-            if entra := _entra(member):
-                found[known_as] = entra
-        return found
+            with suppress(Undelivered):
+                if entra_id := _read_entra_id(await self._fetch_member(near, known_as)):
+                    entra_ids[known_as] = entra_id
+        return entra_ids
 
     async def profile(self, near: Reference, user: str) -> Hints:
         """Returns the name and mail address of a member, according to the tenant."""
-        path = f"/{quote(near.conversation, safe='')}/members/{quote(user, safe='')}"
-        member = await self._call("GET", near, path)
+        member = await self._fetch_member(near, user)
         # For the address of a guest their own tenant would have to vouch.
         is_own = member.get("tenantId") in (None, near.tenant)
         mail = as_text(member.get("email")) if is_own else ""
@@ -174,60 +170,63 @@ class TeamsMessenger:
 
     async def find_home(self, near: Reference, user: str) -> str:
         """The tenant of a member's account, which differs in shared channels; empty if it is unknown."""
-        place = near.conversation.partition(THREAD)[0]
-        roster = await self._rosters.get(place, lambda: self._roster(near))
+        roster = await self._get_roster(near)
         member = roster.get(user)
         if member is None and roster:
-            path = f"/{quote(place, safe='')}/members/{quote(user, safe='')}"
 
-            async def look() -> Member:
-                return _member(await self._call("GET", near, path), near.tenant)
+            async def fetch() -> Member:
+                return _read_member(await self._fetch_member(near, user), near.tenant)
 
-            member = await self._newcomers.get(f"{place}/{user}", look)
+            member = await self._newcomers.get(f"{near.root}/{user}", fetch)
         return member.home if member else ""
 
-    async def _reader(self, address: Address, target: Reference, card: Card) -> Reader:
+    async def _fetch_member(self, near: Reference, user: str) -> dict[str, Any]:
+        return await self._call("GET", near, f"/{quote(near.root, safe='')}/members/{quote(user, safe='')}")
+
+    async def _find_reader(self, address: Address, target: Reference, card: Card) -> Reader:
         """Includes the voters in a conversation, if they have their own view of the card."""
         if card.own is None or target.kind == PERSONAL:
             return self.reader(address.zone, target)
         if card.own.label:
             return self.reader(address.zone, target, ())
-        place = target.conversation.partition(THREAD)[0]
-        roster = await self._rosters.get(place, lambda: self._roster(target))
+        roster = await self._get_roster(target)
         users = (user for platform, _, user in card.own.readers if platform == Platform.TEAMS)
         there = tuple(roster[user].id for user in dict.fromkeys(users) if user in roster)
         seen = self.reader(address.zone, target, there[:MOST_VOTERS])
         return replace(seen, crowded=len(there) > MOST_VOTERS or not roster)
 
-    async def _roster(self, near: Reference) -> Mapping[str, Member]:
+    async def _get_roster(self, near: Reference) -> Mapping[str, Member]:
+        return await self._rosters.get(near.root, lambda: self._fetch_roster(near))
+
+    async def _fetch_roster(self, near: Reference) -> Mapping[str, Member]:
         """The members of a conversation, by their Entra ids and by their ids for this bot.
 
         Private and shared channels have members of their own.
         """
-        found: dict[str, Member] = {}
-        path = f"/{quote(near.conversation.partition(THREAD)[0], safe='')}/pagedmembers?pageSize=500"
+        roster: dict[str, Member] = {}
+        path = f"/{quote(near.root, safe='')}/pagedmembers?pageSize=500"
         more = ""
         for _ in range(MOST_PAGES):
             page = await self._call("GET", near, path + more)
-            for member in filter(_has_id, as_list(page.get("members"))):
-                known = _member(member, near.tenant)
-                found |= {known.id: known, _entra(member) or known.id: known}
+            for entry in map(as_object, as_list(page.get("members"))):
+                if (member := _read_member(entry, near.tenant)).id:
+                    roster |= {member.id: member, _read_entra_id(entry) or member.id: member}
             token = page.get("continuationToken")
             if not isinstance(token, str) or not token:
                 break
             more = f"&continuationToken={quote(token, safe='')}"
-        return found
+        return roster
 
-    async def _target(self, address: Address) -> Reference:
-        reference = _reference(address, self._connection)
+    async def _find_target(self, address: Address) -> Reference:
+        reference = _load_reference(address, self._connection)
         if address.under and reference.kind == CHANNEL:  # other conversations have no threads
             first = Posted.load(address.under).message
             return replace(reference, conversation=f"{reference.conversation}{THREAD}{first}")
         if address.person is None or reference.kind == PERSONAL:
             return reference
-        return await self._chat_of(address.person, reference)
+        return await self._open_chat(address.person, reference)
 
-    async def _chat_of(self, person: IdentityKey, near: Reference) -> Reference:
+    async def _open_chat(self, person: IdentityKey, near: Reference) -> Reference:
         """Like `chat_with`, for a message that can also be sent later."""
         try:
             return await self.chat_with(person, near)
@@ -254,7 +253,10 @@ class TeamsMessenger:
                 refusal = self._pace.apply(target.tenant, target.conversation, refusal)
             log.warning("the Bot Connector refused", extra={"reason": str(refusal)})
             raise refusal
-        return _object(answer)
+        try:
+            return as_object(orjson.loads(answer))
+        except ValueError:
+            return {}
 
     async def _exchange(
         self, method: str, url: str, token: str, body: dict[str, Any] | None
@@ -272,29 +274,28 @@ class TeamsMessenger:
             raise Uncertain(type(error).__name__) from error
 
 
-def _activities(conversation: str, message: str = "") -> str:
+def _write_path(conversation: str, message: str = "") -> str:
     path = f"/{quote(conversation, safe='')}/activities"
     return f"{path}/{quote(message, safe='')}" if message else path
 
 
-def _reference(address: Address, connection: TeamsConnection) -> Reference:
+def _load_reference(address: Address, connection: TeamsConnection) -> Reference:
     """The reference in an address. Without one, builds what we know about every conversation."""
     try:
         return Reference.load(address.reference)
     except ValueError:
         kind = PERSONAL if address.conversation.personal and address.conversation.id else ""
-        bot = f"28:{connection.app_id}"
+        bot = f"{BOT}{connection.app_id}"
         tenant = address.conversation.tenant
         return Reference(connection.place.service, address.conversation.id, kind, bot, tenant)
 
 
-def _entra(member: Mapping[str, Any]) -> str:
+def _read_entra_id(member: Mapping[str, Any]) -> str:
     """A member's Entra id. It is documented as objectId, but Microsoft's library reads aadObjectId."""
-    found = member.get("aadObjectId") or member.get("objectId")
-    return found if isinstance(found, str) else ""
+    return as_text(member.get("aadObjectId") or member.get("objectId"))
 
 
-def _member(member: Mapping[str, Any], here: str) -> Member:
+def _read_member(member: Mapping[str, Any], here: str) -> Member:
     """A member of a conversation in the tenant `here`. Guests have an account of this tenant."""
     home, is_guest = as_text(member.get("tenantId")), "#EXT#" in as_text(member.get("userPrincipalName"))
     return Member(as_text(member.get("id"), LONGEST_ID), here if is_guest else home)
@@ -306,24 +307,12 @@ def _read_domain(member: Mapping[str, Any]) -> str:
     return domain.removesuffix(".onmicrosoft.com")
 
 
-def _has_id(member: object) -> bool:
-    return isinstance(member, dict) and isinstance(member.get("id"), str)
-
-
-def _id(answer: Mapping[str, Any]) -> str:
+def _read_id(answer: Mapping[str, Any]) -> str:
     """The id of a new message or chat. Without it we do not know whether it exists."""
-    made = answer.get("id")
-    if not isinstance(made, str) or not made:
+    new_id = answer.get("id")
+    if not isinstance(new_id, str) or not new_id:
         raise Uncertain("an answer without an id")
-    return made
-
-
-def _object(answer: bytes) -> dict[str, Any]:
-    try:
-        found = orjson.loads(answer)
-    except ValueError:
-        return {}
-    return found if isinstance(found, dict) else {}
+    return new_id
 
 
 @dataclass(frozen=True, slots=True)

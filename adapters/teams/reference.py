@@ -11,6 +11,7 @@ import orjson
 from bot.ports import Missing
 
 PERSONAL, CHANNEL = "personal", "channel"
+THREAD = ";messageid="
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +30,11 @@ class Reference:
     user: str = ""
     team: str = ""
     channel: str = ""
+
+    @property
+    def root(self) -> str:
+        """The conversation without its thread."""
+        return self.conversation.partition(THREAD)[0]
 
     def dump(self) -> str:
         """Returns a text that is always the same for the same conversation."""
@@ -89,23 +95,23 @@ class Cloud:
         return self.service.split("/")[2]
 
 
-_LOGIN, _OPENID = "https://login.microsoftonline.com", "https://login.botframework.com/v1/.well-known/"
-_US_LOGIN, _US_OPENID = (
-    "https://login.microsoftonline.us",
-    "https://login.botframework.azure.us/v1/.well-known/",
+_COMMERCIAL = partial(
+    Cloud,
+    "https://login.microsoftonline.com",
+    "https://login.botframework.com/v1/.well-known/openidconfiguration",
+    "https://api.botframework.com",
 )
-_CONFIGURATION = "openidconfiguration"
-_ISSUER, _US_ISSUER = "https://api.botframework.com", "https://api.botframework.us"
 _US = partial(
-    Cloud, _US_LOGIN, _US_OPENID + _CONFIGURATION, _US_ISSUER, tenant="MicrosoftServices.onmicrosoft.us"
+    Cloud,
+    "https://login.microsoftonline.us",
+    "https://login.botframework.azure.us/v1/.well-known/openidconfiguration",
+    "https://api.botframework.us",
+    tenant="MicrosoftServices.onmicrosoft.us",
 )
-
 
 CLOUDS: Mapping[str, Cloud] = {
-    "public": Cloud(_LOGIN, _OPENID + _CONFIGURATION, _ISSUER, "https://smba.trafficmanager.net/teams/"),
-    "gcc": Cloud(
-        _LOGIN, _OPENID + _CONFIGURATION, _ISSUER, "https://smba.infra.gcc.teams.microsoft.com/teams/"
-    ),
+    "public": _COMMERCIAL("https://smba.trafficmanager.net/teams/"),
+    "gcc": _COMMERCIAL("https://smba.infra.gcc.teams.microsoft.com/teams/"),
     "gcc-high": _US("https://smba.infra.gov.teams.microsoft.us/teams/"),
     "dod": _US("https://smba.infra.dod.teams.microsoft.us/teams/"),
 }

@@ -18,7 +18,7 @@ from adapters.chat import ranking
 from adapters.teams import buttons
 from adapters.teams.inputs import render_inputs
 from adapters.teams.shortening import shorten_view
-from adapters.teams.writing import Block, Reader, Writing, is_followable, table_blocks, write_prose
+from adapters.teams.writing import Block, Reader, Writing, is_followable, write_prose, write_table
 from adapters.text.wording import cut_text, isolate_names
 from bot.phrases import Speech, Speeches
 from bot.views import (
@@ -158,7 +158,7 @@ class _Page:
             case Fields():
                 return self._fields(element)
             case Table():
-                return list(table_blocks(element, self._writing))
+                return list(write_table(element, self._writing))
             case Chart():
                 return self._chart(element)
             case Divider():

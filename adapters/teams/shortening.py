@@ -37,12 +37,12 @@ def shorten_view(view: View) -> View | None:
     """Halves the longest part of a view; None if nothing is left to shorten."""
     match view:
         case Card(body=body):
-            left = _halve_longest(body)
-            return None if left is None else replace(view, body=left)
+            shorter = _halve_longest(body)
+            return None if shorter is None else replace(view, body=shorter)
         case Form(intro=intro):
-            left = _halve_longest(intro)
-            if left is not None:
-                return replace(view, intro=left)
+            shorter = _halve_longest(intro)
+            if shorter is not None:
+                return replace(view, intro=shorter)
             inputs = view.inputs if ranking.is_ballot(view) else tuple(map(_halve_input, view.inputs))
             return None if inputs == view.inputs else replace(view, inputs=inputs)
         case _:
@@ -56,8 +56,8 @@ def _halve_longest(elements: tuple[Element, ...]) -> tuple[Element, ...] | None:
     longest = max(range(len(elements)), key=sizes.__getitem__)
     if sizes[longest] * 4 < sum(sizes):
         return _drop_end(elements)
-    left = _halve(elements[longest])
-    return (*elements[:longest], *([] if left is None else [left]), *elements[longest + 1 :])
+    shorter = _halve(elements[longest])
+    return (*elements[:longest], *([] if shorter is None else [shorter]), *elements[longest + 1 :])
 
 
 def _size(element: Element) -> int:

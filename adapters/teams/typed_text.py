@@ -7,8 +7,8 @@ import html
 import re
 from collections.abc import Iterator, Mapping
 
-from adapters.teams.activity import BOT, THREAD, Arrival, Json, as_list, as_object, as_text, list_mentions
-from adapters.teams.reference import Posted
+from adapters.teams.activity import BOT, Arrival, Json, as_list, as_object, as_text, list_mentions
+from adapters.teams.reference import THREAD, Posted
 from adapters.teams.rich_text import read_activity_text
 from adapters.text.wording import join_name, replace_emoji_names
 from bot.domain.prose import write_markdown
@@ -25,27 +25,21 @@ _QUOTED_BEFORE = re.compile(
 )
 
 
-def fingerprint(arrival: Arrival) -> str:
+def hash_text(arrival: Arrival) -> str:
     """Identifies a text with its shape and files, because Teams also reports edits that change neither."""
-    written = read_activity_text(arrival.raw, typed_text(arrival, {}))
-    said = " ".join((*written.line.split(), *write_markdown(written.lines).split(), repr(written.files)))
-    return hashlib.sha256(said.encode("utf-8", "replace")).hexdigest()[:16]
+    written = read_activity_text(arrival.raw, read_line(arrival, {}))
+    content = " ".join((*written.line.split(), *write_markdown(written.lines).split(), repr(written.files)))
+    return hashlib.sha256(content.encode("utf-8", "replace")).hexdigest()[:16]
 
 
-def answered_message(arrival: Arrival) -> str:
+def find_answered(arrival: Arrival) -> str:
     """The reference of the quoted message, or of the first in the thread; empty if there is none."""
     root, _, first = arrival.thread.conversation.partition(THREAD)
-    found = _QUOTED.search(as_text(arrival.raw.get("text"), LONGEST_TEXT))
+    quote = _QUOTED.search(as_text(arrival.raw.get("text"), LONGEST_TEXT))
     for attachment in as_list(arrival.raw.get("attachments")):
-        found = found or _QUOTED_BEFORE.search(as_text(as_object(attachment).get("content"), LONGEST_QUOTE))
-    message = found[1] if found else first
+        quote = quote or _QUOTED_BEFORE.search(as_text(as_object(attachment).get("content"), LONGEST_QUOTE))
+    message = quote[1] if quote else first
     return Posted(root, message).dump() if message and message != arrival.raw.get("id") else ""
-
-
-def message_reference(arrival: Arrival) -> str:
-    """The reference of the message itself."""
-    root, message = arrival.thread.conversation.partition(THREAD)[0], as_text(arrival.raw.get("id"))
-    return Posted(root, message).dump() if message else ""
 
 
 def list_unnamed(arrival: Arrival) -> list[str]:
@@ -54,17 +48,17 @@ def list_unnamed(arrival: Arrival) -> list[str]:
     return [as_text(person.get("id")) for person in people if "aadObjectId" not in person]
 
 
-def typed_text(arrival: Arrival, known: Mapping[str, str]) -> str:
+def read_line(arrival: Arrival, known: Mapping[str, str]) -> str:
     """The text without the mention of us, and with `<@id|name>` for each mentioned person.
 
     `known` contains Entra ids that are missing in the activity.
     """
-    said = _QUOTED.sub(" ", as_text(arrival.raw.get("text"), LONGEST_TEXT))
+    text = _QUOTED.sub(" ", as_text(arrival.raw.get("text"), LONGEST_TEXT))
     tokens: dict[str, list[str]] = {}
     for person, tag in list_mentions(arrival.raw):
         if tag:
-            tokens.setdefault(tag, []).append(_token(person, known) if _is_person(person) else " ")
-    pieces = re.split(f"({'|'.join(map(re.escape, tokens))})", said) if tokens else [said]
+            tokens.setdefault(tag, []).append(_write_mention(person, known) if _is_person(person) else " ")
+    pieces = re.split(f"({'|'.join(map(re.escape, tokens))})", text) if tokens else [text]
     return replace_emoji_names("".join(_replace_mentions(pieces, tokens)).strip())
 
 
@@ -73,7 +67,7 @@ def _is_person(mentioned: Json) -> bool:
     return not as_text(mentioned.get("id")).startswith(BOT)
 
 
-def _token(person: Json, known: Mapping[str, str]) -> str:
+def _write_mention(person: Json, known: Mapping[str, str]) -> str:
     ours = as_text(person.get("id"))
     user = as_text(person.get("aadObjectId")) or known.get(ours, ours)
     return f"<@{join_name(user, '')}|{join_name(as_text(person.get('name')))}>"

@@ -1,0 +1,148 @@
+"""Decides where a reply appears, and sends it."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Coroutine, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from adapters.chat.errands import PASSING, Errands, send
+from adapters.teams.activity import Arrival
+from adapters.teams.messenger import TeamsMessenger
+from adapters.teams.reference import Reference
+from adapters.teams.render import render_view
+from adapters.teams.writing import Block, Reader
+from bot.phrases import Speeches, marked
+from bot.ports import Gone, Undelivered
+from bot.requests import Reply
+from bot.sending.latest import Latest
+from bot.views import Card, View
+
+MOST = 10_000  # answers that wait to be sent, and answers whose id we remember
+RECEIPTS_AT_ONCE = 3
+"""Teams allows a tenant 30 calls per second. If a hall's receipts all went at once, most would be refused."""
+
+ANSWERED = marked("I answered you privately.")
+CANNOT_WRITE = marked("I cannot write to you privately yet. Add me to your chats, then ask again.")
+CANNOT_SHOW = marked("I got this. To see my answers, add me to your chats.")
+
+log = logging.getLogger("plenary.teams")
+
+
+class Replies:
+    """Shows replies to the senders of activities. `messengers` are by app id."""
+
+    def __init__(self, messengers: Mapping[str, TeamsMessenger], speeches: Speeches) -> None:
+        self._messengers = messengers
+        self._speeches = speeches
+        self._answer_ids = Latest[str, str](MOST)
+        self._late = Errands(at_once=MOST, most=MOST)
+        self._receipts = Errands(RECEIPTS_AT_ONCE, most=MOST)
+
+    def messenger(self, arrival: Arrival) -> TeamsMessenger:
+        """The messenger of the bot that received the activity."""
+        return self._messengers[arrival.connection.app_id]
+
+    def render(self, arrival: Arrival, view: View, *, dialog: bool = False, crowded: bool = False) -> Block:
+        """A view as a card that only the sender sees."""
+        reader = self._reader(arrival)
+        return render_view(
+            view, replace(reader, crowded=True) if crowded else reader, self._speeches, dialog=dialog
+        )
+
+    def render_shared(self, arrival: Arrival, card: Card) -> Block:
+        """A card that its sender shows to others. Each reader's client asks for the current one."""
+        content = render_view(card, replace(self._reader(arrival), voters=()), self._speeches)
+        content.get("refresh", {}).pop("userIds", None)  # Teams then refreshes it for up to sixty people
+        return content
+
+    async def place(self, arrival: Arrival, reply: Reply) -> list[tuple[Reference, Block]]:
+        """The activities that are still needed to show a reply, and where to send them.
+
+        What is not public is for the sender alone: in the conversation if Teams can do that, otherwise in
+        their chat with us.
+        """
+        if reply.posted:
+            return []
+        message = self._write(arrival, reply.view)
+        if reply.replaces and await self._replace_answer(arrival, message):
+            return []
+        if (reply.public and not reply.replaces) or arrival.conversation.personal:
+            return [(arrival.thread, message)]
+        if await self.messenger(arrival).whisper(arrival.thread, arrival.sender, message):
+            return []
+        try:
+            private = await self._write_privately(arrival, reply.view)
+        except Gone:
+            # People must not think that we lost a ballot or counted a refused one.
+            return [self._write_note(arrival, reply, CANNOT_WRITE if reply.refused else CANNOT_SHOW)]
+        return [private] if reply.replaces else [private, self._write_note(arrival, reply, ANSWERED)]
+
+    async def deliver(self, arrival: Arrival, target: Reference, message: Block) -> str:
+        """Sends a message and returns its id; "" if it failed for now and is sent again soon."""
+        attempt = partial(self.messenger(arrival).send, target, message)
+        try:
+            message_id = await attempt()
+        except PASSING as error:
+            self.run_later(send(attempt, error))
+            return ""
+        if arrival.conversation.personal and arrival.type.startswith("message"):
+            self._answer_ids[arrival.id] = message_id
+        return message_id
+
+    async def say(self, arrival: Arrival, reply: Reply) -> None:
+        """Sends a reply, however long the platform takes to accept it."""
+        for target, message in await send(partial(self.place, arrival, reply)):
+            await self.deliver(arrival, target, message)
+
+    async def publish(self, arrival: Arrival, reply: Reply) -> None:
+        """Posts a public reply to a press for the others. The person who pressed sees it anyway."""
+        if reply.public and not reply.replaces and not arrival.conversation.personal:
+            try:
+                await self.deliver(arrival, arrival.thread, self._write(arrival, reply.view))
+            except Undelivered as error:
+                log.warning("a public reply was not posted: %s", type(error).__name__)
+
+    def send_receipt(self, arrival: Arrival, view: View) -> None:
+        """Sends the answer to the sender's chat with us as well, while they already see it in the message."""
+
+        async def attempt() -> None:
+            with suppress(Gone):  # they have blocked us, or their tenant does not have the app
+                await self.messenger(arrival).send(*await self._write_privately(arrival, view))
+
+        self._receipts.run(send(attempt))
+
+    def run_later(self, work: Coroutine[Any, Any, Any]) -> None:
+        """Continues after Teams has got its answer."""
+        self._late.run(work)
+
+    async def close(self, seconds: float) -> None:
+        """Waits at most `seconds` for answers that are still to be sent."""
+        await asyncio.gather(self._late.drain(seconds), self._receipts.drain(seconds))
+
+    async def _replace_answer(self, arrival: Arrival, message: Block) -> bool:
+        """Changes our answer to an edited message, if this process has sent it."""
+        if arrival.is_edit and (message_id := self._answer_ids.get(arrival.id)):
+            with suppress(Undelivered):
+                await self.messenger(arrival).replace_answer(arrival.thread, message_id, message)
+                return True
+        return False
+
+    def _write(self, arrival: Arrival, view: View) -> Block:
+        return self.messenger(arrival).message(view, self._reader(arrival))
+
+    def _write_note(self, arrival: Arrival, reply: Reply, sentence: str) -> tuple[Reference, Block]:
+        speech = self._speeches(reply.view.language)
+        return arrival.thread, self._write(arrival, speech.card(speech.words(sentence)))
+
+    async def _write_privately(self, arrival: Arrival, view: View) -> tuple[Reference, Block]:
+        messenger = self.messenger(arrival)
+        chat = await messenger.chat_with(arrival.identity, arrival.thread)
+        return chat, messenger.message(view, messenger.reader(arrival.hints.zone, chat))
+
+    def _reader(self, arrival: Arrival) -> Reader:
+        return self.messenger(arrival).reader(arrival.hints.zone, arrival.thread)
