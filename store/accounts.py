@@ -26,8 +26,6 @@ from bot.ports.people import NotIntroduced
 from bot.requests import ConversationKey, Hints
 from store.engine.queries import insert_or
 from store.engine.sql import Sql
-from store.engine.subject import Subject
-from store.schema.meetings import looks
 from store.schema.outgoing import slots
 from store.schema.people import community_roles, conversations, identities, members, tenants
 from store.schema.votes import remarks
@@ -279,15 +277,3 @@ def move_conversation(sql: Sql, key: ConversationKey, to: str) -> None:
         if now.follows is not None:
             kept = kept.values(follows=now.follows, languages=now.languages)
     sql.execute(kept.values(external=to, parked=""))
-
-
-class Looks(Subject):
-    def last_at(self, member_id: int) -> datetime | None:
-        latest: datetime | None = self._sql.execute(
-            select(func.max(looks.c.at)).where(looks.c.member_id == member_id)
-        ).scalar()
-        return latest
-
-    def set_now(self, member_id: int) -> None:
-        self._sql.execute(delete(looks).where(looks.c.member_id == member_id))
-        self._sql.insert(looks, member_id=member_id, at=self._sql.now)

@@ -7,10 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from sqlalchemy import (
-    Column,
     ColumnElement,
-    ScalarSelect,
-    Table,
     TextClause,
     and_,
     delete,
@@ -23,9 +20,7 @@ from sqlalchemy import (
 )
 
 from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Term, Wanted, split_for_index
-from bot.domain.texts import Wording
 from bot.ports.record import Place
-from store.engine.sql import Sql
 from store.engine.subject import Subject
 from store.schema.record import archive
 from store.schema.types import Id
@@ -44,12 +39,12 @@ class Archive(Subject):
         self,
         kind: PieceKind,
         number: int,
-        said: str,
+        written: str,
         at: datetime,
         group_id: int = NO_GROUP,
         meeting_id: int | None = None,
     ) -> None:
-        if not (words := split_for_index(said)):
+        if not (words := split_for_index(written)):
             return self.erase(kind, number)
         place = {"at": at, "group_id": group_id, "meeting_id": meeting_id}
         filed = {"kind": kind.value, "number": number, "words": " ".join(words)}
@@ -116,34 +111,10 @@ class Archive(Subject):
             return archive.c.id.in_(())
         if self._sql.is_postgres:
             passages = (" <-> ".join(f"'{word}'{':*' * t.begins}" for word in t.words) for t in terms)
-            return text(_ON_POSTGRES).bindparams(asked=" & ".join(f"({one})" for one in passages))
+            return text(_ON_POSTGRES).bindparams(asked=" & ".join(f"({passage})" for passage in passages))
         asked = " AND ".join(f'"{" ".join(t.words)}"{" *" * t.begins}' for t in terms)
         return text(_ON_SQLITE).bindparams(asked=asked)
 
 
 def _is(kind: PieceKind, number: int) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
     return archive.c.kind == kind.value, archive.c.number == number
-
-
-class Wordings(Subject):
-    """The earlier texts in `table`; the column `of` refers to the edited row."""
-
-    def __init__(self, sql: Sql, table: Table, of: Column[int]) -> None:
-        super().__init__(sql)
-        self._table = table
-        self._of = of
-
-    def keep(self, of: int, version: int, text: str, member_id: int) -> None:
-        """Stores the text that a member replaces."""
-        earlier = {"version": version, "text": text, "member_id": member_id, "at": self._sql.now}
-        self._sql.insert(self._table, **{self._of.name: of}, **earlier)
-
-    def list_earlier(self, of: int) -> Sequence[Wording]:
-        """The earlier texts, oldest first."""
-        query = select(self._table).where(self._of == of).order_by(self._table.c.version)
-        return self._list(lambda row: Wording(row.version, row.text, row.member_id, row.at), query)
-
-
-def count_versions(table: Table, of: Column[int], number: Column[int]) -> ScalarSelect[int]:
-    """The number of versions of each row, including the current text."""
-    return select(func.count() + 1).select_from(table).where(of == number).scalar_subquery()

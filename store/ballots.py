@@ -11,13 +11,12 @@ from sqlalchemy import Select, Table, bindparam, delete, exists, func, insert, s
 from bot.domain.people.people import IdentityKey, Rank
 from bot.domain.spelling import fold_text
 from bot.domain.votes.ballots import CastOutcome
-from bot.domain.votes.steps import Step, StepKind
 from bot.domain.votes.votes import Ballot, Unit, Vote, VoteState
-from bot.ports.votes import CastingFacts, CommittedLot, Turnout
+from bot.ports.votes import CastingFacts, Turnout
 from store import casting, voters
 from store.engine.sql import Sql
 from store.rules import Rules
-from store.schema.votes import ballots, counted, lots, recusals, reruns, rolls, steps, superseded, votes
+from store.schema.votes import ballots, counted, recusals, rolls, superseded, votes
 
 
 class Ballots:
@@ -68,10 +67,10 @@ class Ballots:
 
     def facts(self, vote_id: int, member_id: int, identity_id: int) -> CastingFacts | None:
         """Reads what casting needs and locks the vote against closing; None if there is no such vote."""
-        found = casting.read_facts(self._sql, self._rules, vote_id, member_id, identity_id)
-        if found and found.unit and found.rank and not found.current:
-            self._empty.add((vote_id, found.unit.id, found.rank))
-        return found
+        facts = casting.read_facts(self._sql, self._rules, vote_id, member_id, identity_id)
+        if facts and facts.unit and facts.rank and not facts.current:
+            self._empty.add((vote_id, facts.unit.id, facts.rank))
+        return facts
 
     def cast(self, vote_id: int, ballot: Ballot, outcome: CastOutcome) -> None:
         """Stores the ballot of a unit and rank, and keeps the replaced one as superseded.
@@ -193,7 +192,7 @@ def _vote_awaiting() -> Select[Any]:
             votes.c.state == VoteState.OPEN.value,
             votes.c.closes_at > bindparam("now", type_=votes.c.closes_at.type),
         )
-        .where(rolls.c.unit == bindparam("unit"), *(~one for one in done))
+        .where(rolls.c.unit == bindparam("unit"), *(~condition for condition in done))
         .order_by(votes.c.closes_at.desc())  # people do the urgent ones first
         .limit(1)
     )
@@ -210,74 +209,3 @@ def _turnout() -> Select[Any]:
         count(rolls.c.unit, rolls).label("roll"),
         count(recusals.c.unit, recusals).label("recused"),
     )
-
-
-class Lives:
-    """Steps, reruns and lots of votes."""
-
-    def __init__(self, sql: Sql) -> None:
-        self._sql = sql
-
-    def add_step(
-        self, vote_id: int, kind: StepKind, member_id: int | None = None, unit: str = "", reason: str = ""
-    ) -> None:
-        """Adds a step with the current time."""
-        self._sql.insert(
-            steps,
-            vote_id=vote_id,
-            kind=kind.value,
-            at=self._sql.now,
-            member_id=member_id,
-            unit=unit,
-            reason=reason,
-        )
-
-    def steps(self, vote_id: int) -> Sequence[Step]:
-        """The steps of a vote, oldest first."""
-        rows = self._sql.rows(_steps, vote=vote_id)
-        return [Step(StepKind(row.kind), row.at, row.member_id, row.unit, row.reason) for row in rows]
-
-    def run_again(self, vote_id: int, rerun_id: int) -> None:
-        """Links a vote with its rerun. The key of the table allows only one."""
-        self._sql.insert(reruns, vote_id=vote_id, rerun_id=rerun_id)
-
-    def rerun_of(self, vote_id: int) -> int | None:
-        """The vote that this one repeats."""
-        row = self._sql.row(rerun_original, vote=vote_id)
-        return None if row is None else row.vote_id
-
-    def rerun_as(self, vote_id: int) -> int | None:
-        """The vote that repeats this one."""
-        row = self._sql.row(_rerun_as, vote=vote_id)
-        return None if row is None else row.rerun_id
-
-    def commit_lot(self, vote_id: int, number: int) -> None:
-        """Stores the committed number for a lot; it stays secret until the close."""
-        self._sql.insert(lots, vote_id=vote_id, committed=number)
-
-    def enter_lot(self, vote_id: int, number: int) -> None:
-        """Stores the second number for a lot; raises LookupError if the vote expects none."""
-        entered = update(lots).where(lots.c.vote_id == vote_id, lots.c.entered.is_(None))
-        if not self._sql.change(entered.values(entered=number)):
-            raise LookupError(f"no lot of vote {vote_id} waits for a number")
-
-    def lot(self, vote_id: int) -> CommittedLot | None:
-        row = self._sql.row(_lot, vote=vote_id)
-        return None if row is None else CommittedLot(row.committed, row.entered)
-
-
-def rerun_original() -> Select[Any]:
-    """The vote that this one repeats."""
-    return select(reruns.c.vote_id).where(reruns.c.rerun_id == bindparam("vote"))
-
-
-def _rerun_as() -> Select[Any]:
-    return select(reruns.c.rerun_id).where(reruns.c.vote_id == bindparam("vote"))
-
-
-def _steps() -> Select[Any]:
-    return select(steps).where(steps.c.vote_id == bindparam("vote")).order_by(steps.c.id)
-
-
-def _lot() -> Select[Any]:
-    return select(lots).where(lots.c.vote_id == bindparam("vote"))

@@ -71,10 +71,10 @@ def _mentions(sql: Sql, names: Sequence[str]) -> Iterator[Mention]:
                     yield Mention(table.name, column.name, tuple(row[:-1]))
 
 
-def replace_name(sql: Sql, member_id: int, found: Sequence[Mention], called: str) -> tuple[int, ...]:
+def replace_name(sql: Sql, member_id: int, mentions: Sequence[Mention], called: str) -> tuple[int, ...]:
     """Replaces a member's name by `called`; returns the numbers of erased log entries."""
     names, gone = _names(sql, member_id), []
-    for mention in found:
+    for mention in mentions:
         table = metadata.tables[mention.table]
         column = table.c[mention.column]
         this = [key == value for key, value in zip(table.primary_key.columns, mention.key, strict=True)]
@@ -84,16 +84,16 @@ def replace_name(sql: Sql, member_id: int, found: Sequence[Mention], called: str
         if table is quotes:  # a changed text would not match the digest in the log
             sql.execute(delete(quotes).where(*this))
             continue
-        said = sql.execute(select(type_coerce(column, Text)).where(*this)).scalar() or ""
+        text = sql.execute(select(type_coerce(column, Text)).where(*this)).scalar() or ""
         instead = fold_text(called) if column.name in FOLDED else called
         if column is votes.c.rule:
             replace_rule(
                 sql,
                 int(mention.key[0]),
-                _rule_without_name(read_rule(said), _name_pattern(column, names), called),
+                _rule_without_name(read_rule(text), _name_pattern(column, names), called),
             )
             continue
-        becomes = _name_pattern(column, names).sub(instead, said)
+        becomes = _name_pattern(column, names).sub(instead, text)
         sql.execute(update(table).where(*this).values({column.name: type_coerce(becomes, Text)}))
     return tuple(gone)
 
@@ -175,10 +175,14 @@ def _names(sql: Sql, member_id: int) -> tuple[str, ...]:
     accounts = sql.execute(select(identities).where(identities.c.member_id == member_id)).all()
     box = sql.execute(select(mailboxes).where(mailboxes.c.member_id == member_id)).first()
     others = {*sql.execute(select(members.c.folded).where(members.c.id != member_id)).scalars()}
-    called = {member.name, *(one.name for one in accounts)} - {None, ""}
+    called = {member.name, *(account.name for account in accounts)} - {None, ""}
     names = {name for name in called if " " in name.strip() and fold_text(name) not in others}
-    names |= {member.mail, *(one.mail for one in accounts), *((box.address, box.asked) if box else ())}
-    names |= {one.external for one in accounts if not one.external.startswith(NOBODYS)}
+    names |= {
+        member.mail,
+        *(account.mail for account in accounts),
+        *((box.address, box.asked) if box else ()),
+    }
+    names |= {account.external for account in accounts if not account.external.startswith(NOBODYS)}
     return tuple(sorted(names - {None, ""}, key=len, reverse=True))
 
 

@@ -142,8 +142,8 @@ class Keeping(Subject):
             exists().where(community_roles.c.member_id == members.c.id),
             exists().where((seats.c.holder_id == members.c.id) | (seats.c.stand_in_id == members.c.id)),
         )
-        found = select(members.c.id).where(members.c.added_at < since, ~used, *(~held for held in holds))
-        return self._sql.execute(found.order_by(members.c.id)).scalars().all()
+        inactive = select(members.c.id).where(members.c.added_at < since, ~used, *(~held for held in holds))
+        return self._sql.execute(inactive.order_by(members.c.id)).scalars().all()
 
     def count_expired(self, periods: Periods, at: datetime) -> Mapping[Kept, int]:
         """How many rows of each kind will have expired at an instant."""
@@ -172,8 +172,10 @@ class Keeping(Subject):
         cast = select(votes.c.id, votes.c.meeting_id).join(ballots, ballots.c.vote_id == votes.c.id)
         rows = self._sql.execute(cast.where(ballots.c.member_id == member_id)).all()
         subjects = {f"vote:{row.id}" for row in rows} | {f"meeting:{row.meeting_id}" for row in rows}
-        found = select(reads).where(reads.c.subject.in_([EVERYTHING, *subjects])).order_by(reads.c.id.desc())
-        return self._list(partial(read_row, VoteExport), found)
+        exports = (
+            select(reads).where(reads.c.subject.in_([EVERYTHING, *subjects])).order_by(reads.c.id.desc())
+        )
+        return self._list(partial(read_row, VoteExport), exports)
 
 
 Whose = Callable[[Table, int, Sequence[Any]], ColumnElement[bool]]
@@ -198,11 +200,12 @@ def _event_of_member(_: Table, member_id: int, __: Sequence[Any]) -> ColumnEleme
 
 _OTHERWISE: Mapping[str, Whose] = {
     "conversations": lambda _, __, accounts: (
-        conversations.c.id.in_([one.conversation_id for one in accounts]) & (conversations.c.personal == 1)
+        conversations.c.id.in_([account.conversation_id for account in accounts])
+        & (conversations.c.personal == 1)
     ),
-    "clicks": lambda _, __, accounts: clicks.c.identity_id.in_([one.id for one in accounts]),
+    "clicks": lambda _, __, accounts: clicks.c.identity_id.in_([account.id for account in accounts]),
     "requests": lambda _, __, accounts: or_(
-        false(), *(requests.c.id.startswith(f"{one.id}:") for one in accounts)
+        false(), *(requests.c.id.startswith(f"{account.id}:") for account in accounts)
     ),
     "codes": lambda _, member_id, __: or_(
         type_coerce(codes.c.payload, Text).contains(f'"member":{member_id},'),

@@ -65,28 +65,28 @@ def read_revision(connection: Connection) -> str | None:
     """The revision of the database's schema; None for an empty database."""
     if not inspect(connection).has_table("alembic_version"):
         return None
-    found: str | None = connection.execute(text("SELECT version_num FROM alembic_version")).scalar()
-    if found and found < BASELINE:
-        raise DatabaseIsTooOld(found)
-    return found
+    revision: str | None = connection.execute(text("SELECT version_num FROM alembic_version")).scalar()
+    if revision and revision < BASELINE:
+        raise DatabaseIsTooOld(revision)
+    return revision
 
 
 def require_current(connection: Connection) -> None:
     """Refuses a database that this code cannot read."""
-    found = read_revision(connection)
-    if found != HEAD:
-        raise DatabaseIsOlder(found)
+    revision = read_revision(connection)
+    if revision != HEAD:
+        raise DatabaseIsOlder(revision)
 
 
 def upgrade(connection: Connection) -> bool:
     """Migrates in the caller's exclusive transaction; returns whether the database was older."""
-    found = read_revision(connection)
-    if found == HEAD:
+    revision = read_revision(connection)
+    if revision == HEAD:
         return False
-    if found is None:
+    if revision is None:
         _create(connection)
     else:
-        _run(connection, found)
+        _run(connection, revision)
     return True
 
 
@@ -106,7 +106,7 @@ def create_schema(connection: Connection, revision: str = "head") -> None:
     _run(connection, None, revision)
 
 
-def _run(connection: Connection, found: str | None, target: str = "head") -> None:
+def _run(connection: Connection, revision: str | None, target: str = "head") -> None:
     # Alembic takes longer to import than everything else a start needs, and is hardly ever needed.
     from alembic import command  # noqa: PLC0415
     from alembic.config import Config  # noqa: PLC0415
@@ -117,6 +117,6 @@ def _run(connection: Connection, found: str | None, target: str = "head") -> Non
         config.set_main_option("script_location", str(folder))
         config.attributes["connection"] = connection
         known = {script.revision for script in ScriptDirectory.from_config(config).walk_revisions()}
-        if found is not None and found not in known:
-            raise DatabaseIsNewer(found)
+        if revision is not None and revision not in known:
+            raise DatabaseIsNewer(revision)
         command.upgrade(config, target)

@@ -57,14 +57,14 @@ class Prepared:
         """The driver's rows as named tuples of Python values. NULL is None, whatever the column's type."""
         if not self._decoders:
             return list(map(self._row, fetched))
-        found = []
+        decoded = []
         for row in fetched:
             values = list(row)
             for at, decode in self._decoders:
                 if values[at] is not None:
                     values[at] = decode(values[at])
-            found.append(self._row(values))
-        return found
+            decoded.append(self._row(values))
+        return decoded
 
 
 def _decoder(column: Any, dialect: Dialect) -> Coder | None:  # noqa: ANN401 - any column

@@ -154,9 +154,9 @@ def _require_unused(target: Connection, url: URL) -> None:
 
 
 def _empty(target: Connection) -> None:
-    found = MetaData()
-    found.reflect(target)
-    found.drop_all(target)
+    reflected = MetaData()
+    reflected.reflect(target)
+    reflected.drop_all(target)
 
 
 def _without_references(target: Connection) -> list[str]:
