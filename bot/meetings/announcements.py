@@ -12,6 +12,7 @@ from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member, Rank
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
+from bot.domain.votes.votes import Vote
 from bot.facts import announcements as facts
 from bot.facts.meetings import (
     find_own_answer,
@@ -324,6 +325,12 @@ def _render_due_outcome(tx: Transaction, prompt: Prompt, member: Member, speech:
 
 def _render_outcome(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _: str) -> Card | None:
     return cards.render_outcome(tx, read_meeting(tx, prompt.subject_id), member, speech)
+
+
+def renew_outcome(tx: Transaction, vote: Vote) -> None:
+    """Corrects the messages that have named a result which is now final or cancelled."""
+    if vote.meeting_id:
+        renew_requests(tx, OUTCOME, vote.meeting_id)
 
 
 OUTCOME = Planned(

@@ -11,10 +11,11 @@ from bot.commands.context import AfterVote, DueTimer, Steps
 from bot.domain.keys import Key, split_key
 from bot.domain.prompts.prompts import EVER
 from bot.domain.refusal import Refusal
-from bot.domain.votes.votes import COUNTED_STATES, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.electing import ELECTION_TIMERS
 from bot.elections.seating import apply_result, handle_no_result, keep_winners
 from bot.groups.lifecycle import GROUP_TIMERS, close_if_over
+from bot.meetings.announcements import renew_outcome
 from bot.meetings.calendar import MEETING_TIMERS, plan_agenda
 from bot.meetings.notes import ask_next_step
 from bot.people.leaving import PEOPLE_TIMERS
@@ -31,11 +32,22 @@ from bot.service.messages import MessageBuilder
 from bot.tools.webhook_calls import WebhookCaller
 from bot.votes.closing import VOTE_TIMERS
 
+
+def _follow_end(tx: Transaction, vote: Vote) -> None:
+    close_if_over(tx, vote.group_id)
+    renew_outcome(tx, vote)
+
+
+def _follow_final(tx: Transaction, vote: Vote, _: Seals) -> None:
+    ask_next_step(tx, vote)
+    renew_outcome(tx, vote)
+
+
 AFTER_VOTE = AfterVote(
     keep_outcome=keep_winners,
-    ended=lambda tx, vote: close_if_over(tx, vote.group_id),
+    ended=_follow_end,
     without_result=handle_no_result,
-    final=(apply_result, lambda tx, vote, _: ask_next_step(tx, vote)),
+    final=(apply_result, _follow_final),
 )
 
 

@@ -34,7 +34,7 @@ def test_an_objection_stops_the_clock_until_it_is_withdrawn(stage: Town, platfor
     number = _calls(stage, GROUPS[platform], question, lead, objector, other)
     for person in (objector, delegate):
         _is_told(person, "unless somebody objects" if person is objector else "sauf objection")
-    until(lambda: re.search(rf"call {number}: .+ / Appel au consensus {number} :", _notice(stage, question)))
+    until(lambda: re.search(rf"(?s)call {number}: .+Appel au consensus {number} :", _notice(stage, question)))
 
     assert "Reason" in objector.presses("Object", question)
     assert f"You object for {ours}" in objector.fills(reason="The dates clash with Ramadan")

@@ -226,11 +226,10 @@ def show_posted(ctx: Context, update: Update, offer: Button | None = None) -> Re
     return ctx.show(
         ctx.speech.words("Thank you: report sent")
         if meeting
-        else ctx.speech.words("Thank you: update posted"),
-        *cards.render_body(ctx.tx, update, ctx.speech),
-        ctx.muted("It goes to {meeting}.", meeting=meeting)
-        if meeting
-        else ctx.muted("It is in {group}.", group=group),
+        else ctx.speech.words("Thank you: update posted to {group}", group=group),
+        *cards.render_content(ctx.tx, update, ctx.speech),
+        cards.render_author(ctx.tx, update, ctx.speech) if update.version > 1 else None,
+        ctx.muted("It goes to {meeting}.", meeting=meeting) if meeting else None,
         ctx.speech.text("{group}’s report is still missing.", group=group) if offer else None,
         *endorsements.endorsed_mandates(ctx.tx, [group], ctx.speech, ctx.url),
         endorsements.not_endorsed(ctx.speech),

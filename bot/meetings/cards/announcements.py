@@ -28,7 +28,7 @@ from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Moment, Strong, Style, Text, link_button
-from bot.votes.cards import votes
+from bot.votes.cards import endorsements, votes
 from bot.votes.cards.results import outcome_line
 from bot.votes.cards.rule_words import join_sentences
 
@@ -56,7 +56,7 @@ def build_briefing_button(meeting: Meeting, speech: Speech, style: Style = Style
 
 
 def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
-    day = speech.day(wall(meeting.starts_at, meeting.zone).date())
+    day = speech.weekday(wall(meeting.starts_at, meeting.zone).date())
     return speech.card(
         speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day),
         *briefing.render_summary(tx, meeting, speech),
@@ -195,7 +195,8 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, speech: Sp
 def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Text:
     pending = () if is_final(vote) else speech.say("Not final yet.")
     result = join_sentences(outcome_line(tx, vote, speech), pending)
-    return speech.paragraph(votes.question_title(vote.rule, speech), " ", *result)
+    subject = endorsements.say_settled(tx, vote, speech) or (votes.question_title(vote.rule, speech),)
+    return speech.paragraph(*subject, " ", *result)
 
 
 def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:

@@ -57,7 +57,8 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
             ballot_cards.choice_words(vote.rule, ballot.choice, speech) if ballot and _is_public(vote) else ""
         )
         own_vote = speech.say("Your vote: {choice}.", choice=own) if own else ()
-        words, button = join_sentences(outcome_line(tx, vote, speech), own_vote), details(vote, speech)
+        settled, button = endorsements.say_settled(tx, vote, speech), details(vote, speech)
+        words = join_sentences(settled, outcome_line(tx, vote, speech), own_vote)
     elif vote.state is VoteState.OPEN and ballot:
         until = speech.say("Until {at} you can change it.", at=vote.closes_at)
         words = join_sentences(voted_words(tx, vote, unit, ballot, member, speech), until)
@@ -345,4 +346,5 @@ def render_retraction(
 
 def _card(tx: Transaction, vote: Vote, speech: Speech, url: str, *body: Element | Button) -> Card:
     asked = votes.render_question(tx, vote, speech, url)
-    return speech.card(votes.vote_title(tx, vote, speech), *asked, *body)
+    card = speech.card(votes.vote_title(tx, vote, speech), *asked, *body)
+    return votes.put_question_first(card, vote, speech)

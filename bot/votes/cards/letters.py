@@ -9,7 +9,7 @@ from bot.facts.votes import read_vote
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Card, Style, Text, plain
-from bot.votes.cards import asking, endorsements, notices, votes
+from bot.votes.cards import asking, endorsements, votes
 from bot.votes.cards.results import outcome_line, outcome_name, render_winners
 
 
@@ -44,7 +44,7 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     outcome = plain(outcome_name(vote.result, speech)).rstrip(".").partition(":")[0].strip()
     is_counted = vote.state in COUNTED_STATES
     return speech.card(
-        notices.name_endorsement(tx, vote, speech)
+        endorsements.name_endorsement(tx, vote, speech)
         or speech.words("{outcome}: {question}", outcome=outcome, question=question),
         Text((question,), speech.language, Style.HEADING),
         Text(outcome_line(tx, vote, speech), speech.language) if is_counted else None,

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bot.domain.community import choose_name
 from bot.domain.profiles import Kind
 from bot.domain.votes.ballots import number_with_stamp
-from bot.domain.votes.endorsements import EndorsementState, Subject, is_under_way
+from bot.domain.votes.endorsements import is_under_way
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.facts import votes as facts
 from bot.phrases import Speech, marked
@@ -23,7 +23,8 @@ from bot.votes.cards.rule_words import join_facts, join_sentences, one_vote_word
 def render_notice(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
     """A vote's message in a conversation: the question, later the result. Voters may see their own ballot."""
     if vote.state not in (VoteState.OPEN, *COUNTED_STATES) or vote.rule.kind is Kind.CONSENSUS:
-        return votes.render_vote(tx, vote, speech, url)
+        card = votes.render_vote(tx, vote, speech, url)
+        return votes.put_question_first(card, vote, speech) if vote.rule.kind is Kind.CONSENSUS else card
     title = votes.question_title(vote.rule, speech)
     if vote.state is not VoteState.OPEN:
         return speech.card(title, *_result(tx, vote, speech, url))
@@ -81,10 +82,6 @@ _ENDED = {
     Result.TIED: marked("Tie: vote {number}"),
     Result.DECIDED: marked("Decided: vote {number}"),
 }
-_ENDORSED = {
-    EndorsementState.ENDORSED: marked("Endorsed: {title}"),
-    EndorsementState.DECLINED: marked("Not endorsed: {title}"),
-}
 
 
 def render_result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
@@ -100,20 +97,8 @@ def render_result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card
     return speech.card(title, *body, *link)
 
 
-def name_endorsement(tx: Transaction, vote: Vote, speech: Speech) -> str:
-    """“Endorsed: …” or “Not endorsed: …”, once a vote has settled that; otherwise nothing."""
-    if vote.rule.subject:
-        subject = Subject.parse(vote.rule.subject)
-        endorsement = facts.find_endorsement(tx, subject)
-        if endorsement.vote and endorsement.vote.id == vote.id and endorsement.state in _ENDORSED:
-            return speech.words(
-                _ENDORSED[endorsement.state], title=endorsements.subject_title(tx, subject, speech)
-            )
-    return ""
-
-
 def _news(tx: Transaction, vote: Vote, ended: Result, speech: Speech) -> str:
-    if settled := name_endorsement(tx, vote, speech):
+    if settled := endorsements.name_endorsement(tx, vote, speech):
         return settled
     if vote.rule.subject and ended is Result.PASSED and vote.rule.endorses and is_under_way(vote):
         return speech.words("Passed, not final yet: vote {number}", number=vote.id)
