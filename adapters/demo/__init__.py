@@ -1,6 +1,6 @@
-"""The demonstration: invented organisations and people, an open vote, and a clock that visitors can move."""
+"""The demonstration: an invented community, a tour through its half-year, and a clock that visitors move."""
 
 from adapters.demo.pages import Demo
-from adapters.demo.stage import HalfPlayed, founding_clock
+from adapters.demo.stage import Stage, founding_clock
 
-__all__ = ["Demo", "HalfPlayed", "founding_clock"]
+__all__ = ["Demo", "Stage", "founding_clock"]

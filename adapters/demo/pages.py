@@ -1,171 +1,224 @@
-"""Pages that only the demonstration has: the choice of a person, the clock and the chat."""
+"""Pages that only the demonstration has: the tour, the chats of the cast, and the clock."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import UTC, datetime
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
 import orjson
-from babel.dates import format_date, format_time
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
-from adapters.demo.cast import ANSWER, CAST, FORM, PARTS, Persona
-from adapters.demo.slack import write_editable
-from adapters.demo.stage import Chat, Stage, Step
-from adapters.demo.story import list_channels
-from adapters.demo.teams import read_markdown
+from adapters.demo import slack, teams
+from adapters.demo.cast import CAST, CHANNELS, Persona
+from adapters.demo.chats import Chat
+from adapters.demo.panes import build_pane, find_page, number_chat
+from adapters.demo.stage import YEAR, Stage, find_close
+from adapters.demo.tour import BRIEFING, CHATS, MEETING, STEPS, VOTE, Tour
 from adapters.web import session
-from adapters.web.session import Session
-from adapters.web.site import Site, Visit, own_path
+from adapters.web.decisions import build_board
+from adapters.web.render import Reader
+from adapters.web.sign_in import A_YEAR
+from adapters.web.site import LANGUAGE_COOKIE, Site, Visit, own_path, preferred_language
 from bot.domain.people.people import Platform
-from bot.domain.votes.votes import VoteState
+from bot.facts.meetings import list_coming_meetings, read_meeting
+from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Moment, plain
-from bot.votes.cards.votes import question_words
-
-ADDRESS = "/demo?chat={}&program={}#{}"
-"""The page of a chat."""
-
-
-class Demo(Stage):
-    """The stage and its pages; implements `adapters.web.site.Demo`."""
-
-    async def bar(self, visit: Visit) -> Mapping[str, object]:
-        """Returns what the bar at the top of every page shows."""
-        return {
-            "cast": list(enumerate(CAST, 1)),
-            "parts": PARTS,
-            "you": _find_persona(visit.session),
-            "now": (Moment(self.now),),
-            "clock": visit.reader.time(self.now).partition(" ")[2],  # without the day of the week, for phones
-            "moves": self.is_moving,
-            "question": await self.store.read(lambda tx: _question(tx, visit)),
-        }
-
-    def routes(self, site: Site) -> Sequence[Route]:
-        """Returns the routes that only a demonstration has."""
-
-        async def become(request: HttpRequest) -> Response:
-            visit = await site.visit(request)
-            await site.read_form(request, visit)
-            number = int(request.path_params["number"])
-            if not 1 <= number <= len(CAST):
-                raise Refused(404, "there is nobody of this number")
-            await self.keep()
-            return await self._enter(site, visit, CAST[number - 1])
-
-        async def step(request: HttpRequest) -> Response:
-            visit = await site.visit(request)
-            form = await site.read_form(request, visit)
-            if request.path_params["to"] not in set(Step):
-                raise Refused(404, "the clock does not step there")
-            self.begin(Step(request.path_params["to"]))
-            return site.redirect(f"/demo/stepping?{urlencode({'to': form.get('from', '')})}")
-
-        return [
-            *self._chat_routes(site),
-            Route("/demo/as/{number:int}", become, methods=["POST"]),
-            Route("/demo/step/{to}", step, methods=["POST"]),
-        ]
-
-    def _chat_routes(self, site: Site) -> Sequence[Route]:
-        async def stepping(request: HttpRequest) -> Response:
-            visit, to = await site.visit(request), own_path(request.query_params.get("to", ""))
-            if await self.has_arrived():
-                return site.redirect(to if to.startswith("/demo") else "/chat" if visit.session else "/")
-            response = await show(visit, request.query_params)
-            response.headers["refresh"] = "0"  # works without a script
-            return response
-
-        async def chat(request: HttpRequest) -> Response:
-            return await show(await site.visit(request), request.query_params)
-
-        async def show(visit: Visit, asked: Mapping[str, str]) -> Response:
-            if (persona := _find_persona(visit.session)) is None:
-                return site.redirect("/")
-            chat, place = _find_chat(persona, asked)
-            return await site.page(
-                visit, "demo.html", site.renderer(visit), messages=await self.show(chat), chat=chat,
-                place=place, private=self.find_private(chat), channels=list_channels(), answer=ANSWER,
-                form=FORM, moment=lambda at: (Moment(datetime.fromisoformat(at)),), people=PEOPLE,
-                date=lambda part: _write_date(part, persona), markdown=read_markdown,
-                editable=write_editable,
-            )  # fmt: skip
-
-        async def press(request: HttpRequest) -> Response:
-            visit = await site.visit(request)
-            fields = await site.read_form(request, visit)
-            if (persona := _find_persona(visit.session)) is None:
-                raise Refused(403, "nobody was chosen")
-            chat, place = _find_chat(persona, fields)
-            try:
-                number, action = int(fields["message"]), orjson.loads(fields.get("press", "{}"))
-            except (KeyError, ValueError):
-                raise Refused(400, "not a form of the chat") from None
-            if "close" in fields:
-                del self.find_private(chat).views[-1:]  # a second press finds nothing left
-            elif "press" in fields:
-                await self.press(chat, number, action, fields)
-            else:
-                await self.say(chat, fields.get("text", ""))
-            changed = f"message-{number}" if number > 0 else "latest"
-            part = "front" if self.find_private(chat).views else changed
-            return site.redirect(ADDRESS.format(place, chat.program.value, part))
-
-        return [
-            Route("/demo", chat),
-            Route("/demo/press", press, methods=["POST"]),
-            Route("/demo/stepping", stepping),
-        ]
-
-    async def _enter(self, site: Site, visit: Visit, persona: Persona) -> Response:
-        who = persona.session
-
-        def begin(tx: Transaction) -> str:
-            if tx.people.get_identity(who.identity) is None:
-                raise Refused(410, "forgotten")
-            session.end(tx, visit.token)
-            return session.begin(tx, who)
-
-        response = site.redirect("/chat" if persona.platform is Platform.WEB else "/demo#latest")
-        site.cookie.give(response, await self.store.run(begin))
-        return response
-
-
-def _question(tx: Transaction, visit: Visit) -> str:
-    """The question of an open vote."""
-    found = tx.votes.list_in_state(states=(VoteState.OPEN,), limit=1)
-    return plain(question_words(found[0].rule, visit.speech)) if found else ""
-
-
-def _find_persona(who: Session | None) -> Persona | None:
-    return next((persona for persona in CAST if who and persona.session.identity == who.identity), None)
-
+from bot.views import plain
 
 PEOPLE = {persona.session.identity.user: persona.name for persona in CAST}
 """Names by the ids in mentions."""
 
 
-def _find_chat(persona: Persona, asked: Mapping[str, str]) -> tuple[Chat, int]:
-    """The chat that a page or form names, and its number. The first is the private one."""
-    chats = (persona.session.conversation, *list_channels())
-    own = persona.platform if persona.platform is Platform.TEAMS else Platform.SLACK
+class Demo:
+    """Implements `adapters.web.site.Demo`."""
+
+    def __init__(self, stage: Stage) -> None:
+        self.stage = stage
+        self._tour = Tour(stage)
+
+    def bar(self, visit: Visit) -> Mapping[str, object]:
+        """Returns what the bar at the top of every page shows."""
+        now = visit.reader.time(self.stage.now)
+        return {"cast": CAST, "you": _find_persona(visit), "now": now, "moves": self.stage.is_moving}
+
+    def routes(self, site: Site) -> Sequence[Route]:
+        return [
+            Route("/", partial(self._show_tour, site)),
+            Route("/demo", partial(self._show_chat, site)),
+            Route("/demo/stepping", partial(self._wait, site)),
+            Route("/demo/board", partial(_show_board, site)),
+            Route("/demo/tour/{number:int}", partial(self._go, site), methods=["POST"]),
+            Route("/demo/press", partial(self._press, site), methods=["POST"]),
+            Route("/demo/as/{number:int}", partial(self._become, site), methods=["POST"]),
+            Route("/demo/step/{to}", partial(self._step, site), methods=["POST"]),
+        ]
+
+    async def _show_tour(self, site: Site, request: HttpRequest) -> Response:
+        """The script of an open page names the version that it has `seen`, and gets only a newer one."""
+        visit, seen = await site.visit(request), request.query_params.get("seen")
+        if (language := request.query_params.get("language")) in visit.languages:
+            response = site.redirect("/")
+            site.remember(response, LANGUAGE_COOKIE, language, A_YEAR)
+            return response
+        visit = replace(visit, speech=site.speeches(preferred_language(request, visit.languages)))
+        has_arrived = await self.stage.has_arrived()
+        if has_arrived and seen is None:
+            await self._tour.greet(visit.speech)
+        version = f"{self.stage.chats.version}" if has_arrived else "moving"
+        if has_arrived and seen == version:
+            return Response(status_code=204)
+        content = await site.store.read(lambda tx: self._read_tour(tx, visit))
+        task = content["task"] if has_arrived else None
+        panes = [await build_pane(self.stage.chats, chats, task) for chats in CHATS.values()]
+        response = await self._draw(site, visit, "tour.html", panes=panes, version=version, **content)
+        if not has_arrived:
+            response.headers["refresh"] = "0"  # works without a script
+        return response
+
+    def _read_tour(self, tx: Transaction, visit: Visit) -> dict[str, Any]:
+        place = self._tour.find_step(tx)
+        return {
+            "place": place,
+            "task": next(iter(self._tour.list_tasks(tx, place)), None),
+            "date": _write_date(tx, visit.speech),
+            "result": f"/votes/{VOTE}",
+        }
+
+    async def _go(self, site: Site, request: HttpRequest) -> Response:
+        visit, place = await site.visit(request), request.path_params["number"] - 1
+        await site.read_form(request, visit)
+        if not 0 <= place < len(STEPS):
+            raise Refused(404, "the tour has no such step")
+        speech = site.speeches(preferred_language(request, visit.languages))
+        self.stage.begin(partial(self._tour.go, place, speech))
+        return site.redirect("/")
+
+    async def _show_chat(self, site: Site, request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        if (persona := _find_persona(visit)) is None:
+            return site.redirect("/")
+        pane = await build_pane(self.stage.chats, [_find_chat(persona, request.query_params)])
+        return await self._draw(site, visit, "demo.html", pane=pane, channels=CHANNELS)
+
+    async def _draw(self, site: Site, visit: Visit, template: str, **content: Any) -> Response:  # noqa: ANN401
+        def write_time(at: str | int, persona: Persona) -> str:
+            instant = datetime.fromisoformat(at) if isinstance(at, str) else datetime.fromtimestamp(at, UTC)
+            return Reader(visit.speech, persona.zone, self.stage.now).time(instant)
+
+        return await site.page(
+            visit, template, people=PEOPLE, time=write_time, number_chat=number_chat,
+            markdown=teams.read_markdown, editable=slack.write_editable, **content,
+        )  # fmt: skip
+
+    async def _press(self, site: Site, request: HttpRequest) -> Response:
+        """Carries out a form of a chat. The tour's forms say who presses; otherwise the session does."""
+        visit = await site.visit(request)
+        fields, chats = await site.read_form(request, visit), self.stage.chats
+        if (persona := _get_persona(fields["as"]) if "as" in fields else _find_persona(visit)) is None:
+            raise Refused(403, "nobody was chosen")
+        chat = _find_chat(persona, fields)
+        try:
+            number, action = int(fields["message"]), dict(orjson.loads(fields.get("press", "{}")))
+        except (KeyError, TypeError, ValueError):
+            raise Refused(400, "not a form of the chat") from None
+        if page := find_page(action):
+            self._tour.has_read |= page == f"/{BRIEFING}"
+            return await self._enter(site, visit, persona, page)
+        async with self.stage.ticking:  # the answer comes first, then what the bot sends by itself
+            if "close" in fields:
+                del chats.forms.get(chat, [])[-1:]  # a second press finds nothing left
+            elif "press" in fields:
+                await chats.press(chat, number, action, fields)
+            else:
+                await chats.say(chat, fields.get("text", ""))
+        await self.stage.settle()
+        if "as" in fields:
+            return site.redirect(f"/#{chat.program}")
+        return site.redirect(f"/demo?chat={number_chat(chat)['chat']}&program={chat.program}")
+
+    async def _become(self, site: Site, request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        fields = await site.read_form(request, visit)
+        persona = _get_persona(str(request.path_params["number"]))
+        usual = "/chat" if persona.platform is Platform.WEB else "/demo"
+        return await self._enter(site, visit, persona, own_path(fields.get("to", "")) or usual)
+
+    async def _enter(self, site: Site, visit: Visit, persona: Persona, path: str) -> Response:
+        """Signs in as a persona."""
+
+        def begin(tx: Transaction) -> str:
+            if tx.people.get_identity(persona.session.identity) is None:
+                raise Refused(410, "forgotten")
+            session.end(tx, visit.token)
+            return session.begin(tx, persona.session)
+
+        response = site.redirect(path)
+        site.cookie.give(response, await site.store.run(begin))
+        return response
+
+    async def _step(self, site: Site, request: HttpRequest) -> Response:
+        """Moves the clock to the next message, the next close or the next meeting."""
+        stage, name = self.stage, request.path_params["to"]
+        form = await site.read_form(request, await site.visit(request))
+        finders = {"prompt": lambda tx: tx.now + YEAR, "close": find_close, "meeting": _find_meeting}
+        if name not in finders:
+            raise Refused(404, "the clock does not step there")
+        before = stage.chats.posted
+        if to := await site.store.read(finders[name]):
+            stage.begin(lambda: stage.move(to, lambda: name == "prompt" and stage.chats.posted > before))
+        return site.redirect(f"/demo/stepping?{urlencode({'to': form.get('from', '')})}")
+
+    async def _wait(self, site: Site, request: HttpRequest) -> Response:
+        if await self.stage.has_arrived():
+            visit, to = await site.visit(request), own_path(request.query_params.get("to", ""))
+            return site.redirect(to if to.startswith("/demo") else "/chat" if visit.session else "/")
+        response = await self._show_chat(site, request)
+        response.headers["refresh"] = "0"
+        return response
+
+
+async def _show_board(site: Site, request: HttpRequest) -> Response:
+    visit = await site.visit(request)
+    return await site.show(visit, "board.html", lambda tx: build_board(tx, visit))
+
+
+def _find_persona(visit: Visit) -> Persona | None:
+    """Who the visitor is. The store numbers members as the cast does."""
+    return CAST[visit.member.id - 1] if visit.member and visit.member.id <= len(CAST) else None
+
+
+def _get_persona(number: str) -> Persona:
+    if persona := {str(place): persona for place, persona in enumerate(CAST, 1)}.get(number):
+        return persona
+    raise Refused(404, "there is nobody of this number")
+
+
+def _find_chat(persona: Persona, asked: Mapping[str, str]) -> Chat:
+    """The chat that a page or form names."""
+    conversations = (persona.session.conversation, *CHANNELS)
+    programs = {program.value: program for program in (Platform.SLACK, Platform.TEAMS)}
+    own = persona.platform if persona.platform in programs else Platform.SLACK
     try:
-        place, program = int(asked.get("chat", 0)), Platform(asked.get("program", own))
-        return Chat(persona, chats[place], program), place
-    except (IndexError, ValueError):
+        return Chat(persona, conversations[int(asked.get("chat", 0))], programs[asked.get("program", own)])
+    except (LookupError, ValueError):
         raise Refused(404, "there is no such chat") from None
 
 
-def _write_date(part: Mapping[str, Any], persona: Persona) -> str:
-    """A date as Slack writes it for its reader."""
-    at, language = datetime.fromtimestamp(part["timestamp"], UTC).astimezone(persona.clock), persona.language
-    text: str = part["format"].format(
-        date_short_pretty=format_date(at, "medium", language), time=format_time(at, "short", locale=language)
-    )
-    return text
+def _find_meeting(tx: Transaction) -> datetime | None:
+    return next((meeting.starts_at for meeting in list_coming_meetings(tx)), None)
+
+
+def _write_date(tx: Transaction, speech: Speech) -> str:
+    """Today, and how far away the meeting is."""
+    meeting, today = read_meeting(tx, MEETING), speech.weekday(tx.now.date())
+    if weeks := max(round((meeting.starts_at - tx.now) / timedelta(weeks=1)), 0):
+        far = speech.count("{count} week before the meeting", "{count} weeks before the meeting", weeks)
+        return f"{today} · {plain(far)}"
+    return today

@@ -11,7 +11,7 @@ import orjson
 
 from adapters.chat.asgi import Refused
 from adapters.chat.limits import Limits
-from adapters.demo.cast import ANSWER, ChatPerson, Persona
+from adapters.demo.cast import ChatPerson, Persona
 from adapters.slack import COMMAND, SlackConnection, rich_text
 from adapters.slack.channels import Channels
 from adapters.slack.handlers import Handlers
@@ -116,9 +116,12 @@ class SlackPerson(ChatPerson):
             payload["view"]["state"] = {"values": _read_state(views[-1], fields, self.persona)}
         else:
             payload["type"] = "block_actions"
-            payload["container"] = {"is_ephemeral": fields.get("message") == str(ANSWER)}
+            payload["container"] = {"is_ephemeral": self.is_ephemeral}
             payload["actions"] = [{**action, "action_ts": f"{self.now().timestamp():.6f}"}]
         return await self._send(dispatch, payload, views)
+
+    async def refresh(self, dispatch: Dispatch, message: Payload) -> None:
+        """Does nothing, because Slack shows everybody the same message."""
 
     async def say(self, dispatch: Dispatch, text: str) -> tuple[Payload | None, list[Payload]]:
         """Types the slash command."""

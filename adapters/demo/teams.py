@@ -28,7 +28,7 @@ from bot.views import Card
 
 Payload = dict[str, Any]
 CONNECTION = TeamsConnection("demo", "demo", "demo")
-PATIENCE = 10.0
+ANSWER_SECONDS = 10.0
 """Seconds to wait for an answer that the bot sends after Teams has its 200."""
 
 
@@ -101,7 +101,7 @@ class TeamsPerson(ChatPerson):
         answering, _ = self._answer(dispatch)
         arrival = self._arrive({"type": "invoke", "name": name, "value": value})
         told: Payload = orjson.loads((await answer(arrival, answering)).body)
-        await answering.close(PATIENCE)
+        await answering.close(ANSWER_SECONDS)
         return told
 
     def _answer(self, dispatch: Dispatch) -> tuple[Answering, _Messenger]:

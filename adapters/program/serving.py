@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Callable
 from contextlib import AsyncExitStack
-from datetime import datetime
 from functools import partial
 from pathlib import Path
 
@@ -47,6 +45,7 @@ from store import (
     DatabaseUnusable,
     StoreInUse,
 )
+from store.engine.inline import InlineStore, set_aside
 
 log = logging.getLogger("plenary")
 
@@ -61,7 +60,6 @@ ANTICIPATED = (
     DatabaseUnusable,
     BackupRefused,
     NotRestored,
-    demo.HalfPlayed,
     FileRefused,
 )
 """Errors that an operator can repair. The command line shows their text without a traceback."""
@@ -87,6 +85,7 @@ class Operation(Upkeep):
         require_free("--port", "127.0.0.1", port)
         print("Starting the demonstration.", flush=True)  # noqa: T201
         settings = Settings(data=Path("data") / "demo", board="public", url=f"http://127.0.0.1:{port}")
+        set_aside(settings.data / "plenary.sqlite")
         run(serve(settings, demo.founding_clock(), "127.0.0.1", port, staged=True))
 
     def tick(self) -> None:
@@ -103,7 +102,7 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
         patient = PatientStore(store)  # another replica may be starting too
         await patient.run(lambda tx: _set_up_community(tx, settings, words, url, seals.signer.public_key))
 
-        rounds = scheduler.repeat(lambda: _do_duties(duties), is_final=True)
+        rounds = scheduler.repeat(lambda: stage.tick() if stage else _do_duties(duties), is_final=True)
         calling = WebhookCaller(store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), url)
         dispatch = metrics.measure_dispatch(
             Dispatcher(
@@ -112,10 +111,10 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
             )
         )  # fmt: skip
 
-        stage = demo.Demo(store, dispatch, words, clock) if staged else None
+        stage = demo.Stage(store, dispatch, words, clock) if isinstance(store, InlineStore) else None
         platforms = await open_platforms(settings, store, dispatch, words, stack, clock.now)
         web = WebApp(
-            store, dispatch, words, url, settings.board, stage,
+            store, dispatch, words, url, settings.board, demo.Demo(stage) if stage else None,
             mails=settings.mails, installing=platforms.installing, signer=seals.signer,
         )  # fmt: skip
 
@@ -125,15 +124,16 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
         store.listen(web.changed)
         _repeat_upkeep(scheduler, store, platforms, words, url)
         if stage:
-            await stack.enter_async_context(stage.performed(duties.tick, _show_months()))
+            await stack.enter_async_context(stage.perform(duties.tick))
 
         async def start() -> None:
             """Starts what the first request does not have to wait for."""
             scheduler.start()
-            await duties.couriers.start()
-            await platforms.warm()
-            if stage:
+            if stage:  # its ticks deliver the messages, between the steps of its clock
                 print(f"The demonstration is open at {url}/ — stop it with Ctrl+C.", flush=True)  # noqa: T201
+            else:
+                await duties.couriers.start()
+                await platforms.warm()
 
         for running in (
             calling,
@@ -158,17 +158,6 @@ def _repeat_upkeep(
         partial(client_secrets.check_logins, store, platforms.logins), client_secrets.CHECK_EVERY
     )
     scheduler.repeat(partial(metrics.measure_backlog, store), metrics.BACKLOG_EVERY)
-
-
-def _show_months() -> Callable[[datetime], None]:
-    shown: set[str] = set()
-
-    def show(at: datetime) -> None:
-        if (month := f"{at:%B}") not in shown:
-            shown.add(month)
-            print(f"Playing the community's first half-year: {month}", flush=True)  # noqa: T201
-
-    return show
 
 
 async def tick(settings: Settings, clock: Clock) -> None:

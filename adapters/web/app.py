@@ -176,9 +176,8 @@ class WebApp:
             *events.routes(site, self._hub),
             _static(site),
             *(installer.routes(site, installing) if installing else ()),
-            *(demo.routes(site) if demo else ()),
         )
-        routes = [*pages, *own]
+        routes = [*(demo.routes(site) if demo else ()), *pages, *own]
         self.asgi: App = Guard(Compressed(Starlette(routes=routes, exception_handlers=handlers(site))))
 
     def changed(self) -> None:

@@ -1,17 +1,19 @@
-"""Fixtures for web tests. The demonstration's story is played once, and each test gets a copy."""
+"""Fixtures for web tests. Their story is played once, and each test gets a copy."""
 
 from __future__ import annotations
 
+import asyncio
 import fcntl
 import os
 import shutil
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, sync_playwright
 
-from tests.adapters.web_rig import Website, begins, website
+from tests.adapters.web_rig import Website, begins, play_story, website
 from tests.rigs.patient import lengthen
 from tests.rigs.waiting import PATIENCE
 
@@ -31,10 +33,7 @@ def patient_adapters() -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def played(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """An SQLite file with the complete story of the demonstration.
-
-    Playing it takes twelve seconds, so one process does it for all.
-    """
+    """An SQLite file with the community of `story.py`. One process plays it for all."""
     base = tmp_path_factory.getbasetemp()
     shared = base.parent if "PYTEST_XDIST_WORKER" in os.environ else base
     file = shared / "played.sqlite"
@@ -42,8 +41,8 @@ def played(tmp_path_factory: pytest.TempPathFactory) -> Path:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not file.exists():
             fresh = tmp_path_factory.mktemp("played") / "plenary.sqlite"
-            with website(fresh, demo=True):
-                pass
+            with ThreadPoolExecutor(1) as thread:  # Playwright may have a loop in this one
+                thread.submit(asyncio.run, play_story(fresh)).result()
             fresh.replace(file)
     return file
 
@@ -88,3 +87,22 @@ def hall(story: Path) -> Iterator[Website]:
     with website(story) as site:
         begins(site)
         yield site
+
+
+@pytest.fixture(scope="session")
+def staged(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The folder of a demonstration that nobody has visited yet."""
+    folder = tmp_path_factory.mktemp("staged")
+    with website(folder / "plenary.sqlite", demo=True):
+        return folder
+
+
+@pytest.fixture
+def demo_file(staged: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(staged, tmp_path / "demo") / "plenary.sqlite"
+
+
+@pytest.fixture
+def demo(demo_file: Path) -> Iterator[Website]:
+    with website(demo_file, demo=True) as running:
+        yield running

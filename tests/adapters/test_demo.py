@@ -1,16 +1,18 @@
-"""The demonstration: its story, voting in it, moving its clock, and its size."""
+"""The demonstration: looking around in it, its chats, its clock, and its size."""
 
 from __future__ import annotations
 
 import re
 import threading
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
-from adapters.demo.cast import CAST, PARTS
-from adapters.demo.stage import HalfPlayed
+from adapters.demo.cast import CAST
+from adapters.demo.story import PRESENT
 from bot.people import leaving
+from store.engine.inline import BEGINNING, set_aside
 from tests.adapters.web_rig import WORDS, Browser, Page, Website, events, website
 from tests.rigs.waiting import PATIENCE, until
 
@@ -30,10 +32,12 @@ def step(browser: Browser, to: str) -> Page:
     return page
 
 
-@pytest.fixture
-def demo(story: Path):  # type: ignore[no-untyped-def]
-    with website(story, demo=True) as site:
-        yield site
+def open_vote(site: Website, words: str = "“Adopt the common vocabulary?”") -> None:
+    """Lets the lead of Training open vote 5."""
+    lead, _ = become(site, 3)
+    lead.says(f"motion training {words}")
+    lead.says("open 5")
+    site.wait(site.duties.tick())
 
 
 def weight(browser: Browser, page: Page) -> int:
@@ -41,20 +45,18 @@ def weight(browser: Browser, page: Page) -> int:
     return len(page.body) + sum(len(browser.get(path).body) for path in loaded)
 
 
-def test_the_first_page_asks_who_one_wants_to_be_and_one_press_later_one_votes(demo: Website) -> None:
-    browser = demo.visitor()
-    page = browser.get("/")
-    assert "Plenary Working groups, updates and votes in Slack and Microsoft Teams" in page.text
-    assert "Open vote:" in page.text
-    assert all(persona.name in page.text for persona in CAST)
+def test_the_community_is_healthy_and_everybody_has_something_to_do(demo: Website) -> None:
+    delegate, lead, secretary = (demo.visitor() for _ in range(3))
 
-    form = page.elements.forms[0]
-    page = browser.post("/demo/as/10", form.fields)
-    assert "You are Wei Lin Tan" in page.text
-    assert "You vote for Tamarind Freight" in page.text
-    page = browser.press(page, "Yes")
-    assert "You voted Yes" in page.text
-    assert "5 of 9 have voted" in page.text
+    page = delegate.press(delegate.get("/"), "a delegate")
+    assert "Are you coming" in page.text
+    assert "You voted Yes" in delegate.press(page, "Yes").text
+    assert "Finish the report" in lead.press(lead.get("/"), "a lead").text
+    desk = secretary.press(secretary.get("/"), "the secretary").text
+    assert "Remind them" in desk
+    assert "dormant" not in desk
+    assert "NFR 2026/1" in secretary.get("/notes/1").text
+    assert "Endorsed" in demo.visitor().get("/demo/board").text
 
 
 def test_everybody_of_the_cast_has_pages_that_load_little(demo: Website) -> None:
@@ -73,22 +75,24 @@ CHANNEL = "/demo?chat=1&program="
 
 @pytest.mark.parametrize("program", ["slack", "teams"])
 def test_a_press_in_the_chat_counts_and_changes_the_message(demo: Website, program: str) -> None:
-    browser, _ = become(demo, 1)
+    open_vote(demo)
+    browser, _ = become(demo, 4)
     other, _ = become(demo, 12)
-    assert "4 of 9 have voted" in other.get(CHANNEL + program).text
+    assert "1 of 4 " not in other.get(CHANNEL + program).text
 
     page = browser.press(browser.get(CHANNEL + program), "Yes")
 
-    assert "You voted Yes for Cordillera Relief" in page.text
+    assert "You voted Yes for Lakeshore Medical Aid" in page.text
     theirs = other.get(CHANNEL + program).text
-    assert "5 of 9 have voted" in theirs
+    assert "1 of 4 " in theirs
     assert "You voted" not in theirs
-    assert "5 of 9 have voted" in browser.get("/votes/3").text
+    assert "1 of 4 " in browser.get("/votes/5").text
 
 
 @pytest.mark.parametrize("program", ["slack", "teams"])
 def test_a_form_opens_over_the_chat_and_its_ballot_counts(demo: Website, program: str) -> None:
-    browser, _ = become(demo, 1)
+    open_vote(demo, "“Where do we meet?” “Bangkok” “Dakar” “Panama” as group-ranking")
+    browser, _ = become(demo, 4)
     page = browser.press(browser.get(CHANNEL + program), "Rank 3 options")
     form = next(form for form in page.elements.forms if any("#" in name for name in form.fields))
     ranks = {name: str(place) for place, name in enumerate((n for n in form.fields if "#" in n), 1)}
@@ -98,8 +102,8 @@ def test_a_form_opens_over_the_chat_and_its_ballot_counts(demo: Website, program
     if program == "teams":
         page = browser.press(page, "Send my vote")
 
-    assert "for Cordillera Relief" in page.text
-    assert demo.run(lambda tx: tx.ballots.turnout(5)).cast == 4
+    assert "for Lakeshore Medical Aid" in page.text
+    assert demo.run(lambda tx: tx.ballots.turnout(5)).cast == 1
 
 
 def test_a_text_in_a_form_is_not_taken_for_a_typed_line(demo: Website) -> None:
@@ -112,7 +116,7 @@ def test_a_text_in_a_form_is_not_taken_for_a_typed_line(demo: Website) -> None:
 
 
 def test_people_who_have_only_a_browser_read_short_answers_in_the_chat(demo: Website) -> None:
-    browser, _ = become(demo, 10)
+    browser, _ = become(demo, 6)
     assert "See a vote" not in browser.says("votes").text
     typed = browser.get("/demo?program=teams").form("text")
     assert "See a vote" in browser.post(typed.action, {**typed.fields, "text": "votes"}).text
@@ -137,7 +141,7 @@ def test_a_form_that_is_sent_twice_in_the_chat_is_carried_out_once(
         page = browser.post(form.action, {**form.fields, **filled, "press": send})
         assert "Meet in May" in page.text
 
-    assert len(demo.run(lambda tx: tx.decisions.of_meeting(1))) == 1
+    assert len(demo.run(lambda tx: tx.decisions.of_meeting(1))) == 2  # the story has recorded one
 
 
 def test_nonsense_in_a_date_field_is_refused(demo: Website) -> None:
@@ -172,18 +176,24 @@ def test_every_conversation_can_be_drawn_as_in_both_programs(demo: Website) -> N
 
 
 def test_the_clock_steps_to_the_next_message_the_close_and_the_meeting(demo: Website) -> None:
-    browser, _ = become(demo, 10)
+    browser, _ = become(demo, 4)
     step(browser, "prompt")
-    assert "Tamarind Freight has not voted yet." in browser.get("/messages").text
+    assert "Lakeshore Medical Aid has not voted yet." in browser.get("/messages").text
+    assert demo.clock.now() - PRESENT < timedelta(days=1)
 
     step(browser, "close")
-    assert "Too few votes: nothing is decided." in browser.get("/demo?chat=1").text
-    assert "4 of 9 voted" in browser.get("/votes/3").text
+    assert "4 of 4 voted" in browser.get("/votes/4").text
     assert weight(browser, step(browser, "meeting")) <= LARGEST
-    page = browser.get("/votes/4")
-    assert "Does the global meeting endorse the induction module" in page.text
+    page = browser.get("/votes/3")
     assert "2. The first 72 hours , version 1 (Training). Shared, not endorsed." in page.text
     assert "If this passes and the result is final, the global meeting endorses this version." in page.text
+
+    def list_days(member: int, *kinds: str) -> list[str]:
+        sent = demo.run(lambda tx: tx.deliveries.list_sent_to(member, 20, kinds))
+        return [f"{at:%d %b}" for at in sorted(at for _, at in sent if at > PRESENT)]
+
+    assert list_days(3, "update") == ["22 Sep", "06 Oct", "13 Oct"]  # no reminder on the way is skipped
+    assert list_days(10, "registration", "last-call") == ["22 Sep", "13 Oct", "19 Oct"]
 
 
 def test_a_page_says_that_the_clock_is_moving(demo: Website, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -197,21 +207,13 @@ def test_a_page_says_that_the_clock_is_moving(demo: Website, monkeypatch: pytest
     assert page.headers["refresh"] == "0"
     while "refresh" in page.headers:
         page = browser.get("/demo/stepping")
-    assert "4 of 9 voted" in browser.get("/votes/3").text
+    assert "4 of 4 voted" in browser.get("/votes/4").text
 
 
-def test_the_first_page_says_who_is_who_and_what_to_try_with_each(demo: Website) -> None:
-    page = demo.visitor().get("/")
-
-    for part in PARTS:
-        _, first = part.first
-        place = f"{first.name} {first.organisation} {first.platform.value.capitalize()} · {first.place}"
-        assert f"{part.title} {place} What to try {' '.join(part.tries)}" in page.text
-    assert sorted(number for part in PARTS for number, _ in (part.first, *part.others)) == [*range(1, 13)]
-
-
+@pytest.mark.lab
 def test_pages_in_other_tabs_go_on_working_and_stay_small_while_the_clock_is_stepped(demo: Website) -> None:
-    browser, page = become(demo, 10)
+    browser, _ = become(demo, 4)
+    page = browser.get("/chat")
     other, _ = become(demo, 1)
     assert "You voted Yes" in browser.press(page, "Yes").text
     live: list[str] = []
@@ -225,51 +227,55 @@ def test_pages_in_other_tabs_go_on_working_and_stay_small_while_the_clock_is_ste
 
     assert len(live) == 3
     assert "Too late" in browser.press(page, "No").text  # the session must still be valid
-    assert browser.get("/chat").text.count("Wei Lin Tan")
+    assert browser.get("/chat").text.count("Grace Wanjiru")
     assert "Ana Reyes" in other.get("/chat").text
     for number in range(1, len(CAST) + 1):
         assert weight(*become(demo, number)) <= LARGEST
 
 
 def test_a_private_request_in_slack_becomes_the_answer(demo: Website) -> None:
-    browser, _ = become(demo, 1)
+    browser, _ = become(demo, 4)
 
     page = browser.press(browser.get("/demo?program=slack"), "Yes")
 
     assert page.text.count("You voted Yes") == 1
 
 
-def test_a_second_start_goes_on_where_the_first_stood(played: Path, story: Path) -> None:
-    with website(story, demo=True) as site:
+def test_a_second_start_goes_on_where_the_first_stood_and_can_start_again(demo_file: Path) -> None:
+    with website(demo_file, demo=True) as site:
         browser, _ = become(site, 1)
         step(browser, "close")
         at = site.clock.now()
-    with website(story, demo=True) as site:
+    set_aside(demo_file)
+    with website(demo_file, demo=True) as site:
         assert abs((site.clock.now() - at).total_seconds()) < 60
-        browser, page = become(site, 10)
-        assert "Too few votes: nothing is decided." in browser.get(CHANNEL + "slack").text
-        assert len(site.run(lambda tx: tx.organisations.all())) == 10
-        assert "Adopt “The first 72 hours”" not in page.text.partition("Latest results")[0]
+        browser, _ = become(site, 4)
+        assert "Passed. 4 for" in browser.get("/demo").text
+
+        browser.post("/demo/tour/1", browser.get("/").form("token").fields)
+        until(lambda: "Join Training" in browser.get("/").text)
+        assert site.run(lambda tx: tx.ballots.turnout(4)).cast == 2
 
 
-def test_an_interrupted_first_start_says_so(story: Path) -> None:
-    with website(story) as site:
-        site.run(lambda tx: tx.codes.use("demonstration", "demonstration"))
+def test_a_demonstration_that_cannot_start_again_is_set_aside(demo_file: Path) -> None:
+    demo_file.with_name(BEGINNING).unlink()
 
-    with pytest.raises(HalfPlayed), website(story, demo=True):
-        pass
+    set_aside(demo_file)
+
+    assert not demo_file.exists()
+    assert len(list(demo_file.parent.parent.glob("demo-*/plenary.sqlite"))) == 1
 
 
 def test_only_a_demonstration_answers_to_its_paths(site: Website) -> None:
     ana = site.member("Ana Reyes")
     token = ana.get("/chat").form("text").fields["token"]
     assert ana.get("/demo").status == 404
-    for path in ("/demo/as/1", "/demo/step/close"):
+    for path in ("/demo/as/1", "/demo/step/close", "/demo/tour/1"):
         assert ana.post(path, {"token": token}).status == 404
 
 
 @pytest.mark.parametrize(
-    "path", ["/demo/as/0", "/demo/as/13", "/demo/as/x", "/demo/step/back", "/demo/step/"]
+    "path", ["/demo/as/0", "/demo/as/13", "/demo/as/x", "/demo/step/back", "/demo/step/", "/demo/tour/7"]
 )
 def test_the_demonstration_refuses_what_it_has_not(demo: Website, path: str) -> None:
     browser, _ = become(demo, 1)
@@ -290,3 +296,4 @@ def test_nobody_can_be_who_was_forgotten(demo: Website) -> None:
     assert page.status == 410
     assert "This person is forgotten already." in page.text
     assert "Go on" in page.text
+    assert demo.visitor().get("/").status == 200

@@ -123,19 +123,3 @@ def test_people_are_reminded_by_keyboard_alone(site: Website, chromium: Browser)
         page.keyboard.press("Enter")
 
         page.get_by_text("Reminders: 0 of 4 sent").wait_for()
-
-
-@pytest.mark.parametrize("language", ["en", pytest.param("fr", marks=pytest.mark.lab)])
-def test_the_demonstrations_first_page_is_readable_and_one_press_leads_in(
-    story: Path, chromium: Browser, language: str
-) -> None:
-    with website(story, demo=True) as demo, context(chromium, language) as visitor:
-        page = visitor.new_page()
-        page.goto(demo.url)
-        assert_accessible(page)
-        _fits(page)
-        page.get_by_role("button", name="Wei Lin Tan").click()
-        page.wait_for_url("**/chat")
-
-        _fits(page)
-        assert "Wei Lin Tan" in page.inner_text("aside")

@@ -6,8 +6,8 @@ from datetime import timedelta
 
 from playwright.sync_api import Browser
 
-from adapters.demo.cast import CAST
 from tests.adapters.browser_rig import assert_accessible, context, signed_in
+from tests.adapters.story import CAST
 from tests.adapters.web_rig import NUMBER, PAGE, Website
 from tests.rigs.waiting import until
 

@@ -6,8 +6,8 @@ import re
 from datetime import timedelta
 from pathlib import Path
 
-from adapters.demo.cast import CAST
 from bot.ports import Transaction
+from tests.adapters.story import CAST
 from tests.adapters.web_rig import Browser, Website, website
 
 

@@ -7,9 +7,9 @@ from datetime import UTC, datetime, timedelta
 
 import vobject
 
-from adapters.demo.cast import CAST
 from adapters.web.meetings import day_around
 from bot.domain.meetings.sessions import Session, Sitting
+from tests.adapters.story import CAST
 from tests.adapters.web_rig import Page, Website, website
 
 HOUR = timedelta(hours=1)

@@ -11,11 +11,11 @@ from pathlib import Path
 import docx
 import pytest
 
-from adapters.demo.cast import CAST
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.meetings import Attendance
 from bot.meetings.notes import draft_note
 from bot.ports import Transaction
+from tests.adapters.story import CAST
 from tests.adapters.web_rig import WORDS, Form, Page, Website, website
 
 AUTHOR = "Ana Reyes"

@@ -1,0 +1,171 @@
+"""The tour: five steps through a half-year, each with the buttons to press."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from functools import partial
+
+from adapters.demo.cast import CHANNELS, LEAD, NEWCOMER, Persona
+from adapters.demo.chats import Chat
+from adapters.demo.stage import Stage
+from adapters.demo.story import PRESENT, Line
+from bot.domain.groups.publications import ReportState
+from bot.domain.keys import Key, split_key
+from bot.domain.people.people import Member
+from bot.facts.meetings import find_own_answer, read_meeting
+from bot.phrases import Speech
+from bot.ports import Transaction
+
+GROUP, MEETING, VOTE = "training", 2, 3
+"""What the tour is about, as `story.txt` names it."""
+BRIEFING = f"meetings/{MEETING}/briefing"
+
+
+@dataclass(frozen=True, slots=True)
+class Task:
+    """Something for the visitor to do. If they skip it, the persona types the line that it can `write`."""
+
+    persona: Persona
+    button: tuple[str, str] | None
+    """the command and the last argument of the marked button; None if the visitor sends that line"""
+    write: Callable[[Speech], str] | None
+    is_done: Callable[[Transaction, Member], object]
+    choice: str = ""
+    """what is chosen in advance in its form"""
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    at: datetime
+    tasks: tuple[Task, ...] = ()
+
+
+def _write_news(speech: Speech) -> str:
+    return speech.words("We can host a course in Goma in November.")
+
+
+def _find_group(tx: Transaction) -> int:
+    return next(group.id for group in tx.groups.all() if group.slug == GROUP)
+
+
+def _has_voted(tx: Transaction, member: Member) -> bool:
+    return any(ballot.member_id == member.id for ballot in tx.ballots.current_ballots(VOTE))
+
+
+JOIN = Task(
+    NEWCOMER,
+    ("join", GROUP),
+    lambda _: f"join {GROUP}",
+    lambda tx, member: _find_group(tx) in {held.group_id for held in tx.groups.of_member(member.id)},
+)
+POST = Task(
+    NEWCOMER,
+    None,
+    lambda speech: f"{speech.name('verb', 'update')} {_write_news(speech)}",
+    lambda tx, member: member.id in {update.member_id for update in tx.updates.list_latest(None, 100)},
+)
+REPORT = Task(
+    LEAD,
+    ("report", GROUP),
+    lambda speech: f"report {GROUP} on track: {_write_news(speech)}",
+    lambda tx, _: tx.updates.find_report(_find_group(tx), MEETING),
+    ReportState.ON_TRACK,
+)
+SIGN_UP = Task(
+    NEWCOMER,
+    ("attend", "online"),
+    lambda _: f"attend {MEETING} online",
+    lambda tx, member: find_own_answer(tx, read_meeting(tx, MEETING), member),
+)
+READ = Task(NEWCOMER, ("web", BRIEFING), None, lambda *_: False)
+
+BALLOTS = tuple(
+    Task(who, ("vote", "1"), lambda _: f"vote {VOTE} yes", _has_voted) for who in (LEAD, NEWCOMER)
+)
+
+STEPS = (
+    Step(PRESENT, (JOIN,)),
+    Step(PRESENT, (POST,)),
+    Step(datetime(2026, 9, 22, 13, tzinfo=UTC), (REPORT, SIGN_UP)),
+    Step(datetime(2026, 10, 14, 8, tzinfo=UTC), (READ,)),
+    Step(datetime(2026, 10, 21, 8, tzinfo=UTC), BALLOTS),
+    Step(datetime(2026, 10, 30, 14, tzinfo=UTC)),
+)
+"""Their texts are in `tour.html`."""
+
+CHATS = {
+    persona: (
+        Chat(persona, persona.session.conversation, persona.platform),
+        Chat(persona, place, persona.platform),
+    )
+    for persona, place in zip((LEAD, NEWCOMER), CHANNELS, strict=False)
+}
+"""The private chat of each of the two, and the group's channel in their program."""
+
+
+class Tour:
+    """Leads through the steps. The clock and the store say how far it has come."""
+
+    def __init__(self, stage: Stage) -> None:
+        self._stage = stage
+        self._language = ""
+        self.has_read = False
+        """whether the visitor has opened the briefing"""
+
+    def find_step(self, tx: Transaction) -> int:
+        """The place of the current step in `STEPS`."""
+        reached = max(place for place, step in enumerate(STEPS) if step.at <= tx.now)
+        return 0 if reached == 1 and self.list_tasks(tx, 0) else reached
+
+    def list_tasks(self, tx: Transaction, place: int) -> list[Task]:
+        """The tasks of a step that are still to do."""
+        return [
+            task
+            for task in STEPS[place].tasks
+            if (member := find_member(tx, task.persona))
+            and not (task.is_done(tx, member) or (task is READ and self.has_read))
+        ]
+
+    async def greet(self, speech: Speech) -> None:
+        """Lets the two speak the visitor's language. In the first step it begins their conversations."""
+        if speech.language == self._language:
+            return
+        self._language = speech.language
+        await self._stage.store.run(lambda tx: _set_language(tx, speech.language))
+        await self._stage.settle()
+        if await self._stage.store.read(self.find_step) == 0:
+            self._stage.chats.clear(chat.conversation for chat, _ in CHATS.values())
+            await self._stage.chats.say(CHATS[NEWCOMER][0], speech.name("verb", "groups"))
+
+    async def go(self, place: int, speech: Speech) -> None:
+        """Does what the visitor has skipped, and moves the clock. An earlier step begins the tour again."""
+        stage = self._stage
+        if place == 0 or place < await stage.store.read(self.find_step):
+            await stage.rewind()
+            self._language, self.has_read = "", False
+            await self.greet(speech)
+        stage.chats.forms.clear()
+        for passed in range(await stage.store.read(self.find_step), place):
+            for task in await stage.store.read(partial(self.list_tasks, place=passed)):
+                if task.write:
+                    await stage.play(Line(task.persona, task.write(speech)))
+            await stage.move(STEPS[passed + 1].at)
+
+
+def find_member(tx: Transaction, persona: Persona) -> Member | None:
+    """The member that a persona is, unless a visitor has erased them."""
+    identity = tx.people.get_identity(persona.session.identity)
+    return tx.people.member(identity.member_id) if identity else None
+
+
+def _set_language(tx: Transaction, language: str) -> None:
+    for persona, (_, channel) in CHATS.items():
+        if member := find_member(tx, persona):
+            tx.people.set(member.id, language=language)
+        if conversation := tx.people.conversation(channel.conversation):
+            tx.people.follow(conversation.id, conversation.follows, (language,))
+    for key in tx.slots.list_keys():
+        if split_key(key)[0] in (Key.UPDATE, Key.CALL):
+            tx.slots.touch(key)
