@@ -124,6 +124,27 @@ def test_a_double_press_sends_one_form(site: Website, chromium: Browser) -> None
         assert sent.count("POST") == 1
 
 
+def test_a_paste_from_word_keeps_the_addresses_of_its_links(open_site: Website, chromium: Browser) -> None:
+    html = (
+        '<p>The plan: read the <a href="https://example.org/a"><span>plan</span></a> and the '
+        '<a href="https://example.org/b">notes\n(é)</a>.</p><p><a href="file:///a.doc">Write</a> to '
+        '<a href="mailto:ana@example.org">ana@example.org</a></p>'
+    )
+    plain = "The plan: read the plan and the notes (é).\nWrite to ana@example.org"
+    with context(chromium, "en") as member:
+        member.grant_permissions(["clipboard-read", "clipboard-write"])
+        page = signed_in(open_site, member, "Ana Reyes")
+        page.goto(f"{open_site.url}/groups/training")
+        copy = "(kinds) => navigator.clipboard.write([new ClipboardItem(kinds)])"
+        page.evaluate(copy, {"text/html": html, "text/plain": plain})
+        page.locator("#news").press("Control+V")
+
+        assert page.locator("#news").input_value() == (
+            "The plan: read the plan (https://example.org/a) and the notes (é) (https://example.org/b).\n"
+            "Write to ana@example.org"
+        )
+
+
 def test_turnout_is_live(site: Website, chromium: Browser) -> None:
     with context(chromium, "en") as member:
         page = signed_in(site, member, "Ana Reyes")

@@ -12,6 +12,29 @@ addEventListener("submit", (event) => {
   else sent.set(event.target, Date.now());
 });
 
+// A text box takes only the words of a pasted link, so its address is added after them. Tables stay as they are.
+addEventListener("paste", (event) => {
+  if (!event.target.matches?.("textarea:not([name=field-list])")) return;
+  const { body } = new DOMParser().parseFromString(event.clipboardData.getData("text/html"), "text/html");
+  const plain = event.clipboardData.getData("text/plain").replaceAll("\r\n", "\n");
+  let text = plain;
+  for (const link of all("a[href^=http i], a[href^='mailto:' i]", body).reverse()) {
+    const address = link.getAttribute("href").replace(/^mailto:/i, "");
+    if (plain.includes(address)) continue;
+    const words = link.textContent.trim().replace(/[^\w\s]/g, "\\$&").replace(/\s+/g, "\\s+");
+    const find = (within) => (words ? [...within.matchAll(new RegExp(words, "g"))] : []);
+    const before = new Range();
+    before.setStart(body, 0);
+    before.setEndBefore(link);
+    const place = find(plain)[find(before.toString()).length];
+    const end = place ? place.index + place[0].length : text.length;
+    text = `${text.slice(0, end)} (${address})${text.slice(end)}`;
+  }
+  if (text === plain) return;
+  event.preventDefault();
+  document.execCommand("insertText", false, text); // unlike other ways, it can be undone
+});
+
 // Tapping the options ranks them one after the other; tapping one again takes it out.
 for (const ranking of all(".ranking")) {
   const lists = all("select", ranking);
