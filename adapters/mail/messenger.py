@@ -22,6 +22,7 @@ from aiosmtplib import SMTPException, SMTPResponseException
 from adapters.mail import MailServer
 from adapters.mail.render import Writer
 from adapters.microsoft import Login
+from adapters.seals import Signer
 from adapters.text.wording import mark_repeated
 from bot.domain.people.people import Unreachable
 from bot.phrases import Speeches
@@ -57,13 +58,20 @@ class MailMessenger:
     """
 
     def __init__(
-        self, server: MailServer, speeches: Speeches, url: str, origin: str, now: Callable[[], datetime]
+        self,
+        server: MailServer,
+        speeches: Speeches,
+        url: str,
+        origin: str,
+        now: Callable[[], datetime],
+        signer: Signer | None = None,
     ) -> None:
         self._server = server
         self._speeches = speeches
         self._url = url
         self._origin = origin
         self._now = now
+        self._signer = signer
         self._turns = asyncio.Semaphore(AT_ONCE)
 
     @cached_property
@@ -108,7 +116,10 @@ class MailMessenger:
     def message(self, address: Address, card: Card, mark: str, *, repeat: bool) -> EmailMessage:
         if repeat:
             card = mark_repeated(card, self._speeches(card.language))
-        writer, envelope = Writer(self._speeches, self._url, address.zone), address.envelope
+        envelope, proof = address.envelope, ""
+        if self._signer and envelope.member_id and not envelope.is_private:
+            proof = self._signer.prove_reader(envelope.member_id, address.conversation.id)
+        writer = Writer(self._speeches, self._url, address.zone, proof)
         letter = writer.letter(card, envelope)
         message = EmailMessage(policy=SMTPUTF8)
         message["From"] = self._server.sender
@@ -119,6 +130,8 @@ class MailMessenger:
         message["Auto-Submitted"] = "auto-generated"
         message["X-Auto-Response-Suppress"] = "OOF, AutoReply"
         message["List-Unsubscribe"] = f"<{writer.unsubscribe}>"
+        if proof and self._url.startswith("https:"):
+            message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
         message.set_content(letter.text, cte="base64")
         message.add_alternative(letter.html, subtype="html", cte="base64")
         if envelope.events:
@@ -132,9 +145,9 @@ class MailMessenger:
         return message
 
     def _message_id(self, address: Address, mark: str) -> str:
-        said = f"{self._origin}\n{address.conversation.id}\n{mark}"
+        identity = f"{self._origin}\n{address.conversation.id}\n{mark}"
         domain = self._server.address.rpartition("@")[2]
-        return f"<{hashlib.sha256(said.encode()).hexdigest()[:40]}@{domain}>"
+        return f"<{hashlib.sha256(identity.encode()).hexdigest()[:40]}@{domain}>"
 
     @asynccontextmanager
     async def _connect(self) -> AsyncIterator[aiosmtplib.SMTP]:
@@ -202,7 +215,7 @@ def _explain_failure(error: Exception) -> Undelivered:
 
 
 def _error_text(error: Exception) -> str:
-    said = f"{type(error).__name__}: {error}"
+    text = f"{type(error).__name__}: {error}"
     if isinstance(error, SMTPResponseException):
-        said = f"{error.code} {error.message}"
-    return " ".join(said.split())[:LONGEST_REASON]
+        text = f"{error.code} {error.message}"
+    return " ".join(text.split())[:LONGEST_REASON]

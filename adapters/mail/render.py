@@ -42,6 +42,8 @@ class Writer:
     speeches: Speeches
     url: str
     zone: str
+    proof: str = ""
+    """lets the reader ask for fewer mails without signing in"""
 
     def letter(self, card: views.Card, envelope: Envelope = _PLAIN) -> Letter:
         """Writes a card. The footer says why it came, and has the buttons that few people need."""
@@ -71,7 +73,7 @@ class Writer:
 
     @property
     def unsubscribe(self) -> str:
-        return f"{self.url}/chat?fewer=mails"
+        return f"{self.url}/chat?fewer={self.proof or 'mails'}"
 
     def _write_text(self, element: views.Element) -> Iterator[str]:
         match element:

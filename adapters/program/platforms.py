@@ -15,7 +15,7 @@ from adapters.mail.messenger import MailMessenger
 from adapters.microsoft import Login
 from adapters.program.chat_platforms import PLATFORMS
 from adapters.program.settings import Settings
-from adapters.seals import Vault
+from adapters.seals import KeyFolder, Vault
 from adapters.web.events import WebMessenger
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
@@ -61,7 +61,8 @@ async def open_platforms(
     if server := settings.mail_server:
         founded = await store.read(lambda tx: tx.groups.all()[0].founded_at)
         origin = f"{settings.url} {founded.isoformat()}"
-        messengers[BY_MAIL] = mail = MailMessenger(server, words, settings.url, origin, real_now)
+        signer = KeyFolder(settings.keys_folder).signer
+        messengers[BY_MAIL] = mail = MailMessenger(server, words, settings.url, origin, real_now, signer)
         if mail.login:
             logins[BY_MAIL] = mail.login
     apps, installers, limits = [], {}, Limits()

@@ -19,17 +19,30 @@ from bot.requests import Args, Reply, split_command
 
 LARGEST = 512 * 1024
 """Bytes that a form may have. The longest list fits, even if each character is encoded as nine."""
+LARGEST_RETURNED = 4 * LARGEST
+"""Bytes of a refused form whose texts a member gets back."""
 MOST_FIELDS = 1000
 _ONCE = re.compile(r"[0-9a-f]{16}")
 _TICK = re.compile(r"tick-[0-9]+-(.*)", re.DOTALL)
 
 
-async def read_fields(request: HttpRequest) -> dict[str, str]:
+def is_too_long(request: HttpRequest) -> bool:
+    length = request.headers.get("content-length", "")
+    return length.isdecimal() and int(length[:16]) > LARGEST
+
+
+def list_texts(form: Mapping[str, str]) -> list[str]:
+    """What somebody has written into a form."""
+    names = ("field-", "text", "because")
+    return [value for name, value in form.items() if name.startswith(names) and value.strip()]
+
+
+async def read_fields(request: HttpRequest, most: int = LARGEST) -> dict[str, str]:
     """Returns the fields of a form; refuses everything that our own forms never send."""
     kind = request.headers.get("content-type", "").partition(";")[0].strip().casefold()
     if kind != "application/x-www-form-urlencoded":
         raise Refused(415, "not a form")
-    body = await read_body(request.scope, request.receive, LARGEST)
+    body = await read_body(request.scope, request.receive, most)
     try:
         pairs = parse_qsl(
             body.decode("ascii"), keep_blank_values=True, errors="strict", max_num_fields=MOST_FIELDS

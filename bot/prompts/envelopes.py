@@ -30,6 +30,7 @@ def build_envelope(
         tuple(reasons) or (_explain_membership(tx, member, community, speech),),
         tuple(events.values()),
         is_private=prompts[0].kind in LETTERS,
+        member_id=member.id,
     )
 
 

@@ -150,7 +150,13 @@ def test_a_body_is_read_only_so_far(site: Website) -> None:
     ana = site.member("Ana Reyes")
     fields = ana.get("/chat").form("text").fields
 
-    assert ana.post("/chat", fields | {"text": "update training " + "x" * 600_000}).status == 413
+    text = "update training " + "x" * 600_000
+
+    refused = ana.post("/chat", fields | {"text": text})
+
+    assert refused.status == 413
+    assert text in refused.html
+    assert ana.post("/chat", fields | {"text": text, "token": "of another page"}).status == 403
 
 
 def test_a_page_that_is_none_says_so_in_the_readers_language(site: Website) -> None:
