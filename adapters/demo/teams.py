@@ -90,7 +90,7 @@ class TeamsPerson(ChatPerson):
         arrival = self._arrive({"type": "message", "text": said}, () if self.personal else (mention,))
         answering, messenger = self._answer(dispatch)
         if reply := await answering.answer_typed(arrival):
-            await answering.say(arrival, reply)
+            await answering.replies.say(arrival, reply)
         return messenger.note, []
 
     async def _execute(self, dispatch: Dispatch, action: Payload, trigger: str = "manual") -> Payload | None:
@@ -101,7 +101,7 @@ class TeamsPerson(ChatPerson):
         answering, _ = self._answer(dispatch)
         arrival = self._arrive({"type": "invoke", "name": name, "value": value})
         told: Payload = orjson.loads((await answer(arrival, answering)).body)
-        await answering.close(ANSWER_SECONDS)
+        await answering.replies.close(ANSWER_SECONDS)
         return told
 
     def _answer(self, dispatch: Dispatch) -> tuple[Answering, _Messenger]:

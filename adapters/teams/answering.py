@@ -68,7 +68,6 @@ class Answering:
         self._now = now
         self._speeches = speeches
         self.replies = Replies(messengers, speeches)
-        self.say, self.close = self.replies.say, self.replies.close
         self._profiles = profiles
         self._changes = changes
         self._welcomed = Latest[str, datetime](MOST_WELCOMES)
