@@ -5,13 +5,18 @@ from __future__ import annotations
 import asyncio
 import time
 import urllib.request
+from contextlib import AsyncExitStack
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
+from prometheus_client import REGISTRY
 
-from adapters.program.client_secrets import find_expiring_secrets, list_secrets
-from adapters.program.settings import SettingsErrors, read_settings
+from adapters.mail import MICROSOFT
+from adapters.program.client_secrets import check_logins, find_expiring_secrets, list_secrets
+from adapters.program.platforms import open_platforms
+from adapters.program.settings import Settings, SettingsErrors, read_settings
 from bot.facts.client_secrets import plan_secret_warnings
 from bot.prompts.commands.desk import build_desk
 from bot.sending import PatientStore, Sender
@@ -105,3 +110,24 @@ def test_a_refused_secret_is_reported_although_no_message_waits(tmp_path: Path) 
 
     assert "refused" not in desk
     assert "My secret for Teams expires" in desk
+
+
+def test_a_refused_secret_for_mail_is_reported_in_the_same_way(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    office.member("clerk", "secretary")
+
+    async def check(settings: Settings) -> None:
+        async with AsyncExitStack() as stack:
+            platforms = await open_platforms(settings, office.store, Mock(), WORDS, stack)
+            await check_logins(office.store, platforms.logins)
+
+    with FakeTeams() as entra:
+        monkeypatch.setitem(MICROSOFT, "127.0.0.1", (entra.login_url, "mail"))
+        url = f"smtp+starttls://b@x.test:old@127.0.0.1?tenant={entra.tenant}&app={entra.app.id}"
+        office._runner.run(check(read_settings({**MAIL, "PLENARY_SMTP_URL": url})))
+
+    desk = office.says("clerk", "secretariat")
+    assert "My mail does not go out" in desk
+    assert "client secret is refused" in desk
+    assert REGISTRY.get_sample_value("plenary_secret_refused", {"connection": "mail"}) == 1

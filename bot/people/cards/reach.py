@@ -59,16 +59,15 @@ def render_cut(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
 def render_expiring_secret(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     """Warns the secretariat; None once the settings have another date."""
     secret = next((secret for secret in list_expiring_secrets(tx) if secret.key == prompt.unit), None)
-    return secret and speech.card(describe_expiry(tx, secret, speech), explain_renewal(speech))
+    return speech.card(describe_expiry(tx, secret, speech), explain_renewal(speech)) if secret else None
 
 
 def describe_expiry(tx: Transaction, secret: ClientSecret, speech: Speech) -> str:
     service = "Teams" if secret.name.startswith(Platform.TEAMS) else "Microsoft 365"
+    day = speech.day(secret.expires_on)
     if secret.expires_on < tx.now.date():
-        return speech.words(
-            "My secret for {service} expired on {day}", service=service, day=secret.expires_on
-        )
-    return speech.words("My secret for {service} expires on {day}", service=service, day=secret.expires_on)
+        return speech.words("My secret for {service} expired on {day}", service=service, day=day)
+    return speech.words("My secret for {service} expires on {day}", service=service, day=day)
 
 
 def explain_renewal(speech: Speech) -> Text:
