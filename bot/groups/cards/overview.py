@@ -224,8 +224,15 @@ def render_summary(tx: Transaction, group: rules.Group, speech: Speech, *, names
 
 
 def render_people(tx: Transaction, group: rules.Group, speech: Speech) -> list[Element]:
-    memberships = tx.groups.memberships(group.id)
-    body: list[Element] = [_table(tx, memberships[:MOST_PEOPLE], speech)] if memberships else []
+    """One row per person, with all their roles. Those in charge come first."""
+    people: dict[int, list[rules.Membership]] = {}
+    for held in sorted(tx.groups.memberships(group.id), key=lambda held: held.role not in rules.IN_CHARGE):
+        people.setdefault(held.member_id, []).append(held)
+    body: list[Element] = [_table(tx, list(people.values())[:MOST_PEOPLE], speech)] if people else []
+    if len(people) > MOST_PEOPLE:
+        body.append(
+            speech.count_text("and {count} more", "and {count} more", len(people) - MOST_PEOPLE, Style.MUTED)
+        )
     return [*body, *render_lapses(tx, list_last_representatives(tx, group), speech)]
 
 
@@ -243,14 +250,14 @@ def render_lapses(tx: Transaction, last: Iterable[rules.Membership], speech: Spe
     ]
 
 
-def _table(tx: Transaction, memberships: Sequence[rules.Membership], speech: Speech) -> Table:
+def _table(tx: Transaction, people: Iterable[Sequence[rules.Membership]], speech: Speech) -> Table:
     header = (speech.words("Person"), speech.words("Organisation"), speech.words("Role"))
     rows = tuple(
         (
-            tx.people.member(m.member_id).name,
-            tx.organisations.get(m.organisation_id).name,
-            speech.name("role", m.role.value),
+            tx.people.member(roles[0].member_id).name,
+            tx.organisations.get(roles[0].organisation_id).name,
+            ", ".join(speech.name("role", held.role.value) for held in roles),
         )
-        for m in memberships
+        for roles in people
     )
     return speech.table(header, rows)
