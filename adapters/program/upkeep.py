@@ -224,7 +224,8 @@ def _set_up_community(tx: Transaction, settings: Settings) -> str:
     for member in founding.name_secretaries(tx, settings.secretary_keys(), load_speeches()):
         if member.mail:
             code = new_code()
-            tx.codes.issue(code, "sign-in", {"member": member.id}, tx.now + SECRETARY_CODE)
+            payload = {"member": member.id, "address": member.mail}  # from then on they get mail there
+            tx.codes.issue(code, "sign-in", payload, tx.now + SECRETARY_CODE)
     return code
 
 
