@@ -1,4 +1,4 @@
-"""Follows the page “The first week” with everything that people press, type and see there."""
+"""Follows the page “The first week”, then a lead's endorsement, with all that people press, type and see."""
 
 from __future__ import annotations
 
@@ -25,7 +25,10 @@ from tests.standins.mail import MailHost, MailServerHere
 
 PAGE = (ROOT / "docs" / "first-week.md").read_text("utf-8")
 COMMUNITY = PAGE.partition("```yaml\n")[2].partition("```")[0]
-STEPS = tidy(PAGE.partition("\n## Day 1")[2].partition("\n## After that")[0])
+ENDORSING = (ROOT / "docs" / "leads.md").read_text("utf-8").partition("## Get your work endorsed")[2]
+STEPS = tidy(
+    PAGE.partition("\n## Day 1")[2].partition("\n## After that")[0] + ENDORSING.partition("\nUnder")[0]
+)
 PEOPLE = {"ana": "Ana Reyes", "marie": "Marie Faye", "tom": "Tom Weber"}
 LIST = """\
 name,class,delegate,mail
@@ -33,7 +36,7 @@ Blue Ridge Relief,member,Ana Reyes,ana@example.org
 Harbour Aid,member,Marie Faye,marie@example.org
 Otter Logistics,member,Tom Weber,tom@example.org
 """
-COLUMNS = ("like this", "name", "class", "member", "observer", "delegate", "mail")
+COLUMNS = ("like this", "name", "class", "delegate", "mail")
 EDGE = "edge"
 
 
@@ -76,11 +79,6 @@ class Week:
         answer = person.says(command)
         self.sees(person)
         return answer
-
-    def typed(self, words: str) -> str:
-        """Notes what somebody writes into a form."""
-        self.done.add(f"`{words}`")
-        return words
 
     def presses(self, person: WebPerson, *buttons: str) -> None:
         """Presses buttons one after the other, starting on the current page."""
@@ -167,13 +165,14 @@ def _invited(office: Week, sol: WebPerson) -> list[WebPerson]:
     office.presses(sol, "Home")
     assert "Open Secretariat" in sol.front.whole.text
     assert "Sol Secretary" in office.types(sol, "name Sol Secretary")
+    assert "You get mail at sol@example.org" in sol.says("mail")
     return _comes(office)
 
 
 def _prepared(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> None:
     office.presses(sol, "Secretariat", "Invite a person")
     office.presses(sol, "Secretariat", "Plan a meeting")
-    office.writes(sol, "Send", title="First General Assembly", date=office.typed("in 3 days"))
+    office.writes(sol, "Send", title="First General Assembly", date="in 3 days")
     for person, place in ((ana, "In the room"), (marie, "In the room"), (tom, "Online")):
         office.presses(office.sees(person, "/chat"), place)
         assert "First General Assembly" in person.front.whole.text
@@ -193,7 +192,7 @@ def _decided(office: Week, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> 
 
 def _asked(office: Week, sol: WebPerson, ana: WebPerson) -> None:
     office.types(ana, "output")
-    output = {"group": "training", "title": "Common vocabulary", "link": "https://example.org/vocabulary"}
+    output = {"title": "Common vocabulary", "link": "https://example.org/vocabulary"}
     office.writes(ana, "Send", **output)
     office.presses(ana, "Ask for endorsement")
     office.writes(ana, "Send", question="Do we endorse it?")

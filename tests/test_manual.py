@@ -1,0 +1,59 @@
+"""The manual leads to pages, buttons, files and reminders that exist."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+from babel.messages.pofile import read_po
+
+ROOT = Path(__file__).parents[1]
+PAGES = [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")]
+GUIDES = ("members", "leads", "first-week", "meeting", "secretariat")
+
+
+def read_guide(name: str) -> str:
+    return (ROOT / "docs" / f"{name}.md").read_text("utf-8")
+
+
+def list_anchors(page: Path) -> set[str]:
+    headings = re.findall(r"^#+ (.*)", page.read_text("utf-8"), re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+def test_every_link_leads_to_a_file_and_a_heading() -> None:
+    broken = []
+    for page in PAGES:
+        for path, anchor in re.findall(r'(?:\]\(|src=")(?!http)([^#)"]*)#?([^)"]*)', page.read_text("utf-8")):
+            target = page.parent / path if path else page
+            if not target.exists() or (anchor and anchor not in list_anchors(target)):
+                broken.append(f"{page.name}: {path}#{anchor}")
+
+    assert broken == []
+
+
+@pytest.mark.parametrize("guide", GUIDES)
+def test_every_button_in_a_guide_is_a_text_of_the_product(guide: str) -> None:
+    with (ROOT / "bot" / "locales" / "fr.po").open("rb") as file:
+        texts = {str(message.id).replace("’", "'").casefold() for message in read_po(file)}
+    prose = " ".join(re.sub(r"`[^`]*`|\*\*", "", read_guide(guide)).split())
+
+    assert {label.casefold() for label in re.findall(r"\*([^*]+)\*", prose)} - texts <= {"like this"}
+
+
+def test_every_path_in_the_page_for_contributors_exists() -> None:
+    page = (ROOT / "CONTRIBUTING.md").read_text("utf-8")
+    paths = re.findall(r"`((?:bot|adapters|store|tests|manifest|docs)/[a-z_/.*-]*)`", page)
+
+    assert [
+        path for path in paths if not any(ROOT.glob(path)) and ".it." not in path and "/it." not in path
+    ] == []
+
+
+def test_the_table_of_reminders_has_every_default_one() -> None:
+    defaults = yaml.safe_load((ROOT / "manifest" / "community-defaults.yaml").read_text("utf-8"))
+    table = read_guide("meeting").partition("## Who gets which reminder")[2]
+
+    assert set(re.findall(r"`(.*)` \|", table)) == {rule["about"] for rule in defaults["prompts"].values()}
