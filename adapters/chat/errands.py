@@ -9,7 +9,7 @@ from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any, TypeVar
 
-from bot.ports import Deferred, Throttled, Uncertain, Undelivered
+from bot.ports import Deferred, Overloaded, Throttled, Uncertain, Undelivered
 from bot.service.dispatch import Busy
 
 T = TypeVar("T")
@@ -41,13 +41,13 @@ async def is_late(work: asyncio.Future[T], seconds: float) -> bool:
     return not work.done()
 
 
-async def finish(work: Awaitable[T], again: Callable[[], Awaitable[T]]) -> T:
-    """The outcome of `work`. While the store is busy it is done `again`; raises `Busy` after a minute."""
-    end = time.monotonic() + LONGEST_TRY
+async def finish(work: Awaitable[T], again: Callable[[], Awaitable[T]], seconds: float | None = None) -> T:
+    """The outcome of `work`. While the store is busy it is done `again`, for `seconds` or for a minute."""
+    end = time.monotonic() + (LONGEST_TRY if seconds is None else seconds)
     while True:
         try:
             return await work
-        except Busy:
+        except (Busy, Overloaded):
             if time.monotonic() > end:
                 raise
             await asyncio.sleep(PAUSE)

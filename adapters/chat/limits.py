@@ -10,8 +10,7 @@ from typing import Generic, TypeVar
 
 from bot.ports import Undelivered
 from bot.requests import Hints
-from bot.sending.buckets import Bucket
-from bot.sending.buckets import Rate as Rate  # noqa: PLC0414
+from bot.sending.buckets import Bucket, Rate
 from bot.sending.latest import Latest
 
 REMEMBERED = 20_000

@@ -25,7 +25,8 @@ from adapters.web import session
 from adapters.web.decisions import build_board
 from adapters.web.render import Reader
 from adapters.web.sign_in import A_YEAR
-from adapters.web.site import LANGUAGE_COOKIE, Site, Visit, own_path, preferred_language
+from adapters.web.site import Site
+from adapters.web.visits import LANGUAGE_COOKIE, Visit, own_path, preferred_language
 from bot.domain.people.people import Platform
 from bot.facts.meetings import list_coming_meetings, read_meeting
 from bot.phrases import Speech

@@ -9,7 +9,7 @@ from adapters.demo.cast import CAST, CHANNELS
 from adapters.demo.chats import FORM, Chat, Chats, Message, Payload
 from adapters.demo.tour import Task
 from adapters.slack.acts import parse_button
-from adapters.web.site import own_path
+from adapters.web.visits import own_path
 from bot.views import Button
 
 

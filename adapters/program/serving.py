@@ -115,7 +115,7 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
         platforms = await open_platforms(settings, store, dispatch, words, stack, clock.now)
         web = WebApp(
             store, dispatch, words, url, settings.board, demo.Demo(stage) if stage else None,
-            mails=settings.mails, installing=platforms.installing, signer=seals.signer,
+            mails=settings.mails, installs=platforms.installing, signer=seals.signer,
         )  # fmt: skip
 
         messengers = stage.messengers if stage else metrics.count_messages(platforms.messengers)

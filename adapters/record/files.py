@@ -13,6 +13,7 @@ from adapters.record import votes
 from adapters.record.votes import VoteRecord, covering_subtrees
 from adapters.seals import Signer
 from bot.domain import tables
+from bot.domain.keys import Key
 from bot.domain.spelling import canonical_json
 from bot.domain.votes.ballots import receipt_code
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
@@ -54,7 +55,7 @@ def find_scope(tx: Transaction, what: str, number: int = 0) -> Scope | None:
 
 def _build_scope(name: str, votes: Iterable[Vote], meetings: Iterable[int]) -> Scope:
     opened = sorted((vote for vote in votes if vote.opened_at), key=lambda vote: vote.id)
-    return Scope(name, tuple(opened), tuple(f"note:{meeting}" for meeting in meetings))
+    return Scope(name, tuple(opened), tuple(Key.NOTE.of(meeting) for meeting in meetings))
 
 
 VERSION = 1
@@ -65,11 +66,11 @@ Files = Mapping[str, bytes]
 
 def write_record(tx: Transaction, scope: Scope, key: str) -> Files:
     """Returns the files by name. `key` is the public key with which they will be signed."""
-    entries = tx.record.entries((*(f"vote:{vote.id}" for vote in scope.votes), *scope.subjects))
+    entries = tx.record.entries((*(Key.VOTE.of(vote.id) for vote in scope.votes), *scope.subjects))
     of: dict[str, list[Entry]] = defaultdict(list)
     for entry in entries:
         of[entry.subject].append(entry)
-    told = [votes.record_vote(tx, vote, of[f"vote:{vote.id}"]) for vote in scope.votes]
+    told = [votes.record_vote(tx, vote, of[Key.VOTE.of(vote.id)]) for vote in scope.votes]
     files = {
         "log.jsonl": "".join(f"{line}\n" for line in _write_log(tx, entries, told)).encode(),
         "votes.jsonl": "".join(f"{canonical_json(record.line)}\n" for record in told).encode(),
@@ -108,7 +109,7 @@ def pack_files(files: Files) -> bytes:
 def _write_log(tx: Transaction, entries: Iterable[Entry], told: Collection[VoteRecord]) -> Iterator[str]:
     """The record in order: public entries, the hashes of secret and erased ones, and hashes of the rest."""
     shown = {entry.number: entry for entry in (*entries, *tx.record.erasures())}
-    openly = {f"vote:{record.vote.id}" for record in told if record.openly}
+    openly = {Key.VOTE.of(record.vote.id) for record in told if record.openly}
     lines = {number: _write_entry(entry, openly) for number, entry in shown.items()}
     roots = (record.line.get(when, "").partition(":")[0] for record in told for when in ("opened", "closed"))
     for first, size in covering_subtrees(tx.record.size(), shown.keys(), map(int, filter(None, roots))):

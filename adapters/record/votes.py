@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from bot.domain.counting.figures import Contest
+from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Rank
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.votes.ballots import receipt_code
@@ -57,7 +58,7 @@ class VoteRecord:
 
 def record_vote(tx: Transaction, vote: Vote, entries: Sequence[Entry]) -> VoteRecord:
     """Describes a vote as members see it. Until the record contains its close, it appears as open."""
-    counted = vote.state in COUNTED_STATES and not tx.record.is_behind(f"vote:{vote.id}")
+    counted = vote.state in COUNTED_STATES and not tx.record.is_behind(Key.VOTE.of(vote.id))
     line = {
         "vote": vote.id,
         "code": vote.code,
@@ -157,7 +158,7 @@ def inclusion_proof(number: int, size: int, over: Over) -> list[str]:
 
 def prove_receipt(tx: Transaction, entry: Entry) -> dict[str, object]:
     """Proves that a ballot is in the record, up to the root shown with the result, or to the latest."""
-    seen = tx.record.witness(int(entry.subject.removeprefix("vote:")))
+    seen = tx.record.witness(int(split_key(entry.subject)[1]))
     size, root = (seen.size, seen.root) if seen else tx.log.root()
     return {
         "entry": entry.canonical,

@@ -7,7 +7,6 @@ the page's address, and only the browser that sent the form knows the address.
 from __future__ import annotations
 
 import json
-import re
 import zlib
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Mapping
@@ -21,19 +20,21 @@ from starlette.responses import Response
 
 from adapters.chat.asgi import Refused
 from adapters.web import forms, session
+from adapters.web.session import TOKEN
+from bot.domain.expecting import expect
 from bot.ports import Transaction
 from bot.requests import Reply, from_json, to_json
 from bot.views import Actions, Card, Form
 
 if TYPE_CHECKING:
-    from adapters.web.site import Site, Visit
+    from adapters.web.site import Site
+    from adapters.web.visits import Visit
 
 READ, FILLED_IN = timedelta(hours=1), timedelta(days=1)
 """How long an answer can be loaded again, and how long one that contains a form."""
 OF_DESK = ("nudge", "invitations")
 """Commands that write to many people. The desk shows their progress."""
 _KIND = "answer"
-_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,7 +91,7 @@ def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
 
 def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
     """Returns the answer; None if it has expired or belongs to somebody else."""
-    payload = tx.codes.peek(token, _KIND) if _TOKEN.fullmatch(token) else None
+    payload = tx.codes.peek(token, _KIND) if TOKEN.fullmatch(token) else None
     if payload is None:
         return None
     try:
@@ -106,8 +107,7 @@ def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
 
 
 def _name_reader(visit: Visit) -> list[str]:
-    assert visit.session is not None  # noqa: S101 - only members get answers
-    reader = visit.session.identity
+    reader = expect(visit.session).identity
     return [reader.platform.value, reader.tenant, reader.user]
 
 

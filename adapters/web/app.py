@@ -28,24 +28,24 @@ from adapters.web import (
     decisions,
     desk,
     events,
-    group_list,
     groups,
     home,
+    installing,
     meetings,
     minutes,
     own_data,
     people,
     record,
     screen,
+    sign_in,
     starting,
     votes,
 )
-from adapters.web import installing as installer
-from adapters.web import sign_in as signing
-from adapters.web.api import serving as api
+from adapters.web.api import serving
 from adapters.web.events import Hub
+from adapters.web.retrying import RetryingStore, retry_requests
 from adapters.web.session import DONE, Compressed, Guard
-from adapters.web.site import VISITOR, BoardFor, Demo, PatientStore, Site, make_patient
+from adapters.web.site import VISITOR, BoardFor, Demo, NoSuchPage, Site
 from bot.phrases import Speeches, marked
 from bot.ports import Overloaded, Store
 from bot.service.dispatch import Dispatch
@@ -53,7 +53,7 @@ from bot.service.dispatch import Dispatch
 log = logging.getLogger("plenary.web")
 
 
-_SAID = {
+_FAILURES = {
     403: marked("This page is too old, or not open to you. Load it again."),
     404: marked("This page does not exist."),
     410: marked("This person is forgotten already."),
@@ -62,7 +62,7 @@ _SAID = {
     500: marked("I could not do this. Nothing changed."),
     503: marked("Too busy right now. Nothing changed. Try again in a moment."),
 }
-_LOOKED_AT = _SAID | {
+_FAILED_LOOKS = _FAILURES | {
     500: marked("I could not show this page. Try again in a moment."),
     503: marked("Too busy right now. Load this page again in a moment."),
 }
@@ -73,29 +73,29 @@ _NOT_UNDERSTOOD = marked("I did not understand what your browser sent. Nothing c
 Handler = Callable[[HttpRequest, Exception], Awaitable[Response]]
 
 
-def handlers(site: Site) -> dict[Any, Handler]:
+def make_handlers(site: Site) -> dict[Any, Handler]:
     async def answer(request: HttpRequest, error: Exception) -> Response:
         done = request.query_params.get(DONE)
         match error:
             case Refused(status=403 | 404) if done and request.method == "GET":
                 return site.redirect(f"/chat?{urlencode({DONE: done})}")  # the button has removed its page
             case Refused():
-                return await _answer(site, request, error.status, error.reason, error.wait)
+                return await _refuse(site, request, error.status, error.reason, error.wait)
             case HTTPException():
-                response = await _answer(site, request, error.status_code, "no such page")
+                response = await _refuse(site, request, error.status_code, "no such page")
                 response.headers.update(error.headers or {})  # such as the allowed methods
                 return response
             case Disconnected():
                 return Response(status_code=400)  # the client has already gone
             case Overloaded():
-                return await _answer(site, request, 503, "too busy", 2)
+                return await _refuse(site, request, 503, "too busy", 2)
             case _:
-                return await _answer(site, request, 500, "page failed", error=error)
+                return await _refuse(site, request, 500, "page failed", error=error)
 
     return dict.fromkeys((Refused, HTTPException, Disconnected, Overloaded, Exception), answer)
 
 
-async def _answer(
+async def _refuse(
     site: Site,
     request: HttpRequest,
     status: int,
@@ -109,7 +109,7 @@ async def _answer(
         extra={"reference": reference}, exc_info=error,
     )  # fmt: skip
     if "text/html" in request.headers.get("accept", ""):
-        response = await _page(site, request, status, reference)
+        response = await _show_error(site, request, status, reference)
     else:
         response = JSONResponse({"error": reason, "reference": reference}, status)
     if wait:
@@ -117,22 +117,21 @@ async def _answer(
     return response
 
 
-async def _page(site: Site, request: HttpRequest, status: int, reference: str) -> Response:
+async def _show_error(site: Site, request: HttpRequest, status: int, reference: str) -> Response:
     try:
         visit = await site.look(request)
     except Exception:  # noqa: BLE001 - the store itself may have failed, which is already logged
         visit = site.stranger(request)
-    said = visit.speech.words(_SAID.get(status, _NOT_UNDERSTOOD))
-    if request.method == "GET":
-        said = visit.speech.words(_LOOKED_AT.get(status, _NOT_UNDERSTOOD))
-    return await site.page(visit, "refused.html", status=status, said=said, reference=reference)
+    sentences = _FAILED_LOOKS if request.method == "GET" else _FAILURES
+    sentence = visit.speech.words(sentences.get(status, _NOT_UNDERSTOOD))
+    return await site.page(visit, "refused.html", status=status, said=sentence, reference=reference)
 
 
 PAGES: tuple[Callable[[Site], Sequence[BaseRoute]], ...] = (
-    api.routes, chat.routes, decisions.routes, desk.routes, group_list.routes, groups.routes,
-    home.routes, installer.privacy_routes, meetings.routes, calendars.routes,
-    minutes.routes, own_data.routes, people.routes, record.routes, signing.letters_routes,
-    signing.routes, signing.welcome_routes, starting.routes, votes.routes,
+    serving.routes, chat.routes, decisions.routes, desk.routes, groups.routes,
+    home.routes, installing.privacy_routes, meetings.routes, calendars.routes,
+    minutes.routes, own_data.routes, people.routes, record.routes, sign_in.letters_routes,
+    sign_in.routes, sign_in.welcome_routes, starting.routes, votes.routes,
     briefing.routes, screen.routes,
 )  # fmt: skip
 FOR_EVER = "public, max-age=31536000, immutable"
@@ -156,13 +155,13 @@ class WebApp:
         limits: Limits | None = None,
         *,
         mails: bool = False,
-        installing: Installing | None = None,
+        installs: Installing | None = None,
         signer: Signer | None = None,
     ) -> None:
         self._hub = Hub()
         site = Site(
-            store=PatientStore(store),
-            dispatch=make_patient(dispatch),
+            store=RetryingStore(store),
+            dispatch=retry_requests(dispatch),
             speeches=speeches,
             url=url,
             board=board_for,
@@ -174,11 +173,11 @@ class WebApp:
         pages = (route for routes_of in PAGES for route in routes_of(site))
         own = (
             *events.routes(site, self._hub),
-            _static(site),
-            *(installer.routes(site, installing) if installing else ()),
+            _route_assets(site),
+            *(installing.routes(site, installs) if installs else ()),
         )
         routes = [*(demo.routes(site) if demo else ()), *pages, *own]
-        self.asgi: App = Guard(Compressed(Starlette(routes=routes, exception_handlers=handlers(site))))
+        self.asgi: App = Guard(Compressed(Starlette(routes=routes, exception_handlers=make_handlers(site))))
 
     def changed(self) -> None:
         self._hub.changed()
@@ -188,11 +187,11 @@ class WebApp:
         self._hub.close()
 
 
-def _static(site: Site) -> Route:
+def _route_assets(site: Site) -> Route:
     async def static(request: HttpRequest) -> Response:
         asset = site.assets.get(request.path_params["name"])
         if asset is None:
-            raise Refused(404, "there is no such page")
+            raise NoSuchPage
         headers = {"content-type": asset.type, "cache-control": FOR_EVER}
         return Response(asset.content, 200, headers)
 

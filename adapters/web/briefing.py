@@ -8,11 +8,11 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
 from adapters.documents import MEDIA, Document, write_document
 from adapters.text.moments import format_weekday
-from adapters.web.meetings import build_own_part, find_meeting
-from adapters.web.site import Content, Site, Visit, attach_file
+from adapters.web.meetings import build_own_part
+from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.visits import Content, Visit
 from bot.meetings.briefing import Briefing, collect_briefing, render_document
 from bot.ports import Transaction
 from bot.views import plain
@@ -29,7 +29,7 @@ def routes(site: Site) -> list[Route]:
     async def file(request: HttpRequest, visit: Visit) -> Response:
         number, ending = request.path_params["number"], request.path_params["ending"]
         if ending not in MEDIA:
-            raise Refused(404, "there is no such page")
+            raise NoSuchPage
         document = await site.find(lambda tx: _build_document(tx, number, visit))
         content = await asyncio.to_thread(write_document, document, ending)
         return attach_file(content, MEDIA[ending], f"briefing-{number}.{document.language}.{ending}")
@@ -41,7 +41,7 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    meeting, speech = find_meeting(tx, number), visit.speech
+    meeting, speech = tx.meetings.get(number), visit.speech
     if meeting is None:
         return None
     briefing = collect_briefing(tx, meeting, speech, visit.url)
@@ -81,7 +81,7 @@ def _find_room(briefing: Briefing) -> int:
 
 
 def _build_document(tx: Transaction, number: int, visit: Visit) -> Document | None:
-    meeting = find_meeting(tx, number)
+    meeting = tx.meetings.get(number)
     if meeting is None:
         return None
     card = render_document(tx, meeting, visit.zone, visit.speech, visit.url)

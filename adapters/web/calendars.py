@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import hashlib
-import re
+from collections.abc import Callable
+from functools import partial
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.web.site import Site, Visit
+from adapters.web.session import TOKEN
+from adapters.web.site import Site
+from adapters.web.visits import Visit
 from bot.commands.access import find_actor
 from bot.domain.calendar import Event
 from bot.domain.community import choose_name
@@ -19,7 +22,6 @@ from bot.groups.cards import calls
 from bot.meetings.cards import feeds
 from bot.ports import Transaction
 
-_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
 _FRESH = 900
 """Seconds for which calendar programs may reuse a feed."""
 
@@ -39,16 +41,12 @@ def routes(site: Site) -> list[Route]:
         token = request.path_params["token"]
         return _send_feed(request, await site.find(lambda tx: _build_own(tx, site, token)), "private")
 
-    async def session(request: HttpRequest) -> Response:
+    async def by_number(
+        build: Callable[[Transaction, int, Visit], Feed | None], request: HttpRequest
+    ) -> Response:
         visit, number = await site.visit(request), request.path_params["number"]
         sees = visit.session is not None or site.board != "off"
-        feed = await site.find(lambda tx: _build_session(tx, number, visit) if sees else None)
-        return _send_feed(request, feed, "private")
-
-    async def meeting(request: HttpRequest) -> Response:
-        visit, number = await site.visit(request), request.path_params["number"]
-        sees = visit.session is not None or site.board != "off"
-        feed = await site.find(lambda tx: _build_meeting(tx, number, visit) if sees else None)
+        feed = await site.find(lambda tx: build(tx, number, visit) if sees else None)
         return _send_feed(request, feed, "private")
 
     async def call(request: HttpRequest) -> Response:
@@ -60,9 +58,9 @@ def routes(site: Site) -> list[Route]:
     return [
         Route("/calendar/calls/{number:int}.ics", call),
         Route("/calendar/meetings.ics", public),
-        Route("/calendar/meetings/{number:int}.ics", meeting),
+        Route("/calendar/meetings/{number:int}.ics", partial(by_number, _build_meeting)),
         Route("/calendar/own/{token}.ics", own),
-        Route("/calendar/sessions/{number:int}.ics", session),
+        Route("/calendar/sessions/{number:int}.ics", partial(by_number, _build_session)),
     ]
 
 
@@ -74,7 +72,7 @@ def _build_public(tx: Transaction, site: Site, visit: Visit) -> Feed:
 
 def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
     """A member's calendar, as far as they may see it today; None if the token is unknown."""
-    member_id = tx.feeds.find_owner(token) if _TOKEN.fullmatch(token) else None
+    member_id = tx.feeds.find_owner(token) if TOKEN.fullmatch(token) else None
     if member_id is None:
         return None
     member = tx.people.member(member_id)

@@ -15,7 +15,8 @@ from starlette.routing import Route
 
 from adapters.text.moments import format_day_of, format_near
 from adapters.web.ballots import list_panels
-from adapters.web.site import HERE, Content, Site, Visit
+from adapters.web.site import Site
+from adapters.web.visits import HERE, Content, Visit
 from adapters.web.votes import is_for_all
 from bot.domain.community import GroupKind
 from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
@@ -246,8 +247,6 @@ def _show_piece(site: Site, kind: PieceKind) -> Callable[[HttpRequest], Awaitabl
 
 def build_piece(tx: Transaction, piece: Piece, visit: Visit, *, board: bool) -> Card | None:
     """The card of one piece; None if it does not exist or the reader may not see it."""
-    if piece.number >= 2**31:
-        return None
     if not visit.sees and not (board and piece.number in public_pieces(tx).get(piece.kind, ())):
         return None
     return archive.card(tx, piece, visit.speech, HERE)

@@ -17,7 +17,9 @@ from adapters.chat.asgi import Refused
 from adapters.web import hall, session
 from adapters.web.ballots import format_turnout, page_fingerprint
 from adapters.web.home import newest_message
-from adapters.web.site import Site, Visit
+from adapters.web.site import Site
+from adapters.web.visits import Visit
+from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
 from bot.facts.votes import list_open_votes
 from bot.ports import Address, Overloaded, Transaction
@@ -135,8 +137,7 @@ def routes(site: Site, hub: Hub) -> list[Route]:
 
 
 async def _stream(site: Site, hub: Hub, visit: Visit, known: str, look: Look) -> AsyncIterator[str]:
-    assert visit.session is not None  # noqa: S101 - the route has checked this
-    with hub.page(visit.session.identity) as page:
+    with hub.page(expect(visit.session).identity) as page:
         yield "retry: 5000\n\n"
         async for part in _stream_news(site, page, visit, known, look):
             yield part

@@ -7,7 +7,8 @@ import hmac
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 
-from adapters.web.site import Site, Visit
+from adapters.web.site import Site
+from adapters.web.visits import Visit
 from bot.domain.spelling import read_number
 
 

@@ -10,8 +10,8 @@ from zoneinfo import ZoneInfo
 from adapters.text.moments import format_day, format_day_of, format_distance
 from adapters.web.ballots import build_panel
 from adapters.web.reports import TONES, describe_progress, find_working_group
-from adapters.web.site import HERE, Content, Visit
 from adapters.web.starting import list_doors
+from adapters.web.visits import HERE, Content, Visit
 from bot.domain.groups.groups import (
     ACTIVE_STATES,
     IN_CHARGE,

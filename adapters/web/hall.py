@@ -9,8 +9,8 @@ from datetime import timedelta
 
 from adapters.text.moments import format_length
 from adapters.web.ballots import build_panel
-from adapters.web.site import Content, Visit
-from bot.commands.access import find_actor
+from adapters.web.visits import Content, Visit
+from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import (
     EntryKind,
     Item,
@@ -57,8 +57,7 @@ def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
 
 
 def _describe_result(vote: Vote, visit: Visit) -> Decided:
-    assert vote.result is not None  # noqa: S101 - the caller has checked this
-    return outcome_name(vote.result, visit.speech), question_words(vote.rule, visit.speech), vote.id
+    return outcome_name(expect(vote.result), visit.speech), question_words(vote.rule, visit.speech), vote.id
 
 
 def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:
@@ -154,9 +153,7 @@ def _list_chair_buttons(tx: Transaction, meeting: Meeting, visit: Visit) -> tupl
 
 def may_lead(tx: Transaction, visit: Visit) -> bool:
     """Whether the reader may choose the meeting's current item."""
-    if visit.session is None or visit.member is None:
-        return False
-    return is_allowed(find_actor(tx, visit.session.identity, visit.member), Action.DECIDE)
+    return visit.member is not None and is_allowed(visit.find_asker(tx), Action.DECIDE)
 
 
 def hall_fingerprint(tx: Transaction, meeting: Meeting) -> str:

@@ -13,8 +13,9 @@ from starlette.routing import Route
 
 from adapters.text.moments import format_distance
 from adapters.web.ballots import list_panels, page_fingerprint
-from adapters.web.site import HERE, Content, Site, Visit
-from adapters.web.starting import asker_of
+from adapters.web.site import Site
+from adapters.web.visits import HERE, Content, Visit
+from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.facts.parts import render_part
@@ -49,8 +50,7 @@ def list_messages(tx: Transaction, visit: Visit) -> list[Content]:
 
     Once a message is outdated, its `card` is None and `about` names its subject.
     """
-    member, speech = visit.member, visit.speech
-    assert member is not None  # noqa: S101 - comes with the session
+    member, speech = expect(visit.member), visit.speech
     messages: dict[tuple[str, int, str], Content] = {}
     for prompt, at in tx.deliveries.list_sent_to(member.id, MOST):
         key = (prompt.kind, prompt.subject_id, prompt.unit)
@@ -80,15 +80,14 @@ BALLOT, ROOM = 180, 780
 
 def build_home(tx: Transaction, visit: Visit) -> Content:
     """A member's home page. `folded` are waiting votes that do not fit, and `others` need nothing."""
-    member, speech = visit.member, visit.speech
-    assert member is not None  # noqa: S101 - comes with the session
+    member, speech = expect(visit.member), visit.speech
     open_votes = list_panels(tx, visit) if visit.sees else []
     waiting = [panel for panel in open_votes if panel["waiting"]]
     duties = [card for _, card in list_duties(tx, member, speech, HERE)]
     number, room = len(waiting) + len(duties), _count_fitting(waiting)
     units = {panel["unit"] for panel in waiting}
     heading = speech.count("{count} thing to do", "{count} things to do", number)
-    asker, most_results = asker_of(tx, visit), 1 if number else MOST_RESULTS
+    asker, most_results = visit.find_asker(tx), 1 if number else MOST_RESULTS
     claim = None if visit.sees else find_claim(tx, member)
     awaited = render_waiting(tx, claim, speech) if claim else None
     calm = awaited.title if awaited else speech.words("Nothing to do")

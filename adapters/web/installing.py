@@ -10,7 +10,8 @@ from starlette.routing import Route
 
 from adapters.chat.installing import WAITS, Failure, Installing, NotInstalled
 from adapters.web import session
-from adapters.web.site import Site, Visit
+from adapters.web.site import Site
+from adapters.web.visits import Visit
 from bot.domain.people.people import Platform
 from bot.phrases import marked
 

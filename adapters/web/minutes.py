@@ -10,9 +10,9 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
 from adapters.documents import MEDIA, Document, write_document
-from adapters.web.site import Content, Site, Visit, attach_file
+from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.publications import ReportState
 from bot.domain.meetings.meetings import Meeting
@@ -76,7 +76,7 @@ def routes(site: Site) -> list[Route]:
         if shown is None and visit.session is None:
             return site.ask_to_sign_in(request)
         if shown is None:
-            raise Refused(404, "there is no such page")
+            raise NoSuchPage
         if isinstance(shown, dict):
             return await site.page(visit, "minutes_files.html" if name else "minutes.html", page=shown)
         ending = name.rpartition(".")[2]

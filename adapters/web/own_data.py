@@ -11,9 +11,10 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
-from adapters.web.site import Content, Site, Visit, attach_file
+from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.visits import Content, Visit
 from bot.domain.community import GroupKind
+from bot.domain.expecting import expect
 from bot.facts.people import collect_own_data
 from bot.home.cards import start
 from bot.people.cards import own_data as cards
@@ -36,7 +37,7 @@ def routes(site: Site) -> list[Route]:
                 content = await site.store.read(lambda tx: _write_data(tx, visit))
                 return attach_file(content.encode(), "application/json", "my-data.json")
             case _:
-                raise Refused(404, "there is no such page")
+                raise NoSuchPage
 
     async def me(_: HttpRequest, visit: Visit) -> Response:
         return await site.show(visit, "me.html", lambda tx: build_profile(tx, visit))
@@ -49,8 +50,7 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
-    assert visit.member is not None  # noqa: S101 - comes with the session
-    speech = visit.speech
+    member, speech = expect(visit.member), visit.speech
     return {
         "sections": [
             {
@@ -59,9 +59,9 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
                 "until": plain(cards.until(tx, kept, speech)),
                 "table": _render_table(tx, rows, visit),
             }
-            for kept, rows in collect_own_data(tx, visit.member).items()
+            for kept, rows in collect_own_data(tx, member).items()
         ],
-        "exports": (cards.exports(tx, visit.member, speech),),
+        "exports": (cards.exports(tx, member, speech),),
         "forget": (speech.button("Forget me", "forget"),),
     }
 
@@ -115,8 +115,7 @@ def _write_value(value: Any) -> str:  # noqa: ANN401 - the value of any column
 
 def _write_data(tx: Transaction, visit: Visit) -> str:
     """The same data as JSON. Each kind has its purpose and the date of its erasure."""
-    assert visit.member is not None  # noqa: S101 - comes with the session
-    speech = visit.speech
+    member, speech = expect(visit.member), visit.speech
     kept = [
         {
             "kind": kind.value,
@@ -125,7 +124,7 @@ def _write_data(tx: Transaction, visit: Visit) -> str:
             "until": plain(cards.until(tx, kind, speech)),
             "entries": [{"table": row.table, **_write_times(row.values)} for row in rows],
         }
-        for kind, rows in collect_own_data(tx, visit.member).items()
+        for kind, rows in collect_own_data(tx, member).items()
     ]
     return json.dumps({"at": tx.now.isoformat(), "kept": kept}, ensure_ascii=False, indent=1)
 
@@ -138,10 +137,10 @@ def _write_times(values: Mapping[str, Any]) -> dict[str, Any]:
 
 def build_profile(tx: Transaction, visit: Visit) -> Content:
     """The member's profile without its heading, and the names of their groups by address."""
-    assert visit.member is not None  # noqa: S101 - comes with the session
-    mine = {membership.group_id for membership in tx.groups.of_member(visit.member.id)}
+    member = expect(visit.member)
+    mine = {membership.group_id for membership in tx.groups.of_member(member.id)}
     groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
     return {
-        "about": start.about(tx, visit.member, visit.speech)[1:],
+        "about": start.about(tx, member, visit.speech)[1:],
         "groups": [(f"/groups/{group.slug}", group.name_in(visit.speech.language)) for group in groups],
     }

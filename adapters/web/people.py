@@ -8,8 +8,10 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.web.site import Content, Site, Visit
+from adapters.web.site import Site
+from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
+from bot.domain.expecting import expect
 from bot.domain.people.people import Claim, Member, Rank
 from bot.domain.spelling import read_number
 from bot.facts.people import name_voting_rights
@@ -59,8 +61,7 @@ def build_directory(tx: Transaction, visit: Visit, words: str, start: int) -> Co
 
 def _list_claims(tx: Transaction, visit: Visit) -> list[Claim]:
     """The claims that the reader can answer."""
-    assert visit.member is not None  # noqa: S101 - comes with the session
-    mandates = tx.organisations.delegations_of(visit.member.id)
+    mandates = tx.organisations.delegations_of(expect(visit.member).id)
     own = {held.organisation_id for held in mandates if held.rank is Rank.DELEGATE and held.group_id is None}
     return [claim for claim in tx.organisations.claims() if visit.runs or claim.organisation_id in own]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from adapters.text.moments import format_days, format_weekday
-from adapters.web.site import Content, Visit
+from adapters.web.visits import Content, Visit
 from bot.domain.groups.groups import Group, Role
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.notes import NoteState

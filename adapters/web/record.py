@@ -9,17 +9,17 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
 from adapters.record import files
 from adapters.record.votes import prove_receipt
-from adapters.web.site import Content, Site, Visit, attach_file
+from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.visits import Content, Visit
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
 from bot.domain.people.register import EVERYTHING
 from bot.domain.votes.ballots import receipt_code
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.ports import Transaction
 from bot.votes.cards import ballots, votes
-
-TOO_LARGE = 2**31
 
 
 def routes(site: Site) -> list[Route]:
@@ -50,7 +50,7 @@ def _route_pages(site: Site) -> list[Route]:
 def _route_downloads(site: Site) -> list[Route]:
     async def export(of: str, number: int = 0) -> files.Files:
         def write(tx: Transaction) -> files.Files | None:
-            scope = files.find_scope(tx, of, number) if number < TOO_LARGE else None
+            scope = files.find_scope(tx, of, number)
             return files.write_record(tx, scope, site.signer.public_key) if scope else None
 
         return files.sign_files(await site.find(write), site.signer)
@@ -70,7 +70,7 @@ def _route_downloads(site: Site) -> list[Route]:
     async def receipt(request: HttpRequest, visit: Visit) -> Response:
         page = await site.store.read(lambda tx: _find_receipt(tx, request.path_params["code"], visit))
         if page["file"] is None:
-            raise Refused(404, "there is no such page")
+            raise NoSuchPage
         return attach_file(
             JSONResponse(page["file"]).body, "application/json", f"receipt-{page['code']}.json"
         )
@@ -92,14 +92,12 @@ def _route_downloads(site: Site) -> list[Route]:
 
 async def _log_download(site: Site, visit: Visit, subject: str) -> None:
     """Stores who downloaded the record, so that the people in it can see that."""
-    assert visit.member is not None  # noqa: S101 - only members get this far
-    reader = visit.member.id
-    await site.store.run(lambda tx: tx.keeping.add_export(subject, reader))
+    await site.store.run(lambda tx: tx.keeping.add_export(subject, expect(visit.member).id))
 
 
 def _find_checked(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """A vote whose result can be checked after it has closed."""
-    scope = files.find_scope(tx, "vote", number) if number < TOO_LARGE else None
+    scope = files.find_scope(tx, "vote", number)
     if scope is None:
         return None
     (vote,) = scope.votes
@@ -107,7 +105,7 @@ def _find_checked(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "number": vote.id,
         "title": votes.vote_title(tx, vote, visit.speech),
         "question": votes.question_words(vote.rule, visit.speech),
-        "over": vote.state in COUNTED_STATES and not tx.record.is_behind(f"vote:{vote.id}"),
+        "over": vote.state in COUNTED_STATES and not tx.record.is_behind(Key.VOTE.of(vote.id)),
         "witness": ballots.render_witness(tx, vote.id, visit.speech),
     }
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from adapters.text.moments import format_weekday
-from adapters.web.site import HERE, Content, Visit
+from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group, represented_organisations
 from bot.domain.groups.publications import ReportState, Update

@@ -13,8 +13,9 @@ from starlette.routing import Route
 
 from adapters.text.moments import format_distance
 from adapters.web.hall import build_hall, hall_fingerprint
-from adapters.web.meetings import find_meeting
-from adapters.web.site import HERE, Content, Site, Visit
+from adapters.web.site import Site
+from adapters.web.visits import HERE, Content, Visit
+from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
@@ -44,7 +45,7 @@ def routes(site: Site) -> list[Route]:
 
 def _build_screen(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """Times are in the meeting's own zone."""
-    meeting = find_meeting(tx, number)
+    meeting = tx.meetings.get(number)
     if meeting is None:
         return None
     visit = replace(visit, zone=meeting.zone)
@@ -87,13 +88,12 @@ def _build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) ->
 
 def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """A result with the figures that the vote's secrecy allows."""
-    assert vote.result is not None  # noqa: S101 - it is counted
-    speech, figures = visit.speech, find_shown_figures(tx, vote)
+    speech, outcome, figures = visit.speech, expect(vote.result), find_shown_figures(tx, vote)
     is_motion = vote.rule.kind is Kind.MOTION
     result: Content = {
         "question": question_words(vote.rule, speech),
-        "outcome": plain(outcome_name(vote.result, speech) if figures else outcome_line(tx, vote, speech)),
-        "tone": _TONES.get(vote.result, ""),
+        "outcome": plain(outcome_name(outcome, speech) if figures else outcome_line(tx, vote, speech)),
+        "tone": _TONES.get(outcome, ""),
         "winners": outcome_line(tx, vote, speech) if figures and not is_motion else (),
         "caption": "",
         "bars": (),

@@ -14,7 +14,9 @@ from starlette.routing import Route
 
 from adapters.web import answers, chat, forms, session
 from adapters.web.session import Session
-from adapters.web.site import LANGUAGE_COOKIE, Content, Site, Visit, own_path
+from adapters.web.site import Site
+from adapters.web.visits import LANGUAGE_COOKIE, Content, Visit, own_path
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import can_be_joined
 from bot.domain.people.mail import read_address
 from bot.facts.people import describe_affiliation, list_waiting_votes
@@ -25,7 +27,7 @@ from bot.people.commands.accounts import sign_in
 from bot.people.commands.mail import send_sign_in_link
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
-from bot.requests import Args, Hints, Request
+from bot.requests import Args, Hints
 
 _GROUP = "group-"
 
@@ -53,12 +55,12 @@ def welcome_routes(site: Site) -> list[Route]:
 
 
 def build_welcome(tx: Transaction, visit: Visit) -> Content:
-    assert visit.member is not None  # noqa: S101 - comes with the session
-    mine = {membership.group_id for membership in tx.groups.of_member(visit.member.id)}
+    member = expect(visit.member)
+    mine = {membership.group_id for membership in tx.groups.of_member(member.id)}
     groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in mine)
     return {
         "about": explain_plenary(tx, visit.speech).spans,
-        "who": describe_affiliation(tx, visit.member, visit.speech) if visit.member.organisation_id else (),
+        "who": describe_affiliation(tx, member, visit.speech) if member.organisation_id else (),
         "groups": [
             (g.slug, g.name_in(visit.speech.language), find_purpose(tx, g, visit.speech)) for g in groups
         ],
@@ -171,8 +173,7 @@ async def _change_language(site: Site, visit: Visit, language: str, page: str) -
     if language not in visit.languages:
         return response
     if visit.session:
-        once, (who, where) = secrets.token_hex(16), (visit.session.identity, visit.session.conversation)
-        await site.dispatch(Request(once, who, where, "language", Args.from_button(language)))
+        await site.dispatch(visit.request(secrets.token_hex(16), "language", Args.from_button(language)))
     else:
         site.remember(response, LANGUAGE_COOKIE, language, A_YEAR)
     return response

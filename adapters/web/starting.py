@@ -14,8 +14,10 @@ from starlette.routing import Route
 
 from adapters.web import answers
 from adapters.web.forms import Fault, explain_refusal
-from adapters.web.site import Content, Site, Visit
-from bot.commands.access import Asker, build_refusal, find_actor
+from adapters.web.site import Site
+from adapters.web.visits import Content, Visit
+from bot.commands.access import build_refusal
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING
 from bot.domain.people.people import Member
 from bot.domain.policy import ANYTHING, Action
@@ -70,9 +72,9 @@ def form_at(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] | 
     if address is None:
         return None
     if address["door"]:
-        return drafting.start_form(tx, asker_of(tx, visit), Door(address["door"]), visit.speech, values)
+        return drafting.start_form(tx, visit.find_asker(tx), Door(address["door"]), visit.speech, values)
     vote = tx.votes.get(int(address["draft"]))
-    if vote is None or not drafting.can_be_changed(tx, asker_of(tx, visit), vote):
+    if vote is None or not drafting.can_be_changed(tx, visit.find_asker(tx), vote):
         return None
     return drafting.draft_form(tx, vote, visit.speech, visit.zone)
 
@@ -83,15 +85,9 @@ def draft_number(reply: Reply) -> int:
     return next((parse_vote_number(button.args[0]) for button in buttons if button.command == "discard"), 0)
 
 
-def asker_of(tx: Transaction, visit: Visit) -> Asker:
-    assert visit.session is not None  # noqa: S101 - the caller looked
-    assert visit.member is not None  # noqa: S101 - comes with the session
-    return find_actor(tx, visit.session.identity, visit.member)
-
-
 def list_doors(tx: Transaction, visit: Visit) -> dict[Door, set[int]]:
     """The groups in which the reader may start a vote, for each form that they may use."""
-    who = asker_of(tx, visit)
+    who = visit.find_asker(tx)
     groups = {door: {offer.group.id for offer in drafting.list_offers(tx, who, door)} for door in Door}
     return {door: found for door, found in groups.items() if found}
 
@@ -105,12 +101,11 @@ def repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Container
 
 def build_start_page(tx: Transaction, visit: Visit, group: str) -> Content:
     """Everything that the reader can start, and their drafts. The forms keep the `group` they come from."""
-    speech, open_to = visit.speech, list_doors(tx, visit)
+    member, speech, open_to = expect(visit.member), visit.speech, list_doors(tx, visit)
     decides = not open_to.keys().isdisjoint({Door.DECIDE, Door.CHOOSE})
     come_from = f"?{urlencode({'group': group})}" if group else ""
-    assert visit.member is not None  # noqa: S101 - comes with the session
     closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True) if open_to else ()
-    leads = () if decides else tuple(_list_leads(tx, visit.member, speech))
+    leads = () if decides else tuple(_list_leads(tx, member, speech))
     past = ((vote, repeat_address(tx, vote, open_to)) for vote in closed)
     return {
         "doors": [
@@ -121,8 +116,8 @@ def build_start_page(tx: Transaction, visit: Visit, group: str) -> Content:
         "leads": (Fields(leads, speech.language),) if leads else (),
         "drafts": [
             _list_item(tx, vote, f"/drafts/{vote.id}", speech)
-            | {"can_be_changed": drafting.can_be_changed(tx, asker_of(tx, visit), vote)}
-            for vote in drafting.list_drafts(tx, visit.member.id)
+            | {"can_be_changed": drafting.can_be_changed(tx, visit.find_asker(tx), vote)}
+            for vote in drafting.list_drafts(tx, member.id)
         ],
         "past": [_list_item(tx, vote, address, speech) for vote, address in past if address][:MOST_PAST],
     }
@@ -141,7 +136,7 @@ def _list_item(tx: Transaction, vote: Vote, address: str, speech: Speech) -> Con
 def _who_may_start(tx: Transaction, visit: Visit) -> Spans:
     action = Action.DRAFT_GROUP_VOTE
     return visit.speech.phrase(
-        build_refusal(action, ANYTHING, asker_of(tx, visit), tx, visit.speech.language).phrase
+        build_refusal(action, ANYTHING, visit.find_asker(tx), tx, visit.speech.language).phrase
     )
 
 

@@ -206,7 +206,7 @@ def test_who_is_recorded_is_told_so_though_the_rest_of_the_page_fails(
     def fail(*_: object) -> None:
         raise error
 
-    monkeypatch.setattr("adapters.web.site.LONGEST", 0)
+    monkeypatch.setattr("adapters.web.retrying.LONGEST", 0)
     monkeypatch.setattr("adapters.web.home.build_home", fail)
     page = ana.post("/chat", fields)
 
@@ -228,7 +228,7 @@ def test_a_page_waits_for_a_busy_moment_and_asks_to_come_again_after_a_long_one(
 
     monkeypatch.setattr("bot.service.dispatch.Dispatcher.__call__", answered)
     with monkeypatch.context() as patched:
-        patched.setattr("adapters.web.site.LONGEST", 0)
+        patched.setattr("adapters.web.retrying.LONGEST", 0)
         refused = ana.post("/chat", fields)
     busy += [Busy, Busy]
     page = ana.post("/chat", fields)

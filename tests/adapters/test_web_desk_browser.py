@@ -9,10 +9,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page
 
-from adapters.chat.limits import Limits, Rate
+from adapters.chat.limits import Limits
 from adapters.web.events import WebMessenger
 from bot.domain.people.people import Rank
 from bot.ports import Transaction
+from bot.sending.buckets import Rate
 from tests.adapters.browser_rig import assert_accessible, context, signed_in
 from tests.adapters.web_rig import Website, website
 from tests.rigs.waiting import until

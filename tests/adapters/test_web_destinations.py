@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 from starlette.requests import Request
 
-from adapters.web.site import Site, own_path
+from adapters.web.site import Site
+from adapters.web.visits import own_path
 
 
 class Elsewhere:

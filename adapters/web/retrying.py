@@ -1,0 +1,43 @@
+"""Lets pages wait some seconds for a busy store."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from typing import TypeVar
+
+from adapters.chat.errands import finish
+from bot.ports import Store, Transaction
+from bot.requests import Reply, Request
+from bot.service.dispatch import Dispatch
+
+T = TypeVar("T")
+
+LONGEST = 5.0
+"""Seconds after which to give up."""
+
+
+@dataclass(frozen=True, slots=True)
+class RetryingStore:
+    """The store for pages. It repeats work that could not start, but never work that has started."""
+
+    store: Store
+
+    async def run(self, work: Callable[[Transaction], T], *, batched: bool = False) -> T:
+        return await _retry(lambda: self.store.run(work, batched=batched))
+
+    async def read(self, work: Callable[[Transaction], T]) -> T:
+        return await _retry(lambda: self.store.read(work))
+
+
+def retry_requests(dispatch: Dispatch) -> Dispatch:
+    """Repeats requests that could not start because the bot was busy."""
+
+    async def dispatch_again(request: Request) -> Reply:
+        return await _retry(lambda: dispatch(request))
+
+    return dispatch_again
+
+
+async def _retry(step: Callable[[], Awaitable[T]]) -> T:
+    return await finish(step(), step, LONGEST)

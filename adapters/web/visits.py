@@ -1,0 +1,97 @@
+"""The reader of a page, with their language, time zone and rights."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from babel import negotiate_locale
+from starlette.requests import Request as HttpRequest
+
+from adapters.web.answers import Answer
+from adapters.web.render import Reader
+from adapters.web.session import Session
+from bot.commands.access import Asker, find_actor
+from bot.domain.expecting import expect
+from bot.domain.people.people import Member
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.requests import Args, Hints, Request
+
+HERE = ""
+"""Our own address in links on our pages, which are relative."""
+
+LANGUAGE_COOKIE = "plenary-language"
+
+
+@dataclass(frozen=True, slots=True)
+class Visit:
+    """The reader of a page. `token` is the browser's, or a new one; members always have a `session`."""
+
+    speech: Speech
+    zone: str
+    languages: tuple[str, ...]
+    community: str
+    operator: str
+    url: str
+    """our address, for texts that leave the site"""
+    token: str
+    path: str
+    """the path of the page on our site"""
+    body: str = ""
+    """the name of the group of all organisations"""
+    session: Session | None = None
+    member: Member | None = None
+    sees: bool = False
+    """whether they may see what confirmed members see"""
+    runs: bool = False
+    """whether they may run the community, as the secretariat does"""
+    organisation: str = ""
+    now: datetime | None = None
+    back: str = ""
+    """the address to which the page's buttons lead back"""
+    answer: Answer | None = None
+    """the answer to the button that has led back to this page"""
+
+    @property
+    def reader(self) -> Reader:
+        return Reader(self.speech, self.zone, self.now)
+
+    @property
+    def clock(self) -> str:
+        """The name of the reader's time zone, for example “Panama”."""
+        return self.zone.rpartition("/")[2].replace("_", " ")
+
+    def request(self, key: str, command: str, args: Args) -> Request:
+        """A request that the reader makes with a form. `key` identifies the form."""
+        signed_in, hints = expect(self.session), Hints(locale=self.speech.language)
+        return Request(key, signed_in.identity, signed_in.conversation, command, args, hints=hints)
+
+    def find_asker(self, tx: Transaction) -> Asker:
+        """The reader with their present rights. Only for members."""
+        return find_actor(tx, expect(self.session).identity, expect(self.member))
+
+
+Content = dict[str, Any]
+"""What a template shows, by name."""
+
+
+OWN_PATH = re.compile(r"/[A-Za-z0-9/_.~%-]*(\?[A-Za-z0-9/_.~%=&+:,-]*)?", re.ASCII)
+
+
+def own_path(path: str) -> str:
+    """Returns a path on our site with its query. Everything else that a link may contain becomes empty."""
+    return path if OWN_PATH.fullmatch(path) and not path.startswith("//") else ""
+
+
+def preferred_language(request: HttpRequest, languages: Sequence[str]) -> str:
+    """The language that a visitor has chosen, or their browser prefers, or the community's first."""
+    chosen = request.cookies.get(LANGUAGE_COOKIE, "")
+    if chosen in languages:
+        return chosen
+    asked = [part.partition(";")[0].strip() for part in request.headers.get("accept-language", "").split(",")]
+    preferred = negotiate_locale(asked[:20], list(languages), sep="-")
+    return next((code for code in languages if code == preferred), languages[0])
