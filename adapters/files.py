@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import os
 import re
+import secrets
 from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
@@ -51,7 +52,7 @@ def read_table_text(source: bytes) -> Saved:
         raise _refuse_file(0, phrase("only a link to a Google spreadsheet"), remedy)
     if other := _name_format(source):
         raise _refuse_file(0, other, spreadsheets.SAVE_AS)
-    saved = _read(source)
+    saved = _guess_encoding(source)
     before, nothing, _ = saved.text.partition("\0")
     if nothing:
         raise _refuse_file(before.count("\n") + 1, phrase("not a text file"), _AS_UTF_8)
@@ -66,7 +67,7 @@ def _name_format(source: bytes) -> Phrase | None:
     return next((what for mark, what in _BEGINNINGS.items() if begun.startswith(mark)), None)
 
 
-def _read(source: bytes) -> Saved:
+def _guess_encoding(source: bytes) -> Saved:
     try:
         return Saved(decode_text(source))
     except UnicodeDecodeError as error:
@@ -95,6 +96,16 @@ def write_private(file: Path, content: bytes) -> None:
         opened.write(content)
         opened.flush()
         os.fsync(opened.fileno())
+
+
+def replace_private(file: Path, content: bytes) -> None:
+    """Like `write_private`, but replaces an existing file, whole or not at all."""
+    draft = file.with_name(f"{file.name}.{secrets.token_hex(8)}")
+    try:
+        write_private(draft, content)
+        draft.replace(file)
+    finally:
+        draft.unlink(missing_ok=True)
 
 
 def line_of(error: UnicodeDecodeError) -> int:
@@ -131,13 +142,13 @@ class Problems(Exception):
 def place_problem(file: str, problem: tables.Problem) -> Problem:
     """A problem of a list, said in English as an operator's files are."""
     also = ", ".join(map(str, problem.also[:_MOST_LINES])) + ("…" if len(problem.also) > _MOST_LINES else "")
-    what = f"{_in_english(problem.what)} (also on line {also})" if also else _in_english(problem.what)
-    return Problem(file, problem.line, what, _in_english(problem.remedy))
+    what = f"{_write_english(problem.what)} (also on line {also})" if also else _write_english(problem.what)
+    return Problem(file, problem.line, what, _write_english(problem.remedy))
 
 
-def _in_english(said: Phrase) -> str:
-    values = {name: _in_english(v) if isinstance(v, Phrase) else v for name, v in said.values.items()}
-    return said.message.format(**values)
+def _write_english(text: Phrase) -> str:
+    values = {name: _write_english(v) if isinstance(v, Phrase) else v for name, v in text.values.items()}
+    return text.message.format(**values)
 
 
 def suggest_word(word: str, among: Iterable[str]) -> str:

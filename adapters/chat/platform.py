@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterator, Mapping, MutableMapping, Sequence
-from contextlib import AbstractAsyncContextManager, suppress
+from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
-from datetime import UTC, datetime, timedelta
-from email.utils import parsedate_to_datetime
+from datetime import UTC, datetime
 from typing import Generic, Protocol, TypeVar
 
-from aiohttp import ClientSession, ClientTimeout, DummyCookieJar, TraceConfig, TraceRequestEndParams
+from aiohttp import ClientSession, ClientTimeout, DummyCookieJar, TraceConfig
 
 from adapters.chat.asgi import App
 from adapters.chat.installing import Installer
@@ -115,19 +114,6 @@ def new_session(*traces: TraceConfig) -> ClientSession:
     """Returns the session for all outgoing calls. SDKs rely on its time-outs; it keeps no cookies."""
     timeout = ClientTimeout(total=TOTAL_SECONDS, sock_connect=CONNECT_SECONDS)
     return ClientSession(timeout=timeout, cookie_jar=DummyCookieJar(), trace_configs=[*traces])
-
-
-def trace_clocks(ahead: dict[str, timedelta]) -> TraceConfig:
-    """Notes in `ahead` by how much our clock is ahead of each host that answers."""
-
-    async def compare(_: ClientSession, __: object, ended: TraceRequestEndParams) -> None:
-        with suppress(ValueError):
-            their_time = parsedate_to_datetime(ended.response.headers.get("Date", ""))
-            ahead[ended.url.host or ""] = real_now() - their_time.replace(tzinfo=UTC)
-
-    trace = TraceConfig()
-    trace.on_request_end.append(compare)
-    return trace
 
 
 def real_now() -> datetime:

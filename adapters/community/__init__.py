@@ -20,7 +20,7 @@ from bot.domain.community import Community
 from bot.domain.spelling import find_nearest, quote_text
 from manifest import list_communities
 
-__all__ = ["CommunityErrors", "find", "read_community", "require_spoken", "write_community"]
+__all__ = ["CommunityErrors", "find", "read_community", "read_stored", "require_spoken", "write_community"]
 
 
 def read_community(source: str, name: str) -> Community:
@@ -35,6 +35,11 @@ def read_community(source: str, name: str) -> Community:
     if problems:
         raise CommunityErrors(problems)
     return build_community(shape)
+
+
+def read_stored(source: str) -> Community:
+    """Reads the text that the database keeps."""
+    return read_community(source, "stored")
 
 
 def require_spoken(source: str, name: str) -> None:

@@ -10,21 +10,7 @@ from functools import lru_cache
 from types import MappingProxyType
 
 from adapters.text.moments import format_moment
-from bot.views import (
-    Card,
-    Code,
-    Element,
-    Language,
-    Link,
-    Moment,
-    Person,
-    Span,
-    Spans,
-    Strong,
-    Style,
-    Text,
-    Typed,
-)
+from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Style, Text, plain
 
 # Characters that XML forbids or that no page can show.
 _UNPRINTABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
@@ -76,16 +62,12 @@ class Document:
 
     def words(self, span: Span) -> str:
         match span:
-            case str():
-                return make_printable(span)
-            case Strong(text=text) | Code(text=text) | Typed(text=text):
-                return make_printable(text)
-            case Link(text=text, url=url):
-                return make_printable(text or url)
-            case Person(name=name):
-                return make_printable(name)
             case Moment(at=at):
                 return format_moment(at, self.zone, self.language)
+            case Link(text="", url=url):
+                return make_printable(url)
+            case _:
+                return make_printable(plain((span,)))
 
 
 def make_printable(text: str) -> str:

@@ -143,18 +143,12 @@ class Writer:
 
     def _write_word(self, span: views.Span, language: views.Language) -> str:
         match span:
-            case str():
-                return span
-            case views.Strong(text=text) | views.Code(text=text) | views.Typed(text=text):
-                return text
-            case views.Person(name=name):
-                return name
             case views.Moment(at=at):
                 return format_moment(at, self.zone, language)
             case views.Link(text=text, url=url):
                 return f"{text} <{url}>" if text and text != url else url
             case _:
-                assert_never(span)
+                return views.plain((span,))
 
     def _render_spans(self, spans: views.Spans, language: views.Language) -> list[Any]:
         """The parts of a paragraph. The template escapes plain text."""

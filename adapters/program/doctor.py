@@ -12,7 +12,7 @@ from adapters import community
 from adapters.clock import Clock
 from adapters.program import mark_files
 from adapters.program.client_secrets import find_expiring_secrets
-from adapters.program.metrics import check_connections
+from adapters.program.connection_checks import check_connections
 from adapters.program.settings import Settings
 from adapters.seals import KeyFolder, KeysFolderUnusable
 from bot.domain.people.register import HighWater, is_older
@@ -124,10 +124,7 @@ def _check_file_limit(database: Path) -> Iterator[Problem]:
 async def _check_database(settings: Settings, seals: KeyFolder | None) -> tuple[int | None, list[Problem]]:
     try:
         store = open_store(
-            settings.database,
-            parse=lambda source: community.read_community(source, "stored"),
-            clock=Clock().shift,
-            read_only=True,
+            settings.database, parse=community.read_stored, clock=Clock().shift, read_only=True
         )
     except DatabaseIsOlder as older:
         return None, [Problem("schema", "database", str(older), "Or start the bot, which migrates it.")]

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-import secrets
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
-from adapters.files import write_private
+from adapters.files import replace_private
 from bot.domain.people.register import HighWater, join_marks
 
 _FILE = re.compile(r"numbers-([0-9a-f]+)\.json")
@@ -57,12 +56,7 @@ def raise_mark(folder: Path, reached: HighWater) -> None:
         "birth": mark.birth,
         "forgotten": sorted(mark.forgotten),
     }
-    draft = file.with_name(f"{file.name}.{secrets.token_hex(8)}")
-    try:
-        write_private(draft, json.dumps(content, indent=1).encode())
-        draft.replace(file)
-    finally:
-        draft.unlink(missing_ok=True)
+    replace_private(file, json.dumps(content, indent=1).encode())
 
 
 def _parse_mark(life: str, text: str) -> HighWater:

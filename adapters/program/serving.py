@@ -12,6 +12,7 @@ from adapters import community, demo
 from adapters.clock import Clock, list_occurrences
 from adapters.community import CommunityErrors
 from adapters.program import client_secrets, metrics
+from adapters.program.logs import configure_logging
 from adapters.program.platforms import Platforms, open_platforms
 from adapters.program.scheduler import Scheduler
 from adapters.program.server import Front, Readiness, count_inherited, require_free, run
@@ -69,7 +70,7 @@ class Operation(Upkeep):
     """Everything that the command line can ask for (`adapters.program.cli.Root`); here, running the bot."""
 
     def serve(self, host: str, port: int) -> None:
-        metrics.configure_logging()
+        configure_logging()
         settings = read_settings()
         if not count_inherited():
             require_free("--port", host, port)
@@ -81,7 +82,7 @@ class Operation(Upkeep):
 
     def demo(self, port: int) -> None:
         """Runs `serve` on this machine only, with an invented community and a clock that can be moved."""
-        metrics.configure_logging(logging.WARNING)
+        configure_logging(logging.WARNING)
         require_free("--port", "127.0.0.1", port)
         print("Starting the demonstration.", flush=True)  # noqa: T201
         settings = Settings(data=Path("data") / "demo", board="public", url=f"http://127.0.0.1:{port}")
@@ -89,7 +90,7 @@ class Operation(Upkeep):
         run(serve(settings, demo.founding_clock(), "127.0.0.1", port, staged=True))
 
     def tick(self) -> None:
-        metrics.configure_logging()
+        configure_logging()
         run(tick(read_settings(), Clock()))
 
 
@@ -135,11 +136,8 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
                 await duties.couriers.start()
                 await platforms.warm()
 
-        for running in (
-            calling,
-            duties.couriers,
-            scheduler,
-        ):  # they end first, because they need all the rest
+        # These end first, because they need all the rest.
+        for running in (calling, duties.couriers, scheduler):
             stack.push_async_callback(running.stop)
         await serve_http(Front(platforms.gates, web.asgi, Readiness(store)), host, port, start, web.close)
 

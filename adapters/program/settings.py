@@ -23,7 +23,7 @@ from pydantic import (
 )
 
 from adapters.chat.platform import ChatPlatform
-from adapters.files import decode_text, line_of, write_private
+from adapters.files import decode_text, line_of, replace_private
 from adapters.mail import MailServer, parse_server
 from adapters.microsoft import Day
 from adapters.program.chat_platforms import PLATFORMS
@@ -299,13 +299,7 @@ def write_settings_file(path: Path, tree: Mapping[str, Any]) -> None:
     parts = ["".join(_write_lines(plain))]
     for name, value in tree.items():
         parts += [f"[[{name}]]\n{''.join(_write_lines(table.items()))}" for table in _list_tables(value)]
-    draft = path.with_name(f"{path.name}.new")
-    draft.unlink(missing_ok=True)
-    try:
-        write_private(draft, "\n".join(parts).encode())
-        draft.replace(path)
-    finally:
-        draft.unlink(missing_ok=True)
+    replace_private(path, "\n".join(parts).encode())
 
 
 def _list_tables(value: Any) -> list[dict[str, Any]]:  # noqa: ANN401 - a tree of TOML values

@@ -38,6 +38,12 @@ def text_at(source: object, *path: str | int) -> str:
     return value.replace("\0", "")
 
 
+def optional_text_at(source: object, *path: str | int) -> str:
+    """Like `text_at`, but returns an empty text if there is none."""
+    value = value_at(source, *path)
+    return value.replace("\0", "") if isinstance(value, str) else ""
+
+
 def epoch_at(source: object, *path: str | int) -> datetime:
     """Returns a time in whole seconds."""
     value = value_at(source, *path)
@@ -66,10 +72,10 @@ def object_at(source: object, *path: str | int) -> Mapping[str, object]:
 
 def instant_at(source: object, *path: str | int) -> datetime:
     """Returns a time with microseconds, which a float would round."""
-    found = _TS.fullmatch(text_at(source, *path))
-    if found is None:
+    match = _TS.fullmatch(text_at(source, *path))
+    if match is None:
         raise Refused(400, f"no {path[-1]}")
-    return _EPOCH + timedelta(seconds=int(found[1]), microseconds=int(found[2].ljust(6, "0")))
+    return _EPOCH + timedelta(seconds=int(match[1]), microseconds=int(match[2].ljust(6, "0")))
 
 
 def _match_text(pattern: re.Pattern[str], source: object, path: tuple[str | int, ...]) -> str:
@@ -91,9 +97,9 @@ def decode_text(text: str) -> str:
     return bare.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&").replace("\0", "")
 
 
-def _name_mention(found: re.Match[str]) -> str:
+def _name_mention(match: re.Match[str]) -> str:
     """A channel's name, or the name of a group such as @here."""
-    is_channel, channel, everybody, group = found.groups()
+    is_channel, channel, everybody, group = match.groups()
     if is_channel:
         return f"#{channel or '…'}"
     return f"@{group or ('…' if everybody == 'subteam' else everybody)}"
@@ -113,10 +119,10 @@ def insert_names(text: str, names: Mapping[str, str]) -> str:
 
 def drop_mention(text: str, bot: object) -> str:
     """Returns the text after the mention of the bot. Slack does not always say the bot's id."""
-    found = re.search(
+    match = re.search(
         rf"<@{re.escape(bot)}(?:\|[^<>]*)?>" if isinstance(bot, str) else r"<@\w+(?:\|[^<>]*)?>", text
     )
-    return text[found.end() :] if found else text
+    return text[match.end() :] if match else text
 
 
 def escape_text(text: str, most: int) -> str:

@@ -13,20 +13,14 @@ from bot.views import (
     Actions,
     Button,
     Chart,
-    Code,
     Divider,
     Element,
     Fields,
-    Link,
-    Moment,
-    Person,
     Prose,
-    Span,
     Spans,
-    Strong,
     Table,
     Text,
-    Typed,
+    plain,
 )
 
 BUTTONS_A_BLOCK = 8
@@ -37,7 +31,6 @@ MOST_LINES = 99  # a table has 100 rows, including its header; a rich text has 1
 MOST_COLUMNS = 20
 MOST_PARTS = 1000  # of a rich text
 A_PART = 5  # characters that count for the braces around a span, cell or line
-A_MOMENT = len("2026-11-29 18:30 UTC")
 
 Item = TypeVar("Item")
 
@@ -137,7 +130,7 @@ def _take_leading(items: tuple[Item, ...], weight: Callable[[Item], int], room: 
 
 def _cut_spans(spans: Spans, room: int) -> Spans:
     """Returns the first spans that fit, and the start of the next one if it is plain text."""
-    kept = _take_leading(spans, _weigh_span, room)
+    kept = _take_leading(spans, lambda span: _weigh_spans((span,)), room)
     left_over = room - _weigh_spans(kept) - A_PART
     following = spans[len(kept)] if len(kept) < len(spans) else None
     return (*kept, cut_text(following, left_over)) if isinstance(following, str) and left_over > 1 else kept
@@ -195,22 +188,8 @@ def _weigh_element(element: Element) -> int:
             assert_never(element)
 
 
-def _weigh_span(span: Span) -> int:
-    match span:
-        case str():
-            return len(span) + A_PART
-        case Moment():
-            return A_MOMENT + A_PART
-        case Strong() | Code() | Link() | Typed():
-            return len(span.text) + A_PART
-        case Person():
-            return len(span.name) + A_PART
-        case _:
-            assert_never(span)
-
-
 def _weigh_spans(spans: Spans) -> int:
-    return sum(map(_weigh_span, spans))
+    return len(plain(spans)) + A_PART * len(spans)
 
 
 def _weigh_pair(pair: tuple[str, Spans]) -> int:

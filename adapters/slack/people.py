@@ -11,7 +11,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from adapters.chat.limits import LONGEST_LOOKUP, MOST, Profiles
 from adapters.slack.api import call_slack
-from adapters.slack.fields import value_at
+from adapters.slack.fields import optional_text_at, value_at
 from bot.ports import Gone, Uncertain, Undelivered
 from bot.requests import Hints
 from bot.sending.latest import Latest
@@ -80,10 +80,10 @@ class People:
         # An unconfirmed mail address may belong to somebody else.
         confirmed = value_at(person, "is_email_confirmed") is not False
         return Hints(
-            name=_read_text(person, "profile", "real_name") or _read_text(person, "real_name"),
-            locale=_read_text(person, "locale"),
-            zone=_read_text(person, "tz"),
-            mail=_read_text(person, "profile", "email") if confirmed else "",
+            name=optional_text_at(person, "profile", "real_name") or optional_text_at(person, "real_name"),
+            locale=optional_text_at(person, "locale"),
+            zone=optional_text_at(person, "tz"),
+            mail=optional_text_at(person, "profile", "email") if confirmed else "",
             workspace=await self._fetch_workspace_name(),
         )
 
@@ -91,12 +91,7 @@ class People:
         """What the workspace calls itself, asked once."""
         if not self._called:
             try:
-                self._called = _read_text((await call_slack(self._client().auth_test())).data, "team")
+                self._called = optional_text_at((await call_slack(self._client().auth_test())).data, "team")
             except Undelivered:
                 return ""
         return self._called
-
-
-def _read_text(person: object, *path: str) -> str:
-    value = value_at(person, *path)
-    return value if isinstance(value, str) else ""

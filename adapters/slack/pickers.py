@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from adapters.chat.asgi import Refused
-from adapters.slack.fields import identifier_at, value_at
+from adapters.slack.fields import identifier_at, optional_text_at, value_at
 from bot.phrases import Speech
 from bot.views import Holds, Line
 
@@ -52,11 +52,11 @@ def picked_value(state: object) -> str | None:
                 else f"<@{identifier_at(state, 'selected_user')}>"
             )
         case "datepicker":
-            return _read_text(value_at(state, "selected_date"))
+            return optional_text_at(state, "selected_date")
         case "timepicker":
-            return _read_text(value_at(state, "selected_time"))
+            return optional_text_at(state, "selected_time")
         case "datetimepicker":
-            return _instant(value_at(state, "selected_date_time"))
+            return _format_instant(value_at(state, "selected_date_time"))
         case _:
             return None
 
@@ -76,11 +76,7 @@ def missing_errors(fields: Mapping[str, str], sentences: Mapping[str, str]) -> d
     return {f"{name}{_PICKED}": text for name, text in sentences.items() if not fields.get(name, "").strip()}
 
 
-def _read_text(chosen: object) -> str:
-    return chosen if isinstance(chosen, str) else ""
-
-
-def _instant(timestamp: object) -> str:
+def _format_instant(timestamp: object) -> str:
     if timestamp is None:
         return ""
     try:

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
-from adapters.slack.fields import decode_text, insert_names, list_unnamed, value_at
+from adapters.slack.fields import decode_text, insert_names, list_unnamed, optional_text_at, value_at
 from adapters.slack.render import write_run
 from adapters.text.prose import is_followable, name_file
 from adapters.text.wording import replace_emoji_names
@@ -26,8 +26,8 @@ _NAMED = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
 
 
 def read_message(message: object, mrkdwn: str, bot: object = None) -> Written:
-    """A message in its shape. `said` is its mrkdwn, after the mention of the `bot` if there is one."""
-    line, text = decode_text(mrkdwn), _text_at(message, "text")
+    """A message in its shape. `mrkdwn` is its mrkdwn, after the mention of the `bot` if there is one."""
+    line, text = decode_text(mrkdwn), optional_text_at(message, "text")
     if len(line) > LONGEST_SHAPE:
         return Written(line, ())
     blocks = [block for block in _list_at(message, "blocks") if value_at(block, "type") == "rich_text"]
@@ -36,7 +36,8 @@ def read_message(message: object, mrkdwn: str, bot: object = None) -> Written:
     if lines and text != mrkdwn:
         lines = _drop_mention(lines, f"<@{bot}|" if isinstance(bot, str) else "<@")
     files = (
-        name_file(_text_at(file, "name"), _text_at(file, "permalink")) for file in _list_at(message, "files")
+        name_file(optional_text_at(file, "name"), optional_text_at(file, "permalink"))
+        for file in _list_at(message, "files")
     )
     return Written(line, join_lines(lines or split_runs(_read_mrkdwn(mrkdwn, Run("")))), tuple(files))
 
@@ -108,7 +109,11 @@ def _read_runs(section: object, named: Mapping[str, str]) -> Iterator[Run]:
             value_at(element, "style", name) is True for name in ("bold", "italic", "strike")
         )
         words, look = _read_words(element, named), Run("", bold, italic)
-        run = _link(words, url, look) if (url := _text_at(element, "url")) else replace(look, text=words)
+        run = (
+            _link(words, url, look)
+            if (url := optional_text_at(element, "url"))
+            else replace(look, text=words)
+        )
         yield from (Run("~"), run, Run("~")) if strike else (run,)  # without a sign it would count again
 
 
@@ -117,25 +122,24 @@ def _read_words(element: object, named: Mapping[str, str]) -> str:
         case {"type": "user", "user_id": str(user)}:
             return f"<@{user}|…>"
         case {"type": "channel", "channel_id": str(channel)}:
-            return decode_text(named.get(channel) or f"#{_text_at(element, 'name') or '…'}")
+            return decode_text(named.get(channel) or f"#{optional_text_at(element, 'name') or '…'}")
         case {"type": "usergroup", "usergroup_id": str(group)}:
             return decode_text(named.get(group, "@…"))
         case {"type": "broadcast"}:
-            return f"@{_text_at(element, 'range')}"
+            return f"@{optional_text_at(element, 'range')}"
         case {"type": "emoji"}:
-            return replace_emoji_names(f":{_text_at(element, 'name')}:")
+            return replace_emoji_names(f":{optional_text_at(element, 'name')}:")
         case _:
-            return _text_at(element, "text") or _text_at(element, "fallback") or _text_at(element, "value")
+            return (
+                optional_text_at(element, "text")
+                or optional_text_at(element, "fallback")
+                or optional_text_at(element, "value")
+            )
 
 
 def _list_at(source: object, name: str) -> list[object]:
     value = value_at(source, name)
     return value if isinstance(value, list) else []
-
-
-def _text_at(source: object, name: str) -> str:
-    value = value_at(source, name)
-    return value.replace("\0", "") if isinstance(value, str) else ""
 
 
 def _number_at(source: object, name: str) -> int:

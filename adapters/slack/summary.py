@@ -17,21 +17,18 @@ from bot.views import (
     Actions,
     Card,
     Chart,
-    Code,
     Divider,
     Element,
     Fields,
     Language,
-    Link,
     Moment,
-    Person,
     Prose,
     Span,
     Spans,
-    Strong,
     Table,
     Text,
     Typed,
+    plain,
 )
 
 
@@ -95,18 +92,12 @@ def _write_spans(spans: Spans, place: Place) -> str:
 
 def _write_span(span: Span, place: Place) -> str:
     match span:
-        case str():
-            return span
-        case Strong() | Link() | Code():
-            return span.text
         case Typed():
             return place.typed(span.text)
         case Moment():
             return format_instant(span.at, place.zone)
-        case Person():
-            return span.name
         case _:
-            assert_never(span)
+            return plain((span,))
 
 
 def join_cells(cells: tuple[Spans, ...]) -> Spans:

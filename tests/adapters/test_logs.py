@@ -10,7 +10,7 @@ from contextlib import closing
 
 import pytest
 
-from adapters.program.metrics import DiskTrouble, JsonLines
+from adapters.program.logs import DiskTrouble, JsonLines
 from tests.rigs.canaries import CANARIES
 
 

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 from adapters.clock import Clock
-from adapters.program import metrics
+from adapters.program.logs import configure_logging
 from adapters.program.metrics import serve_metrics
 from adapters.program.server import run
 from adapters.program.serving import serve
@@ -32,7 +32,7 @@ def main() -> None:
     parser.add_argument("--host")
     parser.add_argument("--port", type=int)
     given = parser.parse_args()
-    metrics.configure_logging()
+    configure_logging()
     settings = read_settings()
     serve_metrics(settings.metrics)
     run(serve(settings, FileClock(Path(os.environ["CLOCK_OFFSET"])), given.host, given.port))

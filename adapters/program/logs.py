@@ -1,0 +1,80 @@
+"""Writes the log as lines of JSON, without secrets."""
+
+from __future__ import annotations
+
+import json
+import logging
+import re
+import sys
+from datetime import UTC, datetime
+
+FIELDS = ("reference", "command", "duty", "timer", "reason", "setting", "address", "version")
+_SECRET = re.compile(
+    r"xox[a-z]-[\w-]+|xapp-[\w-]+|Bearer\s+\S+|eyJ[\w-]+\.[\w-]+\.[\w-]*"
+    r"|(?<=://)[^\s/@]*:[^\s/@]+(?=@)|(?<=secret=)[^\s&\"]+|(?<=password=)[^\s&\"]+",
+    re.IGNORECASE,
+)
+"""Tokens of the platforms, and passwords in addresses, forms and connection strings."""
+
+
+class JsonLines(logging.Formatter):
+    """Formats each log record as a JSON object on one line. Only the fields in `FIELDS` are added."""
+
+    def format(self, record: logging.LogRecord) -> str:
+        """Formats a record. JSON escapes line breaks, so that no message can imitate another record."""
+        line = {
+            "at": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
+            "level": record.levelname.lower(),
+            "logger": record.name,
+            "message": record.getMessage(),
+            **{name: getattr(record, name) for name in FIELDS if hasattr(record, name)},
+        }
+        if record.exc_info:
+            line["traceback"] = self.formatException(record.exc_info)
+        return _SECRET.sub("[redacted]", json.dumps(line, default=str))
+
+
+class DiskTrouble(logging.Filter):
+    """Replaces the failures that a full disk causes every second by one line per minute.
+
+    Each failed request keeps a line, because its sender may quote the reference.
+    """
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._quiet_until = 0.0
+
+    def filter(self, record: logging.LogRecord) -> bool:
+        is_quiet = record.created < self._quiet_until
+        given = (*(record.exc_info or ()), *(record.args or ()))
+        cause = next(filter(None, map(_find_disk_error, given)), None)
+        if cause is None:  # SQLite connects again after each failure, and logs that
+            return not (is_quiet and (record.name, record.levelno) == ("store.engine.sqlite", logging.INFO))
+        if not hasattr(record, "reference"):
+            if is_quiet:
+                return False
+            self._quiet_until = record.created + 60
+        record.msg = "nothing can be saved, because the database's disk is full or fails (%s)"
+        record.args, record.exc_info = (cause,), None
+        return True
+
+
+def _find_disk_error(error: object) -> BaseException | None:
+    """The cause of an error, if SQLite or PostgreSQL blames the disk."""
+    while isinstance(error, BaseException):
+        code = getattr(error, "sqlite_errorname", "")
+        if code.startswith(("SQLITE_FULL", "SQLITE_IOERR")) or getattr(error, "sqlstate", "") == "53100":
+            return error
+        error = error.__cause__
+    return None
+
+
+def configure_logging(level: int = logging.INFO) -> None:
+    """Writes all logs to standard output as JSON lines."""
+    handler = logging.StreamHandler(sys.stdout)
+    handler.setFormatter(JsonLines())
+    handler.addFilter(DiskTrouble())
+    logging.basicConfig(level=level, handlers=[handler], force=True)
+    # At level INFO these libraries log the content of requests.
+    for noisy in ("slack_bolt", "slack_sdk", "aiohttp", "uvicorn.access", "msal", "msrest", "alembic"):
+        logging.getLogger(noisy).setLevel(logging.ERROR)
