@@ -12,6 +12,7 @@ from bot.domain.profiles import Body
 from bot.domain.votes.steps import chair_decides_until
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.meetings import find_phases
+from bot.facts.minutes import find_note_of
 from bot.ports import Transaction
 
 SHORT_NOTICE = timedelta(days=2)
@@ -55,13 +56,8 @@ def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
         for vote in tx.votes.of_meeting(meeting.id)
         if vote.rule.body == Body.PLENARY
         and vote.state not in (VoteState.DRAFT, VoteState.VOID)
-        and not _is_about_minutes(tx, vote.id)
+        and find_note_of(tx, vote) is None
     ]
-
-
-def _is_about_minutes(tx: Transaction, vote_id: int) -> bool:
-    first = tx.lives.rerun_of(vote_id)
-    return _is_about_minutes(tx, first) if first else tx.notes.find_by_call(vote_id) is not None
 
 
 def list_decisions(tx: Transaction, meeting: Meeting) -> list[Entry]:

@@ -16,7 +16,6 @@ from bot.domain.groups.groups import (
     ACTIVE_STATES,
     ENDED_STATES,
     IN_CHARGE,
-    JOINABLE,
     LEADING,
     UNREPRESENTED,
     Group,
@@ -26,7 +25,6 @@ from bot.domain.groups.groups import (
     vacant_roles,
 )
 from bot.domain.groups.mandates import ends_at, is_outdated, version_at
-from bot.domain.groups.publications import Update
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import represent_self
@@ -53,17 +51,6 @@ def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
     advised = any(one.kind is GroupKind.ADVISORY for one in tx.groups.all())
     vacant = vacant_roles(group, tx.groups.list_officers(group.id))
     return [role for role in vacant if advised or role is not Role.FOCAL_POINT]
-
-
-def list_updates(tx: Transaction, meeting: Meeting) -> Mapping[Group, Sequence[Update]]:
-    """The updates for a meeting by group. Groups that could write one are included without any."""
-    posted = tx.updates.of_meeting(meeting.id)
-    by_group = {g: [update for update in posted if update.group_id == g.id] for g in tx.groups.all()}
-    return {
-        group: own
-        for group, own in by_group.items()
-        if own or (group.kind in JOINABLE and group.state not in ENDED_STATES)
-    }
 
 
 def list_roles(tx: Transaction, group: Group, member: Member) -> frozenset[str]:
@@ -126,6 +113,11 @@ def list_people_in_charge(tx: Transaction, group: Group) -> list[Member]:
     return [tx.people.member(member) for member in dict.fromkeys([*named, *secretaries])]
 
 
+def list_lead_ids(tx: Transaction, group_id: int) -> set[int]:
+    """The lead and the co-leads."""
+    return {officer.member_id for officer in tx.groups.list_officers(group_id) if officer.role in LEADING}
+
+
 def find_lead(tx: Transaction, group: Group) -> Member | None:
     """The lead of a group, or else a co-lead."""
     held = {m.role: m.member_id for m in tx.groups.list_officers(group.id) if m.role in LEADING}
@@ -168,15 +160,10 @@ def _list_attended(tx: Transaction, group: Group) -> list[datetime]:
 
 
 def _find_end_of_lead(tx: Transaction, group: Group) -> datetime | None:
-    if any(m.role in LEADING for m in tx.groups.list_officers(group.id)):
+    if list_lead_ids(tx, group.id):
         return None
     ended = (m.until for m in tx.groups.ended_memberships(group.id, group.founded_at) if m.role in LEADING)
     return max((at for at in ended if at is not None), default=group.founded_at)
-
-
-def name_deed(key: str, speech: Speech) -> str:
-    """What was done, in the reader's language."""
-    return speech.name("deed", key)
 
 
 LOOKED_BACK = 2
@@ -315,9 +302,7 @@ def describe_last_act(engagement: rules.Engagement, speech: Speech) -> Spans:
     if not engagement.acts:
         return speech.say("It has no update, vote or meeting so far.")
     last = engagement.acts[-1]
-    return speech.say(
-        "Its latest activity: {deed}, {at}.", deed=name_deed(last.deed.value, speech), at=last.at
-    )
+    return speech.say("Its latest activity: {deed}, {at}.", deed=speech.name("deed", last.deed), at=last.at)
 
 
 def explain_standing(tx: Transaction, engagement: rules.Engagement, speech: Speech) -> tuple[Text, ...]:

@@ -19,6 +19,7 @@ from bot.domain.meetings.sessions import Room, Session, list_rooms
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member, Organisation
 from bot.domain.profiles import Body, Secrecy
+from bot.domain.prompts.prompts import EVER, Matter
 from bot.domain.votes.rolls import find_note_state, unit_of
 from bot.domain.votes.steps import StepKind, is_final
 from bot.domain.votes.votes import UNOPENED_STATES, Result, Vote, VoteState
@@ -30,6 +31,11 @@ from bot.ports import Transaction
 def list_coming_meetings(tx: Transaction) -> list[Meeting]:
     """The meetings that have not begun, the next one first."""
     return [meeting for meeting in tx.meetings.upcoming() if meeting.starts_at > tx.now]
+
+
+def list_meeting_matters(tx: Transaction) -> list[Matter]:
+    """The same as things to remind people of."""
+    return [Matter(meeting.id, EVER, meeting.starts_at) for meeting in list_coming_meetings(tx)]
 
 
 def find_current_meeting(tx: Transaction) -> Meeting | None:
@@ -228,7 +234,6 @@ class Missing:
     registrations: Sequence[Organisation]
     organisations: int
     updates: Sequence[Group]
-    reporting: int
     delegates: Sequence[Organisation]
     """voting units without a delegate"""
     units: int
@@ -249,7 +254,6 @@ def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
         registrations=list_unregistered(tx, meeting),
         organisations=len(organisations),
         updates=list_groups_without_report(tx, meeting),
-        reporting=len(groups),
         delegates=[unit for unit in units if unit.id not in represented],
         units=len(units),
         roles={group: vacant for group in groups if (vacant := list_vacant_roles(tx, group))},

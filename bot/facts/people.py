@@ -38,11 +38,8 @@ def find_claim(tx: Transaction, member: rules.Member) -> rules.Claim | None:
 
 def list_confirmers(tx: Transaction, organisation_id: int) -> list[rules.Member]:
     """Who is asked about a claim: the delegate, and the secretariat unless the delegate can answer now."""
-    delegates = [
-        tx.people.member(held.member_id)
-        for held in tx.organisations.delegations(organisation_id)
-        if held.group_id is None and held.rank is rules.Rank.DELEGATE
-    ]
+    mandates = tx.organisations.delegations(organisation_id)
+    delegates = [tx.people.member(mandate.member_id) for mandate in mandates if mandate.is_plenary_delegate]
     if any(
         person.find_absence_end(tx.now) is None and tx.people.identities(person.id) for person in delegates
     ):
@@ -207,11 +204,7 @@ def find_open_duties(tx: Transaction, member: rules.Member) -> OpenDuties:
     registers = meeting and home is not None and is_asked_for(tx, meeting, "registration")
     reports = meeting and is_asked_for(tx, meeting, "update")
     led = {m.group_id for m in tx.groups.of_member(member.id) if m.role in LEADING} if reports else ()
-    own = (
-        d
-        for d in tx.organisations.delegations_of(member.id)
-        if d.rank is rules.Rank.DELEGATE and d.group_id is None
-    )
+    own = (d for d in tx.organisations.delegations_of(member.id) if d.is_plenary_delegate)
     is_asked = meeting and home and registers and not tx.meetings.registration(meeting.id, home)
     return OpenDuties(
         meeting if meeting and is_asked and not find_own_answer(tx, meeting, member) else None,

@@ -136,13 +136,16 @@ def list_secretary_ids(tx: Transaction) -> list[int]:
     return [member.id for member in tx.people.list_with_role("secretary")]
 
 
-def list_secretaries(tx: Transaction, *_: object) -> Iterator[Recipient]:
+def list_available(tx: Transaction, member_ids: Collection[int]) -> list[Recipient]:
+    """Those of these members who are not away."""
+    tx.read_people(member_ids)
+    members = map(tx.people.member, sorted(member_ids))
+    return [Recipient(member) for member in members if not member.find_absence_end(tx.now)]
+
+
+def list_secretaries(tx: Transaction, *_: object) -> list[Recipient]:
     """The secretaries who are not away."""
-    return (
-        Recipient(member)
-        for member in tx.people.list_with_role("secretary")
-        if not member.find_absence_end(tx.now)
-    )
+    return list_available(tx, list_secretary_ids(tx))
 
 
 def explain_secretariat(_: Transaction, __: Prompt, ___: Member, speech: Speech) -> Text:

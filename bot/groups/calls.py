@@ -12,7 +12,15 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.facts.groups import list_without_channel
-from bot.facts.prompts import Planned, PromptKind, Recipient, renew_requests, replan_prompts, tell
+from bot.facts.prompts import (
+    Planned,
+    PromptKind,
+    Recipient,
+    list_available,
+    renew_requests,
+    replan_prompts,
+    tell,
+)
 from bot.groups.cards import calls as cards
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -65,9 +73,7 @@ def _list_reminded(tx: Transaction, matter: Matter, *_: object) -> Iterator[Reci
         people = _list_people(tx, call)
         if call.starts_at - call.changed_at < FRESH:
             people -= _list_told(tx, call)
-        tx.read_people(people)
-        members = map(tx.people.member, sorted(people))
-        yield from (Recipient(member) for member in members if not member.find_absence_end(tx.now))
+        yield from list_available(tx, people)
 
 
 def _list_ending(tx: Transaction) -> Iterator[Matter]:

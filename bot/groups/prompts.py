@@ -15,7 +15,15 @@ from bot.domain.prompts.prompts import AHEAD, EVER, MOST_UNANSWERED, Matter, Pro
 from bot.facts import groups as facts
 from bot.facts import meetings as meeting_facts
 from bot.facts import reports
-from bot.facts.prompts import History, Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
+from bot.facts.prompts import (
+    History,
+    Planned,
+    PromptKind,
+    Recipient,
+    explain_secretariat,
+    list_available,
+    list_secretaries,
+)
 from bot.groups.cards import joining, mandates, news_requests, overview, standing, upkeep
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -81,10 +89,8 @@ UPDATE = Planned(
 )
 
 
-def _list_next_meeting(tx: Transaction) -> Iterator[Matter]:
-    return (
-        Matter(meeting.id, EVER, meeting.starts_at) for meeting in meeting_facts.list_coming_meetings(tx)[:1]
-    )
+def _list_next_meeting(tx: Transaction) -> list[Matter]:
+    return meeting_facts.list_meeting_matters(tx)[:1]
 
 
 def _list_silent(tx: Transaction, matter: Matter, rule: PromptRule, _: History) -> Iterable[Recipient]:
@@ -97,9 +103,7 @@ def _list_silent(tx: Transaction, matter: Matter, rule: PromptRule, _: History) 
         for group in reports.list_collecting_groups(tx, meeting)
         for held in reports.list_silent(tx, group, reports.find_period_start(tx, group, meeting))
     }
-    tx.read_people(silent)
-    members = map(tx.people.member, sorted(silent))
-    return [Recipient(member) for member in members if not member.find_absence_end(tx.now)]
+    return list_available(tx, silent)
 
 
 NEWS_DUE = Planned(

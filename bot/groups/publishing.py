@@ -91,16 +91,9 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
         )
     renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
     if report.state in TROUBLED:
-        focal = {
-            held.member_id for held in tx.groups.list_officers(group.id) if held.role is Role.FOCAL_POINT
-        }
-        tell(
-            tx,
-            join_key("report", report.id, report.state),
-            prompts.REPORT_TROUBLE,
-            report.id,
-            focal - {ctx.member.id},
-        )
+        focal = {m.member_id for m in tx.groups.list_officers(group.id) if m.role is Role.FOCAL_POINT}
+        key = join_key("report", report.id, report.state)
+        tell(tx, key, prompts.REPORT_TROUBLE, report.id, focal - {ctx.member.id})
     ctx.log("report-edited" if before else "report-sent", Key.UPDATE.of(report.id), group=group.slug)
     return report
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from datetime import datetime
 
-from bot.domain.calendar import Event
 from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
 from bot.domain.meetings.attendance import list_people_present
@@ -18,6 +18,7 @@ from bot.facts.meetings import (
     find_own_answer,
     list_attendees,
     list_coming_meetings,
+    list_meeting_matters,
     list_unregistered,
     read_meeting,
 )
@@ -34,7 +35,8 @@ from bot.facts.prompts import (
     tell,
 )
 from bot.meetings.cards import announcements as cards
-from bot.meetings.cards import feeds, meetings
+from bot.meetings.cards import meetings
+from bot.meetings.cards.changes import list_meeting_events
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -82,10 +84,6 @@ def _explain_coming(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
 def _explain_delegate(tx: Transaction, _: Prompt, member: Member, speech: Speech) -> Text:
     name = tx.organisations.get(member.organisation_id).name if member.organisation_id else "—"
     return speech.text("You get this because you speak for {organisation}.", organisation=name)
-
-
-def _list_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
-    return feeds.list_events(tx, read_meeting(tx, prompt.subject_id), speech, url, link=True)
 
 
 def list_briefed(tx: Transaction, meeting: Meeting) -> set[int]:
@@ -150,7 +148,7 @@ BRIEFING = Planned(
     asked=_list_unbriefed,
     whom="participants",
     why=_explain_coming,
-    calendar=_list_events,
+    calendar=list_meeting_events,
     by_mail=cards.adapt_briefing,
     notice=_build_briefing_key,
     begins=True,
@@ -161,19 +159,12 @@ BRIEFING_NOW = PromptKind(
     linked=_render_briefing,
     topic=_name_briefing,
     why=_explain_coming,
-    calendar=_list_events,
+    calendar=list_meeting_events,
     by_mail=cards.adapt_briefing,
 )
 """For somebody who has just signed up, and is therefore awake."""
-BRIEFING_AGAIN = PromptKind(
-    "briefing-again",
-    linked=_render_briefing,
-    topic=_name_briefing,
-    why=_explain_coming,
-    calendar=_list_events,
-    by_mail=cards.adapt_briefing,
-)
-"""The copy for the secretary who sends it; see `bot.facts.announcements.AGAIN`."""
+BRIEFING_AGAIN = replace(BRIEFING_NOW, name=facts.AGAIN)
+"""The copy for the secretary who sends it."""
 _BRIEFINGS = (BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN)
 
 
@@ -191,10 +182,6 @@ def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
         tell(tx, key, BRIEFING_NOW, meeting.id, [member.id], deadline=meeting.starts_at)
 
 
-def _list_meetings(tx: Transaction) -> Iterator[Matter]:
-    return (Matter(meeting.id, EVER, meeting.starts_at) for meeting in list_coming_meetings(tx))
-
-
 def _list_undecided(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     silent = list_unregistered(tx, read_meeting(tx, matter.subject_id))
     tx.read_people(silent)
@@ -207,7 +194,7 @@ LAST_CALL = Planned(
     cards.render_last_call,
     answered=meetings.render_registration_answer,
     topic=lambda _, __, speech: speech.words("Last call to sign up"),
-    matters=_list_meetings,
+    matters=list_meeting_matters,
     asked=_list_undecided,
     whom="delegates",
     why=_explain_delegate,
@@ -231,11 +218,11 @@ EVE = Planned(
     "eve",
     linked=_render_eve,
     topic=lambda _, __, speech: speech.words("The meeting begins soon"),
-    matters=_list_meetings,
+    matters=list_meeting_matters,
     asked=_list_coming,
     whom="participants",
     why=_explain_coming,
-    calendar=_list_events,
+    calendar=list_meeting_events,
     news=True,
 )
 

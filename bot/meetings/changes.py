@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-
 from bot.commands.context import Context
 from bot.domain.keys import join_key
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.facts.meetings import list_attendees, read_meeting
-from bot.facts.prompts import PromptKind, tell
+from bot.facts.prompts import tell
 from bot.meetings.prompts import LINK_CHANGED, SESSION_CHANGED
 from bot.views import Text
 
@@ -25,25 +23,17 @@ def tell_of_session(ctx: Context, before: Meeting, was: Session) -> None:
     session = ctx.tx.meetings.session(was.id) or was
     starts = before.starts_at, read_meeting(ctx.tx, before.id).starts_at
     if session.dropped_at or starts != (was.starts_at, session.starts_at):
-        key, deadline = join_key(was.id, session.revision), min(was.starts_at, session.starts_at)
-        _tell_attendees(ctx, before, key, SESSION_CHANGED, was.id, deadline, was.starts_at.isoformat())
+        key, deadline = (
+            join_key(SESSION_CHANGED.name, was.id, session.revision),
+            min(was.starts_at, session.starts_at),
+        )
+        readers = list_attendees(ctx.tx, before).keys() - {ctx.member.id}
+        tell(ctx.tx, key, SESSION_CHANGED, was.id, readers, was.starts_at.isoformat(), deadline)
 
 
 def tell_of_link(ctx: Context, meeting: Meeting) -> None:
     coming = [session for session in ctx.tx.meetings.sessions(meeting.id) if session.ends_at > ctx.now]
     if coming:
-        key = join_key(coming[0].id, coming[0].revision)
-        _tell_attendees(ctx, meeting, key, LINK_CHANGED, meeting.id, coming[0].starts_at)
-
-
-def _tell_attendees(
-    ctx: Context,
-    meeting: Meeting,
-    key: str,
-    kind: PromptKind,
-    subject_id: int,
-    deadline: datetime,
-    about: str = "",
-) -> None:
-    readers = list_attendees(ctx.tx, meeting).keys() - {ctx.member.id}
-    tell(ctx.tx, join_key(kind.name, key), kind, subject_id, readers, about, deadline)
+        key = join_key(LINK_CHANGED.name, coming[0].id, coming[0].revision)
+        readers = list_attendees(ctx.tx, meeting).keys() - {ctx.member.id}
+        tell(ctx.tx, key, LINK_CHANGED, meeting.id, readers, deadline=coming[0].starts_at)

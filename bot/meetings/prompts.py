@@ -13,10 +13,6 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 
 
-def _list_matters(tx: Transaction) -> Iterator[Matter]:
-    return (Matter(meeting.id, EVER, meeting.starts_at) for meeting in facts.list_coming_meetings(tx))
-
-
 def _list_unregistered(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     meeting = tx.meetings.get(matter.subject_id)
     answers = tx.meetings.answers(matter.subject_id)
@@ -30,7 +26,7 @@ REGISTRATION = Planned(
     meetings.render_registration_request,
     answered=meetings.render_registration_answer,
     topic=lambda _, __, speech: speech.words("Signing up for the meeting"),
-    matters=_list_matters,
+    matters=facts.list_meeting_matters,
     asked=_list_unregistered,
     whom="everybody",
     why=lambda tx, _, member, speech: speech.text(
@@ -42,7 +38,7 @@ REGISTRATION = Planned(
 MISSING = Planned(
     "missing",
     missing.render_missing,
-    matters=_list_matters,
+    matters=facts.list_meeting_matters,
     asked=list_secretaries,
     whom="secretary",
     why=explain_secretariat,

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.domain.groups.groups import Group
-from bot.domain.people.people import Member, Organisation, Rank
+from bot.domain.people.people import Member, Organisation
 from bot.domain.spelling import fold_text
 from bot.ports import Transaction
 
@@ -55,5 +55,5 @@ def search_entries(
 
 def find_delegate(tx: Transaction, organisation: Organisation) -> Member | None:
     mandates = tx.organisations.delegations(organisation.id)
-    held = next((one for one in mandates if one.rank is Rank.DELEGATE and one.group_id is None), None)
+    held = next((mandate for mandate in mandates if mandate.is_plenary_delegate), None)
     return tx.people.member(held.member_id) if held else None

@@ -129,13 +129,8 @@ def tell_about_delegate(tx: Transaction, held: Delegation, informed: Collection[
     organisation = tx.organisations.get(held.organisation_id)
     told = {m.id for m in list_people_of(tx, organisation)} - {held.member_id, *informed}
     tell(tx, join_key("delegate", held.id, held.reference), DELEGATE, organisation.id, told)
-    tell(
-        tx,
-        join_key("handover", "delegation", held.id),
-        HANDOVER_ORGANISATION,
-        organisation.id,
-        [held.member_id],
-    )
+    key = join_key("handover", "delegation", held.id)
+    tell(tx, key, HANDOVER_ORGANISATION, organisation.id, [held.member_id])
 
 
 def join_listed_entry(tx: Transaction, person: Member, by: int) -> Member:

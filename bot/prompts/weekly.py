@@ -11,7 +11,7 @@ from bot.domain.prompts.prompts import FRIDAY, Matter, Prompt
 from bot.domain.when import at_wall, wall
 from bot.facts.groups import list_without_channel
 from bot.facts.news import Week, collect_week
-from bot.facts.prompts import Planned, Recipient
+from bot.facts.prompts import Planned, Recipient, list_available
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.news import render_week
@@ -46,9 +46,7 @@ def _list_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recip
         return
     people = {m.member_id for m in tx.groups.memberships(matter.subject_id) if m.since < matter.begins}
     leads = people & _list_leads(tx, matter.subject_id)
-    for member in map(tx.people.member, sorted(leads | list_without_channel(tx, matter.subject_id, people))):
-        if not member.find_absence_end(tx.now):
-            yield Recipient(member)
+    yield from list_available(tx, leads | list_without_channel(tx, matter.subject_id, people))
 
 
 def _list_leads(tx: Transaction, group_id: int) -> set[int]:

@@ -5,10 +5,12 @@ After a restored backup, an old button can carry the number of a different vote.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from bot.commands.access import Asker
 from bot.commands.context import Context
 from bot.domain.counting.motion import NO
-from bot.domain.policy import Actor, Target, is_allowed
+from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes import ballots
@@ -27,8 +29,7 @@ def is_private(tx: Transaction, vote: Vote) -> bool:
     if not (is_draft and not was_on_agenda(tx, vote)) and not was_discarded_unseen(tx, vote):
         return False
     mover = Asker(tx, tx.people.member(vote.mover_id), admitted=True)
-    within = Target(group_id=vote.group_id)
-    hands_in = can_be_handed_in(tx, vote) and is_allowed(mover, MAY_DRAFT[Body(vote.rule.body)], within)
+    hands_in = can_be_handed_in(tx, vote) and has_right(mover, MAY_DRAFT, vote)
     return hands_in or may_open(mover, vote)
 
 
@@ -39,15 +40,24 @@ def can_be_handed_in(tx: Transaction, vote: Vote) -> bool:
     return tx.agenda.get_freeze(vote.meeting_id) is None
 
 
+def has_right(actor: Actor, rights: Mapping[Body, Action], vote: Vote) -> bool:
+    """Whether somebody may do what `rights` asks of the vote's body, such as `MAY_OPEN`."""
+    return is_allowed(actor, rights[Body(vote.rule.body)], Target(group_id=vote.group_id))
+
+
+def authorise_vote(ctx: Context, rights: Mapping[Body, Action], vote: Vote) -> None:
+    ctx.authorise(rights[Body(vote.rule.body)], Target(group_id=vote.group_id))
+
+
 def may_open(actor: Actor, vote: Vote) -> bool:
-    return is_allowed(actor, MAY_OPEN[Body(vote.rule.body)], Target(group_id=vote.group_id))
+    return has_right(actor, MAY_OPEN, vote)
 
 
 def may_change(tx: Transaction, actor: Actor, vote: Vote) -> bool:
     """Whether somebody may change or discard a draft: its mover, then also those who may open it."""
     if vote.mover_id != actor.member_id:
         return may_open(actor, vote) and not is_private(tx, vote)
-    return is_allowed(actor, MAY_DRAFT[Body(vote.rule.body)], Target(group_id=vote.group_id))
+    return has_right(actor, MAY_DRAFT, vote)
 
 
 def may_see(tx: Transaction, actor: Actor, vote: Vote) -> bool:

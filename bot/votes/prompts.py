@@ -7,14 +7,22 @@ from datetime import datetime, timedelta
 
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import LEADING
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import Key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import ASKED, EVER, Matter, Prompt
 from bot.domain.votes.steps import is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.prompts import NEWS_FOR, REWRITTEN, Planned, PromptKind, Recipient, list_mail_readers, tell
+from bot.facts.prompts import (
+    NEWS_FOR,
+    Planned,
+    PromptKind,
+    Recipient,
+    build_rewriting,
+    list_mail_readers,
+    tell,
+)
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import TimerKind
@@ -166,9 +174,7 @@ def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
     rewritten = []
     for message in tx.deliveries.messages_about(REQUESTS, vote_id, cast):
         state = vote.state.value if cast is None else cast[message.prompts[0].unit]
-        key = join_key("rewritten", message.number, state, message.reader_id)
-        about = message.number, tx.now, tx.now, "", message.reader_id
-        rewritten.append(Prompt(key, REWRITTEN.name, *about))
+        rewritten.append(build_rewriting(message, state, tx.now))
     tx.deliveries.plan(rewritten)  # at once, because there may be thousands after the close
 
 

@@ -33,7 +33,6 @@ def test_whoever_answers_reports_and_names_a_delegate_is_missing_no_more(room: R
     assert [o.name for o in before.registrations] == [o.name for o in before.delegates] == [HOME]
     assert (before.organisations, before.units) == (1, 1)
     assert "training" in {group.slug for group in before.updates}
-    assert len(before.updates) == before.reporting
     assert not after.registrations
     assert not after.delegates
     assert {group.slug for group in before.updates} - {group.slug for group in after.updates} == {"training"}

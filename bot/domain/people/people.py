@@ -148,6 +148,10 @@ class Delegation:
     awaited: bool = False
     """whether they have no account yet, so that the present holder goes on until they come"""
 
+    @property
+    def is_plenary_delegate(self) -> bool:
+        return self.group_id is None and self.rank is Rank.DELEGATE
+
 
 Organisations = Mapping[int, Organisation]
 

@@ -39,15 +39,11 @@ _ADDRESS = re.compile(r"\S*://\S+|\b[\w-]+(?:\.[\w-]+)*\.[a-z]{2,}/\S+")
 
 def _list_led(ctx: Context) -> list[tuple[str, str]]:
     groups = (group for group in ctx.tx.groups.all() if group.kind is not GroupKind.PLENARY)
-    return [(group.slug, group.name_in(ctx.language)) for group in groups if _may_run(ctx, group.id)]
-
-
-def _may_run(ctx: Context, group_id: int) -> bool:
-    return ctx.may_run(group_id)
+    return [(group.slug, group.name_in(ctx.language)) for group in groups if ctx.may_run(group.id)]
 
 
 def _list_changeable(ctx: Context) -> list[tuple[str, str]]:
-    coming = ctx.tx.calls.list_coming([g.id for g in ctx.tx.groups.all() if _may_run(ctx, g.id)])
+    coming = ctx.tx.calls.list_coming([g.id for g in ctx.tx.groups.all() if ctx.may_run(g.id)])
     names = ((call, cards.name_call(ctx.tx, call, ctx.speech)) for call in coming)
     return [(str(c.id), f"{name}, {write_moment(c.starts_at, ctx.member.zone)}") for c, name in names]
 
@@ -189,7 +185,7 @@ def _show_planned(ctx: Context, call: Call, change: Text | None = None) -> Reply
 
 
 def _list_changes(ctx: Context, call: Call) -> list[Button]:
-    if not _may_run(ctx, call.group_id):
+    if not ctx.may_run(call.group_id):
         return []
     return [
         ctx.button("Change the call", "move call", str(call.id), form=True),
@@ -356,4 +352,4 @@ def list_calls(ctx: Context) -> Reply:
             ctx.speech.count_text("{count} more.", "{count} more.", len(coming) - MOST_LISTED, Style.MUTED)
         )
     plan = ctx.button("Plan a call", "call", *([group.slug] if group else []), form=True)
-    return ctx.done("Calls", *body, plan if (_may_run(ctx, group.id) if group else _list_led(ctx)) else None)
+    return ctx.done("Calls", *body, plan if (ctx.may_run(group.id) if group else _list_led(ctx)) else None)

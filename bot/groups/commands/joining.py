@@ -21,6 +21,7 @@ from bot.domain.people.delegations import organisation_unit
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.people import find_claim
+from bot.facts.prompts import tell
 from bot.groups.cards import joining as cards
 from bot.groups.cards.overview import kind_name, render_lapses
 from bot.groups.joining import join_group, leave_group
@@ -167,14 +168,8 @@ def leave(ctx: Context) -> Reply:
     lapsed = leave_group(ctx.tx, group, ctx.member.id)
     for last in lapsed:
         delegates = {d.member_id for d in ctx.tx.organisations.delegations(last.organisation_id)}
-        told = map(ctx.tx.people.member, sorted(delegates - {ctx.member.id}))
-        ctx.tell(
-            join_key("unrepresented", last.id),
-            NOT_REPRESENTED,
-            group.id,
-            told,
-            organisation_unit(last.organisation_id),
-        )
+        key, unit = join_key("unrepresented", last.id), organisation_unit(last.organisation_id)
+        tell(ctx.tx, key, NOT_REPRESENTED, group.id, delegates - {ctx.member.id}, unit)
     ctx.log("left", Key.GROUP.of(group.id), member=ctx.member.id)
     return ctx.show(
         ctx.speech.words("You have left: {group}", group=group),

@@ -11,7 +11,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.groups.publications import Update
 from bot.domain.groups.reports import TROUBLED
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.people import Member, Rank
+from bot.domain.people.people import Member
 from bot.facts.briefing import list_news_for, list_nominating, list_presentations, list_votes_to_read
 from bot.facts.meetings import is_signed_up
 from bot.facts.reports import list_groups_without_report, list_reports
@@ -31,12 +31,6 @@ MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 
 def link_briefing(meeting: Meeting, speech: Speech, url: str) -> Text:
     return speech.paragraph(Link(speech.words("Read the briefing"), f"{url}/meetings/{meeting.id}/briefing"))
-
-
-def link_calendar(meeting: Meeting, speech: Speech, url: str) -> Text:
-    return speech.paragraph(
-        Link(speech.words("Add to calendar"), f"{url}/calendar/meetings/{meeting.id}.ics")
-    )
 
 
 def render_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
@@ -70,8 +64,11 @@ def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Sp
     """For whom a member votes at a meeting, and what they present."""
     for delegation in tx.organisations.delegations_of(member.id):
         organisation = tx.organisations.get(delegation.organisation_id)
-        is_delegate = delegation.group_id is None and delegation.rank is Rank.DELEGATE
-        if is_delegate and organisation.votes and is_signed_up(tx, meeting, organisation.id):
+        if (
+            delegation.is_plenary_delegate
+            and organisation.votes
+            and is_signed_up(tx, meeting, organisation.id)
+        ):
             yield speech.text("You vote for {organisation}.", organisation=Strong(organisation.name))
     for group, at in list_presentations(tx, meeting, member):
         if at:

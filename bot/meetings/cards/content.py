@@ -10,7 +10,7 @@ from bot import requests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.notes import Note, NoteState, Part
 from bot.domain.spelling import canonical_json
-from bot.facts.meetings import find_current_note_state, read_meeting
+from bot.facts.meetings import find_current_note_state
 from bot.facts.minutes import list_results
 from bot.meetings.cards.corrections import apply_correction, follow_facts
 from bot.meetings.cards.outcomes import render_outcomes
@@ -108,10 +108,3 @@ def draft_content(
     is_agreed = find_current_note_state(tx, note) is NoteState.AGREED
     overturns = note.calls[-1] if is_agreed else before.overturns
     return replace(content, corrections=corrections, overturns=overturns)
-
-
-def read_present_content(tx: Transaction, note: Note, speech: Speech) -> Content:
-    """A draft follows the facts. Minutes that were sent round are their latest version."""
-    if find_current_note_state(tx, note) is NoteState.DRAFT:
-        return draft_content(tx, read_meeting(tx, note.meeting_id), note, (speech,))
-    return read_content(note.latest.content)

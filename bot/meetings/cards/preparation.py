@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from bot.domain.meetings.agenda import Item, ItemState, is_under_way
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.notes import NoteState, NoteStep
-from bot.domain.votes.steps import is_final
-from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, VoteState
+from bot.domain.votes.steps import Certificate, certificate_state
+from bot.domain.votes.votes import LIVE_STATES, VoteState
 from bot.facts.briefing import list_votes_to_read
 from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import (
@@ -139,11 +139,7 @@ def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Ta
         text = speech.say("The minutes can go round after {at}.", at=max(v.closes_at for v in still_open))
         yield Task(title, text, (speech.button("Remind them now", "nudge", str(still_open[0].id)),))
     for vote in votes:
-        if (
-            vote.state in COUNTED_STATES
-            and not is_final(vote)
-            and vote.ended_at + vote.rule.challenge <= tx.now
-        ):
+        if certificate_state(vote, tx.lives.steps(vote.id), tx.now) is Certificate.READY:
             final = speech.button("Make it final", "certify", str(vote.id))
             yield Task(
                 speech.words("A result is not final yet"), (question_title(vote.rule, speech),), (final,)

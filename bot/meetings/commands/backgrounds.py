@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.context import Context, Param, Takes
+from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain import backgrounds as rules
 from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, check_item_title
 from bot.domain.policy import Action, Target
-from bot.domain.profiles import Body
 from bot.domain.refusal import NotAllowed, Refusal, name_parameter
 from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
@@ -25,7 +25,7 @@ from bot.requests import Reply
 from bot.views import Button, Form, Paragraph, plain
 from bot.votes.cards.backgrounds import render_background
 from bot.votes.cards.votes import question_words
-from bot.votes.lookup import find_visible_vote
+from bot.votes.lookup import authorise_vote, find_visible_vote
 
 router = Router()
 
@@ -34,17 +34,13 @@ SAVE = "save"
 """The field of the form that replaces text and papers, also with nothing."""
 
 
-def _list_subjects(ctx: Context) -> list[tuple[str, str]]:
-    return [(about.value, ctx.speech.name("verb", about.value)) for about in About]
-
-
 @router.command(
     "background",
     *ACTIONS,
     summary="Give an agenda item or a vote some background, and links to papers",
     example="background item 2 Customs now takes nine days.",
     params=(
-        Param("about", Takes.WORD, "What it is for", options=_list_subjects),
+        Param("about", Takes.WORD, "What it is for", options=offer_names("verb", About)),
         Param("number", Takes.NUMBER, "Number"),
         Param("text", Takes.TEXT, "Background", optional=True, shaped=True, limit=LONGEST_BACKGROUND),
     ),
@@ -77,7 +73,7 @@ def _find_subject(ctx: Context) -> tuple[About, int, str]:
 
 def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
     allowed = MAY_DRAFT if vote.mover_id == ctx.member.id else MAY_OPEN
-    ctx.authorise(allowed[Body(vote.rule.body)], Target(group_id=vote.group_id))
+    authorise_vote(ctx, allowed, vote)
     if lock_vote(ctx.tx, vote.id).state not in UNOPENED_STATES:
         raise Refusal(
             "The background of vote {number} can no longer change.",

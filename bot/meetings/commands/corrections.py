@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.commands.context import Context, Param, Takes
-from bot.commands.params import find_language
+from bot.commands.params import find_language, list_languages, offer_names
 from bot.commands.registry import Router
 from bot.domain.meetings.notes import Note, NoteState, Part
 from bot.domain.policy import Action
@@ -32,14 +32,6 @@ AS_DRAFTED = "-"
 """Typed to restore the drafted text."""
 
 
-def _list_parts(ctx: Context) -> list[tuple[str, str]]:
-    return [(part.value, ctx.speech.name("note part", part.value)) for part in Part]
-
-
-def _list_languages(ctx: Context) -> list[tuple[str, str]]:
-    return [(code, ctx.speech.name("language", code)) for code in ctx.tx.community.languages]
-
-
 @router.command(
     "correct",
     Action.ADMINISTER,
@@ -48,8 +40,8 @@ def _list_languages(ctx: Context) -> list[tuple[str, str]]:
     tells=True,
     params=(
         MEETING,
-        Param("part", Takes.WORD, "Part", optional=True, options=_list_parts),
-        Param("language", Takes.WORD, "Language", optional=True, options=_list_languages),
+        Param("part", Takes.WORD, "Part", optional=True, options=offer_names("note part", Part)),
+        Param("language", Takes.WORD, "Language", optional=True, options=list_languages),
         Param("text", Takes.TEXT, "Text", optional=True),
     ),
     title="Correct the minutes",
@@ -156,7 +148,7 @@ def _keep(ctx: Context, note: Note, content: Content, language: str, changes: Ma
             ctx.speech.paragraph(typed.title, style=Style.HEADING),
             *persons.name_persons(ctx.tx, typed.body),
         ]
-    rest = ", ".join(name for code, name in _list_languages(ctx) if code != language)
+    rest = ", ".join(name for code, name in list_languages(ctx) if code != language)
     return ctx.done(
         "Corrected",
         ctx.speech.text("This is version {number}.", number=kept.latest.number),

@@ -18,7 +18,7 @@ from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.spelling import read_number
 from bot.facts.meetings import find_session_number, is_signed_up, list_attendees
 from bot.facts.people import list_related
-from bot.facts.prompts import renew_requests
+from bot.facts.prompts import renew_requests, tell
 from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
@@ -191,12 +191,7 @@ def sign_off(ctx: Context) -> Reply:
     _register(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
         readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
-        ctx.tell(
-            join_key("signed-off", ctx.request_key),
-            SIGNED_OFF,
-            meeting.id,
-            map(ctx.tx.people.member, readers),
-        )
+        tell(ctx.tx, join_key("signed-off", ctx.request_key), SIGNED_OFF, meeting.id, readers)
     return ctx.show(
         ctx.speech.words("{organisation} is no longer signed up", organisation=organisation.name),
         ctx.muted("It is signed up again as soon as one of its people says that they come."),

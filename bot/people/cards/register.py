@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from bot.domain.people.people import OFFICES, Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.people import find_account_owner
+from bot.people.cards.reach import describe_member
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Card, Fields, Strong, Style, Text
@@ -15,17 +16,12 @@ from bot.views import Actions, Card, Fields, Strong, Style, Text
 def render_pair(
     tx: Transaction, first: Member, other: Member, speech: Speech
 ) -> tuple[Text | Fields | Actions, ...]:
+    args = f"#{first.id}", "as", f"#{other.id}", "yes"
     return (
         render_entry(tx, first, speech),
         render_entry(tx, other, speech),
         speech.text("As one person they keep every mandate and every vote of both.", Style.MUTED),
-        Actions(
-            (
-                speech.button(
-                    "Same person", "same", f"#{first.id}", "as", f"#{other.id}", "yes", style=Style.PRIMARY
-                ),
-            )
-        ),
+        Actions((speech.button("Same person", "same", *args, style=Style.PRIMARY),)),
     )
 
 
@@ -60,8 +56,8 @@ def render_same_person(tx: Transaction, prompt: Prompt, _: Member, speech: Speec
     return speech.card(
         speech.words(
             "Are {one} and {other} one person?",
-            one=_name_with_organisation(tx, first),
-            other=_name_with_organisation(tx, other),
+            one=describe_member(tx, first),
+            other=describe_member(tx, other),
         ),
         speech.text("{person} has the mail address of somebody on the register.", person=Strong(first.name)),
         *_list_foreign_workspaces(tx, first, other, speech),
@@ -70,19 +66,10 @@ def render_same_person(tx: Transaction, prompt: Prompt, _: Member, speech: Speec
     )
 
 
-def _name_with_organisation(tx: Transaction, member: Member) -> str:
-    if member.organisation_id is None:
-        return member.name
-    return f"{member.name} ({tx.organisations.get(member.organisation_id).name})"
-
-
 def _list_foreign_workspaces(tx: Transaction, first: Member, other: Member, speech: Speech) -> Iterator[Text]:
     """Notes that somebody writes from a workspace of another organisation."""
-    owners = (find_account_owner(tx, account) for account in tx.people.identities(first.id))
-    for owner in {owner for owner in owners if owner is not None} - {
-        first.organisation_id,
-        other.organisation_id,
-    }:
+    owners = {find_account_owner(tx, account) for account in tx.people.identities(first.id)}
+    for owner in filter(None, owners - {first.organisation_id, other.organisation_id}):
         yield speech.text(
             "{person} writes from a workspace of {organisation}.",
             person=first.name,

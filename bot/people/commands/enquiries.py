@@ -76,7 +76,7 @@ def reply(ctx: Context) -> Reply:
         title = ctx.speech.words("Send this to {person}?", person=writer.name)
         return ctx.show(title, ctx.speech.paragraph(text), send)
     ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
-    ctx.tell(Key.ENQUIRY.of(enquiry.id, "reply"), ENQUIRY_REPLY, enquiry.id, [writer])
+    tell(ctx.tx, Key.ENQUIRY.of(enquiry.id, "reply"), ENQUIRY_REPLY, enquiry.id, [writer.id])
     renew_requests(ctx.tx, ENQUIRY, enquiry.id)
     title = ctx.speech.words("{person} gets your reply", person=writer.name)
     return ctx.show(title, ctx.speech.paragraph(text))

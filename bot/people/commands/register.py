@@ -14,6 +14,7 @@ from bot.domain.people.people import OFFICES, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.when import zone_called
+from bot.facts.prompts import tell
 from bot.people.cards import register as cards
 from bot.people.identities import join_members, move_mail
 from bot.people.prompts import OFFICE
@@ -116,7 +117,7 @@ def office(ctx: Context) -> Reply:
     ctx.log("office-given", Key.MEMBER.of(person.id), office=wanted)
     if person.id == ctx.member.id:
         return Reply(cards.render_held(ctx.tx, person.id, ctx.speech))
-    ctx.tell(join_key("office", person.id, wanted, ctx.now), OFFICE, person.id, [person])
+    tell(ctx.tx, join_key("office", person.id, wanted, ctx.now), OFFICE, person.id, [person.id])
     headline = (
         ctx.speech.text("{person} holds no office any more.", person=Strong(person.name))
         if wanted == NONE

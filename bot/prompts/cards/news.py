@@ -12,9 +12,11 @@ from bot.domain.meetings.agenda import ActionPoint, Entry
 from bot.domain.meetings.meetings import Move
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
+from bot.facts.meetings import read_meeting
 from bot.facts.news import Week
 from bot.facts.people import collect_news
 from bot.meetings.cards import decisions
+from bot.meetings.cards.changes import describe_moved
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, plain
@@ -23,6 +25,7 @@ from bot.votes.cards.endorsements import not_endorsed
 from bot.votes.cards.results import outcome_name
 
 T = TypeVar("T")
+Describe = Callable[[Transaction, T, Speech], Spans]
 
 MOST = 5
 """Most lines under a heading."""
@@ -44,39 +47,19 @@ def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -
 
 
 def news(tx: Transaction, member: Member, at: datetime, speech: Speech) -> list[Element]:
-    collected = collect_news(tx, member, at)
+    new = collect_news(tx, member, at)
+
+    def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:
+        lines = _render_lines(tx, entries, describe, speech)
+        return [speech.paragraph(heading, style=Style.HEADING), *lines] if lines else []
+
     return [
-        *_render_list(
-            speech.words("New date for the meeting"),
-            collected.moves,
-            lambda entry: _describe_move(tx, entry, speech),
-            speech,
-        ),
-        *_render_list(
-            speech.words("Votes opened"),
-            collected.opened,
-            lambda entry: (*_name_vote(entry, speech), " — ", *votes.closing_words(tx, entry, speech)),
-            speech,
-        ),
-        *_render_list(
-            speech.words("Votes closed"),
-            collected.closed,
-            lambda entry: _describe_closed(entry, speech),
-            speech,
-        ),
-        *_render_list(speech.words("Decisions of the room"), collected.decisions, _describe_decision, speech),
-        *_render_list(
-            speech.words("Actions given or done"),
-            collected.actions,
-            lambda entry: _describe_action(tx, entry, speech),
-            speech,
-        ),
-        *_render_list(
-            speech.words("Updates"),
-            collected.updates,
-            lambda entry: _describe_update(tx, entry, speech),
-            speech,
-        ),
+        *render(speech.words("New date for the meeting"), new.moves, _describe_move),
+        *render(speech.words("Votes opened"), new.opened, _describe_opened),
+        *render(speech.words("Votes closed"), new.closed, _describe_closed),
+        *render(speech.words("Decisions of the room"), new.decisions, _describe_decision),
+        *render(speech.words("Actions given or done"), new.actions, _describe_action),
+        *render(speech.words("Updates"), new.updates, _describe_update),
     ]
 
 
@@ -101,8 +84,8 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
     )
     return speech.card(
         speech.words("{group} this week", group=week.group),
-        *_render_lines(updates, lambda update: _describe_posted(tx, update, speech), speech),
-        *_render_lines(closed, lambda vote: _describe_closed(vote, speech), speech),
+        *_render_lines(tx, updates, _describe_posted, speech),
+        *_render_lines(tx, closed, _describe_closed, speech),
         have_joined if names else None,
         not_endorsed(speech) if updates or closed else None,
         speech.button("Show the group", "show", week.group.slug),
@@ -110,32 +93,25 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
     )
 
 
-def _render_list(
-    heading: str, found: Sequence[T], said: Callable[[T], Spans], speech: Speech
+def _render_lines(
+    tx: Transaction, entries: Sequence[T], describe: Describe[T], speech: Speech
 ) -> list[Element]:
-    if not found:
-        return []
-    return [speech.paragraph(heading, style=Style.HEADING), *_render_lines(found, said, speech)]
-
-
-def _render_lines(entries: Sequence[T], describe: Callable[[T], Spans], speech: Speech) -> list[Element]:
-    body: list[Element] = [speech.paragraph(*describe(entry)) for entry in entries[:MOST]]
+    body: list[Element] = [speech.paragraph(*describe(tx, entry, speech)) for entry in entries[:MOST]]
     if len(entries) > MOST:
         body.append(speech.count_text("{count} more.", "{count} more.", len(entries) - MOST, Style.MUTED))
     return body
 
 
 def _describe_move(tx: Transaction, move: Move, speech: Speech) -> Spans:
-    meeting = tx.meetings.get(move.meeting_id)
-    return speech.say(
-        "{meeting} was to begin {was}; now it begins {at}.",
-        meeting=Strong(speech.title(meeting) if meeting else ""),
-        was=move.was,
-        at=move.becomes,
-    )
+    title = speech.title(read_meeting(tx, move.meeting_id))
+    return describe_moved(title, move.was, move.becomes, speech).spans
 
 
-def _describe_closed(vote: Vote, speech: Speech) -> Spans:
+def _describe_opened(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    return (*_name_vote(vote, speech), " — ", *votes.closing_words(tx, vote, speech))
+
+
+def _describe_closed(_: Transaction, vote: Vote, speech: Speech) -> Spans:
     said = outcome_name(vote.result, speech) if vote.result else ()
     return (*_name_vote(vote, speech), " — ", *said)
 
@@ -144,7 +120,7 @@ def _name_vote(vote: Vote, speech: Speech) -> Spans:
     return (_shorten(plain(votes.numbered_question(vote, speech))),)
 
 
-def _describe_decision(decision: Entry) -> Spans:
+def _describe_decision(_: Transaction, decision: Entry, __: Speech) -> Spans:
     return (f"{decision.reference} ", _shorten(decision.text))
 
 

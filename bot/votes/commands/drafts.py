@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.context import Context, Effect, Param, Takes
-from bot.commands.params import EVERYTHING, GROUP, VOTE, find_language
+from bot.commands.params import EVERYTHING, GROUP, VOTE, find_language, list_languages
 from bot.commands.registry import Router
 from bot.commands.values import read_move
 from bot.domain.community import Names
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
-from bot.domain.profiles import Body, Kind
+from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN, door_of, keep_translations
@@ -22,6 +22,7 @@ from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.domain.when import is_by, shift, write_moment
 from bot.facts.groups import find_lead
 from bot.facts.meetings import put_on_agenda, was_on_agenda
+from bot.facts.prompts import tell
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Style, Text
@@ -31,7 +32,7 @@ from bot.votes.commands import motions
 from bot.votes.commands.ending import void_vote
 from bot.votes.drafting import create_draft, plan_draft, preview_draft
 from bot.votes.endorsements import PARAMS
-from bot.votes.lookup import can_be_handed_in, find_visible_vote, find_vote, is_private
+from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote, is_private
 from bot.votes.opening import profile_of
 from bot.votes.options import LONGEST_OPTION, build_options, read_option_names, read_seats, with_one_answer
 from bot.votes.prompts import SUGGESTED
@@ -98,7 +99,7 @@ def suggest(ctx: Context) -> Reply:
                 remedy="You can send another one after that.",
             )
         vote = create_draft(ctx, group, profile, rule, lead.id)
-        ctx.tell(join_key("suggested", vote.id), SUGGESTED, vote.id, [lead])
+        tell(ctx.tx, join_key("suggested", vote.id), SUGGESTED, vote.id, [lead.id])
     return ctx.show(
         cards.question_title(rule, ctx.speech),
         ctx.speech.text("I have sent it to {person}.", person=lead.name),
@@ -216,7 +217,7 @@ def discard(ctx: Context) -> Reply:
 )
 def reuse(ctx: Context) -> Reply:
     vote = find_vote(ctx)
-    ctx.authorise(MAY_DRAFT[Body(vote.rule.body)], Target(group_id=vote.group_id))
+    authorise_vote(ctx, MAY_DRAFT, vote)
     fields = drafting.repeated_values(ctx.tx, vote, ctx.speech)
     form = drafting.start_form(ctx.tx, ctx.actor, door_of(vote.rule), ctx.speech, fields)
     if form is None or not drafting.can_be_repeated(ctx.tx, vote):
@@ -238,7 +239,7 @@ def _own_draft(ctx: Context) -> Vote:
 
 def _authorise_draft(ctx: Context, vote: Vote) -> Vote:
     actions = MAY_DRAFT if vote.mover_id == ctx.member.id else MAY_OPEN
-    ctx.authorise(actions[Body(vote.rule.body)], Target(group_id=vote.group_id))
+    authorise_vote(ctx, actions, vote)
     find_visible_vote(ctx)  # refuses a private draft, also to those who may open it
     _refuse_begun(ctx, vote)
     return vote
@@ -255,10 +256,6 @@ def _refuse_begun(ctx: Context, vote: Vote) -> None:
         )
 
 
-def _languages(ctx: Context) -> list[tuple[str, str]]:
-    return [(code, ctx.speech.name("language", code)) for code in ctx.tx.community.languages]
-
-
 @router.command(
     "translate",
     Action.DRAFT_GROUP_VOTE,
@@ -268,7 +265,7 @@ def _languages(ctx: Context) -> list[tuple[str, str]]:
     example="translate 12 fr “Adopter le vocabulaire commun ?”",
     params=(
         VOTE,
-        Param("language", Takes.WORD, "Language", options=_languages),
+        Param("language", Takes.WORD, "Language", options=list_languages),
         Param("question", Takes.LINE, "Question"),
         Param(
             "options",
@@ -283,7 +280,7 @@ def _languages(ctx: Context) -> list[tuple[str, str]]:
 def translate(ctx: Context) -> Reply:
     """Adds or replaces a translation. The original prevails, and the code covers all languages."""
     vote = find_vote(ctx)
-    ctx.authorise(MAY_DRAFT[Body(vote.rule.body)], Target(group_id=vote.group_id))
+    authorise_vote(ctx, MAY_DRAFT, vote)
     if is_private(ctx.tx, vote):
         find_visible_vote(ctx)  # refuses everybody but its mover
     if vote.state not in UNOPENED_STATES:

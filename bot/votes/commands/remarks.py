@@ -199,10 +199,9 @@ def _own_remark(ctx: Context) -> Remark:
 
 
 def _find_remark(ctx: Context) -> Remark:
-    word = ctx.text("remark")
-    remark = ctx.tx.remarks.get(int(word)) if word.isdecimal() and len(word) < 10 else None
+    remark = ctx.tx.remarks.get(ctx.number("remark"))
     if remark is None:
-        raise Refusal("I cannot find comment {word}.", word=word).offer("See votes", "votes")
+        raise Refusal("I cannot find comment {word}.", word=ctx.text("remark")).offer("See votes", "votes")
     return remark
 
 

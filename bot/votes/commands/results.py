@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from bot.commands.context import Context, Param, Takes
-from bot.commands.params import VOTE
+from bot.commands.params import VOTE, offer_names
 from bot.commands.registry import Router
 from bot.domain.counting.motion import NO, YES
 from bot.domain.keys import Key
 from bot.domain.people.people import Rank
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
-from bot.domain.spelling import fold_text
 from bot.domain.votes import steps as rules
 from bot.domain.votes.votes import Unit, Vote, VoteState
 from bot.facts.prompts import renew_requests
@@ -27,6 +26,7 @@ from bot.votes.lookup import find_vote
 router = Router()
 
 LARGEST_NUMBER = 10**9
+_RULINGS = ("upheld", "dismissed")
 
 
 @router.command(
@@ -36,12 +36,7 @@ LARGEST_NUMBER = 10**9
     example="tiebreak 12 yes",
     params=(
         VOTE,
-        Param(
-            "choice",
-            Takes.WORD,
-            "Decision",
-            options=lambda ctx: [(key, ctx.speech.name("choice", key)) for key in (YES, NO)],
-        ),
+        Param("choice", Takes.WORD, "Decision", options=offer_names("choice", (YES, NO))),
     ),
     title="Break a tie",
 )
@@ -49,13 +44,12 @@ def tiebreak(ctx: Context) -> Reply:
     """The chair's decision on a tie. It does not count as a ballot."""
     vote = find_vote(ctx)
     ctx.authorise(Action.BREAK_TIE, Target(group_id=vote.group_id))
-    word = fold_text(ctx.text("choice"))
-    passed = word in ctx.list_spellings("choice", YES)
-    if not passed and word not in ctx.list_spellings("choice", NO):
+    choice = ctx.find_spelled("choice", (YES, NO), ctx.text("choice"))
+    if choice is None:
         raise Refusal(
             "“{choice}” does not break a tie.", choice=ctx.text("choice"), remedy="Answer “yes” or “no”."
         )
-    if break_tie(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, passed=passed) is None:
+    if break_tie(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, passed=choice == YES) is None:
         raise Refusal("Vote {number} does not wait for the chair.", number=vote.id).offer(
             "See votes", "votes"
         )
@@ -151,12 +145,7 @@ def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
     example="ruling 12 rejected Everybody who had signed up could vote.",
     params=(
         VOTE,
-        Param(
-            "decision",
-            Takes.WORD,
-            "Decision",
-            options=lambda ctx: [(d, ctx.speech.name("ruling", d)) for d in ("upheld", "dismissed")],
-        ),
+        Param("decision", Takes.WORD, "Decision", options=offer_names("ruling", _RULINGS)),
         REASON,
     ),
     title="Decide a challenge",
@@ -187,10 +176,8 @@ def ruling(ctx: Context) -> Reply:
 
 
 def _is_upheld(ctx: Context) -> bool:
-    word = fold_text(ctx.text("decision"))
-    for decision in ("upheld", "dismissed"):
-        if word in ctx.list_spellings("ruling", decision):
-            return decision == "upheld"
+    if decision := ctx.find_spelled("ruling", _RULINGS, ctx.text("decision")):
+        return decision == "upheld"
     raise Refusal(
         "“{word}” is not a decision on a challenge.",
         word=ctx.text("decision"),
