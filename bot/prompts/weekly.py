@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import datetime, time, timedelta
 
-from bot.domain.groups.groups import LEADING
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import FRIDAY, Matter, Prompt
 from bot.domain.when import at_wall, wall
-from bot.facts.groups import list_without_channel
+from bot.facts.groups import list_lead_ids, list_without_channel
 from bot.facts.news import Week, collect_week
 from bot.facts.prompts import Planned, Recipient, list_available
 from bot.phrases import Speech
@@ -41,20 +40,17 @@ def _collect(tx: Transaction, group_id: int, deadline: datetime) -> Week:
 
 
 def _list_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    week = _collect(tx, matter.subject_id, matter.deadline)
-    if not (week.updates or week.closed or week.joined):
-        return
     people = {m.member_id for m in tx.groups.memberships(matter.subject_id) if m.since < matter.begins}
-    leads = people & _list_leads(tx, matter.subject_id)
-    yield from list_available(tx, leads | list_without_channel(tx, matter.subject_id, people))
-
-
-def _list_leads(tx: Transaction, group_id: int) -> set[int]:
-    return {held.member_id for held in tx.groups.list_officers(group_id) if held.role in LEADING}
+    if not people:
+        return
+    week = _collect(tx, matter.subject_id, matter.deadline)
+    if week.updates or week.closed or week.joined:
+        leads = people & list_lead_ids(tx, matter.subject_id)
+        yield from list_available(tx, leads | list_without_channel(tx, matter.subject_id, people))
 
 
 def _render(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
-    week, leads = _collect(tx, prompt.subject_id, prompt.deadline), _list_leads(tx, prompt.subject_id)
+    week, leads = _collect(tx, prompt.subject_id, prompt.deadline), list_lead_ids(tx, prompt.subject_id)
     return render_week(tx, week, member, speech, is_lead=member.id in leads)
 
 
