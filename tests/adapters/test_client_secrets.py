@@ -23,7 +23,6 @@ from bot.sending import PatientStore, Sender
 from bot.service.duties import Duties
 from store import open_store
 from tests.rigs.communities import described
-from tests.rigs.migrated import migrated
 from tests.rigs.office import WORDS, Office
 from tests.rigs.outgoing import claimed
 from tests.rigs.server import Server
@@ -82,11 +81,9 @@ def test_the_file_takes_a_date_without_quotation_marks(tmp_path: Path) -> None:
     assert str(settings.smtp_secret_expires) == "2028-12-31"
 
 
-def test_a_refused_secret_is_reported_although_no_message_waits(tmp_path: Path) -> None:
-    url = migrated(tmp_path)
-
+def test_a_refused_secret_is_reported_although_no_message_waits(tmp_path: Path, database_url: str) -> None:
     async def read_desk() -> str:
-        store = open_store(url, parse=described, clock=lambda now: now)
+        store = open_store(database_url, parse=described, clock=lambda now: now)
         try:
             return str(await store.read(lambda tx: build_desk(tx, WORDS("en"), mails=False)))
         finally:
@@ -95,7 +92,7 @@ def test_a_refused_secret_is_reported_although_no_message_waits(tmp_path: Path) 
     def serve(password: str, metric: str) -> str:
         """The desk after the bot has tried the secret."""
         given = {"MICROSOFT_APP_PASSWORD": password, DATES[0]: str(datetime.now(UTC).date())}
-        with Server(tmp_path, url, teams.environment() | given) as server:
+        with Server(tmp_path, database_url, teams.environment() | given) as server:
             line = f'plenary_secret_refused{{connection="teams:{teams.tenant}"}} {metric}'.encode()
             until(
                 lambda: (

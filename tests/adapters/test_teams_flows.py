@@ -644,6 +644,14 @@ def test_each_conversation_is_welcomed_once(
     assert len(fake.channel(customs)) + len(fake.channel(customs.team)) == 1
 
 
+def test_a_welcome_replies_to_no_message(fake: FakeTeams, teams: Client, ann: User) -> None:
+    chat = fake.directory.personal(fake.app, ann)
+
+    teams.deliver(teams.shapes.members_changed(ann, chat, real_time(), [{"id": fake.app.mri}]))
+
+    assert ["replyToId" in message.activity for message in fake.personal(ann)] == [False]
+
+
 def test_each_private_channel_of_a_team_is_welcomed(
     fake: FakeTeams, bot: Bot, teams: Client, ann: User, customs: Channel
 ) -> None:
