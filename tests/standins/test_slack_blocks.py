@@ -18,7 +18,8 @@ def mrkdwn(text: str) -> Json:
 
 
 def section(text: str = "x", **more: Any) -> Json:
-    return {"type": "section", "text": mrkdwn(text), **more}
+    words = {"type": "rich_text_section", "elements": [{"type": "text", "text": text}]}
+    return {"type": "rich_text", "elements": [words], **more}
 
 
 def button(action_id: str = "a", **more: Any) -> Json:
@@ -52,22 +53,7 @@ def boxes(kind: str, count: int, **more: Any) -> Json:
 
 
 def cells(rows: int, columns: int, text: str = "x") -> Json:
-    return {"type": "table", "rows": [[{"type": "raw_text", "text": text}] * columns] * rows}
-
-
-def chart(**more: Any) -> Json:
-    data = [{"label": "yes", "value": 3}, {"label": "no", "value": 1}]
-    bars = {
-        "type": "bar",
-        "series": [{"name": "votes", "data": data}],
-        "axis_config": {"categories": ["yes", "no"]},
-    }
-    return {"type": "data_visualization", "title": "Result", "chart": bars | more}
-
-
-def pie(label: str = "yes", value: float = 1) -> Json:
-    slices = {"type": "pie", "segments": [{"label": label, "value": value}]}
-    return {"type": "data_visualization", "title": "Result", "chart": slices}
+    return {"type": "table", "rows": [[section(text)] * columns] * rows}
 
 
 def modal(*blocks: Json, **more: Any) -> Json:
@@ -78,11 +64,9 @@ GOOD: dict[str, list[Json]] = {
     "section, header, context, divider": [
         section("x" * 3000),
         {"type": "header", "text": plain("h" * 150)},
-        {"type": "context", "elements": [mrkdwn("c")] * 10},
+        {"type": "context", "elements": [plain("c")] * 10},
         {"type": "divider"},
     ],
-    "ten fields": [{"type": "section", "fields": [mrkdwn("f" * 2000)] * 10}],
-    "accessory": [section(accessory=button())],
     "twenty-five buttons": [actions(*(button(f"b{n}", value="v" * 2000) for n in range(25)))],
     "selects": [actions(select(options=[option("t" * 75, "v" * 150)] * 100))],
     "select with its own initial option": [actions(select(initial_option=option()))],
@@ -98,14 +82,8 @@ GOOD: dict[str, list[Json]] = {
     "date and time": [asked({"type": "datepicker", "action_id": "d", "initial_date": "2027-05-14"}),
                       asked({"type": "timepicker", "action_id": "t", "initial_time": "17:00"})],
     "table": [cells(100, 20)],
-    "chart": [chart()],
-    "pie": [pie()],
-    "markdown": [{"type": "markdown", "text": "m" * 12_000}],
     "rich text": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
         {"type": "text", "text": "a", "style": {"bold": True}}, {"type": "user", "user_id": "U1"}]}]}],
-    "image": [{"type": "image", "image_url": "https://example.org/a.png", "alt_text": "a"}],
-    "confirmation": [actions(button(confirm={
-        "title": plain("Sure?"), "text": mrkdwn("Yes?"), "confirm": plain("Yes"), "deny": plain("No")}))],
     "fifty blocks": [section()] * 50,
 }  # fmt: skip
 
@@ -114,24 +92,16 @@ BAD: dict[str, list[Any]] = {
     "no blocks but words": ["section"],
     "unknown block": [{"type": "poll"}],
     "unknown field": [section(colour="red")],
-    "section without text": [{"type": "section"}],
     "empty text": [section("")],
-    "text of no kind": [{"type": "section", "text": {"type": "html", "text": "x"}}],
-    "text as a bare string": [{"type": "section", "text": "x"}],
-    "text that is a number": [{"type": "section", "text": {"type": "mrkdwn", "text": 7}}],
-    "switch that is a word": [section(expand="yes")],
+    "text of no kind": [{"type": "header", "text": {"type": "html", "text": "x"}}],
+    "text as a bare string": [{"type": "header", "text": "x"}],
+    "text that is a number": [{"type": "header", "text": {"type": "plain_text", "text": 7}}],
     "number that is a word": [asked({"type": "plain_text_input", "action_id": "i", "max_length": "9"})],
-    "list that is none": [{"type": "section", "fields": {}}],
     "object that is none": [actions({"type": "static_select", "action_id": "s", "options": ["One"]})],
-    "series of one name": [chart(series=[{"name": "votes", "data": [
-        {"label": "yes", "value": 3}, {"label": "no", "value": 1}]}] * 2)],
     "section text": [section("x" * 3001)],
-    "11 fields": [{"type": "section", "fields": [mrkdwn("f")] * 11}],
-    "no fields": [{"type": "section", "fields": []}],
-    "field text": [{"type": "section", "fields": [mrkdwn("f" * 2001)]}],
     "header": [{"type": "header", "text": plain("h" * 151)}],
     "header in mrkdwn": [{"type": "header", "text": mrkdwn("h")}],
-    "11 in context": [{"type": "context", "elements": [mrkdwn("c")] * 11}],
+    "11 in context": [{"type": "context", "elements": [plain("c")] * 11}],
     "button in context": [{"type": "context", "elements": [button()]}],
     "26 buttons": [actions(*(button(f"b{n}") for n in range(26)))],
     "no buttons": [actions()],
@@ -143,12 +113,11 @@ BAD: dict[str, list[Any]] = {
     "unknown element": [actions({"type": "slider", "action_id": "a"})],
     "text input in actions": [actions({"type": "plain_text_input", "action_id": "a"})],
     "button in input": [asked(button())],
-    "datetimepicker as accessory": [section(accessory={"type": "datetimepicker", "action_id": "a"})],
     "block_id length": [section(block_id="b" * 256)],
     "action_id length": [actions(button("a" * 256))],
     "block_id twice": [section(block_id="b"), section(block_id="b")],
     "action_id twice in a block": [actions(button("a"), button("a"))],
-    "action_id twice in a message": [actions(button("a")), section(accessory=button("a"))],
+    "action_id twice in a message": [actions(button("a")), actions(button("a"))],
     "option text": [actions(select(options=[option("t" * 76)]))],
     "option value": [actions(select(options=[option(value="v" * 151)]))],
     "option description": [actions(select(options=[option(description=plain("d" * 76))]))],
@@ -178,27 +147,13 @@ BAD: dict[str, list[Any]] = {
     "date": [asked({"type": "datepicker", "action_id": "d", "initial_date": "14.5.2027"})],
     "time": [asked({"type": "timepicker", "action_id": "t", "initial_time": "24:00"})],
     "max_length": [asked({"type": "plain_text_input", "action_id": "i", "max_length": 3001})],
-    "min over max": [asked({"type": "plain_text_input", "action_id": "i", "min_length": 5, "max_length": 4})],
     "input without label": [{"type": "input", "element": {"type": "plain_text_input"}}],
     "two focused": [asked({"type": "plain_text_input", "action_id": n, "focus_on_load": True}) for n in "ab"],
-    "confirm title": [actions(button(confirm={
-        "title": plain("t" * 101), "text": plain("x"), "confirm": plain("y"), "deny": plain("n")}))],
     "101 rows": [cells(101, 1)],
     "21 columns": [cells(1, 21)],
     "empty cell": [cells(1, 1, "")],
     "too wordy a table": [cells(100, 1, "x" * 101)],
     "two tables": [cells(1, 1), cells(1, 1)],
-    "chart title": [chart() | {"title": "t" * 51}],
-    "chart labels": [chart(axis_config={"categories": ["no", "yes"]})],
-    "chart without series": [chart(series=[])],
-    "chart label": [pie("l" * 21)],
-    "empty slice": [pie(value=0)],
-    "three charts": [pie()] * 3,
-    "markdown": [{"type": "markdown", "text": "m" * 6001}] * 2,
-    "image without words": [{"type": "image", "image_url": "https://example.org/a.png"}],
-    "empty rich text": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
-        {"type": "text", "text": ""}]}]}],
-    "alert in a message": [{"type": "alert", "text": plain("x")}],
 }  # fmt: skip
 
 
@@ -219,27 +174,21 @@ def test_blocks_that_are_no_list_are_refused(blocks: Any) -> None:
 
 def test_the_refusal_points_at_the_field() -> None:
     assert block_problems([section(), section("")]) == [
-        "must be more than 0 characters [json-pointer:/blocks/1/text/text]"
+        "must be more than 0 characters [json-pointer:/blocks/1/elements/0/elements/0/text]"
+    ]
+
+
+def test_only_messages_have_tables() -> None:
+    assert [bool(block_problems([cells(1, 1)], kind)) for kind in (MESSAGE, MODAL, HOME)] == [
+        False,
+        True,
+        True,
     ]
 
 
 def test_blocks_may_be_too_long_together() -> None:
     assert not too_much_text([section("x" * 2640)] * 5)
     assert too_much_text([section("x" * 2641)] * 5)
-
-
-def test_tables_charts_and_markdown_are_for_messages_only() -> None:
-    for only_there in (cells(1, 1), pie(), {"type": "markdown", "text": "m"}):
-        assert block_problems([only_there], MESSAGE) == []
-        assert block_problems([only_there], MODAL)
-        assert block_problems([only_there], HOME)
-
-
-def test_an_alert_is_for_modals_only() -> None:
-    alert = {"type": "alert", "text": plain("x"), "level": "warning"}
-
-    assert block_problems([alert], MODAL) == []
-    assert block_problems([alert], HOME)
 
 
 GOOD_VIEWS: dict[str, Json] = {
@@ -259,14 +208,11 @@ BAD_VIEWS: dict[str, Any] = {
     "input without submit": modal(asked()),
     "private_metadata": modal(private_metadata="p" * 3001),
     "callback_id": modal(callback_id="c" * 256),
-    "external_id": modal(external_id="e" * 256),
     "101 blocks": modal(*[section()] * 101),
     "no blocks": modal() | {"blocks": []},
     "unknown field": modal(colour="red"),
     "bad block": modal(section("")),
-    "larger than 250 KB": modal(
-        *({"type": "section", "fields": [plain("x" * 2000)] * 10} for _ in range(13))
-    ),
+    "larger than 250 KB": modal(*[section("x" * 3000)] * 90),
 }
 
 

@@ -15,7 +15,7 @@ from tests.standins.slack import FORGERIES, Client, Delivery, FakeSlack
 from tests.standins.tool import Receiver, receiving
 
 WORDS = {"type": "plain_text", "text": "Ask"}
-MODAL = {"type": "modal", "title": WORDS, "blocks": [{"type": "section", "text": WORDS}]}
+MODAL = {"type": "modal", "title": WORDS, "blocks": [{"type": "header", "text": WORDS}]}
 
 
 @dataclass

@@ -39,7 +39,7 @@ def card(*body: Json, actions: tuple[Json, ...] = (), **more: Any) -> Json:
 
 
 def rich_card() -> Json:
-    """A card with everything that Teams can show."""
+    """A card with everything that Plenary sends."""
     mention = {"type": "mention", "text": "<at>Amina</at>", "mentioned": {"id": "29:1a", "name": "Amina"}}
     return card(
         {"type": "TextBlock", "text": "**Vote 12** by <at>Amina</at> \\*now\\*", "style": "heading"},
@@ -62,27 +62,9 @@ def rich_card() -> Json:
                 }
             ],
         },
-        {
-            "type": "Container",
-            "id": "more",
-            "isVisible": False,
-            "items": [{"type": "TextBlock", "text": "rare"}],
-        },
-        {"type": "Input.Toggle", "id": "sure", "title": "I am sure"},
         {"type": "Input.Number", "id": "count", "label": "How many", "min": 1, "max": 9},
-        {"type": "Input.Date", "id": "day", "label": "Day"},
-        {"type": "Input.Time", "id": "hour", "label": "Hour"},
-        {"type": "Image", "url": "https://a.example/turnout.png", "altText": "Turnout: 4 of 9"},
         {"type": "ActionSet", "actions": [EXECUTE]},
-        actions=(
-            {
-                "type": "Action.ShowCard",
-                "title": "Object",
-                "card": card(LINE, actions=({**SUBMIT, "title": "Send"},)),
-            },
-            {"type": "Action.OpenUrl", "title": "Read", "url": "https://a.example"},
-            {"type": "Action.ToggleVisibility", "title": "More", "targetElements": ["more"]},
-        ),
+        actions=({"type": "Action.OpenUrl", "title": "Read", "url": "https://a.example"},),
         msteams={"entities": [mention], "width": "Full"},
         refresh={"action": {"type": "Action.Execute", "verb": "show"}, "userIds": ["29:1a"]},
         lang="en",
@@ -126,13 +108,8 @@ BROKEN = {
     ),
     "input without id": (card({"type": "Input.Text", "label": "a"}), "without id"),
     "input without label": (card({"type": "Input.Text", "id": "a"}), "without label"),
-    "toggle without title": (card({"type": "Input.Toggle", "id": "a"}), "without title"),
     "required without words": (card(LINE | {"errorMessage": ""}), "without errorMessage"),
     "two inputs of one id": (card(LINE, LINE), "used twice"),
-    "one id in a shown card": (
-        card(LINE, actions=({"type": "Action.ShowCard", "title": "a", "card": card(LINE)},)),
-        "used twice",
-    ),
     "a number as a text": (card(NUMBER | {"value": "3"}), "value is str"),
     "a number below the least": (card(NUMBER | {"value": 0}), "not in this order"),
     "a number above the most": (card(NUMBER | {"value": 6}), "not in this order"),
@@ -161,29 +138,13 @@ BROKEN = {
         card(TEXT, actions=({"type": "Action.OpenUrl", "title": "a", "url": "javascript:1"},)),
         "url 'javascript:1'",
     ),
-    "nothing to toggle": (
-        card(TEXT, actions=({"type": "Action.ToggleVisibility", "title": "a", "targetElements": ["b"]},)),
-        "no element 'b'",
-    ),
     "seven actions": (card(TEXT, actions=(SUBMIT,) * 7), "7 primary actions"),
     "seven in a set": (card({"type": "ActionSet", "actions": [SUBMIT] * 7}), "7 primary actions"),
-    "a card on a tap": (
-        card(
-            {
-                "type": "Container",
-                "items": [TEXT],
-                "selectAction": {"type": "Action.ShowCard", "title": "a", "card": card(TEXT)},
-            }
-        ),
-        "'Action.ShowCard' cannot stand here",
-    ),
     "date function": (card({"type": "TextBlock", "text": "{{DATE(2027-05-14T15:00:00Z)}}"}), "date function"),
     "time function in a run": (
         card({"type": "RichTextBlock", "inlines": ["{{TIME(2027-05-14T15:00:00Z)}}"]}),
         "date function",
     ),
-    "image without words": (card({"type": "Image", "url": "https://a.example/a.png"}), "without altText"),
-    "image not https": (card({"type": "Image", "url": "http://a", "altText": "a"}), "not https"),
     "mention in a fact": (
         card({"type": "FactSet", "facts": [{"title": "Lead", "value": "<at>Amina</at>"}]}),
         "no mention entity",

@@ -15,7 +15,7 @@ from .budgets import Tier
 from .client import Client, How
 from .delivery import FORGERIES, Delivery, Signed
 from .filling import Impossible
-from .reading import Link, Mention, dates, links, mentions, raw_text_of, text_of
+from .reading import Link, Mention, links, mentions, text_of
 from .slack import USUAL_SCOPES, FakeSlack
 from .world import Call, Message, Refused, Shown, View
 
@@ -36,9 +36,7 @@ __all__ = [
     "Signed",
     "Tier",
     "View",
-    "dates",
     "links",
     "mentions",
-    "raw_text_of",
     "text_of",
 ]

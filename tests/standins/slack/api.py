@@ -75,8 +75,6 @@ class Api:
             raise Refused("not_allowed_token_type" if value in self._world.app.app_tokens else "invalid_auth")
         if token.revoked:
             raise Refused("account_inactive")
-        if token.expires is not None and self._world.clock() >= token.expires:
-            raise Refused("token_expired")
         return token
 
     def _perform(self, name: str, method: Method, token: Token, args: Json, is_json: bool) -> Answer:

@@ -1,4 +1,4 @@
-"""Finds everything that Slack refuses in the blocks of messages, modals and Home tabs."""
+"""Finds what Slack refuses in messages, modals and Home tabs, and blocks that Plenary never sends."""
 
 import json
 from collections.abc import Iterator
@@ -7,13 +7,12 @@ from typing import Any
 from slack_sdk.errors import SlackObjectFormationError
 from slack_sdk.models.blocks import Block
 
-from .elements import ACCESSORIES, ACTIONS, ID, INPUTS, URL, plain, text
-from .rich import CHART, RICH_TEXT, TABLE, text_length
-from .shapes import Check, Json, anything, boolean, items, one_of, shape, string, together, typed, wrong
+from .elements import ACTIONS, ID, INPUTS, plain
+from .rich import RICH_TEXT, TABLE, text_length
+from .shapes import Check, Json, anything, boolean, items, shape, string, together, typed, wrong
 
 MESSAGE, MODAL, HOME = "message", "modal", "home"
 MOST_BLOCKS = {MESSAGE: 50, MODAL: 100, HOME: 100}
-MOST_MARKDOWN = 12_000
 MOST_TEXT_IN_BLOCKS = 13_200  # not documented; apps report it as msg_blocks_too_long
 MOST_VIEW_BYTES = 250_000
 
@@ -22,73 +21,32 @@ def _block(required: dict[str, Check], optional: dict[str, Check] | None = None)
     return shape({"type": anything, **required}, {"block_id": ID, **(optional or {})})
 
 
-def _says_something(block: Json, at: str) -> Iterator[str]:
-    if "text" not in block and "fields" not in block:
-        yield wrong("text or fields is needed", at)
-
-
-_IMAGE = _block({"image_url": URL, "alt_text": string(2000)}, {"title": plain(2000)})
-_CONTEXT = typed(
-    {
-        "image": shape({"type": anything, "image_url": URL, "alt_text": string(2000)}),
-        "plain_text": text(3000),
-        "mrkdwn": text(3000),
-    }
-)
-
-
 def _begins_with_rich_text(element: Json, at: str) -> Iterator[str]:
     if element["type"] == "rich_text_input" and "initial_value" in element:
         yield from RICH_TEXT(element["initial_value"], at)
 
 
 _EVERYWHERE: dict[str, Check] = {
-    "section": together(
-        _block(
-            {},
-            {
-                "text": text(3000),
-                "fields": items(text(2000), 10),
-                "accessory": ACCESSORIES,
-                "expand": boolean,
-            },
-        ),
-        _says_something,
-    ),
     "divider": _block({}),
     "header": _block({"text": plain(150)}),
-    "context": _block({"elements": items(_CONTEXT, 10)}),
+    "context": _block({"elements": items(plain(3000), 10)}),
     "actions": _block({"elements": items(ACTIONS, 25)}),
-    "image": _IMAGE,
     "input": _block(
         {"label": plain(2000), "element": together(INPUTS, _begins_with_rich_text)},
         {"hint": plain(2000), "optional": boolean, "dispatch_action": boolean},
     ),
     "rich_text": RICH_TEXT,
 }
-_BLOCKS: dict[str, dict[str, Check]] = {
-    MESSAGE: {
-        **_EVERYWHERE,
-        "markdown": _block({"text": string(MOST_MARKDOWN)}),
-        "table": TABLE,
-        "data_visualization": CHART,
-    },
-    MODAL: {
-        **_EVERYWHERE,
-        "alert": _block(
-            {"text": text(3000)}, {"level": one_of("default", "info", "warning", "error", "success")}
-        ),
-    },
-    HOME: _EVERYWHERE,
-}
+_BLOCKS = {MESSAGE: {**_EVERYWHERE, "table": TABLE}, MODAL: _EVERYWHERE, HOME: _EVERYWHERE}
 
 
 def interactive(blocks: list[Json]) -> Iterator[tuple[Json, Json]]:
     """Every (block, element) that people can use."""
     for block in blocks:
-        inside = [*block.get("elements", []), block.get("accessory"), block.get("element")]
-        if block["type"] in ("actions", "section", "input"):
-            yield from ((block, each) for each in inside if each and each.get("type") != "image")
+        if block["type"] == "actions":
+            yield from ((block, element) for element in block["elements"])
+        elif block["type"] == "input":
+            yield block, block["element"]
 
 
 def _twice(names: list[str]) -> list[str]:
@@ -108,10 +66,6 @@ def _few_enough(blocks: list[Json]) -> Iterator[str]:
     kinds = [block["type"] for block in blocks]
     if kinds.count("table") > 1:
         yield "only_one_table_allowed"
-    if kinds.count("data_visualization") > 2:
-        yield "no more than 2 data_visualization blocks allowed"
-    if sum(len(block["text"]) for block in blocks if block["type"] == "markdown") > MOST_MARKDOWN:
-        yield f"markdown blocks must have less than {MOST_MARKDOWN + 1} characters in total"
     if sum(element.get("focus_on_load") is True for _, element in interactive(blocks)) > 1:
         yield "only one element may have focus_on_load"
 
@@ -119,8 +73,6 @@ def _few_enough(blocks: list[Json]) -> Iterator[str]:
 def _second_opinion(blocks: list[Json]) -> Iterator[str]:
     """Errors from slack_sdk's own models that the rules here do not find."""
     for place, block in enumerate(blocks):
-        if block["type"] == "data_visualization":
-            continue  # the SDK has no class for this block
         try:
             parsed = Block.parse(block)
             if parsed is None:
@@ -147,7 +99,6 @@ _COMMON: dict[str, Check] = {
     "blocks": anything,
     "private_metadata": string(3000, 0),
     "callback_id": string(255),
-    "external_id": string(255, 0),
 }
 _VIEWS = typed(
     {
@@ -157,9 +108,6 @@ _VIEWS = typed(
                 **_COMMON,
                 "submit": plain(24),
                 "close": plain(24),
-                "clear_on_close": boolean,
-                "notify_on_close": boolean,
-                "submit_disabled": boolean,
             },
         ),
         HOME: shape({"type": anything, "blocks": anything}, _COMMON),

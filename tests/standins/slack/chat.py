@@ -25,8 +25,6 @@ def checked(world: World, where: str, args: Json) -> Json:
         raise
     if blocks and not text.strip():
         world.violation(where, "blocks without text: nothing for notifications and screen readers")
-    if args.get("attachments"):
-        world.violation(where, "attachments are not shown here; send blocks")
     content: Json = {"text": text[:MOST_TEXT]}
     content |= {"blocks": copy.deepcopy(blocks)} if blocks else {}
     content |= {"metadata": copy.deepcopy(metadata)} if metadata else {}
@@ -51,7 +49,7 @@ def _check(text: Any, blocks: Any, metadata: Any) -> None:
 
 
 def _sent(request: Request) -> Json:
-    args = request.args | {name: request.decoded(name) for name in ("blocks", "metadata", "attachments")}
+    args = request.args | {name: request.decoded(name) for name in ("blocks", "metadata")}
     return checked(request.world, f"{request.method} {request.workspace.id}", args)
 
 
@@ -72,8 +70,6 @@ def post_message(request: Request) -> Json:
     channel, world, workspace = _destination(request), request.world, request.workspace
     if wait := world.budgets.take(PER_CHANNEL, request.method, workspace.id, channel.id):
         raise Refused("ratelimited", retry_after=wait)
-    if any(request.args.get(name) for name in ("username", "icon_emoji", "icon_url")):
-        request.scope("chat:write.customize")
     thread = request.args.get("thread_ts")
     if thread and world.find_message(workspace.id, channel.id, thread) is None:
         raise Refused("thread_not_found")
@@ -92,7 +88,7 @@ def as_json(workspace: Workspace, message: Message, metadata: bool = True) -> Js
     return copy.deepcopy(fields | content | edited)
 
 
-def _own(request: Request, error: str) -> Message:
+def _own(request: Request) -> Message:
     channel = request.channel()
     if channel.archived:
         raise Refused("is_archived")
@@ -100,13 +96,13 @@ def _own(request: Request, error: str) -> Message:
     if message is None:
         raise Refused("message_not_found")
     if message.author != request.workspace.bot_user:
-        raise Refused(error)
+        raise Refused("cant_update_message")
     return message
 
 
 def update(request: Request) -> Json:
     """Text without blocks removes the blocks. Metadata stays unless it is given."""
-    message = _own(request, "cant_update_message")
+    message = _own(request)
     content = _sent(request)
     if len(content["text"]) > MOST_TEXT_TO_EDIT:
         raise Refused("msg_too_long")
@@ -116,12 +112,6 @@ def update(request: Request) -> Json:
     request.world.edit(message, kept | content)
     answer = {"channel": message.channel, "ts": message.ts, "text": message.text}
     return answer | {"message": as_json(request.workspace, message)}
-
-
-def delete(request: Request) -> Json:
-    message = _own(request, "cant_delete_message")
-    request.world.delete(message)
-    return {"channel": message.channel, "ts": message.ts}
 
 
 def post_ephemeral(request: Request) -> Json:
@@ -168,11 +158,10 @@ def respond(world: World, name: str, body: Any) -> None:
     answer(world, url, body)
 
 
-_SENT = "channel text blocks attachments metadata mrkdwn parse link_names as_user"
-_POSTED = f"{_SENT} thread_ts reply_broadcast unfurl_links unfurl_media username icon_emoji icon_url"
+_SENT = "channel text blocks metadata mrkdwn parse link_names as_user"
+_POSTED = f"{_SENT} thread_ts reply_broadcast unfurl_links unfurl_media"
 METHODS = {
     "chat.postMessage": Method(post_message, PER_WORKSPACE, _POSTED, ("chat:write",)),
     "chat.update": Method(update, TIER_3, f"{_SENT} ts reply_broadcast", ("chat:write",)),
-    "chat.delete": Method(delete, TIER_3, "channel ts as_user", ("chat:write",)),
     "chat.postEphemeral": Method(post_ephemeral, TIER_4, f"{_SENT} user thread_ts", ("chat:write",)),
 }

@@ -141,27 +141,21 @@ class Client:
         person = self._person(user)
         with self._world.lock:
             front = self._front(user, view)
-            if "submit" not in front.content or front.content.get("submit_disabled"):
+            if "submit" not in front.content:
                 raise Impossible("this modal has nothing to submit with")
             front.state = state_of(front.blocks, values or {}, front.state)
             must_be_complete(front.blocks, front.state)
-            payload = payloads.view_event(self._world, self._workspace, person, "view_submission", front)
+            payload = payloads.submission(self._world, self._workspace, person, front)
         delivery = self._trouble(self._deliver(INTERACTIVE, payload, how), user, how)
         if delivery.ok and _genuine(how):
             with self._world.lock:
                 views.submitted(self._world, front, delivery.json if delivery.body.strip() else None)
         return delivery
 
-    def close(self, user: str, view: View | None = None, **how: Unpack[How]) -> Delivery | None:
-        """Closes the open modal. The product only gets an event if it has asked for one."""
+    def close(self, user: str) -> None:
+        """Closes the open modal. The product gets no event."""
         with self._world.lock:
-            front = self._front(user, view)
-            self._world.stack(self._workspace.id, user).remove(front)
-            if not front.content.get("notify_on_close"):
-                return None
-            person = self._person(user)
-            payload = payloads.view_event(self._world, self._workspace, person, "view_closed", front)
-        return self._trouble(self._deliver(INTERACTIVE, payload, how), user, how)
+            self._world.stack(self._workspace.id, user).remove(self._front(user, None))
 
     def open_home(self, user: str, **how: Unpack[How]) -> Delivery:
         self._person(user)
@@ -252,13 +246,6 @@ class Client:
             retry = {"x-slack-retry-num": str(retry_num), "x-slack-retry-reason": "http_timeout"}
             how = {**how, "headers": {**retry, **how.get("headers", {})}}
         return self._deliver(EVENT, payload, how)
-
-    def url_verification(self, challenge: str = "stand-in challenge", **how: Unpack[How]) -> Delivery:
-        token = self._world.app.verification_token
-        return self._deliver(EVENT, {"token": token, "challenge": challenge, "type": "url_verification"}, how)
-
-    def ssl_check(self, **how: Unpack[How]) -> Delivery:
-        return self._deliver(COMMAND, {"ssl_check": "1", "token": self._world.app.verification_token}, how)
 
     def send(self, body: bytes, content_type: str = FORM, **how: Unpack[How]) -> Delivery:
         """Sends any bytes with a valid signature, including what Slack would never send."""

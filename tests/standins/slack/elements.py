@@ -1,4 +1,4 @@
-"""Slack's rules for texts, options, confirmations and interactive elements."""
+"""Slack's rules for texts, options and interactive elements."""
 
 import re
 from collections.abc import Iterator
@@ -48,12 +48,6 @@ def matching(pattern: str) -> Check:
     return check
 
 
-_confirm = shape(
-    {"title": plain(100), "text": text(300), "confirm": plain(30), "deny": plain(30)},
-    {"style": one_of("primary", "danger")},
-)
-
-
 def _option(label: Check, extra: dict[str, Check] | None = None) -> Check:
     return shape({"text": label, "value": string(150)}, {"description": label, **(extra or {})})
 
@@ -83,11 +77,6 @@ def _chosen_among_options(element: Json, at: str) -> Iterator[str]:
             yield wrong("initial option must be exactly one of the options", at)
 
 
-def _least_below_most(element: Json, at: str) -> Iterator[str]:
-    if element.get("min_length", 0) > element.get("max_length", 3000):
-        yield wrong("min_length must not exceed max_length", at)
-
-
 def _number_within(element: Json, at: str) -> Iterator[str]:
     given = {name: element.get(f"{name}_value") for name in ("min", "initial", "max")}
     for name, value in given.items():
@@ -104,7 +93,7 @@ def matching_number(text: str, *, decimals: bool) -> bool:
 
 
 def _element(optional: dict[str, Check], required: dict[str, Check] | None = None) -> Check:
-    common = {"action_id": ID, "focus_on_load": boolean, "confirm": _confirm}
+    common = {"action_id": ID, "focus_on_load": boolean}
     return shape({"type": anything, **(required or {})}, {**common, **optional})
 
 
@@ -112,7 +101,6 @@ _ASKS = {"placeholder": plain(150)}
 _LISTED = {"options": items(_OPTION, 100), "option_groups": items(_GROUP, 100), **_ASKS}
 _MANY = {"max_selected_items": number(1, 100)}
 _TYPED = {"initial_value": string(3000), "dispatch_action_config": anything, **_ASKS}
-_ENTITY = {"response_url_enabled": boolean, **_ASKS}
 
 
 def _listed(optional: dict[str, Check]) -> Check:
@@ -133,7 +121,6 @@ ELEMENTS: dict[str, Check] = {
         },
         {"text": plain(75)},
     ),
-    "image": shape({"type": anything, "image_url": URL, "alt_text": string(2000)}),
     "static_select": _listed({"initial_option": _OPTION}),
     "multi_static_select": _listed({"initial_options": items(_OPTION, 100), **_MANY}),
     "radio_buttons": _shown(10, _RICH_OPTION, {"initial_option": _RICH_OPTION}),
@@ -143,25 +130,8 @@ ELEMENTS: dict[str, Check] = {
     "timepicker": _element({"initial_time": matching(_TIME), "timezone": string(255), **_ASKS}),
     "datetimepicker": _element({"initial_date_time": number(10**9, 10**10 - 1)}),
     "users_select": _element({"initial_user": string(255), **_ASKS}),
-    "multi_users_select": _element({"initial_users": items(string(255), 100, 0), **_MANY, **_ASKS}),
-    "conversations_select": _element(
-        {
-            "initial_conversation": string(255),
-            "default_to_current_conversation": boolean,
-            "filter": anything,
-            **_ENTITY,
-        }
-    ),
-    "channels_select": _element({"initial_channel": string(255), **_ENTITY}),
-    "plain_text_input": together(
-        _element(
-            {"multiline": boolean, "min_length": number(0, 3000), "max_length": number(1, 3000), **_TYPED}
-        ),
-        _least_below_most,
-    ),
+    "plain_text_input": _element({"multiline": boolean, "max_length": number(1, 3000), **_TYPED}),
     "rich_text_input": _element({**_TYPED, "initial_value": anything}),  # checked in `blocks`
-    "email_text_input": _element(_TYPED),
-    "url_text_input": _element(_TYPED),
     "number_input": together(
         _element(
             {"min_value": string(32), "max_value": string(32), **_TYPED}, {"is_decimal_allowed": boolean}
@@ -170,11 +140,6 @@ ELEMENTS: dict[str, Check] = {
     ),
 }
 
-SELECTS = {"static_select", "users_select", "conversations_select", "channels_select"}
-MULTI_SELECTS = {"multi_static_select", "multi_users_select"}
-PICKERS = {"datepicker", "timepicker", "checkboxes", "radio_buttons"}
-WRITTEN = {"plain_text_input", "rich_text_input", "email_text_input", "url_text_input", "number_input"}
 
-ACCESSORIES = typed(ELEMENTS, {"button", "image", "overflow"} | SELECTS | MULTI_SELECTS | PICKERS)
-ACTIONS = typed(ELEMENTS, {"button", "overflow", "datetimepicker"} | SELECTS | PICKERS)
-INPUTS = typed(ELEMENTS, {"datetimepicker"} | WRITTEN | SELECTS | MULTI_SELECTS | PICKERS)
+ACTIONS = typed(ELEMENTS, {"button", "overflow", "static_select"})
+INPUTS = typed(ELEMENTS, ELEMENTS.keys() - {"button", "overflow"})

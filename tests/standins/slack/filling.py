@@ -10,16 +10,11 @@ _ONE = {"static_select", "radio_buttons", "overflow"}
 _SEVERAL = {"checkboxes", "multi_static_select"}
 _PLAIN = {
     "plain_text_input": "value",
-    "email_text_input": "value",
-    "url_text_input": "value",
     "number_input": "value",
     "datepicker": "selected_date",
     "timepicker": "selected_time",
     "datetimepicker": "selected_date_time",
     "users_select": "selected_user",
-    "multi_users_select": "selected_users",
-    "conversations_select": "selected_conversation",
-    "channels_select": "selected_channel",
 }
 
 
@@ -68,7 +63,7 @@ def chosen(element: Json, answer: Any) -> Json:
         return {"type": kind, "rich_text_value": as_rich_text(answer) if isinstance(answer, str) else answer}
     if isinstance(answer, str) and answer:
         _typable(element, answer)
-    return {"type": kind, _PLAIN[kind]: answer or (None if kind != "multi_users_select" else [])}
+    return {"type": kind, _PLAIN[kind]: answer or None}
 
 
 def as_rich_text(typed: str) -> Json | None:
@@ -86,8 +81,8 @@ def _option(element: Json, answer: str) -> Json:
 
 
 def _typable(element: Json, answer: str) -> None:
-    if not element.get("min_length", 0) <= len(answer) <= element.get("max_length", 3000):
-        raise Impossible(f"{len(answer)} characters are too few or too many here")
+    if len(answer) > element.get("max_length", 3000):
+        raise Impossible(f"{len(answer)} characters are too many here")
     if element["type"] == "number_input":
         if not matching_number(answer, decimals=element["is_decimal_allowed"]):
             raise Impossible(f"{answer!r} cannot be typed into a field for numbers")

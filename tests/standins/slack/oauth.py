@@ -1,4 +1,4 @@
-"""Installing the app: the consent page, single-use codes, and tokens that may be renewed."""
+"""Installing the app: the consent page, single-use codes, and tokens."""
 
 from dataclasses import dataclass
 from urllib.parse import parse_qs, urlencode, urlsplit
@@ -6,44 +6,22 @@ from urllib.parse import parse_qs, urlencode, urlsplit
 from .shapes import Json
 from .world import Refused, Token, Workspace, World
 
-CODE_SECONDS, TOKEN_SECONDS = 600.0, 12 * 3600
+CODE_SECONDS = 600.0
 SCOPES = frozenset(
     [
         "app_mentions:read",
         "channels:history",
-        "channels:join",
-        "channels:manage",
         "channels:read",
         "chat:write",
-        "chat:write.customize",
         "chat:write.public",
         "commands",
         "groups:history",
         "groups:read",
-        "groups:write",
         "im:history",
         "im:read",
         "im:write",
-        "mpim:history",
-        "mpim:read",
-        "mpim:write",
-        "metadata.message:read",
-        "reactions:read",
-        "reactions:write",
-        "team:read",
-        "usergroups:read",
         "users:read",
         "users:read.email",
-        "users.profile:read",
-        "files:read",
-        "files:write",
-        "links:read",
-        "links:write",
-        "pins:read",
-        "pins:write",
-        "bookmarks:read",
-        "bookmarks:write",
-        "emoji:read",
     ]
 )
 
@@ -64,7 +42,6 @@ class Installations:
     def __init__(self, world: World) -> None:
         self._world = world
         self._codes: dict[str, Code] = {}
-        self._refresh: dict[str, Token] = {}
 
     def approve(self, authorize_url: str, team: str, user: str) -> str:
         """Agrees on Slack's page; returns the address to which the browser is redirected."""
@@ -85,14 +62,12 @@ class Installations:
         return f"{redirect}?{urlencode({'code': code, 'state': asked.get('state', '')})}"
 
     def access(self, args: Json) -> Json:
-        """oauth.v2.access: exchanges a code or a refresh token for a bot token."""
+        """oauth.v2.access: exchanges a code for a bot token."""
         app = self._world.app
         if args.get("client_id") != app.client_id:
             raise Refused("invalid_client_id")
         if args.get("client_secret") != app.client_secret:
             raise Refused("bad_client_secret")
-        if args.get("grant_type") == "refresh_token":
-            return self._refreshed(str(args.get("refresh_token")))
         code = self._codes.get(str(args.get("code")))
         if code is None or self._world.clock() - code.born > CODE_SECONDS:
             raise Refused("invalid_code")
@@ -103,28 +78,14 @@ class Installations:
         code.used = True
         return self._issue(code.workspace, code.scopes) | {"authed_user": {"id": code.user}}
 
-    def _refreshed(self, refresh: str) -> Json:
-        old = self._refresh.pop(refresh, None)
-        if old is None or old.revoked:
-            raise Refused("invalid_refresh_token")
-        return self._issue(old.team, old.scopes, replaces=old)
-
-    def _issue(self, team: str, scopes: frozenset[str], replaces: Token | None = None) -> Json:
-        """An installation revokes earlier tokens, which is stricter than Slack. After a refresh they
-        expire.
-        """
-        world, rotates = self._world, self._world.app.rotates_tokens
-        for token in world.tokens.values() if replaces is None else ():
+    def _issue(self, team: str, scopes: frozenset[str]) -> Json:
+        """An installation revokes earlier tokens, which is stricter than Slack."""
+        world = self._world
+        for token in world.tokens.values():
             token.revoked = token.revoked or token.team == team
-        expires = world.clock() + TOKEN_SECONDS if rotates else None
-        token = Token(world.new_id("xoxe.xoxb-" if rotates else "xoxb-"), team, scopes, expires)
+        token = Token(world.new_id("xoxb-"), team, scopes)
         world.tokens[token.value] = token
-        answer = _installed(world, world.workspaces[team], token)
-        if rotates:
-            refresh = world.new_id("xoxe-1-")
-            self._refresh[refresh] = token
-            answer |= {"refresh_token": refresh, "expires_in": TOKEN_SECONDS}
-        return answer
+        return _installed(world, world.workspaces[team], token)
 
 
 def _installed(world: World, workspace: Workspace, token: Token) -> Json:

@@ -98,12 +98,9 @@ def message_action(
     }
 
 
-def view_event(world: World, workspace: Workspace, user: User, kind: str, view: View) -> Json:
-    """`kind` is view_submission or view_closed."""
-    payload = _interaction(kind, world, workspace, user)
+def submission(world: World, workspace: Workspace, user: User, view: View) -> Json:
+    payload = _interaction("view_submission", world, workspace, user)
     payload["view"] = views.as_json(world, view) | {"app_id": world.app.id}
-    if kind == "view_closed":
-        return payload | {"is_cleared": False}
     return payload | {"trigger_id": world.trigger(workspace.id, user.id), "response_urls": []}
 
 
@@ -127,11 +124,7 @@ def placed(channel: Channel, event: Json) -> Json:
 
 _HISTORY = {"channel": "channels:history", "group": "groups:history", "im": "im:history"}
 _JOINED = {"C": "channels:read", "G": "groups:read"}
-_NEEDED = {
-    "app_mention": "app_mentions:read",
-    "message_metadata_posted": "metadata.message:read",
-    "reaction_added": "reactions:read",
-}
+_NEEDED = {"app_mention": "app_mentions:read"}
 
 
 def event(world: World, workspace: Workspace, inner: Json, event_id: str | None) -> Json:

@@ -74,14 +74,6 @@ def exchange(request: Request) -> Json:
     }
 
 
-def lookup_by_email(request: Request) -> Json:
-    email, home = str(request.need("email")).lower(), request.workspace.id
-    for user in request.workspace.users.values():
-        if user.team == home and not user.deleted and (user.email or "").lower() == email:
-            return {"user": _user(request, user)}
-    raise Refused("users_not_found")
-
-
 def _channel(channel: Channel, request: Request) -> Json:
     known: Json = {"id": channel.id, "is_archived": channel.archived, "context_team_id": request.workspace.id}
     known |= {"is_channel": channel.kind == "public", "is_group": channel.kind == "private"}
@@ -100,22 +92,14 @@ def conversations_info(request: Request) -> Json:
 
 
 def conversations_open(request: Request) -> Json:
-    """The bot's private conversation with one or several people."""
-    if request.args.get("channel"):
-        return {"channel": {"id": request.joined().id}}
-    users = request.args.get("users") or ""
-    names = users if isinstance(users, list) else [name for name in str(users).split(",") if name]
-    if not names:
-        raise Refused("users_list_not_supplied")
-    request.scope("im:write" if len(names) == 1 else "mpim:write")
-    for name in names:
-        person = request.workspace.users.get(name)
-        if person is None:
-            raise Refused("user_not_found")
-        if person.deleted:
-            raise Refused("user_disabled")
-    channel = request.world.dm(request.workspace, *(request.workspace.users[name].id for name in names))
-    return {"channel": _channel(channel, request) if request.flag("return_im") else {"id": channel.id}}
+    """The bot's private conversation with one person."""
+    users = request.need("users")
+    person = request.workspace.users.get(",".join(users) if isinstance(users, list) else users)
+    if person is None:
+        raise Refused("user_not_found")
+    if person.deleted:
+        raise Refused("user_disabled")
+    return {"channel": {"id": request.world.dm(request.workspace, person.id).id}}
 
 
 def conversations_history(request: Request) -> Json:
@@ -171,13 +155,10 @@ METHODS = {
     "auth.test": Method(auth_test, SPECIAL, ""),
     "migration.exchange": Method(exchange, TIER_2, "users to_old", takes_json=False),
     "users.info": Method(users_info, TIER_4, "user include_locale", ("users:read",), takes_json=False),
-    "users.lookupByEmail": Method(lookup_by_email, TIER_3, "email", ("users:read.email",), takes_json=False),
     "conversations.info": Method(
         conversations_info, TIER_3, "channel include_locale include_num_members", _READ, takes_json=False
     ),
-    "conversations.open": Method(
-        conversations_open, TIER_3, "users channel return_im prevent_creation", ("im:write", "mpim:write")
-    ),
+    "conversations.open": Method(conversations_open, TIER_3, "users", ("im:write",)),
     "conversations.history": Method(conversations_history, TIER_3, _PAGE, _HISTORY, takes_json=False),
     "conversations.replies": Method(conversations_replies, TIER_3, f"{_PAGE} ts", _HISTORY, takes_json=False),
 }

@@ -51,12 +51,6 @@ def text_of(shown: Any, names: Mapping[str, str] | None = None) -> str:
     return "\n".join([*around[0], *_lines(blocks, names or {}), *around[1]])
 
 
-def raw_text_of(shown: Any) -> str:
-    """Every text as it was sent, with tokens and escapes."""
-    text, blocks = _sources(shown)
-    return "\n".join([text, *_texts(blocks)])
-
-
 def plain_of(mrkdwn: str, names: Mapping[str, str]) -> str:
     shown = _TOKEN.sub(lambda found: _render(found[1], found[2], names), mrkdwn)
     for mark in _MARKS:
@@ -77,24 +71,17 @@ def _render(inside: str, label: str | None, names: Mapping[str, str]) -> str:
 def mentions(shown: Any) -> list[Mention]:
     """Everybody who is mentioned anywhere. The text field also counts if there are blocks, to be strict."""
     text, blocks = _sources(shown)
-    found = [mention for part in [text, *_mrkdwn(blocks)] for mention in _mentions_in(part)]
+    found = [*_mentions_in(text)]
     return found + [Mention(kind, target) for kind, target in _rich(blocks)]
 
 
 def links(shown: Any) -> list[Link]:
-    text, blocks = _sources(shown)
+    text, _ = _sources(shown)
     return [
         Link(html.unescape(found[1]), html.unescape(found[2] or ""))
-        for part in [text, *_mrkdwn(blocks)]
-        for found in _TOKEN.finditer(part)
+        for found in _TOKEN.finditer(text)
         if found[1][0] not in "@#!"
     ]
-
-
-def dates(shown: Any) -> list[int]:
-    """The times in date tokens, in seconds since 1970."""
-    text, blocks = _sources(shown)
-    return [int(one) for part in [text, *_mrkdwn(blocks)] for one in re.findall(r"<!date\^(\d+)\^", part)]
 
 
 def _mentions_in(mrkdwn: str) -> Iterator[Mention]:
@@ -119,76 +106,33 @@ def _rich(value: Any) -> Iterator[tuple[str, str]]:
         yield from _rich(inside)
 
 
-def _mrkdwn(value: Any) -> Iterator[str]:
-    """The texts in which Slack interprets tokens: mrkdwn objects and Markdown blocks."""
-    if isinstance(value, dict):
-        if value.get("type") in ("mrkdwn", "markdown"):
-            yield value["text"]
-        for inside in value.values():
-            yield from _mrkdwn(inside)
-    elif isinstance(value, list):
-        for inside in value:
-            yield from _mrkdwn(inside)
-
-
-def _texts(value: Any) -> Iterator[str]:
-    if isinstance(value, dict):
-        yield from (
-            value[name] for name in ("text", "title", "label", "name") if isinstance(value.get(name), str)
-        )
-        for inside in value.values():
-            yield from _texts(inside)
-    elif isinstance(value, list):
-        for inside in value:
-            yield from _texts(inside)
-
-
 def _lines(blocks: list[Json], names: Mapping[str, str]) -> Iterator[str]:
     for block in blocks:
         match block["type"]:
             case "context":
-                yield "  ".join(_say(each, names) for each in block["elements"])
+                yield "  ".join(each["text"] for each in block["elements"])
             case "actions":
-                yield "  ".join(_controls(block["elements"], names))
-            case "markdown":
-                yield plain_of(block["text"], names)
-            case "image":
-                yield block["alt_text"]
+                yield "  ".join(_controls(block["elements"]))
             case "table":
-                yield from (" | ".join(_cell(cell, names) for cell in row) for row in block["rows"])
+                yield from (" | ".join(_spans(cell, names) for cell in row) for row in block["rows"])
             case "rich_text":
                 yield _spans(block, names).rstrip("\n")
-            case "data_visualization":
-                yield from _chart(block)
-            case _:
-                yield from _said(block, names)
+            case "header":
+                yield block["text"]["text"]
+            case "input":
+                yield block["label"]["text"]
+                yield from _controls([block["element"]])
+                yield from [block["hint"]["text"]] if "hint" in block else []
 
 
-def _said(block: Json, names: Mapping[str, str]) -> Iterator[str]:
-    """The texts of a section, header, alert or input, with its control after the first or last."""
-    texts = [block.get("text"), block.get("label"), *block.get("fields", [])]
-    yield from (_say(each, names) for each in texts if each)
-    control = block.get("accessory") or block.get("element")
-    yield from _controls([control] if control else [], names)
-    yield from [_say(block["hint"], names)] if "hint" in block else []
-
-
-def _say(said: Json, names: Mapping[str, str]) -> str:
-    if said["type"] == "mrkdwn":
-        return plain_of(said["text"], names)
-    return str(said.get("text", said.get("alt_text", "")))  # plain text is literal, including escapes
-
-
-def _controls(elements: list[Json], names: Mapping[str, str]) -> Iterator[str]:
+def _controls(elements: list[Json]) -> Iterator[str]:
     for element in elements:
-        if element["type"] == "image":
-            yield element["alt_text"]
-        elif element["type"] == "button":
+        if element["type"] == "button":
             yield f"[{element['text']['text']}]"
         elif element["type"] == "overflow":
-            yield from (f"[{_say(option['text'], names)}]" for option in element["options"])
+            yield from (f"[{option['text']['text']}]" for option in element["options"])
         elif element["type"] in ("radio_buttons", "checkboxes"):
-            yield from (f"({_say(option['text'], names)})" for option in element["options"])
+            yield from (f"({option['text']['text']})" for option in element["options"])
         else:
             yield f"[{_filled(element)}]"
 
@@ -204,10 +148,6 @@ def _filled(element: Json) -> str:
     return str(element.get("placeholder", {}).get("text", ""))
 
 
-def _cell(cell: Json, names: Mapping[str, str]) -> str:
-    return _spans(cell, names) if cell["type"] == "rich_text" else str(cell["text"])
-
-
 def _spans(value: Any, names: Mapping[str, str]) -> str:
     if isinstance(value, list):
         return "".join(_spans(one, names) for one in value)
@@ -217,11 +157,3 @@ def _spans(value: Any, names: Mapping[str, str]) -> str:
         return "@" + names.get(value["user_id"], value["user_id"])
     shown = ("text", "url", "fallback", "user_id", "channel_id", "usergroup_id", "range", "name")
     return next(str(value[name]) for name in shown if name in value)
-
-
-def _chart(block: Json) -> Iterator[str]:
-    yield block["title"]
-    chart = block["chart"]
-    for series in chart.get("series", [{"name": "", "data": chart.get("segments", [])}]):
-        for point in series["data"]:
-            yield f"{series['name']} {point['label']}: {point['value']:g}".strip()

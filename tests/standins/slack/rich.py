@@ -1,4 +1,4 @@
-"""Slack's blocks with a structure of their own: rich text, table and chart."""
+"""Slack's blocks with a structure of their own: rich text and tables."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -66,19 +66,6 @@ RICH_TEXT = shape(
     {"block_id": ID},
 )
 
-_CELL = typed(
-    {
-        "raw_text": shape({"type": anything, "text": string(3000)}),
-        "raw_number": shape({"type": anything, "text": string(3000), "value": number(-1e15, 1e15)}),
-        "rich_text": RICH_TEXT,
-    }
-)
-_COLUMN = shape({}, {"align": one_of("left", "center", "right"), "is_wrapped": boolean})
-
-
-def _nullable(check: Check) -> Check:
-    return lambda value, at: iter(()) if value is None else check(value, at)
-
 
 def text_length(value: Any) -> int:
     """The number of characters in all texts."""
@@ -93,44 +80,6 @@ def _table_is_small(table: Json, at: str) -> Iterator[str]:
 
 
 TABLE = together(
-    shape(
-        {"type": anything, "rows": items(items(_CELL, MOST_COLUMNS), MOST_ROWS)},
-        {"block_id": ID, "column_settings": items(_nullable(_COLUMN), MOST_COLUMNS, 0)},
-    ),
+    shape({"type": anything, "rows": items(items(RICH_TEXT, MOST_COLUMNS), MOST_ROWS)}, {"block_id": ID}),
     _table_is_small,
-)
-
-_LABEL = string(20)
-_POINT = shape({"label": _LABEL, "value": number(-1e15, 1e15)})
-_SEGMENT = shape({"label": _LABEL, "value": number(1e-9, 1e15)})
-_SERIES = shape({"name": _LABEL, "data": items(_POINT, 20)})
-_AXES = shape({"categories": items(_LABEL, 20)}, {"x_label": string(50), "y_label": string(50)})
-
-
-def _points_match_categories(chart: Json, at: str) -> Iterator[str]:
-    names = [series["name"] for series in chart["series"]]
-    if len(names) != len(set(names)):
-        yield wrong("series names must differ", at)
-    for series in chart["series"]:
-        if [point["label"] for point in series["data"]] != chart["axis_config"]["categories"]:
-            yield wrong("labels must be the categories, in their order", at)
-
-
-_plotted = together(
-    shape({"type": anything, "series": items(_SERIES, 6), "axis_config": _AXES}), _points_match_categories
-)
-CHART = shape(
-    {
-        "type": anything,
-        "title": string(50),
-        "chart": typed(
-            {
-                "pie": shape({"type": anything, "segments": items(_SEGMENT, 6)}),
-                "bar": _plotted,
-                "line": _plotted,
-                "area": _plotted,
-            }
-        ),
-    },
-    {"block_id": ID},
 )

@@ -39,16 +39,13 @@ FAILING = {*METHODS, "response_url", "oauth.v2.access"}
 class FakeSlack:
     """Slack for one app and any number of workspaces, on a loopback port within the `with` block.
 
-    `clock` returns seconds since 1970 and is used for dates, signatures and expiry. `bucket_clock` is used
-    for rate limits; the default is the same clock. `violations` lists everything that Slack or readers would
-    complain about. Tests of the product check that it is empty.
+    `clock` returns seconds since 1970 and is used for dates, signatures, expiry and rate limits.
+    `violations` lists everything that Slack or readers would complain about.
+    Tests of the product check that it is empty.
     """
 
-    def __init__(
-        self, *, clock: Clock = time.time, bucket_clock: Clock | None = None, token_rotation: bool = False
-    ) -> None:
-        self.world = World(clock, bucket_clock or clock)
-        self.world.app.rotates_tokens = token_rotation
+    def __init__(self, *, clock: Clock = time.time) -> None:
+        self.world = World(clock)
         self.app = self.world.app
         self._installations = Installations(self.world)
         self._sockets = Sockets(self.app.id)

@@ -67,12 +67,6 @@ def _open(world: World, team: str) -> list[View]:
     return [view for (there, _), stack in world.stacks.items() if there == team for view in stack]
 
 
-def _external_id_is_new(world: World, team: str, content: Json, but: View | None = None) -> None:
-    taken = {view.content.get("external_id") for view in _open(world, team) if view is not but}
-    if content.get("external_id") and content["external_id"] in taken:
-        raise Refused("duplicate_external_id")
-
-
 def add(world: World, team: str, user: str, content: Json) -> View:
     """Opens a modal on top of this person's others."""
     stack = world.stack(team, user)
@@ -86,18 +80,8 @@ def add(world: World, team: str, user: str, content: Json) -> View:
 
 def open_view(request: Request) -> Json:
     content, world, team = _sent(request, MODAL), request.world, request.workspace.id
-    _external_id_is_new(world, team, content)
     user = _exchange(request)
     world.stack(team, user).clear()
-    return {"view": as_json(world, add(world, team, user, content))}
-
-
-def push(request: Request) -> Json:
-    content, world, team = _sent(request, MODAL), request.world, request.workspace.id
-    _external_id_is_new(world, team, content)
-    user = _exchange(request)
-    if not world.stack(team, user):
-        raise Refused("not_found")
     return {"view": as_json(world, add(world, team, user, content))}
 
 
@@ -107,16 +91,10 @@ def _same_hash(request: Request, view: View) -> None:
 
 
 def update(request: Request) -> Json:
-    by, world, team = request.args, request.world, request.workspace.id
-    if not by.get("view_id") and not by.get("external_id"):
-        raise Refused("invalid_arguments", messages=["[ERROR] view_id or external_id is needed"])
-    for view in _open(world, team):
-        named = by.get("external_id") and by["external_id"] == view.content.get("external_id")
-        if named or view.id == by.get("view_id"):
+    for view in _open(request.world, request.workspace.id):
+        if view.id == request.need("view_id"):
             _same_hash(request, view)
-            content = _sent(request, MODAL)
-            _external_id_is_new(world, team, content, but=view)
-            return {"view": as_json(world, world.show_view(view, content))}
+            return {"view": as_json(request.world, request.world.show_view(view, _sent(request, MODAL)))}
     raise Refused("not_found")
 
 
@@ -148,7 +126,6 @@ def submitted(world: World, view: View, reply: Json | None) -> None:
                 _errors(view, (reply or {}).get("errors"))
             case "update" | "push":
                 content = _checked(world, f"response_action {view.team}", (reply or {}).get("view"), MODAL)
-                _external_id_is_new(world, view.team, content, but=view if action == "update" else None)
                 if action == "push":
                     add(world, view.team, view.user, content)
                 else:
@@ -170,7 +147,6 @@ def _errors(view: View, errors: object) -> None:
 
 METHODS = {
     "views.open": Method(open_view, TIER_4, "trigger_id view"),
-    "views.push": Method(push, TIER_4, "trigger_id view"),
-    "views.update": Method(update, TIER_4, "view_id external_id hash view"),
+    "views.update": Method(update, TIER_4, "view_id hash view"),
     "views.publish": Method(publish, TIER_4, "user_id hash view"),
 }

@@ -126,7 +126,6 @@ class App:
     signing_secret: str = "stand-in signing secret"
     verification_token: str = "stand-in verification token"
     app_tokens: set[str] = field(default_factory=set)
-    rotates_tokens: bool = False
     longest_page: int = 999
     """messages per page of a conversation; 15 for apps outside the Marketplace"""
 
@@ -136,7 +135,6 @@ class Token:
     value: str
     team: str
     scopes: frozenset[str]
-    expires: float | None = None
     revoked: bool = False
 
 
@@ -191,10 +189,10 @@ class Shown:
 
 
 class World:
-    def __init__(self, clock: Clock, bucket_clock: Clock) -> None:
+    def __init__(self, clock: Clock) -> None:
         self.clock, self.app = clock, App()
         self.lock = threading.RLock()
-        self.budgets, self.faults = Budgets(bucket_clock), Faults()
+        self.budgets, self.faults = Budgets(clock), Faults()
         self.workspaces: dict[str, Workspace] = {}
         self.tokens: dict[str, Token] = {}
         self._messages: dict[tuple[str, str], list[Message]] = defaultdict(list)

@@ -34,8 +34,8 @@ def parsed_activity(raw: bytes) -> Json:
 
 
 def require_message(activity: Json) -> None:
-    """Refuses everything that is not a valid message or typing indicator."""
-    if activity.get("type") not in ("message", "typing"):
+    """Refuses everything that is not a valid message."""
+    if activity.get("type") != "message":
         raise Refused(400, "BadSyntax", f"An activity of type {activity.get('type')!r} cannot be sent.")
     attachments = activity.get("attachments") or []
     if not isinstance(attachments, list) or not all(isinstance(one, dict) for one in attachments):
@@ -44,7 +44,7 @@ def require_message(activity: Json) -> None:
         raise Refused(400, "BadSyntax", "text is not a string.")
     if not isinstance(activity.get("replyToId", ""), str):  # Microsoft's playground refuses null
         raise Refused(400, "BadSyntax", "replyToId is not a string.")
-    if activity["type"] == "message" and not activity.get("text") and not attachments:
+    if not activity.get("text") and not attachments:
         raise Refused(400, "BadSyntax", "A message needs text or an attachment.")
 
 
@@ -64,7 +64,6 @@ def activity_violations(activity: Json, place: Conversation, app: App, knows: Kn
         yield f"textFormat {activity['textFormat']!r}"
     yield from mention_violations("text", activity.get("text") or "", activity.get("entities"), knows)
     yield from _addressing(activity, place, app)
-    yield from _suggestions(activity.get("suggestedActions"), place)
 
 
 def _addressing(activity: Json, place: Conversation, app: App) -> Iterator[str]:
@@ -73,16 +72,6 @@ def _addressing(activity: Json, place: Conversation, app: App) -> Iterator[str]:
         yield f"from is {sender.get('id')!r}, not the bot"
     if isinstance(conversation, dict) and str(conversation.get("id")).partition(";")[0] != place.id:
         yield f"conversation is {conversation.get('id')!r}, not that of the address"
-
-
-def _suggestions(suggested: object, place: Conversation) -> Iterator[str]:
-    if suggested is None:
-        return
-    actions = suggested.get("actions") if isinstance(suggested, dict) else None
-    if place.user is None:
-        yield "suggestedActions outside a personal chat"
-    if not isinstance(actions, list) or any(a.get("type") != "imBack" for a in actions):
-        yield "suggestedActions other than imBack"
 
 
 def invoke_violations(name: str, status: int, answer: object, knows: Knows) -> Iterator[str]:

@@ -25,7 +25,6 @@ def card_violations(
     check = _Check()
     check.version(card)
     check.element("card", card, frozenset({"AdaptiveCard"}))
-    check.targets()
     check.mentions(card, knows or (lambda _: True))
     check.refresh(card, knows or (lambda _: True))
     if in_dialog and check.executes:
@@ -43,7 +42,6 @@ class _Check:
         self.problems: list[str] = []
         self.executes = 0
         self._ids: set[str] = set()
-        self._targets: list[tuple[str, str]] = []
 
     def wrong(self, where: str, what: str) -> None:
         self.problems.append(f"{where}: {what}")
@@ -65,7 +63,7 @@ class _Check:
             return self.wrong(where, f"{name!r} cannot stand here or is not of version 1.5")
         where = f"{where}<{name}>"
         for kind in (KINDS[name], *_families(name)):
-            self.properties(where, item, kind, without={"label"} if name == "Input.Toggle" else set())
+            self.properties(where, item, kind)
         self.particulars(where, name, item)
         for key, inner in KINDS[name].holds.items():
             self.inside(f"{where}.{key}", item.get(key), inner)
@@ -82,8 +80,8 @@ class _Check:
         elif held is not None:
             self.wrong(where, f"{held!r} is no list and no object")
 
-    def properties(self, where: str, item: Json, kind: Kind, *, without: set[str]) -> None:
-        for key in kind.required.keys() - without:
+    def properties(self, where: str, item: Json, kind: Kind) -> None:
+        for key in kind.required:
             if item.get(key) in (None, ""):
                 self.wrong(where, f"without {key}")
         for key, types in (*kind.required.items(), *kind.optional.items()):
@@ -112,10 +110,6 @@ class _Check:
                 self.fallback(where, item.get("fallback"))
             case "Action.OpenUrl" if not str(item.get("url")).startswith(("https://", "http://", "mailto:")):
                 self.wrong(where, f"url {item.get('url')!r}")
-            case "Image" if not str(item.get("url")).startswith(("https://", "data:image/")):
-                self.wrong(where, "url is not https")
-            case "Action.ToggleVisibility":
-                self.toggled(where, item.get("targetElements"))
             case "Input.ChoiceSet":
                 self.choices(where, item)
             case "Input.Number":
@@ -157,22 +151,10 @@ class _Check:
         if any(len(objects(row.get("cells"))) > columns for row in objects(item.get("rows"))):
             self.wrong(where, "more cells than columns")
 
-    def toggled(self, where: str, targets: object) -> None:
-        named = [
-            t.get("elementId") if isinstance(t, dict) else t
-            for t in (targets if isinstance(targets, list) else [])
-        ]
-        self._targets += [(where, str(target)) for target in named]
-
     def action_row(self, where: str, actions: list[object]) -> None:
         primary = [action for action in objects(actions) if action.get("mode") != "secondary"]
         if len(primary) > PRIMARY_ACTIONS:
             self.wrong(where, f"{len(primary)} primary actions, Teams shows {PRIMARY_ACTIONS}")
-
-    def targets(self) -> None:
-        for where, target in self._targets:
-            if target not in self._ids:
-                self.wrong(where, f"no element {target!r} to show or hide")
 
     def mentions(self, card: Json, knows: Callable[[str], bool]) -> None:
         """Each `<at>` needs an entity and each entity an `<at>`. A TextRun cannot show mentions."""

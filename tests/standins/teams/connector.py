@@ -48,18 +48,16 @@ class Connector:
         self._page: dict[str, int] = {}
 
     def create(self, call: Call) -> Answer:
-        """Opens the private chat with a person, or a new thread in a channel."""
+        """Opens the private chat with a person."""
         app = self._caller(call)
         wish = parsed_activity(call.body)
         bot = wish.get("bot")
         if not isinstance(bot, dict) or bot.get("id") != app.mri:
             raise Refused(400, "BadSyntax", f"bot must name {app.mri}.")
         data = _object(wish.get("channelData", {}), "channelData")
-        if wish.get("isGroup"):
-            return self._create_thread(call, app, wish, data)
         members = wish.get("members")
-        if not isinstance(members, list) or len(members) != 1:
-            raise Refused(400, "BadSyntax", "members must name one user; bots cannot open group chats.")
+        if wish.get("isGroup") or not isinstance(members, list) or len(members) != 1:
+            raise Refused(400, "BadSyntax", "members must name one user.")
         tenant = wish.get("tenantId") or _object(data.get("tenant", {}), "channelData.tenant").get("id")
         if tenant not in self._directory.tenants:
             raise Refused(400, "BadSyntax", f"tenantId {tenant!r} is missing or unknown.")
@@ -68,32 +66,15 @@ class Connector:
             raise Refused(403, "BotNotInConversationRoster", "Invalid user identity in provided tenant.")
         place = self._directory.personal(app, user)
         self._enter(app, place, reading=False)
-        if "activity" not in wish:
-            return 201, {"id": place.id}
-        message = self._post(call, app, place, None, _object(wish["activity"], "activity"))
-        return 201, {"id": place.id, "activityId": message.id if message else None}
-
-    def _create_thread(self, call: Call, app: App, wish: Json, data: Json) -> Answer:
-        channel = _object(data.get("channel", {}), "channelData.channel").get("id")
-        place = self._directory.conversation(app, str(channel))
-        self._enter(app, place, reading=False)
-        message = self._post(call, app, place, None, _object(wish.get("activity", {}), "activity"))
-        if message is None:
-            raise Refused(400, "BadSyntax", "A thread begins with a message.")
-        return 201, {"id": message.conversation_id, "activityId": message.id}
+        return 201, {"id": place.id}
 
     def send(self, call: Call) -> Answer:
         """Posts a message. In a channel it starts a new thread, unless the address names one."""
         app, place = self._admitted(call)
-        message = self._post(call, app, place, self._thread(call, place), parsed_activity(call.body))
-        return 201, {"id": message.id if message else self._log.new_id()}
-
-    def reply(self, call: Call) -> Answer:
-        """Posts a message in the thread of another."""
-        app, place = self._admitted(call)
-        answered = self._existing(place, call.named["activity"])
-        message = self._post(call, app, place, answered.thread, parsed_activity(call.body))
-        return 201, {"id": message.id if message else self._log.new_id()}
+        thread, activity = self._thread(call, place), parsed_activity(call.body)
+        self._accept(call, app, place, activity)
+        message = self._log.add(place, thread, activity, app, self._audience(call, app, place, activity))
+        return 201, {"id": message.id}
 
     def update(self, call: Call) -> Answer:
         """Replaces a message."""
@@ -106,19 +87,6 @@ class Connector:
         self._same_audience(call, message)
         message.edit(activity, self._clock())
         return 200, {"id": message.id}
-
-    def delete(self, call: Call) -> Answer:
-        """Deletes a message."""
-        app, place = self._admitted(call)
-        message = self._own(app, place, call.named["activity"])
-        self._same_audience(call, message)
-        message.deleted_at = self._clock()
-        return 200, None
-
-    def members(self, call: Call) -> Answer:
-        """Returns all members."""
-        app, place = self._admitted(call, reading=True)
-        return 200, [user.account(app) for user in place.roster]
 
     def member(self, call: Call) -> Answer:
         """Returns a member by MRI, object id or principal name."""
@@ -181,15 +149,6 @@ class Connector:
     def _someone(self, app: App, place: Conversation, known_as: str) -> User | None:
         user = self._directory.find_in(app, place, known_as)
         return user if user in place.roster else None
-
-    def _post(
-        self, call: Call, app: App, place: Conversation, thread: str | None, activity: Json
-    ) -> Message | None:
-        """Stores what is sent. A typing indicator leaves no message."""
-        self._accept(call, app, place, activity)
-        if activity["type"] != "message":
-            return None
-        return self._log.add(place, thread, activity, app, self._audience(call, app, place, activity))
 
     def _accept(self, call: Call, app: App, place: Conversation, activity: Json) -> None:
         require_message(activity)

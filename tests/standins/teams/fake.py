@@ -31,8 +31,8 @@ def _now() -> datetime:
 class FakeTeams:
     """A context manager. `violations` lists everything that Teams would not show or accept as intended.
 
-    `clock` is the platform's time for messages, activities and rate limits. Tokens use `token_clock` in
-    seconds since 1970, because the product may check them with the machine's clock.
+    `clock` is the platform's time for messages, activities and rate limits. Tokens use the machine's clock,
+    because the product checks them with it.
     """
 
     def __init__(
@@ -42,13 +42,12 @@ class FakeTeams:
         tenant: str = TENANT,
         *,
         clock: Callable[[], datetime] = _now,
-        token_clock: Callable[[], float] = time.time,
     ) -> None:
         self.directory = Directory()
         self.tenant = self.directory.add_tenant(tenant)
         self.app = self.directory.add_app(App(app_id, app_password, tenant))
-        self.keys = KeyServer(app_id, token_clock)
-        self.login = Login(self.directory, SigningKey(f"{app_id}/entra"), token_clock)
+        self.keys = KeyServer(app_id, time.time)
+        self.login = Login(self.directory, SigningKey(f"{app_id}/entra"), time.time)
         self.log = Log(clock)
         self.throttle = Throttle(clock)
         self.sample_action: Json = {"verb": "help", "data": {}}
@@ -259,10 +258,7 @@ class FakeTeams:
             ("POST", "/login/{tenant}/oauth2/v2.0/token", "token", partial(_token, self.login)),
             ("POST", "/emea/v3/conversations", "create", rest.create),
             ("POST", ACTIVITIES, "send", rest.send),
-            ("POST", one, "reply", rest.reply),
             ("PUT", one, "update", rest.update),
-            ("DELETE", one, "delete", rest.delete),
-            ("GET", f"{roster}/members", "members", rest.members),
             ("GET", f"{roster}/members/{{member}}", "member", rest.member),
             ("GET", f"{roster}/pagedmembers", "pagedmembers", rest.pagedmembers),
             ("*", "/trap/{rest:.*}", "trap", lambda _: (200, {"id": "trapped"})),

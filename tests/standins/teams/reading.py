@@ -28,7 +28,7 @@ def text_of(shown: Message | Json) -> str:
 
 
 def buttons(shown: Message | Json) -> list[str]:
-    """The titles of the buttons. Those behind a Show button follow it."""
+    """The titles of the buttons."""
     return [str(button.action.get("title")) for button in pressable(shown)]
 
 
@@ -45,7 +45,7 @@ def pressable(shown: Message | Json) -> list[Button]:
     if isinstance(shown, Message):
         shown = shown.activity
     cards = [shown] if shown.get("type") == "AdaptiveCard" else cards_of(shown)
-    return [button for card in cards for button in _buttons(card, ())]
+    return [button for card in cards for button in _buttons(card)]
 
 
 def button(shown: Message | Json, which: str | int) -> Button:
@@ -56,10 +56,7 @@ def button(shown: Message | Json, which: str | int) -> Button:
     named = [one for one in found if one.action.get("title") == which]
     if len(named) != 1:
         raise LookupError(f"{len(named)} buttons {which!r} among {buttons(shown)}")
-    (one,) = named
-    if one.action.get("isEnabled") is False:
-        raise LookupError(f"the button {which!r} is grey")
-    return one
+    return named[0]
 
 
 def filled(pressed: Button, inputs: Mapping[str, object] | None) -> Json:
@@ -82,12 +79,9 @@ def _answered(item: Json, answers: dict[str, object]) -> tuple[str, object]:
     name = str(item["id"])
     key = next((k for k in (name, item.get("label"), item.get("title")) if k in answers), None)
     value: object = item.get("value") if key is None else answers.pop(str(key))
-    if item["type"] == "Input.Toggle":
-        on, off = item.get("valueOn", "true"), item.get("valueOff", "false")
-        value = {True: on, False: off, None: off}[value] if value in (True, False, None) else value
     if isinstance(value, list):
         value = ",".join(str(one) for one in value)
-    if item.get("isRequired") and value in (None, "", "false"):
+    if item.get("isRequired") and value in (None, ""):
         raise ValueError(f"{item.get('label')!r} is required: {item.get('errorMessage')}")
     _within(item, value)
     if value is None and item["type"] in ("Input.Text", "Input.Date", "Input.Time"):
@@ -107,11 +101,8 @@ def _within(item: Json, value: object) -> None:
             raise ValueError(f"{name!r} offers {sorted(known)}, not {text!r}")
     if item["type"] == "Input.Number" and not _is_between(text, item.get("min"), item.get("max")):
         raise ValueError(f"{name!r} does not take {text}")
-    if item["type"] == "Input.Text":
-        if len(text) > item.get("maxLength", len(text)):
-            raise ValueError(f"{name!r} takes {item['maxLength']} characters, not {len(text)}")
-        if item.get("regex") and re.search(item["regex"], text) is None:
-            raise ValueError(f"{name!r} does not take {text!r}: {item.get('errorMessage')}")
+    if len(text) > item.get("maxLength", len(text)):
+        raise ValueError(f"{name!r} takes {item['maxLength']} characters, not {len(text)}")
 
 
 def _is_between(text: str, least: float | None, most: float | None) -> bool:
@@ -130,8 +121,6 @@ def _rendered(text: str) -> str:
 
 
 def _lines(item: Json) -> Iterator[str]:
-    if item.get("isVisible") is False:
-        return
     match item.get("type"):
         case "TextBlock":
             yield _rendered(item["text"])
@@ -142,8 +131,6 @@ def _lines(item: Json) -> Iterator[str]:
                 yield f"{_rendered(fact['title'])}: {_rendered(fact['value'])}"
         case "TableRow":
             yield " | ".join(" ".join(_below(cell)) for cell in item["cells"])
-        case "Image":
-            yield item.get("altText", "")
         case str(name) if name.startswith("Input."):
             yield from (str(item.get(key) or "") for key in ("label", "title"))
             show = _rendered if item.get("style") == "expanded" else str
@@ -159,19 +146,17 @@ def _below(item: Json) -> Iterator[str]:
             yield from _lines(inner) if key != "columns" or item.get("type") == "ColumnSet" else ()
 
 
-def _buttons(card: Json, outer: tuple[Json, ...]) -> Iterator[Button]:
-    own = (*outer, *(item for item in _parts(card) if str(item.get("type")).startswith("Input.")))
+def _buttons(card: Json) -> Iterator[Button]:
+    own = tuple(item for item in _parts(card) if str(item.get("type")).startswith("Input."))
     for item in _parts(card):
         for action in (*item.get("actions", ()), *filter(None, [item.get("selectAction")])):
             yield Button(action, own)
-            if action["type"] == "Action.ShowCard":
-                yield from _buttons(action["card"], own)
 
 
 def _parts(item: Json) -> Iterator[Json]:
     """The elements of a card from top to bottom, and then the card for its own actions."""
     for key in ("body", "items", "columns", "rows", "cells"):
         for inner in item.get(key) or ():
-            if isinstance(inner, dict) and inner.get("isVisible") is not False:
+            if isinstance(inner, dict):
                 yield from _parts(inner)
     yield item

@@ -1,4 +1,4 @@
-"""Adaptive Cards 1.5 in Teams: where each type is allowed, and the values of its properties."""
+"""The types of Adaptive Cards 1.5 that Plenary sends: where each is allowed, and its properties."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -33,40 +33,13 @@ FONT = {
     "fontType": frozenset({"default", "monospace"}),
 }
 
-INPUTS = frozenset(
-    {
-        "Input.Text",
-        "Input.Number",
-        "Input.Date",
-        "Input.Time",
-        "Input.ChoiceSet",
-        "Input.Toggle",
-    }
-)
-ELEMENTS = INPUTS | {
-    "Container",
-    "ColumnSet",
-    "TextBlock",
-    "RichTextBlock",
-    "FactSet",
-    "Table",
-    "ActionSet",
-    "Image",
-}
-ACTIONS = frozenset(
-    {
-        "Action.Execute",
-        "Action.Submit",
-        "Action.OpenUrl",
-        "Action.ShowCard",
-        "Action.ToggleVisibility",
-    }
-)
-SELECT_ACTIONS = ACTIONS - {"Action.ShowCard"}
+INPUTS = frozenset({"Input.Text", "Input.Number", "Input.ChoiceSet"})
+ELEMENTS = INPUTS | {"Container", "ColumnSet", "TextBlock", "RichTextBlock", "FactSet", "Table", "ActionSet"}
+ACTIONS = frozenset({"Action.Execute", "Action.Submit", "Action.OpenUrl"})
 
 # Properties of every element.
 SHARED = Kind(
-    optional={"id": TEXT, "isVisible": YES_NO, "separator": YES_NO, "requires": MAP, "rtl": YES_NO},
+    optional={"id": TEXT, "separator": YES_NO, "requires": MAP, "rtl": YES_NO},
     words={
         "spacing": SPACING,
         "height": frozenset({"auto", "stretch"}),
@@ -93,23 +66,23 @@ KINDS: Mapping[str, Kind] = {
             "minHeight": TEXT,
         },
         words={"verticalContentAlignment": VERTICAL},
-        holds={"body": ELEMENTS, "actions": ACTIONS, "selectAction": SELECT_ACTIONS},
+        holds={"body": ELEMENTS, "actions": ACTIONS, "selectAction": ACTIONS},
     ),
     "Container": Kind(
         required={"items": LIST},
         optional={"bleed": YES_NO, "minHeight": TEXT},
         words={"style": CONTAINER_STYLE},
-        holds={"items": ELEMENTS, "selectAction": SELECT_ACTIONS},
+        holds={"items": ELEMENTS, "selectAction": ACTIONS},
     ),
     "ColumnSet": Kind(
         required={"columns": LIST},
         words={"style": CONTAINER_STYLE},
-        holds={"columns": frozenset({"Column"}), "selectAction": SELECT_ACTIONS},
+        holds={"columns": frozenset({"Column"}), "selectAction": ACTIONS},
     ),
     "Column": Kind(
         optional={"width": (str, int, float), "items": LIST},
         words={"style": CONTAINER_STYLE},
-        holds={"items": ELEMENTS, "selectAction": SELECT_ACTIONS},
+        holds={"items": ELEMENTS, "selectAction": ACTIONS},
     ),
     "TextBlock": Kind(
         required={"text": TEXT},
@@ -127,7 +100,7 @@ KINDS: Mapping[str, Kind] = {
             "highlight": YES_NO,
         },
         words=FONT,
-        holds={"selectAction": SELECT_ACTIONS},
+        holds={"selectAction": ACTIONS},
     ),
     "FactSet": Kind(required={"facts": LIST}, holds={"facts": frozenset({"Fact"})}),
     "Fact": Kind(required={"title": TEXT, "value": TEXT}),
@@ -149,25 +122,14 @@ KINDS: Mapping[str, Kind] = {
     "TableCell": Kind(
         required={"items": LIST},
         words={"style": CONTAINER_STYLE},
-        holds={"items": ELEMENTS - INPUTS, "selectAction": SELECT_ACTIONS},
+        holds={"items": ELEMENTS - INPUTS, "selectAction": ACTIONS},
     ),
     "ActionSet": Kind(required={"actions": LIST}, holds={"actions": ACTIONS}),
-    "Image": Kind(
-        required={"url": TEXT, "altText": TEXT},
-        words={
-            "size": frozenset({"auto", "stretch", "small", "medium", "large"}),
-            "style": frozenset({"default", "person"}),
-        },
-        holds={"selectAction": SELECT_ACTIONS},
-    ),
     "Input.Text": Kind(
-        optional={"isMultiline": YES_NO, "maxLength": NUMBER, "regex": TEXT, "value": TEXT},
+        optional={"isMultiline": YES_NO, "maxLength": NUMBER, "value": TEXT},
         words={"style": frozenset({"text", "tel", "url", "email", "password"})},
-        holds={"inlineAction": SELECT_ACTIONS},
     ),
     "Input.Number": Kind(optional={"min": NUMBER, "max": NUMBER, "value": NUMBER}),
-    "Input.Date": Kind(optional={"min": TEXT, "max": TEXT, "value": TEXT}),
-    "Input.Time": Kind(optional={"min": TEXT, "max": TEXT, "value": TEXT}),
     "Input.ChoiceSet": Kind(
         required={"choices": LIST},
         optional={"isMultiSelect": YES_NO, "value": TEXT, "wrap": YES_NO},
@@ -175,10 +137,6 @@ KINDS: Mapping[str, Kind] = {
         holds={"choices": frozenset({"Choice"})},
     ),
     "Choice": Kind(required={"title": TEXT, "value": TEXT}),
-    "Input.Toggle": Kind(
-        required={"title": TEXT},
-        optional={"value": TEXT, "valueOn": TEXT, "valueOff": TEXT, "wrap": YES_NO},
-    ),
     "Action.Execute": Kind(
         required={"title": TEXT, "verb": TEXT, "fallback": MAP},
         optional={"data": MAP},
@@ -190,10 +148,6 @@ KINDS: Mapping[str, Kind] = {
         words={"associatedInputs": frozenset({"auto", "none"})},
     ),
     "Action.OpenUrl": Kind(required={"title": TEXT, "url": TEXT}),
-    "Action.ShowCard": Kind(
-        required={"title": TEXT, "card": MAP}, holds={"card": frozenset({"AdaptiveCard"})}
-    ),
-    "Action.ToggleVisibility": Kind(required={"title": TEXT, "targetElements": LIST}),
 }
 ACTION = Kind(
     optional={"id": TEXT, "tooltip": TEXT, "isEnabled": YES_NO, "iconUrl": TEXT, "requires": MAP},
