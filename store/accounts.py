@@ -24,11 +24,11 @@ from bot.domain.people.people import Hours, Member
 from bot.domain.spelling import fold_text
 from bot.ports.people import NotIntroduced
 from bot.requests import ConversationKey, Hints
-from store.engine.queries import insert_or
-from store.engine.sql import Sql
 from store.schema.outgoing import slots
 from store.schema.people import community_roles, conversations, identities, members, tenants
 from store.schema.votes import remarks
+from store.statements.queries import insert_or
+from store.statements.sql import Sql
 
 SEARCHED = ("folded", "folded_mail", "added_at")
 

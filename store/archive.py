@@ -21,9 +21,9 @@ from sqlalchemy import (
 
 from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Term, Wanted, split_for_index
 from bot.ports.record import Place
-from store.engine.subject import Subject
 from store.schema.record import archive
 from store.schema.types import Id
+from store.statements.subject import Subject
 
 _ON_SQLITE = "archive.id IN (SELECT rowid FROM archive_words WHERE archive_words MATCH :asked)"
 _ON_POSTGRES = "to_tsvector('simple', archive.words) @@ to_tsquery('simple', :asked)"

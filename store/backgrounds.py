@@ -7,8 +7,8 @@ from typing import Any
 from sqlalchemy import Select, bindparam, select
 
 from bot.domain.backgrounds import About, Background, Paper, write_papers
-from store.engine.subject import Subject
 from store.schema.meetings import backgrounds
+from store.statements.subject import Subject
 
 
 class Backgrounds(Subject):

@@ -13,9 +13,9 @@ from sqlalchemy import ColumnElement, Select, bindparam, select
 from bot.domain.groups.calls import Call
 from bot.domain.meetings.archive import PieceKind
 from store.archive import Archive
-from store.engine.queries import read_row
-from store.engine.subject import Subject
 from store.schema.groups import call_presences, calls
+from store.statements.queries import read_row
+from store.statements.subject import Subject
 
 _TAKES_PLACE = calls.c.cancelled_at.is_(None)
 

@@ -8,9 +8,9 @@ from typing import Any
 from sqlalchemy import delete, select
 
 from bot.domain.groups.publications import ReportState, Statement, UpdateDraft
-from store.engine.queries import read_row
-from store.engine.subject import Subject
 from store.schema.groups import report_drafts, update_drafts
+from store.statements.queries import read_row
+from store.statements.subject import Subject
 
 
 class Drafts(Subject):

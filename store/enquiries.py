@@ -9,9 +9,9 @@ from functools import partial
 from sqlalchemy import select
 
 from bot.ports.outgoing import Enquiry
-from store.engine.queries import read_row
-from store.engine.subject import Subject
 from store.schema.outgoing import enquiries
+from store.statements.queries import read_row
+from store.statements.subject import Subject
 
 _enquiry = partial(read_row, Enquiry)
 

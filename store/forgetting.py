@@ -27,7 +27,6 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.rule import Rule, read_rule
 from bot.ports.people import Mention
 from store.accounts import member_of, with_roles
-from store.engine.sql import Sql
 from store.quick_polls import drop_counts
 from store.rules import replace_rule
 from store.schema import metadata
@@ -46,6 +45,7 @@ from store.schema.people import (
 )
 from store.schema.record import codes, events, quotes, requests
 from store.schema.votes import candidates, quick_answers, votes
+from store.statements.sql import Sql
 
 FOLDED = frozenset({"folded", "folded_mail", "words"})
 """Columns with text in lower case and without accents."""

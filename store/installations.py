@@ -11,9 +11,9 @@ from sqlalchemy import select
 from bot.domain.people.people import Platform
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation
-from store.engine.queries import read_row
-from store.engine.subject import Subject
 from store.schema.people import installations
+from store.statements.queries import read_row
+from store.statements.subject import Subject
 
 
 class Installations(Subject):

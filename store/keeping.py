@@ -26,9 +26,6 @@ from bot.domain.groups.groups import IN_CHARGE
 from bot.domain.people.register import EVERYTHING, Kept, Periods
 from bot.ports.people import Erasure, Mention, StoredRow, VoteExport
 from store import forgetting
-from store.engine.queries import read_row
-from store.engine.sql import Sql
-from store.engine.subject import Subject
 from store.requests import KEEP_ANSWERS
 from store.schema import metadata
 from store.schema.groups import absences, memberships, report_drafts, seats, update_drafts, update_versions
@@ -46,6 +43,9 @@ from store.schema.people import (
 )
 from store.schema.record import codes, events, requests
 from store.schema.votes import ballots, clicks, remarks, votes
+from store.statements.queries import read_row
+from store.statements.sql import Sql
+from store.statements.subject import Subject
 
 
 def _delete(sql: Sql, table: Table, old: ColumnElement[bool], limit: int) -> int:

@@ -9,10 +9,10 @@ from sqlalchemy import delete, exists, select
 
 from bot.domain.people.mail import Mailbox
 from bot.domain.people.people import Platform
-from store.engine.queries import insert_or, read_row
-from store.engine.subject import Subject
 from store.people import People
 from store.schema.people import identities, mailboxes
+from store.statements.queries import insert_or, read_row
+from store.statements.subject import Subject
 
 
 class Mailboxes(Subject):

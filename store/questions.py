@@ -7,10 +7,10 @@ from typing import Any
 from sqlalchemy import Insert, Select, bindparam, select
 
 from bot.domain.people.people import Identity
-from store.engine.queries import upsert
-from store.engine.subject import Subject
 from store.schema.outgoing import questions
 from store.schema.people import identities
+from store.statements.queries import upsert
+from store.statements.subject import Subject
 
 
 class Questions(Subject):

@@ -9,11 +9,11 @@ from typing import Any
 from sqlalchemy import Insert, Select, Update, bindparam, case, delete, func, select, update
 
 from bot.domain.votes.quick_polls import Answers, QuickPoll, count_answers
-from store.engine.queries import among, read_row, upsert
-from store.engine.sql import Sql
-from store.engine.subject import Subject
 from store.schema.people import members
 from store.schema.votes import quick_answers, quick_counts, quick_polls
+from store.statements.queries import among, read_row, upsert
+from store.statements.sql import Sql
+from store.statements.subject import Subject
 
 ANY_OPTION = 0
 

@@ -17,11 +17,11 @@ from sqlalchemy import (
 )
 
 from bot.ports.record import Entry, Quote, Witness
-from store.engine.sql import Sql
 from store.log import extend_edge, node_hash, root_hash
 from store.schema.record import ERASURES, NUMBERED, UNNUMBERED, events, quotes, tree, witnesses
 from store.schema.types import Id
 from store.schema.votes import votes
+from store.statements.sql import Sql
 
 BLOCK = 1024
 """The number of leaves to read at once. The hashes of full blocks never change and are cached."""

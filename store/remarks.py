@@ -9,9 +9,9 @@ from sqlalchemy import select
 
 from bot.domain.people.people import Rank
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
-from store.engine.queries import insert_or, read_row
-from store.engine.subject import Subject
 from store.schema.votes import remarks
+from store.statements.queries import insert_or, read_row
+from store.statements.subject import Subject
 
 
 class Remarks(Subject):

@@ -11,10 +11,10 @@ from sqlalchemy import delete, func, select, true, update
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.standing import Absence, Act, Deed, StandingStep
-from store.engine.queries import read_row
-from store.engine.subject import Subject
 from store.schema.groups import absences, call_presences, calls, memberships, standing_steps, updates
 from store.schema.votes import ballots, votes
+from store.statements.queries import read_row
+from store.statements.subject import Subject
 
 
 class Standings(Subject):

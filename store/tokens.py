@@ -10,9 +10,9 @@ from functools import partial
 from sqlalchemy import delete, select
 
 from bot.domain.tools.webhooks import Token, TokenScope
-from store.engine.queries import read_row
-from store.engine.subject import Subject
 from store.schema.record import tokens
+from store.statements.queries import read_row
+from store.statements.subject import Subject
 
 
 class Tokens(Subject):

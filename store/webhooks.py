@@ -11,9 +11,9 @@ from sqlalchemy import Select, bindparam, delete, func, select
 
 from bot.domain.tools.webhooks import News, Webhook
 from bot.ports.people import Call, RecordEntry
-from store.engine.queries import is_free, read_row, update_leased
-from store.engine.subject import Subject
 from store.schema.record import NEWS, events, webhooks
+from store.statements.queries import is_free, read_row, update_leased
+from store.statements.subject import Subject
 
 
 class Webhooks(Subject):

@@ -16,9 +16,9 @@ from typing import TypeVar, cast
 
 from bot.domain.community import Community
 from bot.ports import Transaction
-from store.engine.opening import ProcessLock, keep_private
-from store.engine.sql import Clock
+from store.engine.locking import ProcessLock, keep_private
 from store.engine.sqlite import connect_carelessly, migrate
+from store.statements.sql import Clock
 from store.transaction import Transactions
 
 T = TypeVar("T")

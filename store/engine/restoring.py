@@ -35,8 +35,9 @@ from store.engine.backup import (
     read_back,
     scratch,
 )
+from store.engine.locking import ProcessLock
 from store.engine.migrating import create_schema
-from store.engine.opening import ProcessLock, translate_errors
+from store.engine.opening import translate_errors
 from store.engine.postgres import MIGRATING
 from store.engine.sqlite import migrate
 from store.schema import metadata

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from sqlalchemy import Dialect, Engine
 
-from store.engine.prepared import Statements
+from store.statements.prepared import Statements
 
 
 class Compiled(dict[Hashable, Any]):

@@ -17,8 +17,8 @@ from bench.ballots import name_voter
 from bench.presses import ACTS, dispatch_act, prepare_hall
 from bench.seeding import build_core, opened
 from bot.ports import Transaction
-from store.engine.prepared import Prepared
 from store.schema.record import NEWS
+from store.statements.prepared import Prepared
 from tests.rigs.databases import PostgresServer, libpq_url
 from tests.rigs.outgoing import HERE
 from tests.store.scene import Database

@@ -26,8 +26,8 @@ from sqlalchemy.sql import operators
 from sqlalchemy.sql.compiler import SQLCompiler
 
 from bot.ports.messenger import Connection
-from store.engine.prepared import Build
 from store.schema.types import Several
+from store.statements.prepared import Build
 
 T = TypeVar("T")
 

@@ -9,7 +9,7 @@ from sqlalchemy import Executable
 
 from bot.domain.community import Community
 from bot.ports.messenger import Connection
-from store.engine.sql import Sql
+from store.statements.sql import Sql
 
 T = TypeVar("T")
 

@@ -20,9 +20,16 @@ from sqlalchemy import (
 )
 from sqlalchemy.ext.compiler import compiles
 
-from store.engine.prepared import Build, Statements
-from store.engine.queries import insert_or, prepare_find, prepare_insert, prepare_lease, update_row, upsert
 from store.schema.types import Instant
+from store.statements.prepared import Build, Statements
+from store.statements.queries import (
+    insert_or,
+    prepare_find,
+    prepare_insert,
+    prepare_lease,
+    update_row,
+    upsert,
+)
 
 T = TypeVar("T")
 

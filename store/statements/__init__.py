@@ -1,0 +1,1 @@
+"""What the subjects of the store build and run their statements with. It knows no subject and no engine."""
