@@ -44,7 +44,7 @@ def explain(error: ValidationError, document: Document) -> Iterator[Problem]:
                 pass  # its items are wrong, and each is already reported
             case "extra_forbidden":
                 yield document.problem(
-                    path, "an unknown key", suggest_word(str(path[-1]), known_keys(path[:-1]))
+                    path, "an unknown key", suggest_word(str(path[-1]), list_known_keys(path[:-1]))
                 )
             case "enum" | "literal_error":
                 among = _QUOTED_WORD.findall(detail["ctx"]["expected"])
@@ -69,7 +69,7 @@ def _describe_error(detail: ErrorDetails, document: Document, path: Path) -> tup
     return known or (detail["msg"], "see docs/community-file.md")
 
 
-def known_keys(path: Path) -> tuple[str, ...]:
+def list_known_keys(path: Path) -> tuple[str, ...]:
     model: type[BaseModel] = CommunityShape
     parts = iter(path)
     for part in parts:

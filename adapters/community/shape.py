@@ -154,7 +154,7 @@ def _parse_kind(value: object) -> str:
     """Parses a kind of prompt. Older files call an update `meeting`."""
     word = "update" if value == "meeting" else str(value)
     if word not in PLANNED:
-        raise words.single_error(f"{quote_text(word)} is not possible here", suggest_word(word, PLANNED))
+        raise words.make_single_error(f"{quote_text(word)} is not possible here", suggest_word(word, PLANNED))
     return word
 
 
@@ -232,7 +232,7 @@ class KeepShape(Entry):
 
 def _each_once(languages: tuple[str, ...]) -> tuple[str, ...]:
     if len(set(languages)) < len(languages):
-        raise words.single_error("a language twice", "keep each once")
+        raise words.make_single_error("a language twice", "keep each once")
     return languages
 
 

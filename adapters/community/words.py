@@ -73,7 +73,7 @@ def make_error(faults: Iterable[Fault]) -> PydanticCustomError:
     return PydanticCustomError("faults", "refused", {"faults": tuple(faults)})
 
 
-def single_error(what: str, remedy: str) -> PydanticCustomError:
+def make_single_error(what: str, remedy: str) -> PydanticCustomError:
     return make_error([Fault(what, remedy)])
 
 
@@ -88,7 +88,9 @@ def parse_share(value: object) -> Share:
     text = _require_text(value)
     share = _SHARE.fullmatch(text)
     if not share:
-        raise single_error(f"{quote_text(text)} is not a share", _share_remedy(text, "more than", "at least"))
+        raise make_single_error(
+            f"{quote_text(text)} is not a share", _share_remedy(text, "more than", "at least")
+        )
     at_least = share[1] == "at least"
     return Share(_parse_fraction(text, share[2], share[3], whole_is_possible=at_least), at_least)
 
@@ -102,7 +104,7 @@ def parse_limit(value: object) -> Share:
     text = _require_text(value)
     limit = _LIMIT.fullmatch(text)
     if not limit:
-        raise single_error(f"{quote_text(text)} is not a limit", _share_remedy(text, "at most"))
+        raise make_single_error(f"{quote_text(text)} is not a limit", _share_remedy(text, "at most"))
     return Share(_parse_fraction(text, limit[1], limit[2], whole_is_possible=True), at_least=False)
 
 
@@ -112,7 +114,7 @@ def write_limit(value: Share) -> str:
 
 def _parse_fraction(text: str, part: str, whole: str, *, whole_is_possible: bool) -> Fraction:
     if not 0 < int(part) < int(whole) + whole_is_possible:
-        raise single_error(f"nothing can be {quote_text(text)}", "write a fraction between 0 and 1")
+        raise make_single_error(f"nothing can be {quote_text(text)}", "write a fraction between 0 and 1")
     return Fraction(int(part), int(whole))
 
 
@@ -134,17 +136,21 @@ def parse_duration(value: object) -> timedelta:
     text = _require_text(value).casefold()
     duration = _DURATION.fullmatch(text)
     if not duration:
-        raise single_error(
+        raise make_single_error(
             f"{quote_text(text)} is not a duration", "write a number and a unit: `5d`, `72h`, `14 days`"
         )
     if duration[2].startswith("month"):
-        raise single_error("months differ in length", f"write `{round(int(duration[1]) * 365 / 12)} days`")
+        raise make_single_error(
+            "months differ in length", f"write `{round(int(duration[1]) * 365 / 12)} days`"
+        )
     unit = next((unit for unit, names in _UNITS.items() if duration[2] in names), None)
     if unit is None:
         known = (names[-1] for names in _UNITS.values())
-        raise single_error(f"{quote_text(duration[2])} is no unit of time", suggest_word(duration[2], known))
+        raise make_single_error(
+            f"{quote_text(duration[2])} is no unit of time", suggest_word(duration[2], known)
+        )
     if int(duration[1]) * unit > _LONGEST:
-        raise single_error(f"{quote_text(text)} is too long", "nothing here lasts more than 20 years")
+        raise make_single_error(f"{quote_text(text)} is too long", "nothing here lasts more than 20 years")
     return int(duration[1]) * unit
 
 
@@ -164,7 +170,7 @@ def parse_day(value: object) -> date:
     try:
         return datetime.strptime(text, "%Y-%m-%d").date()  # noqa: DTZ007 - a day of the calendar has no zone
     except ValueError:
-        raise single_error(f"{quote_text(text)} is not a day", "write it as 2026-12-31") from None
+        raise make_single_error(f"{quote_text(text)} is not a day", "write it as 2026-12-31") from None
 
 
 def parse_time(value: object) -> time:
@@ -173,7 +179,7 @@ def parse_time(value: object) -> time:
     try:
         return datetime.strptime(text, "%H:%M").time()  # noqa: DTZ007 - see above
     except ValueError:
-        raise single_error(f"{quote_text(text)} is not a time", "write it as 09:00") from None
+        raise make_single_error(f"{quote_text(text)} is not a time", "write it as 09:00") from None
 
 
 def parse_votes(value: object) -> bool | str:
@@ -181,7 +187,7 @@ def parse_votes(value: object) -> bool | str:
     if isinstance(value, bool):
         return value
     if (text := _require_text(value)) != "nowhere":
-        raise single_error(f"{quote_text(text)} is neither yes nor no", "write `yes`, `no` or `nowhere`")
+        raise make_single_error(f"{quote_text(text)} is neither yes nor no", "write `yes`, `no` or `nowhere`")
     return text
 
 
@@ -198,7 +204,7 @@ def parse_zone(value: object) -> str:
     if not known:
         near = find_nearest(text, available_timezones())
         remedy = f"did you mean {quote_text(near)}?" if near else "write an IANA zone, such as `Europe/Rome`"
-        raise single_error(f"{quote_text(text)} is not a time zone", remedy)
+        raise make_single_error(f"{quote_text(text)} is not a time zone", remedy)
     return text
 
 
@@ -208,7 +214,7 @@ def parse_rule(value: object) -> str:
     keys = [part.partition("=")[0] for part in text.split(";")]
     if len(keys) > len(set(keys)) or not _RULE.fullmatch(text):
         remedy = "write one such as `FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU`"
-        raise single_error(f"{quote_text(text)} is not a rule of recurrence", remedy)
+        raise make_single_error(f"{quote_text(text)} is not a rule of recurrence", remedy)
     return text
 
 
@@ -249,28 +255,30 @@ def _check_slug(text: str) -> str:
     if not _SLUG.fullmatch(text) or len(text) > _LONGEST_SLUG:
         near = "-".join(re.findall("[a-z0-9]+", fold_text(text)))[:_LONGEST_SLUG].strip("-0123456789")
         what = f"{quote_text(text)} is not a short name of a-z, 0-9 and hyphens"
-        raise single_error(what, f"write `{near}`" if near else "write one such as `north-group`")
+        raise make_single_error(what, f"write `{near}`" if near else "write one such as `north-group`")
     return text
 
 
 def _check_language(text: str) -> str:
     if not LANGUAGE.fullmatch(text):
-        raise single_error(f"{quote_text(text)} is not a language", "write its code, such as `en` or `pt-BR`")
+        raise make_single_error(
+            f"{quote_text(text)} is not a language", "write its code, such as `en` or `pt-BR`"
+        )
     return text
 
 
 def _check_line(text: str) -> str:
     line = clean_text(text)
     if not line:
-        raise single_error("an empty text", "write something, or remove the line")
+        raise make_single_error("an empty text", "write something, or remove the line")
     if not is_printable(line):
-        raise single_error(f"control characters in {quote_text(line)}", "write the text without them")
+        raise make_single_error(f"control characters in {quote_text(line)}", "write the text without them")
     return line
 
 
 def _check_link(text: str) -> str:
     if not is_public(text):
-        raise single_error(
+        raise make_single_error(
             f"{quote_text(text)} is not a link", "write a whole address: `https://example.org/plan`"
         )
     return text

@@ -75,7 +75,7 @@ def make_printable(text: str) -> str:
     return _UNPRINTABLE.sub("", _BREAKS.sub("\n", text))
 
 
-def web_address(link: Link) -> str | None:
+def find_web_address(link: Link) -> str | None:
     """The link's address, if it leads to the web."""
     return link.url if _ADDRESS.fullmatch(link.url) else None
 

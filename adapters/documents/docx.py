@@ -17,7 +17,7 @@ from docx.shared import Cm, Pt, RGBColor
 from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
-from adapters.documents import Document, make_printable, web_address
+from adapters.documents import Document, find_web_address, make_printable
 from adapters.text.prose import Block, Item, nest_blocks
 from adapters.text.wording import is_right_to_left
 from bot import views
@@ -146,7 +146,7 @@ def _fill(paragraph: Paragraph, spans: views.Spans, document: Document, *, muted
 def _add_run(paragraph: Paragraph, span: views.Span, document: Document) -> Run:
     text = document.words(span)
     match span:
-        case views.Link() if url := web_address(span):
+        case views.Link() if url := find_web_address(span):
             return _add_link(paragraph, text, url)
         case views.Strong():
             run = paragraph.add_run(text)

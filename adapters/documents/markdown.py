@@ -6,7 +6,7 @@ import re
 from textwrap import indent
 from typing import assert_never
 
-from adapters.documents import Document, web_address
+from adapters.documents import Document, find_web_address
 from adapters.text.prose import Block, nest_blocks
 from bot import views
 from bot.domain.prose import Run, write_runs
@@ -101,7 +101,7 @@ def _write_span(span: views.Span, document: Document) -> str:
             return _surround("**", text)
         case views.Code() | views.Typed():
             return _write_code(document.words(span))
-        case views.Link() if url := web_address(span):
+        case views.Link() if url := find_web_address(span):
             return f"[{text}](<{url}>)"
         case _:
             return text

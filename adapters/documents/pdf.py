@@ -11,7 +11,7 @@ from typing import assert_never
 
 import typst
 
-from adapters.documents import Document, make_printable, web_address
+from adapters.documents import Document, find_web_address, make_printable
 from adapters.text.prose import Block, nest_blocks
 from adapters.text.wording import is_right_to_left
 from bot import views
@@ -136,7 +136,7 @@ def _write_span(span: views.Span, document: Document) -> str:
             return f"strong({text})"
         case views.Code() | views.Typed():
             return f"raw({text})"
-        case views.Link() if url := web_address(span):
+        case views.Link() if url := find_web_address(span):
             return f"link({_quote(url)}, {text})"
         case _:
             return text

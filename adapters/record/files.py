@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from adapters.record import votes
-from adapters.record.votes import VoteRecord, covering_subtrees
+from adapters.record.votes import VoteRecord, list_covering_subtrees
 from adapters.seals import Signer
 from bot.domain import tables
 from bot.domain.keys import Key
@@ -112,7 +112,7 @@ def _write_log(tx: Transaction, entries: Iterable[Entry], told: Collection[VoteR
     openly = {Key.VOTE.of(record.vote.id) for record in told if record.openly}
     lines = {number: _write_entry(entry, openly) for number, entry in shown.items()}
     roots = (record.line.get(when, "").partition(":")[0] for record in told for when in ("opened", "closed"))
-    for first, size in covering_subtrees(tx.record.size(), shown.keys(), map(int, filter(None, roots))):
+    for first, size in list_covering_subtrees(tx.record.size(), shown.keys(), map(int, filter(None, roots))):
         lines[first] = canonical_json(
             {"first": first, "node": tx.record.hash_range(first, size), "size": size}
         )

@@ -119,7 +119,9 @@ Over = Callable[[int, int], str]
 """Returns the hash over a number of leaves. The arguments are the first leaf and the number."""
 
 
-def covering_subtrees(size: int, shown: Collection[int], roots: Iterable[int]) -> Iterator[tuple[int, int]]:
+def list_covering_subtrees(
+    size: int, shown: Collection[int], roots: Iterable[int]
+) -> Iterator[tuple[int, int]]:
     """The fewest complete subtrees, as (first, size), that cover all leaves except those `shown`.
 
     They do not cross the earlier tree sizes in `roots`, so that those roots can be calculated from them too.
@@ -142,7 +144,7 @@ def covering_subtrees(size: int, shown: Collection[int], roots: Iterable[int]) -
             first += 1 << digit
 
 
-def inclusion_proof(number: int, size: int, over: Over) -> list[str]:
+def prove_inclusion(number: int, size: int, over: Over) -> list[str]:
     """The hashes that lead from a leaf up to the root of a tree of this size (RFC 6962, 2.1.1)."""
     first, beside = 0, []
     while size > 1:
@@ -162,7 +164,7 @@ def prove_receipt(tx: Transaction, entry: Entry) -> dict[str, object]:
     size, root = (seen.size, seen.root) if seen else tx.log.root()
     return {
         "entry": entry.canonical,
-        "proof": inclusion_proof(entry.number, size, tx.record.hash_range),
+        "proof": prove_inclusion(entry.number, size, tx.record.hash_range),
         "root": root,
         "size": size,
     }

@@ -88,7 +88,7 @@ class FormNote:
     needed: Mapping[str, str] = field(default_factory=dict)
 
 
-def button_value(command: str, args: tuple[str, ...]) -> str:
+def write_button(command: str, args: tuple[str, ...]) -> str:
     return orjson.dumps([command, *args]).decode()
 
 

@@ -76,7 +76,7 @@ CALLS: Mapping[str, Call] = {"chat.postMessage": "post", "chat.update": "edit"}
 """Slack limits each method separately. Only these two delay messages."""
 
 
-def quiet_logger() -> logging.Logger:
+def get_quiet_logger() -> logging.Logger:
     """The SDKs' logger. It only logs where an error occurred, because messages contain payloads and URLs.
 
     It has its own level, because at DEBUG or without a level the SDKs format every payload.
@@ -97,7 +97,7 @@ def _drop_payload(record: logging.LogRecord) -> bool:
 
 def make_client(session: ClientSession, api_url: str, token: str | None = None) -> AsyncWebClient:
     """A client for Slack's Web API. It does not repeat calls, because our own code does."""
-    return AsyncWebClient(token, api_url, session=session, retry_handlers=[], logger=quiet_logger())
+    return AsyncWebClient(token, api_url, session=session, retry_handlers=[], logger=get_quiet_logger())
 
 
 async def find_team(session: ClientSession, api_url: str, token: str) -> str:
@@ -142,5 +142,5 @@ def _explain_error(error: SlackApiError) -> Undelivered:
 
 def retry_after(headers: Mapping[str, str]) -> float:
     """The pause in seconds that Retry-After asks for."""
-    said = headers.get("Retry-After", "")
-    return min(float(said), LONGEST_PAUSE_SECONDS) if said.isdigit() else PAUSE_SECONDS
+    seconds = headers.get("Retry-After", "")
+    return min(float(seconds), LONGEST_PAUSE_SECONDS) if seconds.isdigit() else PAUSE_SECONDS

@@ -21,7 +21,7 @@ from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes, new_session
 from adapters.microsoft import Login
 from adapters.slack import SlackClient, SlackConnection
-from adapters.slack.api import make_client, quiet_logger
+from adapters.slack.api import get_quiet_logger, make_client
 from adapters.slack.gate import Gate, Payload, Route, Teams
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
@@ -52,7 +52,7 @@ class SocketMode:
 
     def start(self) -> None:
         """Opens the socket in the background, and again whenever the connection is lost."""
-        self._client = SocketModeClient(self._app_token, logger=quiet_logger(), web_client=self._api)
+        self._client = SocketModeClient(self._app_token, logger=get_quiet_logger(), web_client=self._api)
         self._client.socket_mode_request_listeners.append(self._receive)
         # It repeats this until it succeeds, so that an outage of Slack does not delay other platforms.
         self._opening = asyncio.create_task(self._client.connect())  # type: ignore[no-untyped-call]

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import TypeVar, assert_never
 
-from adapters.slack.acts import button_value
+from adapters.slack.acts import write_button
 from adapters.text.wording import cut_text
 from bot.views import (
     Actions,
@@ -87,7 +87,7 @@ def _is_whole(element: Element, weight: int) -> bool:
 
 def is_small(button: Button) -> bool:
     """Whether Slack accepts the button's complete value. Otherwise the button is left out."""
-    return len(button_value(button.command, button.args)) <= LONGEST_VALUE
+    return len(write_button(button.command, button.args)) <= LONGEST_VALUE
 
 
 def _shorten(element: Element, room: Room) -> Element | None:
@@ -207,4 +207,4 @@ def _weigh_bar(bar: tuple[str, int]) -> int:
 
 
 def _weigh_button(button: Button) -> int:
-    return min(len(button.label), LONGEST_LABEL) + len(button_value(button.command, button.args))
+    return min(len(button.label), LONGEST_LABEL) + len(write_button(button.command, button.args))

@@ -43,7 +43,7 @@ class SlackInstaller:
         self._client = client
 
     def page(self, state: str, back: str) -> str:
-        asked_for = {"client_id": self._client.client_id, "scope": ",".join(requested_scopes())}
+        asked_for = {"client_id": self._client.client_id, "scope": ",".join(list_scopes())}
         where = URL(self._client.api_url).origin() / "oauth/v2/authorize"
         return str(where.with_query({**asked_for, "redirect_uri": back, "state": state}))
 
@@ -75,7 +75,7 @@ class SlackInstaller:
 
 
 @cache
-def requested_scopes() -> tuple[str, ...]:
+def list_scopes() -> tuple[str, ...]:
     """The permissions in the app's manifest."""
     manifest = yaml.safe_load((files("manifest") / "slack.yaml").read_text("utf-8"))
     return tuple(manifest["oauth_config"]["scopes"]["bot"])

@@ -15,7 +15,7 @@ from adapters.chat.asgi import JSON_HEADERS, Answer, Refused, is_deeper_than
 from adapters.chat.limits import Limits
 from adapters.slack import SlackConnection, payloads
 from adapters.slack.acts import ACTION, Act
-from adapters.slack.api import quiet_logger
+from adapters.slack.api import get_quiet_logger
 from adapters.slack.fields import DEEPEST, epoch_at, identifier_at, value_at
 from adapters.slack.gate import Payload
 from adapters.slack.handlers import Handlers
@@ -185,8 +185,8 @@ class Call:
 def _create_app() -> AsyncApp:
     app = AsyncApp(
         name="plenary.slack.bolt",  # Bolt silences the logger with its name
-        logger=quiet_logger(),
-        client=AsyncWebClient(retry_handlers=[], logger=quiet_logger()),
+        logger=get_quiet_logger(),
+        client=AsyncWebClient(retry_handlers=[], logger=get_quiet_logger()),
         authorize=_authorise,
         process_before_response=True,  # otherwise Bolt polls for the acknowledgement and may lose it
         raise_error_for_unhandled_request=True,

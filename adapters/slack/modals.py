@@ -10,7 +10,7 @@ from typing import assert_never
 from adapters.chat import ranking
 from adapters.slack.acts import ACTION, FormNote, write_note
 from adapters.slack.fit import LONGEST_LABEL, VIEW, Room
-from adapters.slack.pickers import missing_messages, pickers, typed_line
+from adapters.slack.pickers import build_typed_line, pickers, word_missing
 from adapters.slack.render import LONGEST_OPTION_VALUE, Json, bold, context, plain_text, render_blocks
 from adapters.slack.rich_text import write_input
 from adapters.slack.summary import NOTHING, Place
@@ -45,13 +45,13 @@ MOST_CHOSEN = 100  # selected options in a list when it is shown
 MOST_LISTED = 20  # options of a ranking with lists; each list contains every place
 
 
-def home_view(view: View, place: Place) -> Json:
+def render_home(view: View, place: Place) -> Json:
     """A person's Home tab. A form becomes a button that opens it."""
-    card = view if isinstance(view, Card) else opener_card(view, place)
+    card = view if isinstance(view, Card) else build_opener_card(view, place)
     return {"type": "home", "blocks": render_blocks(card.title, card.body, card.language, place, VIEW)}
 
 
-def modal_view(view: View, place: Place, channel: str) -> Json:
+def render_modal(view: View, place: Place, channel: str) -> Json:
     """A modal. `channel` is the conversation in which it was opened, or "" for a private one."""
     match view:
         case Card():
@@ -63,8 +63,8 @@ def modal_view(view: View, place: Place, channel: str) -> Json:
             room = Room(VIEW.blocks - len(inputs), VIEW.characters)
             made = render_blocks(view.title, view.intro, view.language, place, room) + inputs
             if (ranking.is_ballot(view) and not _is_whole(view, made)) or any(map(_is_cut, view.inputs)):
-                return modal_view(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
-            note = FormNote(view.command, dict(view.args), channel, missing_messages(view.inputs, speech))
+                return render_modal(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
+            note = FormNote(view.command, dict(view.args), channel, word_missing(view.inputs, speech))
             return _render_modal(view, made, place, note)
         case _:
             assert_never(view)
@@ -88,7 +88,7 @@ def _render_modal(view: View, made: list[Json], place: Place, note: FormNote) ->
     }
 
 
-def opener_card(form: Form, place: Place, command: str = "", args: tuple[str, ...] = ()) -> Card:
+def build_opener_card(form: Form, place: Place, command: str = "", args: tuple[str, ...] = ()) -> Card:
     """A card that replaces a form if no modal can be opened. A press on its button may open one."""
     label = place.speeches(form.language).words("Open the form")
     button = Button(label, command, args, Style.PRIMARY)
@@ -125,7 +125,7 @@ def _render_input(field: Input, speech: Speech) -> list[Json]:
     match field:
         case Line() if field.holds:
             chosen = [_render_block(*each) for each in pickers(field, speech)]
-            return [*chosen, *_render_input(typed_line(field, speech), speech)]
+            return [*chosen, *_render_input(build_typed_line(field, speech), speech)]
         case Line():
             element: Json = {"type": "plain_text_input"}
             value = field.value

@@ -31,18 +31,18 @@ def pickers(field: Line, speech: Speech) -> list[tuple[Line, Json]]:
     ]
 
 
-def typed_line(field: Line, speech: Speech) -> Line:
+def build_typed_line(field: Line, speech: Speech) -> Line:
     """The input below a picker."""
     return replace(field, label=speech.words("Or in words"), optional=True, holds="")
 
 
-def missing_messages(fields: tuple[object, ...], speech: Speech) -> dict[str, str]:
+def word_missing(fields: tuple[object, ...], speech: Speech) -> dict[str, str]:
     """Errors for required inputs without a value. Slack could only require one of picker and words."""
     lines = (field for field in fields if isinstance(field, Line) and field.holds and not field.optional)
     return {line.name: speech.words("This is needed.") for line in lines}
 
 
-def picked_value(state: object) -> str | None:
+def read_picked(state: object) -> str | None:
     """The value of a picker as people would type it; None for other inputs."""
     match value_at(state, "type"):
         case "users_select":
@@ -71,7 +71,7 @@ def merge_picked(fields: Mapping[str, str]) -> dict[str, str]:
     return typed
 
 
-def missing_errors(fields: Mapping[str, str], sentences: Mapping[str, str]) -> dict[str, str]:
+def find_missing_inputs(fields: Mapping[str, str], sentences: Mapping[str, str]) -> dict[str, str]:
     """Errors for Slack, which shows them below the pickers."""
     return {f"{name}{_PICKED}": text for name, text in sentences.items() if not fields.get(name, "").strip()}
 

@@ -61,7 +61,7 @@ class Credentials(BaseModel):
             self.api_url, self.app_token.get_secret_value(), self.command,
         )  # fmt: skip
 
-    async def team_of_token(self, session: ClientSession) -> str:
+    async def fetch_team(self, session: ClientSession) -> str:
         """Asks Slack for the token's workspace; raises the exceptions of a `Messenger`."""
         return await find_team(session, self.api_url, self.bot_token.get_secret_value())
 
@@ -83,7 +83,7 @@ async def _serve(
 ) -> AsyncIterator[SlackApp]:
     async with new_session() as session:
         connections = [
-            credentials.connection(credentials.team or await credentials.team_of_token(session))
+            credentials.connection(credentials.team or await credentials.fetch_team(session))
             for credentials in workspaces
             if credentials.bot_token.get_secret_value()
         ]
@@ -109,7 +109,7 @@ async def _check(workspace: Credentials, session: ClientSession) -> Problem | No
     if not workspace.bot_token.get_secret_value():
         return None
     try:
-        team = await workspace.team_of_token(session)
+        team = await workspace.fetch_team(session)
     except Undelivered as error:
         what = f"Slack does not take the bot token: {error}."
         return Problem("connection", about, what, "Check SLACK_BOT_TOKEN.")

@@ -19,7 +19,7 @@ from adapters.slack.acts import Mention, Press
 from adapters.slack.api import call_slack, make_client, retry_after
 from adapters.slack.channels import DIRECT, Channels
 from adapters.slack.messenger import SlackMessenger
-from adapters.slack.modals import home_view, modal_view, opener_card
+from adapters.slack.modals import build_opener_card, render_home, render_modal
 from adapters.slack.people import People
 from adapters.slack.render import Json, render_message
 from adapters.slack.summary import Place
@@ -73,7 +73,7 @@ class Workspace:
         self._spoken[request.identity.user] = card.language
         if isinstance(card, Form):
             command, *args = reply.opens or (request.command, *request.args.tokens)
-            card = opener_card(card, place, command, tuple(args))
+            card = build_opener_card(card, place, command, tuple(args))
         shown = "in_channel" if reply.public else "ephemeral"
         return {"response_type": shown, **render_message(card, place)}
 
@@ -84,7 +84,7 @@ class Workspace:
     def modal(self, view: View, request: Request) -> Json:
         """A view as a modal that knows in which conversation it was opened."""
         conversation = request.conversation
-        return modal_view(view, self._place(request), "" if conversation.personal else conversation.id)
+        return render_modal(view, self._place(request), "" if conversation.personal else conversation.id)
 
     async def answer_press(self, press: Press, reply: Reply) -> None:
         """Shows the answer next to the message, in the modal, or in front of the Home tab."""
@@ -175,7 +175,7 @@ class Workspace:
 
     async def publish(self, view: View, request: Request) -> None:
         """Shows the view on the person's Home tab."""
-        shown = home_view(view, self._place(request))
+        shown = render_home(view, self._place(request))
         await call_slack(self.api().views_publish(user_id=request.identity.user, view=shown))
 
     async def respond(self, url: str, content: Json) -> None:

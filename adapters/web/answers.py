@@ -134,7 +134,7 @@ def keep_form(site: Site, form: Mapping[str, str]) -> Response:
     return response
 
 
-def kept_form(request: HttpRequest) -> dict[str, str]:
+def read_kept_form(request: HttpRequest) -> dict[str, str]:
     """The form that this browser has kept; empty if there is none."""
     try:
         unpacking = zlib.decompressobj()

@@ -142,9 +142,9 @@ def _describe_search(asked: Asked, number: int, speech: Speech) -> str:
 
 
 def _read_search(tx: Transaction, asked: Asked, visit: Visit, speeches: Speeches) -> Wanted:
-    only = None if visit.sees else public_pieces(tx)
+    only = None if visit.sees else list_public_pieces(tx)
     if asked.endorsed:
-        only = _intersect(endorsed_pieces(tx), only)
+        only = _intersect(list_endorsed_pieces(tx), only)
     wanted = replace(archive.read_search(tx, asked.q, speeches), only=only)
     if asked.kind:
         wanted = replace(wanted, kinds=(PieceKind(asked.kind),))
@@ -210,7 +210,7 @@ def _render_news(tx: Transaction, visit: Visit) -> Sequence[Element]:
 def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
     """The latest decisions of the global meeting. Only members see who was elected."""
     bodies = (NO_GROUP, tx.groups.plenary.id)
-    wanted = Wanted(kinds=DECIDED, groups=bodies, only=None if visit.sees else public_pieces(tx))
+    wanted = Wanted(kinds=DECIDED, groups=bodies, only=None if visit.sees else list_public_pieces(tx))
     under_way = {vote.id for vote in tx.votes.list_in_state(states=LIVE_STATES)}
     latest = tx.archive.find(wanted, MOST_NEWS + len(under_way))
     return [p for p in latest if p.kind is not PieceKind.VOTE or p.number not in under_way][:MOST_NEWS]
@@ -247,7 +247,7 @@ def _show_piece(site: Site, kind: PieceKind) -> Callable[[HttpRequest], Awaitabl
 
 def build_piece(tx: Transaction, piece: Piece, visit: Visit, *, board: bool) -> Card | None:
     """The card of one piece; None if it does not exist or the reader may not see it."""
-    if not visit.sees and not (board and piece.number in public_pieces(tx).get(piece.kind, ())):
+    if not visit.sees and not (board and piece.number in list_public_pieces(tx).get(piece.kind, ())):
         return None
     return archive.card(tx, piece, visit.speech, HERE)
 
@@ -264,15 +264,15 @@ def list_rows(hits: Iterable[archive.Hit], visit: Visit) -> list[Row]:
     ]
 
 
-def public_pieces(tx: Transaction) -> Numbers:
+def list_public_pieces(tx: Transaction) -> Numbers:
     """What visitors may see: results of the global meeting except elections, and endorsed outputs."""
     held = tx.archive.find(Wanted(kinds=(PieceKind.VOTE,), groups=(tx.groups.plenary.id,)), SEARCHED_VOTES)
     votes = (tx.votes.get(piece.number) for piece in held)
     over = [v.id for v in votes if v and v.state not in LIVE_STATES and is_for_all(tx, v)]
-    return {PieceKind.VOTE: over, PieceKind.OUTPUT: endorsed_pieces(tx)[PieceKind.OUTPUT]}
+    return {PieceKind.VOTE: over, PieceKind.OUTPUT: list_endorsed_pieces(tx)[PieceKind.OUTPUT]}
 
 
-def endorsed_pieces(tx: Transaction) -> Numbers:
+def list_endorsed_pieces(tx: Transaction) -> Numbers:
     """Outputs whose latest version is endorsed, and the votes that endorsed something."""
     votes, outputs = set(), set()
     for subject in list_endorsed_versions(tx):

@@ -15,8 +15,8 @@ from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
 from adapters.web import hall, session
-from adapters.web.ballots import format_turnout, page_fingerprint
-from adapters.web.home import newest_message
+from adapters.web.ballots import fingerprint_home, format_turnout
+from adapters.web.home import find_latest_time
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
@@ -191,5 +191,5 @@ def _read_votes(tx: Transaction, visit: Visit, known: str) -> Live | None:
         }
     meeting = hall.find_meeting_of(tx, known)
     if meeting:
-        return Live(turnout, hall.hall_fingerprint(tx, meeting))
-    return Live(turnout, page_fingerprint((vote.id for vote in open_now), newest_message(tx, visit.member)))
+        return Live(turnout, hall.fingerprint_hall(tx, meeting))
+    return Live(turnout, fingerprint_home((vote.id for vote in open_now), find_latest_time(tx, visit.member)))

@@ -156,7 +156,7 @@ def may_lead(tx: Transaction, visit: Visit) -> bool:
     return visit.member is not None and is_allowed(visit.find_asker(tx), Action.DECIDE)
 
 
-def hall_fingerprint(tx: Transaction, meeting: Meeting) -> str:
+def fingerprint_hall(tx: Transaction, meeting: Meeting) -> str:
     """Changes when the meeting's page would show something new. Open pages compare it."""
     votes = tx.votes.of_meeting(meeting.id)
     closes = (vote.closes_at - tx.now for vote in votes if facts.is_open(tx, vote))

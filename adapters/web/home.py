@@ -12,7 +12,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.text.moments import format_distance
-from adapters.web.ballots import list_panels, page_fingerprint
+from adapters.web.ballots import fingerprint_home, list_panels
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
@@ -64,7 +64,7 @@ def list_messages(tx: Transaction, visit: Visit) -> list[Content]:
     return list(messages.values())
 
 
-def newest_message(tx: Transaction, member: Member) -> datetime | None:
+def find_latest_time(tx: Transaction, member: Member) -> datetime | None:
     """The time of the latest message or quick poll."""
     sent = (at for _, at in tx.deliveries.list_sent_to(member.id, 1))
     asked = (poll.opened_at for poll in list_group_polls(tx, member)[:1])
@@ -107,7 +107,7 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
         "starts": may_start(asker),
         "asks": bool(list_askable_groups(tx, asker)),
         "more": () if awaited else _list_buttons(visit, duties, several=len(waiting) > 1),
-        "shown": page_fingerprint((panel["number"] for panel in open_votes), newest_message(tx, member)),
+        "shown": fingerprint_home((panel["number"] for panel in open_votes), find_latest_time(tx, member)),
         "typed": (*(panel["typed"] for panel in open_votes[:1]), speech.name("verb", "help")),
     }
 

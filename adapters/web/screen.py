@@ -12,7 +12,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.text.moments import format_distance
-from adapters.web.hall import build_hall, hall_fingerprint
+from adapters.web.hall import build_hall, fingerprint_hall
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
@@ -58,7 +58,7 @@ def _build_screen(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "title": visit.speech.title(meeting),
         "away": format_distance(meeting.starts_at, tx.now, visit.speech.language) if is_coming else "",
         "hall": hall,
-        "shown": hall_fingerprint(tx, meeting),
+        "shown": fingerprint_hall(tx, meeting),
         "clock": f"{wall(tx.now, meeting.zone):%H:%M}",
         "left": _describe_time_left(tx, item, visit) if item else "",
         "topic": _build_topic(tx, meeting, item, visit) if item else None,

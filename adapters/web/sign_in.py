@@ -82,7 +82,7 @@ def routes(site: Site) -> list[Route]:
         return await site.page(
             visit, "sign_in.html", site.renderer(visit, forms=True), code=code[:LONGEST_CODE], press=press,
             to=own_path(to), failed="failed" in answered, mailed=answered.get("mailed", "") if mails else "",
-            odd=answered.get("odd"), mails=mails, kept=bool(answers.kept_form(request)),
+            odd=answered.get("odd"), mails=mails, kept=bool(answers.read_kept_form(request)),
         )  # fmt: skip
 
     async def enter(request: HttpRequest) -> Response:
@@ -97,7 +97,7 @@ def routes(site: Site) -> list[Route]:
             return answer(site, code=code, press=press, to=to, failed="yes")
         if press and not to:
             to = f"/chat?{urlencode({'press': press})}"
-        if not to and not answers.kept_form(request):
+        if not to and not answers.read_kept_form(request):
             to = await site.store.read(lambda tx: _find_first_page(tx, token))
         response = site.redirect(to or "/chat")
         site.cookie.give(response, token)
@@ -137,7 +137,7 @@ def answer(site: Site, **said: str) -> Response:
 
 def _find_destination(request: HttpRequest, form: Mapping[str, str]) -> str:
     """The page to which the sign-in leads. A mailed link does not know it, but the browser does."""
-    if form.get("to") or form.get("press") or answers.kept_form(request):
+    if form.get("to") or form.get("press") or answers.read_kept_form(request):
         return own_path(form.get("to", ""))
     return own_path(_read_answers(request).get("to", ""))
 

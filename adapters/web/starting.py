@@ -66,7 +66,7 @@ def is_form(at: str) -> bool:
     return _FORM.fullmatch(at) is not None
 
 
-def form_at(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] | None = None) -> Form | None:
+def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] | None = None) -> Form | None:
     """The form on one of these pages; None on other pages, or if the reader may not fill it in."""
     address = _FORM.fullmatch(at)
     if address is None:
@@ -79,7 +79,7 @@ def form_at(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] | 
     return drafting.draft_form(tx, vote, visit.speech, visit.zone)
 
 
-def draft_number(reply: Reply) -> int:
+def find_draft_number(reply: Reply) -> int:
     """The number of the draft in an answer; 0 if it contains none."""
     buttons = reply.view.buttons if isinstance(reply.view, Card) and not reply.refused else ()
     return next((parse_vote_number(button.args[0]) for button in buttons if button.command == "discard"), 0)
@@ -92,7 +92,7 @@ def list_doors(tx: Transaction, visit: Visit) -> dict[Door, set[int]]:
     return {door: found for door, found in groups.items() if found}
 
 
-def repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Container[int]]) -> str:
+def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Container[int]]) -> str:
     """The address of a form filled in from an earlier vote; empty if the reader may not start one there."""
     door = door_of(vote.rule)
     fits = vote.group_id in open_to.get(door, ()) and drafting.can_be_repeated(tx, vote)
@@ -106,7 +106,7 @@ def build_start_page(tx: Transaction, visit: Visit, group: str) -> Content:
     come_from = f"?{urlencode({'group': group})}" if group else ""
     closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True) if open_to else ()
     leads = () if decides else tuple(_list_leads(tx, member, speech))
-    past = ((vote, repeat_address(tx, vote, open_to)) for vote in closed)
+    past = ((vote, find_repeat_address(tx, vote, open_to)) for vote in closed)
     return {
         "doors": [
             (f"/start/{door}{come_from}", speech.words(TITLES[door]), speech.words(MEANS[door]))
@@ -152,9 +152,9 @@ def _build_form_page(tx: Transaction, at: str, asked: Mapping[str, str], visit: 
     answer = answers.find_answer(tx, asked.get("answer", ""), visit)
     vote = tx.votes.get(parse_vote_number(asked.get("like", "")))
     values = {"group": asked.get("group", "")}
-    if vote and repeat_address(tx, vote, list_doors(tx, visit)):
+    if vote and find_repeat_address(tx, vote, list_doors(tx, visit)):
         values = drafting.repeated_values(tx, vote, visit.speech)
-    form = answer.form if answer and answer.form else form_at(tx, at, visit, values)
+    form = answer.form if answer and answer.form else find_form(tx, at, visit, values)
     if form is None:
         return None
     fault = explain_refusal(form, answer.reply, visit.reader) if answer else Fault({}, ())

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from adapters.community import find, read_community
-from adapters.community.explain import known_keys
+from adapters.community.explain import list_known_keys
 from manifest import list_communities
 
 ROOT = Path(__file__).parents[2]
@@ -46,7 +46,7 @@ def test_the_example_of_the_page_is_the_fixture_and_sound() -> None:
 def test_every_key_is_explained(path: tuple[str, ...]) -> None:
     section = PAGE.split(f"### {path[0]}\n")[1].split("\n### ")[0] if path else PAGE
 
-    assert [key for key in known_keys(path) if f"`{key}`" not in section] == []
+    assert [key for key in list_known_keys(path) if f"`{key}`" not in section] == []
 
 
 def test_every_shipped_community_is_named() -> None:
@@ -60,4 +60,4 @@ def test_the_largest_shipped_file_writes_every_key_in_the_order_of_the_page() ->
     source, label = find("logistics")
     tree = yaml.safe_load(source)
 
-    assert list(tree) == list(known_keys(())), label
+    assert list(tree) == list(list_known_keys(())), label

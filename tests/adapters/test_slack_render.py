@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from adapters.slack.acts import parse_button, read_note
 from adapters.slack.fields import decode_text, drop_mention, escape_text
-from adapters.slack.modals import home_view, modal_view, opener_card
+from adapters.slack.modals import build_opener_card, render_home, render_modal
 from adapters.slack.render import render_message
 from adapters.slack.summary import Place, format_instant
 from adapters.text import catalogues
@@ -169,14 +169,14 @@ def test_any_card_is_a_message_that_slack_takes(card: Card) -> None:
 @many
 @given(cards | forms())
 def test_any_view_is_a_modal_and_a_home_tab_that_slack_takes(view: Card | Form) -> None:
-    assert view_problems(modal_view(view, HERE, "C1"), "modal") == []
-    assert view_problems(home_view(view, HERE), "home") == []
+    assert view_problems(render_modal(view, HERE, "C1"), "modal") == []
+    assert view_problems(render_home(view, HERE), "home") == []
 
 
 @many
 @given(forms())
 def test_a_ballot_is_shown_with_every_option_or_not_at_all(form: Form) -> None:
-    view = modal_view(form, HERE, "C1")
+    view = render_modal(form, HERE, "C1")
     if "submit" not in view:
         assert "too long for Slack" in text_of(view["blocks"])
         return
@@ -368,7 +368,7 @@ FORM = Form(
 
 
 def test_a_form_is_a_modal_with_named_inputs() -> None:
-    view = modal_view(FORM, HERE, "C1")
+    view = render_modal(FORM, HERE, "C1")
     assert [block["block_id"] for block in view["blocks"]] == ["question", "why", "profile"]
     question, why, profile = (block["element"] for block in view["blocks"])
     assert question["initial_value"] == "Shall we?"
@@ -379,13 +379,13 @@ def test_a_form_is_a_modal_with_named_inputs() -> None:
 
 
 def test_a_modal_remembers_its_command_arguments_and_channel() -> None:
-    note = read_note(modal_view(FORM, HERE, "C1")["private_metadata"])
+    note = read_note(render_modal(FORM, HERE, "C1")["private_metadata"])
     assert (note.command, dict(note.args), note.channel) == ("motion", {"group": "7"}, "C1")
 
 
 def test_a_form_that_carries_too_much_is_a_mistake_of_ours() -> None:
     with pytest.raises(ValueError, match="more than fits"):
-        modal_view(Form("T", "x", (), "Go", "en", (("ids", "9" * 3000),)), HERE, "")
+        render_modal(Form("T", "x", (), "Go", "en", (("ids", "9" * 3000),)), HERE, "")
 
 
 @pytest.mark.parametrize(
@@ -394,7 +394,7 @@ def test_a_form_that_carries_too_much_is_a_mistake_of_ours() -> None:
 def test_few_options_are_seen_at_once_and_more_in_a_list(count: int, kind: str) -> None:
     choice = Choice("one", "One", tuple((str(n), f"Option {n}") for n in range(count)))
     assert (
-        modal_view(Form("T", "x", (choice,), "Go", "en"), HERE, "")["blocks"][-1]["element"]["type"] == kind
+        render_modal(Form("T", "x", (choice,), "Go", "en"), HERE, "")["blocks"][-1]["element"]["type"] == kind
     )
 
 
@@ -411,7 +411,7 @@ def test_a_menu_has_above_it_what_it_hides() -> None:
 
 def test_hundreds_of_options_come_in_groups() -> None:
     choice = Choice("one", "One", tuple((str(n), f"Option {n}") for n in range(250)), "249")
-    element = modal_view(Form("T", "x", (choice,), "Go", "en"), HERE, "")["blocks"][-1]["element"]
+    element = render_modal(Form("T", "x", (choice,), "Go", "en"), HERE, "")["blocks"][-1]["element"]
     assert [group["label"]["text"] for group in element["option_groups"]] == [
         "Option 0 – Option 99",
         "Option 100 – Option 199",
@@ -423,7 +423,7 @@ def test_hundreds_of_options_come_in_groups() -> None:
 def _ballot(count: int, **more: Any) -> dict[str, Any]:
     options = tuple((f"c{n}", f"Candidate {n}") for n in range(1, count + 1))
     order = Ranking("order", "Your order", options, (("c2", "1"),), "1 is most preferred", **more)
-    return modal_view(Form("Vote 12", "vote", (order,), "Cast", "en", (("vote", "12"),)), HERE, "")
+    return render_modal(Form("Vote 12", "vote", (order,), "Cast", "en", (("vote", "12"),)), HERE, "")
 
 
 def test_few_are_ranked_by_lists_of_places() -> None:
@@ -462,7 +462,7 @@ def test_a_ballot_of_more_than_a_modal_holds_says_where_to_vote(count: int, whol
 )
 def test_several_options_are_boxes_or_a_list(count: int, kind: str) -> None:
     several = Several("any", "Approve", tuple((f"c{n}", f"C {n}") for n in range(count)), ("c0", "gone"))
-    element = modal_view(Form("T", "x", (several,), "Go", "en"), HERE, "")["blocks"][-1]["element"]
+    element = render_modal(Form("T", "x", (several,), "Go", "en"), HERE, "")["blocks"][-1]["element"]
     assert element["type"] == kind
     assert [option["value"] for option in element["initial_options"]] == ["c0"]
 
@@ -470,7 +470,7 @@ def test_several_options_are_boxes_or_a_list(count: int, kind: str) -> None:
 def test_the_label_of_an_option_goes_on_below_it() -> None:
     long = "A very long name of a candidate, which would not fit, " * 2 + "so that its end counts"
     choice = Choice("one", "One", (("a", long), ("b", "Short")))
-    first, second = modal_view(Form("T", "x", (choice,), "Go", "en"), HERE, "")["blocks"][-1]["element"][
+    first, second = render_modal(Form("T", "x", (choice,), "Go", "en"), HERE, "")["blocks"][-1]["element"][
         "options"
     ]
     assert f"{first['text']['text'][:-1]} {first['description']['text'][1:]}" == long
@@ -478,13 +478,13 @@ def test_the_label_of_an_option_goes_on_below_it() -> None:
 
 
 def test_a_long_title_is_said_in_full_inside_the_modal() -> None:
-    view = modal_view(Card("A title that is longer than a modal's own", (), "en"), HERE, "")
+    view = render_modal(Card("A title that is longer than a modal's own", (), "en"), HERE, "")
     assert view["title"]["text"] == "Plenary"
     assert view["blocks"][0]["text"]["text"] == "A title that is longer than a modal's own"
 
 
 def test_where_no_modal_can_open_a_button_asks_again() -> None:
-    card = opener_card(FORM, HERE, "motion", ("water",))
+    card = build_opener_card(FORM, HERE, "motion", ("water",))
     (button,) = card.body[-1].buttons
     assert (button.command, button.args) == ("motion", ("water",))
 

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import vobject
 
-from adapters.web.meetings import day_around
+from adapters.web.meetings import find_day_around
 from bot.domain.meetings.sessions import Session, Sitting
 from tests.adapters.story import CAST
 from tests.adapters.web_rig import Page, Website, website
@@ -113,7 +113,7 @@ def test_a_session_is_drawn_in_the_middle_of_a_day_or_alone_where_it_is_longer()
 
     def window(lasts: timedelta) -> tuple[datetime, datetime]:
         sitting = Sitting(start, start + lasts, "Europe/Rome")
-        return day_around(Session(1, 1, sitting, "uid", 0, start))
+        return find_day_around(Session(1, 1, sitting, "uid", 0, start))
 
     assert window(4 * HOUR) == (start - 10 * HOUR, start + 14 * HOUR)
     assert window(30 * HOUR) == (start, start + 30 * HOUR)

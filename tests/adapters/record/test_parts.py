@@ -7,7 +7,7 @@ import hashlib
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.record.votes import covering_subtrees, inclusion_proof
+from adapters.record.votes import list_covering_subtrees, prove_inclusion
 from manifest import verify
 
 
@@ -29,7 +29,7 @@ def over(first: int, size: int) -> str:
 def test_what_is_shown_and_the_rest_make_every_root_that_was_named(size: int, data: st.DataObject) -> None:
     shown = data.draw(st.sets(st.integers(0, size - 1), max_size=12))
     roots = data.draw(st.sets(st.integers(1, size), max_size=3))
-    parts = list(covering_subtrees(size, shown, roots))
+    parts = list(list_covering_subtrees(size, shown, roots))
 
     lines = {number: f'{{"leaf":"{leaf(number)}","number":{number}}}' for number in shown}
     lines |= {first: f'{{"first":{first},"node":"{over(first, n)}","size":{n}}}' for first, n in parts}
@@ -40,13 +40,13 @@ def test_what_is_shown_and_the_rest_make_every_root_that_was_named(size: int, da
 
 
 def test_what_is_not_shown_takes_few_hashes() -> None:
-    assert len(list(covering_subtrees(1_000_000, {123_456}, {500_000}))) < 50
+    assert len(list(list_covering_subtrees(1_000_000, {123_456}, {500_000}))) < 50
 
 
 @given(st.integers(1, 300), st.data())
 def test_a_proof_leads_from_its_leaf_to_the_root(size: int, data: st.DataObject) -> None:
     number = data.draw(st.integers(0, size - 1))
-    beside = inclusion_proof(number, size, over)
+    beside = prove_inclusion(number, size, over)
 
     assert len(beside) <= size.bit_length()
     assert _climbed(number, size, beside) == over(0, size)
