@@ -19,7 +19,7 @@ from bot.views import Actions, Button, Card, Element, Link, Spans, Strong, Style
 
 MOST_GROUPS = 5
 """How many groups a message describes. The others are in a menu."""
-LONGEST_PURPOSE = 70
+LONGEST_PURPOSE = 140
 
 
 def find_purpose(tx: Transaction, group: Group, speech: Speech) -> str:

@@ -34,7 +34,7 @@ from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Button, Element, Form, Strong, Style, Text
+from bot.views import Button, Element, Form, Strong, Style, Text, plain
 
 router = Router()
 
@@ -93,9 +93,10 @@ def attend(ctx: Context) -> Reply:
     if on and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
         return _check_in(ctx, meeting, choose_session(ctx, meeting, on), how)
     _answer(ctx, meeting, organisation, how)
+    own, *others = meetings.render_answers(ctx.tx, ctx.member, meeting, ctx.speech)
     return ctx.show(
-        ctx.speech.words("{organisation}: are you coming to the meeting?", organisation=organisation.name),
-        *meetings.render_answers(ctx.tx, ctx.member, meeting, ctx.speech),
+        plain(own.spans),
+        *others,
         meetings.render_line(meeting, ctx.speech),
         *(_offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else ()),
         *_who_votes(ctx, organisation),
