@@ -63,7 +63,7 @@ JOIN = Task(
 POST = Task(
     NEWCOMER,
     None,
-    lambda speech: f"{speech.name('verb', 'update')} {_write_news(speech)}",
+    lambda speech: f"{speech.name('verb', 'update')} {speech.words('Training:')} {_write_news(speech)}",
     lambda tx, member: member.id in {update.member_id for update in tx.updates.list_latest(None, 100)},
 )
 REPORT = Task(
