@@ -1,4 +1,4 @@
-"""Takes the pictures for the docs from a fresh `make demo`: python docs/images/take.py."""  # noqa: INP001
+"""Takes the pictures for the docs from a running `make demo`: python docs/images/take.py."""  # noqa: INP001
 
 from __future__ import annotations
 
@@ -6,96 +6,108 @@ import shutil
 import sys
 from pathlib import Path
 
-from playwright.sync_api import Browser, Locator, Page, ViewportSize, sync_playwright
+from playwright.sync_api import Browser, Locator, Page, sync_playwright
 
 FOLDER = Path(__file__).parent
-PHONE = ViewportSize(width=360, height=740)
 MOST = 700
 """Height of the tallest picture. Longer pages are cut off, so that the files stay small."""
-VOTE = "Adopt “The first 72 hours”"
-CHANNEL = "demo?chat=1&program="
-"""The channel of the group Training, in a chat program."""
+VOTE = "Write a common letter to the donors?"
+HALF_YEAR = (
+    # presses of the tour before it, caption, program, words of its messages
+    (1, "1 · Join a group", "teams", "Welcome to Training"),
+    (2, "2 · Post an update", "slack", "Training: "),
+    (3, "3 · Get reminded", "slack", "report is due"),
+    (7, "4 · Read the briefing", "teams", "Briefing for"),
+    (9, "5 · Vote", "slack", "has not voted"),
+    (12, "6 · Hear what was decided", "teams", "meeting decided"),
+)
+GATHER = """panels => {
+  document.body.innerHTML = `<main>${panels.join("")}</main>`;
+  const style = (query, css) => document.querySelectorAll(query).forEach(one => one.style.cssText = css);
+  style("main", `display: grid; grid-template-columns: repeat(${Math.min(panels.length, 3)}, 23.5rem);
+    gap: .75rem; width: max-content; padding: .75rem`);
+  style(".phone", "height: auto; box-shadow: none");
+  style("h2", "display: flex; justify-content: space-between; align-items: center; font-size: 1rem");
+  style(".feed", "justify-content: center");
+}"""
 
 
-def become(browser: Browser, url: str, name: str) -> Page:
-    """Opens the demonstration on a phone, as one of the invented people."""
+def open_page(browser: Browser, url: str, width: int = 360) -> Page:
     page = browser.new_page(
-        viewport=PHONE, device_scale_factor=1.5, locale="en-GB", color_scheme="light", base_url=url
+        viewport={"width": width, "height": 740},
+        device_scale_factor=1.25 if width < MOST else 1,
+        locale="en-GB",
+        color_scheme="light",
+        base_url=url,
     )
+    page.set_default_timeout(120_000)
     page.goto("")
-    page.locator("details").evaluate_all("all => all.forEach(one => one.open = true)")
-    page.locator("button", has_text=name).first.click()
-    page.wait_for_load_state()
     return page
 
 
-def keep(page: Page, name: str, path: str = "") -> None:
-    """Takes the upper part of a page, without the demonstration's bar."""
-    if path:
-        page.goto(path)
-    save(page, name, page.locator("main"))
+def press(page: Page, button: Locator) -> None:
+    with page.expect_response(lambda response: response.request.method == "POST"):
+        button.click()
+    page.wait_for_selector(".demo, .show:not([aria-busy])")
 
 
-def keep_message(page: Page, name: str, program: str, words: str) -> None:
-    """Takes a message of the channel as a chat program shows it."""
-    page.goto(f"{CHANNEL}{program}")
-    save(page, name, find_message(page, words))
-
-
-def find_message(page: Page, words: str) -> Locator:
-    return page.locator(".talk li", has_text=words).first
-
-
-def save(page: Page, name: str, part: Locator) -> None:
-    """Takes a part of the page."""
-    page.locator(".demo, .say").evaluate_all("all => all.forEach(one => one.remove())")
-    box = part.bounding_box()
+def save(page: Page, name: str) -> None:
+    """Takes the page, without the demonstration's bar."""
+    page.locator(".demo").evaluate_all("all => all.forEach(one => one.remove())")
+    box = page.locator("main").bounding_box()
     assert box, f"{name}: nothing to see at {page.url}"  # noqa: S101
     box["height"] = min(box["height"], MOST)
-    page.screenshot(path=FOLDER / f"{name}.png", clip=box, full_page=True)
+    page.screenshot(path=FOLDER / f"{name}.png", clip=box, full_page=True, animations="disabled")
 
 
-def ask_poll(browser: Browser, url: str) -> None:
-    """Asks the channel something and lets three people answer."""
-    for name, answer in (("Grace Wanjiru", ""), ("Ana Reyes", "Monday"), ("Omar Haddad", "Friday")):
-        page = become(browser, url, name)
-        page.goto(f"{CHANNEL}slack")
-        if answer:
-            find_message(page, "Where do we meet?").get_by_role("button", name=answer).click()
-        else:
-            page.locator("#text").fill("poll Where do we meet? Monday, Tuesday, Friday")
-            page.locator("#text").press("Enter")
-        page.wait_for_load_state()
+def copy_panel(page: Page, caption: str, program: str, words: str) -> str:
+    """The messages with these words, in a window of their own."""
+    messages = "".join(
+        f"<li>{one.inner_html()}</li>" for one in page.locator(f"#{program} li", has_text=words).all()
+    )
+    return (
+        f'<section class="phone {program}"><h2>{caption} <small>{program.capitalize()}</small></h2>'
+        f'<div class="feed"><ol>{messages}</ol></div></section>'
+    )
+
+
+def take_pages(page: Page, role: str, **paths: str) -> None:
+    page.goto("")
+    press(page, page.get_by_role("button", name=role))
+    for name, path in paths.items():
+        page.goto(path)
+        if path.startswith("demo"):
+            page.evaluate(GATHER, [copy_panel(page, "Vote", name, VOTE)])
+        save(page, name)
+
+
+def take_half_year(page: Page) -> None:
+    """Takes the tour, and puts one message of each step into one picture."""
+    panels, pressed = [], 0
+    for presses, caption, program, words in HALF_YEAR:
+        for _ in range(pressed, presses):
+            press(page, page.locator("#marked"))
+            if not page.locator(".show").count():
+                page.goto("")
+        pressed = presses
+        panels.append(copy_panel(page, caption, program, words))
+    page.route("**/*seen=*", lambda route: route.fulfill(status=204))
+    page.evaluate(GATHER, panels)
+    save(page, "half-year")
 
 
 def main(url: str) -> None:
-    """Looks at the demonstration as several people, votes, and steps the clock to the close."""
+    """Starts the tour again, looks around as three people, and takes the tour."""
     path = shutil.which("chromium-headless-shell") or shutil.which("chromium")
-    with (
-        sync_playwright() as play,
-        play.chromium.launch(executable_path=path, args=["--no-sandbox"]) as browser,
-    ):
-        chair = become(browser, url, "Helena Brandt")
-        for program in ("slack", "teams"):
-            keep_message(chair, program, program, VOTE)
-        ask_poll(browser, url)
-        keep_message(chair, "poll", "slack", "Where do we meet?")
-
-        delegate = become(browser, url, "Wei Lin Tan")
-        keep(delegate, "meeting", "meetings/2")
-        keep(delegate, "home", "chat")
-        keep(delegate, "browser", "votes/3")
-        lead = become(browser, url, "Lucia Ferrante")
-        keep(lead, "start", "start")
-        keep(lead, "group", "groups/training")
-        keep(become(browser, url, "Ingrid Solberg"), "desk", "desk")
-
-        delegate.goto("votes/3")
-        delegate.get_by_role("button", name="Yes", exact=True).click()
-        delegate.locator(".demo summary").first.click()
-        delegate.get_by_role("button", name="the next close").click()
-        delegate.wait_for_url("**/chat", timeout=300_000)
-        keep(delegate, "result", "votes/3")
+    options = ["--no-sandbox", "--disable-lcd-text"]
+    with sync_playwright() as play, play.chromium.launch(executable_path=path, args=options) as browser:
+        phone = open_page(browser, url)
+        press(phone, phone.locator("#steps button").first)
+        chats = {program: f"demo?program={program}" for program in ("slack", "teams")}
+        take_pages(phone, "a delegate", browser="votes/4", **chats)
+        take_pages(phone, "a lead", group="groups/procurement")
+        take_pages(phone, "the secretary", desk="desk", meeting="meetings/2")
+        take_half_year(open_page(browser, url, 1280))
 
 
 if __name__ == "__main__":
