@@ -122,8 +122,9 @@ async def _show_error(site: Site, request: HttpRequest, status: int, reference: 
         visit = await site.look(request)
     except Exception:  # noqa: BLE001 - the store itself may have failed, which is already logged
         visit = site.stranger(request)
-    sentences = _FAILED_LOOKS if request.method == "GET" else _FAILURES
-    sentence = visit.speech.words(sentences.get(status, _NOT_UNDERSTOOD))
+    sentence = visit.speech.words(_FAILURES.get(status, _NOT_UNDERSTOOD))
+    if request.method == "GET":
+        sentence = visit.speech.words(_FAILED_LOOKS.get(status, _NOT_UNDERSTOOD))
     return await site.page(visit, "refused.html", status=status, said=sentence, reference=reference)
 
 
