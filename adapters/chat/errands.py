@@ -27,17 +27,7 @@ log = logging.getLogger("plenary.errands")
 
 async def is_late(work: asyncio.Future[T], seconds: float) -> bool:
     """Waits for `work`; returns whether it takes longer than this."""
-    loop = work.get_loop()
-    over = loop.create_future()  # `asyncio.wait` does the same for many, and takes twice as long
-
-    def wake(_: object = None) -> None:
-        if not over.done():
-            over.set_result(None)
-
-    work.add_done_callback(wake)
-    timer = loop.call_later(seconds, wake)
-    await over
-    timer.cancel()
+    await asyncio.wait({work}, timeout=seconds)
     return not work.done()
 
 

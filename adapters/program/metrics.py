@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 import time
 from collections.abc import Awaitable, Iterator, Mapping
-from functools import cache
 from typing import TypeVar
 
 from prometheus_client import Counter, Gauge, Histogram, start_http_server
@@ -59,20 +58,10 @@ def measure_dispatch(dispatch: Dispatch) -> Dispatch:
             outcome = "refused" if reply.refused else "done"
             return reply
         finally:
-            _requests(platform, outcome).inc()
-            _seconds(platform).observe(time.perf_counter() - started)
+            REQUESTS.labels(platform, outcome).inc()
+            SECONDS.labels(platform).observe(time.perf_counter() - started)
 
     return dispatch_measured
-
-
-@cache
-def _requests(platform: str, outcome: str) -> Counter:
-    return REQUESTS.labels(platform, outcome)
-
-
-@cache
-def _seconds(platform: str) -> Histogram:
-    return SECONDS.labels(platform)
 
 
 def count_messages(messengers: Messengers) -> Messengers:

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
-from functools import lru_cache
+from datetime import UTC, datetime
 from typing import assert_never
 from zoneinfo import ZoneInfo
 
@@ -50,7 +49,6 @@ class Place:
         return self.speeches(language).words(": ")
 
 
-EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 LONGEST_TEXT = 3900  # chat.update takes 4000
 NOTHING = "–"
 
@@ -108,12 +106,6 @@ def join_cells(cells: tuple[Spans, ...]) -> Spans:
 
 def format_instant(at: datetime, zone: str) -> str:
     """Formats a time in an IANA zone, or in UTC if the zone is unknown."""
-    return _format_minute(int(at.timestamp() // 60), zone)
-
-
-@lru_cache(2048)  # by the minute, because ballots have different seconds
-def _format_minute(minutes: int, zone: str) -> str:
-    at = EPOCH + timedelta(minutes=minutes)
     try:
         local = at.astimezone(ZoneInfo(zone))
     except (KeyError, ValueError, OSError, OverflowError):
