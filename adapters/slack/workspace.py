@@ -180,7 +180,7 @@ class Workspace:
 
     async def respond(self, url: str, content: Json) -> None:
         """Posts to a response_url and repeats this after temporary errors. Duplicates are harmless there."""
-        target = self._response_address(url)
+        target = find_response_address(url, self._api_origin)
         if target is None:
             log.error("a response_url leads away from Slack")
             return
@@ -208,16 +208,6 @@ class Workspace:
                 return None
         except (TimeoutError, ClientError):
             return 1.0
-
-    def _response_address(self, url: str) -> URL | None:
-        """Returns a safe address or None, because anybody with an app's secret can sign any response_url."""
-        try:
-            target = URL(url)
-        except ValueError:
-            return None
-        if target.scheme == "https" and target.host in SLACK_HOSTS and target.explicit_port is None:
-            return target
-        return target if target.absolute and target.origin() == self._api_origin else None
 
     async def add_invite_hint(self, reply: Reply, request: Request) -> Reply:
         """Adds to a private reply how to invite us, if we are not in the channel.
@@ -260,3 +250,14 @@ class Workspace:
     def _place(self, request: Request) -> Place:
         ours = self.connection
         return Place(ours.team, self._speeches, request.hints.zone or "UTC", ours.command)
+
+
+def find_response_address(url: str, api_origin: URL) -> URL | None:
+    """Returns a safe address or None, because anybody with an app's secret can sign any response_url."""
+    try:
+        target = URL(url)
+    except ValueError:
+        return None
+    if target.scheme == "https" and target.host in SLACK_HOSTS and target.explicit_port is None:
+        return target
+    return target if target.absolute and target.origin() == api_origin else None

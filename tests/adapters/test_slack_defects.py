@@ -13,15 +13,17 @@ from urllib.parse import urlencode
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
+from yarl import URL
 
 from adapters.chat.limits import Limits
 from adapters.slack import SlackConnection
+from adapters.slack.workspace import find_response_address
 from bot.requests import Reply
 from bot.sending.buckets import Rate
 from bot.views import Actions, Button, Form, Line
 from tests.adapters.slack_rig import Scene, card, form_of, scene
 from tests.rigs.waiting import until
-from tests.standins.slack import FORGERIES, Delivery
+from tests.standins.slack import FORGERIES, Delivery, FakeSlack
 
 JSON = "application/json"
 WORD = "canaryword"
@@ -238,20 +240,22 @@ def test_a_tampered_press_is_refused(here: Scene, place: tuple[Any, ...], value:
 @pytest.mark.parametrize(
     "url",
     [
-        "http://169.254.169.254/latest",
+        "http://hooks.slack.com/x",
         "https://hooks.slack.com.evil.example/x",
         "https://u@evil.example/",
         "x",
         "//",
     ],
 )
-def test_no_answer_goes_anywhere_but_to_slack(
-    here: Scene, url: str, caplog: pytest.LogCaptureFixture
-) -> None:
-    before = len(here.slack.calls)
-    assert here.people.press("UANN", _notice(here), "Yes", alter=lambda p: {**p, "response_url": url}).ok
-    until(lambda: "leads away from Slack" in caplog.text)
-    assert not [call for call in here.slack.calls[before:] if call.method == "response_url"]
+def test_an_address_that_only_looks_like_slacks_is_not_used(url: str) -> None:
+    assert find_response_address(url, URL("https://slack.com")) is None
+
+
+def test_no_answer_goes_anywhere_but_to_slack(here: Scene, caplog: pytest.LogCaptureFixture) -> None:
+    with FakeSlack() as other:
+        changed = {"response_url": f"{other.url}/elsewhere"}
+        assert here.people.press("UANN", _notice(here), "Yes", alter=lambda payload: payload | changed).ok
+        until(lambda: "leads away from Slack" in caplog.text)
 
 
 def test_a_bot_that_mentions_us_is_not_answered(here: Scene) -> None:
