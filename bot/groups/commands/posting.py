@@ -268,16 +268,17 @@ def _preview(ctx: Context, text: str, group: Group | None) -> Reply:
     if ctx.request.is_edit:
         return _revise(ctx, text, "", group)
     _require_group(ctx, group)
-    return _show_draft(
-        ctx, ctx.tx.drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None), group
-    )
+    draft = ctx.tx.drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None)
+    return _show_draft(ctx, draft, group)
 
 
 def _show_draft(ctx: Context, draft: UpdateDraft, group: Group | None) -> Reply:
-    own = list_postable(ctx)
+    own, written = list_postable(ctx), ctx.request.written
+    is_copy = written and not (written.line or ctx.request.origin)  # from the menu of a message
+    note = ctx.muted("I post a copy. Editing the message will not change it.") if is_copy else None
     if group is None:
-        return Reply(cards.ask_for_group(draft, own, ctx.speech))
-    return Reply(cards.render_preview(draft, group, ctx.speech, has_others=len(own) > 1))
+        return Reply(cards.ask_for_group(draft, own, ctx.speech, note))
+    return Reply(cards.render_preview(draft, group, ctx.speech, note, has_others=len(own) > 1))
 
 
 def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Reply:
@@ -310,7 +311,7 @@ def post_draft(ctx: Context) -> Reply:
     if draft.update_id and (update := ctx.tx.updates.get(draft.update_id)):
         return show_posted(ctx, update)
     if group is None:
-        return Reply(cards.ask_for_group(draft, list_postable(ctx), ctx.speech))
+        return _show_draft(ctx, draft, None)
     return _post(ctx, group, draft.text, "", draft)
 
 
