@@ -48,6 +48,7 @@ def press(timely: Timely, name: str, card: Card, label: str) -> Card | Form:
             90,
         ),
         (f"plan a call training {LINK} 2026-09-17 15:00-15:45", "", 45),
+        (f"call training 2026-09-17 15:00-00:30 {LINK}", "", 570),
         (f"call training 2026-09-17 15:00 {LINK.removeprefix('https://')}", "", 60),
         (f"llamada training 2026-09-17 15:00 {LINK}", "", 60),
     ],
@@ -179,6 +180,22 @@ def test_a_call_is_found_and_is_in_the_data_of_who_planned_it(timely: Timely) ->
     assert "Call 1, Training" in reads(timely, "ben", "find review")
     rows = timely.do(lambda tx: [*tx.keeping.list_rows(tx.people.find_by_name("ana")[0].id)])
     assert any(row.values.get("topic") == "Review of the module" for row in rows)
+
+
+def test_a_call_stays_without_the_name_of_somebody_who_is_erased(timely: Timely) -> None:
+    guest = timely.member("Zanele Dube")
+    timely.says("Zanele Dube", "join training")
+    timely.says("ana", "call training 2026-09-17 15:00 https://meet.test/1 “Talk by Zanele Dube”")
+    timely.later(days=16, hours=6)
+    assert "You are in the Training call" in timely.says("Zanele Dube", "in call 1")
+
+    timely.do(lambda tx: tx.keeping.request_erasure(guest.id, guest.id, tx.now))
+    timely.forget()
+
+    found = reads(timely, "ben", "find talk") + reads(timely, "ben", "calls")
+    assert "Talk by" in found
+    assert "Zanele" not in found
+    assert "Call 1" not in reads(timely, "ben", "find zanele")
 
 
 def test_a_webhook_hears_of_a_call_without_its_link(timely: Timely) -> None:

@@ -96,7 +96,7 @@ def _sort_words(fields: Mapping[str, str]) -> dict[str, str]:
         date, rest = (words.replace(address[0], "", 1) for words in (date, rest))
     if span := _FROM_TO.search(date):
         hour, minute, last_hour, last_minute = map(int, span.groups())
-        values["lasts"] = f"{(last_hour - hour) * 60 + last_minute - minute} min"
+        values["lasts"] = f"{((last_hour - hour) * 60 + last_minute - minute) % (24 * 60)} min"
         date = date.replace(span[0], f"{span[1]}:{span[2]}")
     values |= {"date": date.strip(), "topic": rest.strip().strip('“”"«»')}
     return {name: words for name, words in values.items() if words}
