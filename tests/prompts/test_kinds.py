@@ -397,9 +397,7 @@ def test_what_a_kind_says_can_be_read_in_every_language(office: Office, name: st
 
 
 def test_every_request_can_say_what_became_of_it() -> None:
-    silent = {name for name in QUESTIONS if not KINDS[name].answered and name not in ENDINGS}
-
-    assert silent <= {"any-news", "call-over", "enquiry", "same-person", "suspended"}
+    assert [name for name in QUESTIONS if not KINDS[name].answered and name not in ENDINGS] == []
     assert ENDINGS.keys() <= KINDS.keys()
 
 

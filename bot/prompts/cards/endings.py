@@ -124,11 +124,36 @@ def _end_eve(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card
     return speech.card(title, describe_start(tx, meeting, title, speech))
 
 
+def _end_news(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card:
+    return speech.card(
+        speech.words("Request for news"),
+        speech.text("Your organisation has answered, or the report no longer needs it.")
+        if tx.now < prompt.deadline
+        else speech.text("The time to answer has passed."),
+        speech.button("Write an update", "update"),
+    )
+
+
+def _end_enquiry(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card:
+    enquiry, fate = tx.enquiries.get(prompt.subject_id), speech.text("I do not have this message any more.")
+    if enquiry and enquiry.replied_by:
+        fate = speech.text("{person} has already replied.", person=tx.people.member(enquiry.replied_by).name)
+    return speech.card(speech.words("A message to the secretariat"), fate)
+
+
+def _end_same_person(_: Transaction, __: Prompt, ___: Member, speech: Speech) -> Card:
+    return speech.card(speech.words("Is this one person?"), speech.text("The two accounts are joined now."))
+
+
 ENDINGS: Mapping[str, Ending] = {
     "registration": _end_sign_up,
     "last-call": _end_sign_up,
     "eve": _end_eve,
     "update": _end_report,
+    "any-news": _end_news,
+    "news-asked": _end_news,
+    "enquiry": _end_enquiry,
+    "same-person": _end_same_person,
     "missing": _end_missing,
     "action-given": _end_action,
     "action-due": _end_action,
@@ -138,6 +163,7 @@ ENDINGS: Mapping[str, Ending] = {
     "nominated": _end_nomination,
     "seat-offered": _end_nomination,
     **dict.fromkeys(
-        ("forecast", "tie", "lot", "extended", "reserve", "called", "objected", "retracted"), _end_vote
+        ("forecast", "tie", "lot", "extended", "reserve", "called", "objected", "retracted", "suspended"),
+        _end_vote,
     ),
 }
