@@ -148,11 +148,16 @@ def _keep(ctx: Context, note: Note, content: Content, language: str, changes: Ma
             ctx.speech.paragraph(typed.title, style=Style.HEADING),
             *persons.name_persons(ctx.tx, typed.body),
         ]
-    rest = ", ".join(name for code, name in list_languages(ctx) if code != language)
+    others = {code: name for code, name in list_languages(ctx) if code != language}
+    rest, number = ", ".join(others.values()), str(note.meeting_id)
     return ctx.done(
         "Corrected",
         ctx.speech.text("This is version {number}.", number=kept.latest.number),
         *shown,
         ctx.muted("It says the same as before in: {languages}.", languages=rest) if rest else None,
-        ctx.button("Read it", "note", str(note.meeting_id)),
+        ctx.button("Read it", "note", number),
+        *(
+            ctx.button("Correct: {name}", "correct", number, min(changes).value, code, name=name)
+            for code, name in others.items()
+        ),
     )
