@@ -22,6 +22,7 @@ from bot.groups.commands import (
     standing,
     updates,
 )
+from bot.home.commands import help as help_commands
 from bot.home.commands import settings, start, why
 from bot.meetings.commands import (
     agenda,
@@ -71,9 +72,9 @@ from bot.votes.commands import (
 def all_commands(speeches: Iterable[Speech]) -> Registry:
     """All commands with their names in these languages. Two commands with the same name are an error."""
     subjects = (
-        start, ballots, filling, votes, remarks, updates, agenda, outputs, groups, mandates, amending,
-        proposing, group_life, standing, following, meetings, sessions, attendance, items, decisions,
-        feeds, notes, corrections,
+        start, help_commands, ballots, filling, votes, remarks, updates, agenda, outputs, groups, mandates,
+        amending, proposing, group_life, standing, following, meetings, sessions, attendance, items,
+        decisions, feeds, notes, corrections,
         motions, quick_polls, shortcuts, drafts, consensus, elections, nominations, candidacies,
         ending, restoring, results, recusing, settings, register, desk, briefing, leaving, mail, accounts,
         delegates, organisations, own_data, tools, seats, why, sign_ups,

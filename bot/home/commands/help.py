@@ -1,0 +1,245 @@
+"""The help: what the reader can do, all commands by subject, and how one works."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from datetime import timedelta
+from itertools import islice
+
+from bot.commands.context import Command, Context, Effect, Param, Takes
+from bot.commands.forms import build_form
+from bot.commands.params import list_own_groups, shorten_name, write_example
+from bot.commands.registry import Router
+from bot.domain.groups.groups import LEADING, Group, can_be_joined
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, phrase, to_type
+from bot.domain.spelling import fold_text
+from bot.domain.when import wall
+from bot.facts.meetings import list_coming_meetings
+from bot.facts.people import find_claim, find_voted_for, list_waiting_votes
+from bot.home.commands.start import explain_admission
+from bot.phrases import Speech, marked
+from bot.requests import Reply
+from bot.views import Actions, Fields, Spans, Text, Typed, plain
+from bot.votes.cards.votes import typed_ballot
+
+router = Router()
+
+AT_MOST = 5
+"""How many things the short help names."""
+SOON = timedelta(days=7)
+
+
+def _list_topics(ctx: Context) -> list[tuple[str, str]]:
+    named = [
+        (command.name, word)
+        for command in ctx.commands.values()
+        for word in ctx.list_spellings("verb", command.name)
+    ]
+    return [*named, *(("all", word) for word in ctx.list_spellings("choice", "all"))]
+
+
+SEARCHED = Param("about", Takes.LINE, "What are you looking for?")
+
+
+@router.command(
+    "help",
+    Action.HELP,
+    effect=Effect.READS,
+    summary="What I can do, or how a command works",
+    example="help vote",
+    params=(Param("about", Takes.LINE, "Command", optional=True, options=_list_topics),),
+)
+def show_help(ctx: Context) -> Reply:
+    about = fold_text(ctx.text("about"))
+    if not about or about in ctx.list_spellings(
+        "choice", "me"
+    ):  # “help me” does not ask about the command `me`
+        return _show_short(ctx)
+    if about in ctx.list_spellings("choice", "form"):
+        return Reply(build_form(ctx, replace(ctx.command, title="Search", params=(SEARCHED,)), {}))
+    everything, _, subject = about.partition(" ")
+    if everything in ctx.list_spellings("choice", "all") and (not subject or subject in SUBJECTS):
+        return _show_subject(ctx, subject) if subject else _show_all(ctx)
+    return _show_command(ctx, ctx.text("about"))
+
+
+def _show_short(ctx: Context) -> Reply:
+    everything = ctx.button("All commands", "help", "all")
+    mine = ctx.button("My to-do list", "home")
+    if not ctx.is_allowed(Action.BASICS):
+        return explain_admission(ctx, everything)
+    if ctx.is_allowed(Action.ADMINISTER):
+        see = ctx.button("See what is missing", "desk")
+        return ctx.done("You run the secretariat", *_advise_secretariat(ctx.speech), see, everything)
+    groups = ctx.tx.groups.of_member(ctx.member.id)
+    if led := next((m.group_id for m in groups if m.role in LEADING), None):
+        group = ctx.tx.groups.get(led)
+        title = ctx.speech.words("You lead {group}", group=group)
+        write = ctx.button("Write an update", "update", group.slug)
+        return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write, everything)
+    if voted_for := find_voted_for(ctx.tx, ctx.member):
+        title = ctx.speech.words("You vote for {organisation}", organisation=voted_for.name)
+        return ctx.show(title, *islice(_advise_voter(ctx), AT_MOST), mine, everything)
+    if ctx.is_allowed(Action.TAKE_PART):
+        return ctx.done("What you can do", *islice(_advise_member(ctx), AT_MOST), mine, everything)
+    return ctx.done(
+        "What you can do",
+        *_advise_newcomer(ctx.speech)[bool(find_claim(ctx.tx, ctx.member)) :],
+        mine,
+        everything,
+    )
+
+
+def _name_group(ctx: Context, group: Group) -> str:
+    return shorten_name(group.entry, ctx.language)
+
+
+def _advise_newcomer(speech: Speech) -> list[Text]:
+    return [
+        speech.text("Say who you work for: {command}", command=to_type("organisation")),
+        speech.text("See the groups: {command}", command=to_type("groups")),
+        speech.text("See the next meeting: {command}", command=to_type("meetings")),
+        speech.text("Change the language: {command}", command=to_type("language")),
+        speech.text("See what is kept about you: {command}", command=to_type("my data")),
+    ]
+
+
+def _advise_member(ctx: Context) -> Iterator[Text]:
+    speech, mine = ctx.speech, list_own_groups(ctx)
+    groups = ctx.tx.groups.all()
+    yield speech.text("Read updates: {command}", command=to_type("updates"))
+    for group in [g for g in groups if g.id in mine][:1]:
+        yield speech.text("Write one: {command}", command=to_type("update", _name_group(ctx, group)))
+    for group in [g for g in groups if g.id not in mine and can_be_joined(g)][:1]:
+        yield speech.text("Join a group: {command}", command=to_type("join", _name_group(ctx, group)))
+    yield speech.text("See the next meeting: {command}", command=to_type("meetings"))
+    yield speech.text("See all votes: {command}", command=to_type("votes"))
+    yield speech.text("Find a decision: {command}", command=to_type("find"))
+
+
+def _advise_voter(ctx: Context) -> Iterator[Text]:
+    speech = ctx.speech
+    for vote in list_waiting_votes(ctx.tx, ctx.member)[:1]:
+        yield speech.text("Vote: {command}", command=Typed(typed_ballot(vote, speech)))
+    yield speech.text("See all votes: {command}", command=to_type("votes"))
+    until = (speech.name("keyword", "until"), wall(ctx.now + SOON, ctx.member.zone).date().isoformat())
+    yield speech.text(
+        "Say that you are away, so that your alternate votes: {command}", command=to_type("away", *until)
+    )
+    yield speech.text("Confirm colleagues: {command}", command=to_type("claims"))
+    yield speech.text("See who votes for you: {command}", command=to_type("delegates"))
+    yield speech.text("Read updates: {command}", command=to_type("updates"))
+
+
+def _advise_lead(ctx: Context, group: str) -> list[Text]:
+    speech = ctx.speech
+    return [
+        speech.text("Write the report: {command}", command=to_type("report", group))
+        if list_coming_meetings(ctx.tx)
+        else speech.text("Read updates: {command}", command=to_type("updates", group)),
+        speech.text("Prepare a vote: {command}", command=to_type("motion", group)),
+        speech.text("Share a link: {command}", command=to_type("output", group)),
+        speech.text("Propose an agenda item: {command}", command=to_type("item")),
+        speech.text("See who takes part: {command}", command=to_type("standing", group)),
+    ]
+
+
+def _advise_secretariat(speech: Speech) -> list[Text]:
+    return [
+        speech.text("See what is missing: {command}", command=to_type("desk")),
+        speech.text("Remind those concerned: {command}", command=to_type("nudge")),
+        speech.text("Invite a person: {command}", command=to_type("invite")),
+        speech.text("See the next meeting: {command}", command=to_type("meetings")),
+        speech.text("Make a result final: {command}", command=to_type("certify")),
+    ]
+
+
+SUBJECTS = {
+    "votes": marked("Votes"),
+    "elections": marked("Elections"),
+    "groups": marked("Groups"),
+    "meetings": marked("Meetings"),
+    "people": marked("People"),
+    "prompts": marked("Secretariat"),
+    "tools": marked("Other tools"),
+    "home": marked("You"),
+}
+"""The folders of the commands, by which the help groups them."""
+
+
+def _show_all(ctx: Context) -> Reply:
+    """The subjects of the commands, because a list of more than a hundred helps nobody."""
+    subjects = (ctx.button(SUBJECTS[subject], "help", "all", subject) for subject in SUBJECTS)
+    return ctx.done(
+        "All commands",
+        ctx.speech.text("See how one works: {command}", command=to_type("help", phrase("COMMAND"))),
+        Actions(tuple(subjects), ctx.speech.words("Choose")),
+        ctx.button("Search", "help", "form", form=True),
+        ctx.button("My to-do list", "home"),
+    )
+
+
+def _show_subject(ctx: Context, subject: str) -> Reply:
+    return ctx.show(
+        ctx.speech.words(SUBJECTS[subject]),
+        _explain(ctx, _list_commands(ctx, subject)),
+        ctx.button("All commands", "help", "all"),
+    )
+
+
+def _list_commands(ctx: Context, subject: str = "") -> list[Command]:
+    shown = (command for command in ctx.commands.values() if not command.hidden)
+    return [command for command in shown if subject in ("", command.handler.__module__.split(".")[1])]
+
+
+def _explain(ctx: Context, commands: Iterable[Command]) -> Fields:
+    return ctx.speech.fields(
+        [(_list_verbs(ctx, command)[0], (ctx.speech.words(command.summary),)) for command in commands]
+    )
+
+
+def _show_command(ctx: Context, about: str) -> Reply:
+    command = next(
+        (c for c in ctx.commands.values() if fold_text(about) in ctx.list_spellings("verb", c.name)), None
+    )
+    if command is None:
+        return _search(ctx, about)
+    example = Typed(write_example(ctx.speech, command, ctx.tx.community))
+    shown: list[tuple[str, Spans]] = [(ctx.speech.words("Example"), (example,))]
+    if others := _list_verbs(ctx, command)[1:]:
+        shown.append((ctx.speech.words("Also called"), (", ".join(others),)))
+    needs = [
+        ctx.muted("{parameter}: optional", parameter=ctx.speech.words(param.label))
+        if param.optional
+        else ctx.muted("{parameter}: needed", parameter=ctx.speech.words(param.label))
+        for param in command.params
+    ]
+    return ctx.done(
+        "Help",
+        ctx.speech.text(command.summary),
+        ctx.speech.fields(shown),
+        *needs,
+        ctx.button("Try it", command.name),
+    )
+
+
+def _search(ctx: Context, about: str) -> Reply:
+    """The commands with these words in their name or explanation."""
+    texts = {
+        command.name: fold_text(" ".join((*_list_verbs(ctx, command), ctx.speech.words(command.summary))))
+        for command in _list_commands(ctx)
+    }
+    wanted = fold_text(about).split()
+    commands = [ctx.commands[name] for name, words in texts.items() if all(word in words for word in wanted)]
+    if not commands:
+        raise Refusal("I do not know “{word}”.", word=about).offer("All commands", "help", "all")
+    title = ctx.speech.count(
+        "{count} found for “{text}”", "{count} found for “{text}”", len(commands), text=about
+    )
+    return ctx.show(plain(title), _explain(ctx, commands), ctx.button("All commands", "help", "all"))
+
+
+def _list_verbs(ctx: Context, command: Command) -> tuple[str, ...]:
+    return tuple(v.casefold() for v in ctx.speech.names("verb", command.name))
