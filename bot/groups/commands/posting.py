@@ -20,6 +20,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text, read_number
 from bot.domain.texts import check_text
+from bot.domain.words import split_texts
 from bot.facts.groups import find_objectives
 from bot.facts.meetings import find_meeting_at, list_coming_meetings
 from bot.facts.reports import is_silent, list_groups_without_news
@@ -110,7 +111,12 @@ def _may_begin_text(ctx: Context, name: str, text: str) -> bool:
     if name[0].isupper():
         begins_sentence = first.isupper() and word in ctx.list_spellings("update", "we")
         return first.isalnum() and not begins_sentence
-    return first.islower() and (word in ctx.list_spellings("update", "of") or word.endswith("ed"))
+    following, known = ctx.list_spellings("update", "of"), ctx.speech.vocabulary
+    verbs = following - (known.words("small") - known.words("yes or no"))  # “training materials are ready”
+    is_subject = word not in ctx.list_spellings("update", "we") and not verbs.isdisjoint(
+        split_texts(text)[:2]
+    )
+    return first.islower() and (word in following or word.endswith("ed") or is_subject)
 
 
 def _may_be_a_wish(ctx: Context, text: str) -> bool:
