@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import cached_property
@@ -19,7 +20,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.when import is_exact
 from bot.domain.words import split_texts
 from bot.domain.zones import zones_called
-from bot.requests import Args, split_command
+from bot.requests import Args, Meant, split_command
 
 _ONLY_SHOW = frozenset({"vote", "meeting", "my data", "note", "left"})
 """Commands that change nothing if they get only a number or a person."""
@@ -30,6 +31,38 @@ FREE = (Takes.TEXT, Takes.LINES, Takes.LINE)
 """Kinds of parameters that can have any words."""
 NUMBERED = ("update", "action")
 """Parameters that are a number although they take any word."""
+
+
+@dataclass(frozen=True, slots=True)
+class Attempt:
+    """Words that begin with a command, assigned to its parameters."""
+
+    command: Command
+    args: Args
+    values: Mapping[str, str]
+    left: tuple[str, ...]
+    """the words that belong to no parameter"""
+    given: tuple[Param, ...]
+    wrong: tuple[Param, ...]
+    """the parameters whose words do not fit"""
+
+    @property
+    def meant(self) -> Meant:
+        return self.command.name, self.args
+
+    @property
+    def fits(self) -> bool:
+        return not (self.left or self.wrong)
+
+    @property
+    def takes_text(self) -> bool:
+        return any(param.takes in FREE for param in self.command.params)
+
+    @property
+    def is_only_text(self) -> bool:
+        """Whether all words are one text, so that any sentence with this first word fits."""
+        is_free = [param.takes in FREE and not param.after for param in self.given]
+        return is_free == [True] and not self.args.is_quoted(0)
 
 
 @dataclass(frozen=True)
@@ -48,22 +81,15 @@ class Sense:
         """Whether it changes nothing when plain words ask for it, as they give at most a name or number."""
         return command.reads or command.name in _ONLY_SHOW
 
-    def begins_a_text(self, text: str) -> bool:
-        """Whether it begins like a command with a text for others: “decide “We approve 12””."""
-        verb, args = split_command(text)
-        command, _ = self.registry.resolve(verb, args)
-        if command is None or command.casts or verb in self.ctx.speech.vocabulary.words("vote"):
-            return False
-        return bool(args.tokens) and any(param.takes in FREE and not param.after for param in command.params)
-
-    def fits(self, command: Command, args: Args) -> bool:
-        """Whether every word belongs to a parameter and fits it."""
+    def try_command(self, text: str) -> Attempt | None:
+        """None if the text begins with no command."""
+        command, args = self.registry.resolve(*split_command(text))
+        if command is None:
+            return None
         values, left = place_words(command, args, self.registry.keywords, self.names)
-        return not left and all(
-            self.accepts(command, param, values[param.name])
-            for param in command.params
-            if param.name in values
-        )
+        given = tuple(param for param in command.params if param.name in values)
+        wrong = tuple(param for param in given if not self.accepts(command, param, values[param.name]))
+        return Attempt(command, args, values, left, given, wrong)
 
     def accepts(self, command: Command, param: Param, words: str) -> bool:
         """Whether `words` fit the parameter, for example as a group or a date."""
@@ -88,7 +114,7 @@ class Sense:
                 is_call = command.name == "call" and bool(_CLOCK.search(words))  # it sorts its own words
                 return is_call or (not is_first and (back or self.is_date(words, moves=param.moves)))
             case Takes.PERSON:
-                return not any(map(str.isdecimal, words.split()))  # “keep vote 12 open”
+                return self._is_person(words)
             case Takes.LINE if param.name == "name":
                 return self._is_name(words, command)
             case Takes.TEXT if command.name == "update":  # “update training please” has no text
@@ -119,6 +145,12 @@ class Sense:
         match = find_group(words.split(), self.ctx.tx.groups.all())
         short = " " not in words and fold_text(words) not in self.ctx.speech.vocabulary.words("small")
         return short and bool(match.group or match.several)
+
+    def _is_person(self, words: str) -> bool:
+        """Whether it can name somebody. “Keep vote 12 open” and “confirm my seat at the table” do not."""
+        tokens, small = fold_text(words).split(), self.ctx.speech.vocabulary.words("small")
+        is_sentence = len(tokens) > 1 and tokens[0] in small and not self.ctx.tx.people.find_by_name(words)
+        return not (is_sentence or any(map(str.isdecimal, tokens)))
 
     def _is_name(self, words: str, command: Command) -> bool:
         """Whether it can be a name. “Name of the meeting” and “name Ana our delegate” have none."""

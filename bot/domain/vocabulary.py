@@ -66,6 +66,10 @@ class Vocabulary:
     def is_known(self, word: str) -> bool:
         return not self.known.isdisjoint(self.list_forms(word))
 
+    def is_word(self, word: str) -> bool:
+        """Whether it is known or appears in an example, and is therefore no spelling mistake and no name."""
+        return word in self._in_examples or self.is_known(word)
+
     def words(self, *names: str) -> frozenset[str]:
         """The single words of these classes."""
         first, *others = (self._single.get(name, frozenset()) for name in names)
@@ -114,6 +118,10 @@ class Vocabulary:
         said = (word for phrase in phrases for word in phrase)
         asked = (word for wish in wishes for words in wish for word in words)
         return frozenset(chain(said, asked))
+
+    @cached_property
+    def _in_examples(self) -> frozenset[str]:
+        return frozenset(word.text for word in split_words(" ".join(line for _, line in self.examples)))
 
     @cached_property
     def slips(self) -> Slips:

@@ -50,6 +50,11 @@ def split_texts(name: str) -> tuple[str, ...]:
     return tuple(_normalise(word) for word in _WORD.findall(name))
 
 
+def begins_a_word(words: str, name: str) -> bool:
+    """Whether the words are part of a name from the beginning of one of its words: “Rey”, but not “yes”."""
+    return f" {' '.join(split_texts(words))}" in f" {' '.join(split_texts(name))}"
+
+
 def _normalise(word: str) -> str:
     return word if word[0] in "<:" else fold_text(_INVISIBLE.sub("", word))
 

@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
 from bot.commands.context import Context
-from bot.commands.line import Line
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.words import split_texts
 from bot.facts.questions import Question, find_question, load_question
 from bot.prompts.kinds import render_prompt
+from bot.reading.line import Line
 from bot.requests import Args, Meant, Reply
 from bot.views import Button
 from bot.votes.options import motion_reader
+
+_SAYS_SOMETHING = re.compile(r"\w|[\U0001f000-\U0001ffff]")
+"""A word or a picture, not only signs."""
 
 
 def recall_question(ctx: Context) -> Question:
@@ -29,6 +33,18 @@ def recall_question(ctx: Context) -> Question:
     cards = (render_prompt(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url) for prompt in message.prompts)
     asked = {find_question(Reply(card)) for card in cards if card}
     return asked.pop() if len(asked) == 1 else Question()
+
+
+def read_courtesy(line: Line, question: Question) -> Meant | None:
+    """The answer to words that are only polite, or only acknowledge a message."""
+    known, words = line.vocabulary, [*filter(None, line.plain)]
+    is_noted = line.ctx.request.conversation.personal or not line.ctx.request.answers
+    if words and not (is_noted and known.is_phrase("acknowledging", words)):
+        return None
+    if known.is_phrase("declining", line.said) and (meant := read_answer(Line("no", line.sense), question)):
+        return meant
+    greets = None in known.blank_phrases("greeting", line.said)
+    return ("thanks" if _SAYS_SOMETHING.search(line.text) and not greets else "home"), Args()
 
 
 def read_answer(line: Line, question: Question) -> Meant | None:
@@ -54,11 +70,7 @@ def read_answer(line: Line, question: Question) -> Meant | None:
 
 def _list_names(button: Button, ctx: Context) -> set[tuple[str, ...]]:
     """Its label, and for a way to attend also “remote” or “in person”."""
-    ways = (
-        ctx.list_spellings("attendance", button.args[1])
-        if button.command == "attend" and button.args[1:]
-        else ()
-    )
+    ways = ctx.list_spellings("attendance", "".join(button.args[1:2])) if button.command == "attend" else ()
     return {split_texts(name) for name in (button.label, *ways)} - {("no",), ("in",)}
 
 
@@ -77,8 +89,7 @@ def _press(buttons: Sequence[Button]) -> Meant | None:
 def read_text_answer(said: str, line: Line, question: Question) -> Meant | None:
     """Any statement, if the question asks for a text."""
     asked = question.text
-    if asked is None or (len(line.words) < 12 and line.text.endswith("?")):
-        return None
-    if len([*filter(None, line.plain)]) < 2:
+    is_question = len(line.words) < 12 and line.text.endswith("?")
+    if asked is None or is_question or len([*filter(None, line.plain)]) < 2:
         return None
     return asked.command, Args.from_form({**dict(asked.args), asked.field: said})

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from bot.commands.context import Context
-from bot.commands.fitting import Sense
-from bot.commands.line import Line
+from bot.commands.fitting import FREE
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal, phrase
@@ -14,6 +13,7 @@ from bot.domain.votes.ballots import number_with_stamp, parse_vote_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.domain.words import cache_names
 from bot.facts.votes import find_open_vote
+from bot.reading.line import Line
 from bot.requests import Args, Meant
 from bot.views import plain
 from bot.votes.cards.ballots import choice_words
@@ -24,39 +24,67 @@ from bot.votes.remarks import find_discussed_vote
 from bot.votes.replies import find_answered_vote, read_lone_choice
 
 
-def read_ballot(line: Line, sense: Sense) -> Meant | None:
+def read_ballot(line: Line) -> Meant | None:
     """A ballot, if its vote is clear and every other word belongs to one choice."""
-    if line.is_unclear or line.has_odd_number or "?" in line.text or sense.begins_a_text(line.text):
+    if line.is_unclear or line.has_odd_number or "?" in line.text or _begins_a_text(line):
         return None
     if line.vote and not line.said[line.vote.places.start].isdecimal():
         return None  # “vote one no” may count something else
     if line.vote is None:
-        return None if line.numbers else _read_unnumbered(line, sense)
+        return None if line.numbers else _read_unnumbered(line)
     vote = _find_numbered(line)
-    of = ballot_reader(sense.ctx, vote.rule) if vote else motion_reader(sense.ctx)
+    of = ballot_reader(line.ctx, vote.rule) if vote else motion_reader(line.ctx)
     choice = of.read(line.ballot, alone=False).choice
     number = number_with_stamp(vote) if vote else line.vote.value
     return ("vote", Args.from_button(number, choice)) if choice else None
 
 
-def ask_to_confirm(line: Line, *, loosely: bool = False) -> None:
-    """Asks if the line is a choice, but does not name its vote. `loosely`, it may say more than that."""
-    ctx, numbers = line.ctx, {named.value for named in line.numbers}
-    if line.is_unclear or line.has_odd_number or (numbers and not loosely):
-        return
-    opened, asked = ctx.tx.votes.list_in_state(states=(VoteState.OPEN,)), _find_by_question(line)
-    votes = [vote for vote in opened if str(vote.id) in numbers] if numbers else [asked] if asked else opened
-    found = _find_matching(votes, line.ballot, ctx) if not numbers else []
-    guesses = ((vote, guess_choice(ctx, vote.rule, line.ballot)) for vote in votes if loosely)
-    _ask_in_which(found or [(vote, choice) for vote, choice in guesses if choice], ctx)
+def _begins_a_text(line: Line) -> bool:
+    """Whether it begins like a command with a text for others: “decide “We approve 12””."""
+    attempt = line.attempt
+    if attempt is None or attempt.command.casts or line.said[0] in line.vocabulary.words("vote"):
+        return False
+    return bool(attempt.args.tokens) and any(p.takes in FREE and not p.after for p in attempt.command.params)
 
 
-def find_named_vote(line: Line) -> Vote | None:
-    return _find_numbered(line) or _find_by_question(line)
+def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None:
+    """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
+    named = _find_numbered(line) or _find_by_question(line)
+    has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
+    if not (line.is_unclear or line.has_odd_number):
+        _ask_in_which(_guess_choices(line, loosely=intention == "ballot" or has_options), line.ctx)
+    is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
+    if named and (
+        intention in ("ballot", "vote") or (not may_be_news and (intention == "votes" or is_short))
+    ):
+        return "vote", Args.from_button(number_with_stamp(named))
+    is_unknown = line.votes and intention in ("ballot", "vote")
+    return ("vote", Args.from_button(line.vote.value)) if line.vote and is_unknown else None
 
 
-def is_choice_in(vote: Vote, line: Line, ctx: Context) -> bool:
-    return bool(ballot_reader(ctx, vote.rule).read(line.ballot, mended=False).choice)
+def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
+    """The open votes in which the line is a choice. `loosely`, it may say more than that."""
+    numbers, asked = {number.value for number in line.numbers}, _find_by_question(line)
+    votes = (
+        [v for v in _list_open(line) if str(v.id) in numbers]
+        if numbers
+        else [asked]
+        if asked
+        else _list_open(line)
+    )
+    exact = [] if numbers else _find_matching(votes, line.ballot, line.ctx)
+    guesses = ((vote, guess_choice(line.ctx, vote.rule, line.ballot)) for vote in votes if loosely)
+    return exact or [(vote, choice) for vote, choice in guesses if choice]
+
+
+def find_likely_vote(line: Line) -> Vote | None:
+    """The vote that the line names, or without a number the only open one."""
+    votes = () if line.numbers else _list_open(line)
+    return _find_numbered(line) or _find_by_question(line) or (votes[0] if len(votes) == 1 else None)
+
+
+def _list_open(line: Line) -> Sequence[Vote]:
+    return line.ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
 
 
 def read_comment(said: str, ctx: Context) -> Meant | None:
@@ -72,36 +100,35 @@ def _find_numbered(line: Line) -> Vote | None:
 
 def _find_by_question(line: Line) -> Vote | None:
     """The open vote whose question has words of the line: “where do I vote on the pilot module”."""
-    votes = {str(vote.id): vote for vote in line.ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))}
+    votes = {str(vote.id): vote for vote in _list_open(line)}
     questions = {key: [text for _, text in vote.rule.question] for key, vote in votes.items()}
-    named = {one.value for one in line.find_named(cache_names(questions, line.vocabulary.known))}
+    named = {vote.value for vote in line.find_named(cache_names(questions, line.vocabulary.known))}
     return votes[named.pop()] if len(named) == 1 else None
 
 
-def _read_unnumbered(line: Line, sense: Sense) -> Meant | None:
+def _read_unnumbered(line: Line) -> Meant | None:
     """The only open vote with this choice, if the line says that it votes or replies to that vote."""
-    ctx = sense.ctx
-    answered = find_answered_vote(ctx)
-    every = [answered] if answered else ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
+    ctx, answered = line.ctx, find_answered_vote(line.ctx)
+    every = [answered] if answered else _list_open(line)
     mine = [vote for vote in every if ctx.tx.ballots.find_unit_of(vote, ctx.member.id)] or every
     likely = [vote for vote in mine if vote.rule.kind is Kind.MOTION or line.votes]
     is_named = answered or _find_by_question(line)
     words = line.answer if ctx.request.conversation.personal else line.ballot
-    found = _find_matching(likely, words, ctx, plain=not is_named, mended=False)
-    if len(found) == 1 and (is_named or line.votes or found[0][1] == ABSTAIN):
-        return _cast_unless_changed(*found[0], ctx)
+    choices = _find_matching(likely, words, ctx, plain=not is_named, mended=False)
+    if len(choices) == 1 and (is_named or line.votes or choices[0][1] == ABSTAIN):
+        return _cast_unless_changed(*choices[0], ctx)
     return None
 
 
-def read_asked_ballot(line: Line, asked: str, ctx: Context) -> Meant | None:
+def read_asked_ballot(line: Line, asked: str) -> Meant | None:
     """A choice in the vote that the conversation has just asked about."""
-    vote = find_open_vote(ctx.tx, parse_vote_number(asked)) if asked else None
+    vote = find_open_vote(line.ctx.tx, parse_vote_number(asked)) if asked else None
     if vote is None or line.is_unclear or "?" in line.text or asked != number_with_stamp(vote):
         return None
     if line.numbers and (line.votes or vote.rule.kind is Kind.MOTION):
         return None
-    choice = read_lone_choice(line.answer.strip(" ,"), vote, ctx)
-    return _cast_unless_changed(vote, choice, ctx) if choice else None
+    choice = read_lone_choice(line.answer.strip(" ,"), vote, line.ctx)
+    return _cast_unless_changed(vote, choice, line.ctx) if choice else None
 
 
 def _cast_unless_changed(vote: Vote, choice: str, ctx: Context) -> Meant:
@@ -118,17 +145,17 @@ def _find_matching(
     return [(vote, choice) for vote, choice in read if choice]
 
 
-def _ask_in_which(found: Sequence[tuple[Vote, str]], ctx: Context) -> None:
-    if not found:
+def _ask_in_which(choices: Sequence[tuple[Vote, str]], ctx: Context) -> None:
+    if not choices:
         return
-    if len(found) == 1:
-        ask_before_changing(ctx, *found[0])
+    if len(choices) == 1:
+        ask_before_changing(ctx, *choices[0])
     speech, refusal = ctx.speech, Refusal("Is this your vote?", remedy=phrase("Then choose in which."))
-    for vote, choice in found:
-        said, question = choice_words(vote.rule, choice, speech), plain(question_words(vote.rule, speech))
-        label = f"{said}{speech.words(': ')}{question}"
+    for vote, choice in choices:
+        words, question = choice_words(vote.rule, choice, speech), plain(question_words(vote.rule, speech))
+        label = f"{words}{speech.words(': ')}{question}"
         refusal.offer(phrase("{name}", name=label), "vote", number_with_stamp(vote), choice)
-    if len(found) == 1:
+    if len(choices) == 1:
         refusal.remedy = None
-        refusal.offer(phrase("Show vote {number}", number=found[0][0].id), "vote", str(found[0][0].id))
+        refusal.offer(phrase("Show vote {number}", number=choices[0][0].id), "vote", str(choices[0][0].id))
     raise refusal

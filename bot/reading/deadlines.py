@@ -5,58 +5,54 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from bot.commands.fitting import Sense
-from bot.commands.line import LONGEST_READ, Line
-from bot.commands.parsing import place_words
 from bot.domain.dates import shorten_units
 from bot.domain.when import is_exact
-from bot.requests import split_command
+from bot.reading.line import LONGEST_READ, Line
+from bot.reading.wishes import find_wished
 
 _ASKED = re.compile(r"[?”»\"]")
 """What ends a question or an option."""
 _ASKING = ("motion", "poll")
 
 
-def put_deadline_last(line: Line, sense: Sense) -> Line:
+def put_deadline_last(line: Line) -> Line:
     """The line with the end of a vote as in a command, if it says one: “start a vote until Friday: …”."""
-    said = line.said if len(line.text) <= LONGEST_READ else ()
-    if line.vocabulary.words("deadline", "lasting").isdisjoint(said) or not _starts_vote(line, sense):
+    if len(line.text) > LONGEST_READ or not line.has("deadline", "lasting") or not _starts_vote(line):
         return line
     for settings in _list_settings(line):
         for at in settings[1:]:
             ends, when = _find_deadline_word(line, at), range(at, settings.stop)
-            if _is_deadline(line, ends, when, sense):
-                first = _find_sentence(line, settings.start, ends, sense)
-                before, rest = line.text[: line.words[first].start], line.text[line.words[when[-1]].end :]
+            if _is_deadline(line, ends, when):
+                first = _find_sentence(line, settings.start, ends)
+                before, rest = line.before(first), line.text[line.words[when[-1]].end :]
                 text = f"{before.rstrip(' ,(')}{rest}".rstrip(" .!)")
-                return Line(f"{text} closes {line.between(when)}", line.ctx)
+                return Line(f"{text} closes {line.between(when)}", line.sense)
     return line
 
 
-def _starts_vote(line: Line, sense: Sense) -> bool:
+def _starts_vote(line: Line) -> bool:
     """Whether it asks for a vote or a poll. An endorsement has an “until” of its own."""
-    command, args = sense.registry.resolve(*split_command(line.text))
-    if command and command.name in (*_ASKING, "update"):
-        values, _ = place_words(command, args, sense.registry.keywords, sense.names)
-        return command.name in _ASKING and "on" not in values
-    said = (places for name, places in line.tells if name in _ASKING)
+    if line.attempt and line.attempt.command.name in (*_ASKING, "update"):
+        return line.attempt.command.name in _ASKING and "on" not in line.attempt.values
+    wished = find_wished(line, line.vocabulary.tells)
+    starts = [min(places) for name in _ASKING for places in wished.get(name, ())]
     opening = next((at for at in range(1, len(line.words)) if line.is_separated(at)), len(line.words))
-    return any(min(places) < opening for places in said)  # “tell Training: the poll is open” does not
+    return any(start < opening for start in starts)  # “tell Training: the poll is open” does not
 
 
 def _list_settings(line: Line) -> Iterator[range]:
     """Where a line can say when a vote ends: before the colon, and after the question and its options."""
-    marks = [found.start() for found in _ASKED.finditer(line.text)] or [len(line.text)]
+    marks = [mark.start() for mark in _ASKED.finditer(line.text)] or [len(line.text)]
     first, last = (sum(word.start < mark for word in line.words) for mark in (marks[0], marks[-1]))
     parted = (at for at in range(1, first) if line.is_separated(at) and not line.said[at].isdecimal())
     yield range(next(parted, 0))
     yield range(last, len(line.words))
 
 
-def _find_sentence(line: Line, start: int, at: int, sense: Sense) -> int:
+def _find_sentence(line: Line, start: int, at: int) -> int:
     """Where the words before a deadline begin: “It ends on Friday”, but not “as choice closes on Friday”."""
     words, own = line.said[start:at], line.vocabulary.words("small", "it", "vote", "deadline")
-    has_rules = any(sense.registry.keywords.get(word) == "as" for word in words)
+    has_rules = any(line.sense.registry.keywords.get(word) == "as" for word in words)
     return start if own.issuperset(words) and not has_rules else at
 
 
@@ -69,10 +65,10 @@ def _find_deadline_word(line: Line, at: int) -> int:
     return at
 
 
-def _is_deadline(line: Line, at: int, places: range, sense: Sense) -> bool:
+def _is_deadline(line: Line, at: int, places: range) -> bool:
     """Whether words say when a vote ends: “until Friday”, “for 3 days”. After a comma they are an option."""
-    known, when, before = line.vocabulary, line.between(places), line.text[: line.words[at].start].rstrip()
-    if line.text[: line.words[places.start].start].endswith(("-", "−")):
+    known, when, before = line.vocabulary, line.between(places), line.before(at).rstrip()
+    if line.before(places.start).endswith(("-", "−")):
         return False  # “in -3 days”
     if line.said[at] in known.words("lasting") and "?" not in before:
         return is_exact(shorten_units(when, known))
@@ -80,4 +76,4 @@ def _is_deadline(line: Line, at: int, places: range, sense: Sense) -> bool:
         return False
     ends = known.words("deadline")
     single = line.said[at] in ends and ends.isdisjoint(line.said[places.start : places.stop])
-    return single and sense.is_date(when)
+    return single and line.sense.is_date(when)

@@ -21,8 +21,8 @@ from bot.phrases import Speech, Speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.people import Caller, KnownPerson, NotIntroduced
 from bot.ports.votes import Seals
-from bot.reading.edits import read_edit
-from bot.reading.reader import read_line, read_overheard
+from bot.reading.messages import read_edit, read_overheard
+from bot.reading.reader import read_line
 from bot.requests import LONGEST_LINE, Args, Reply, Request, decode_reply, split_command
 from bot.service.answers import answer_failure, answer_too_long, answer_unsure, refusal_reply
 from bot.service.duties import AFTER_VOTE

@@ -76,7 +76,7 @@ def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Meant | None:
     number = by_name.get(fold_text(words)) or _pick(words, numbers)
     for key in ("yes", "no"):  # 👍 is a yes
         if not number and fold_text(words) in (spoken := ctx.list_spellings("choice", key)):
-            number = next((found for name, found in by_name.items() if name in spoken), "")
+            number = next((place for name, place in by_name.items() if name in spoken), "")
     return ("answer", Args.from_button(str(poll.id), number)) if number else None
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from bot.home.cards.guesses import OFFERS
+from bot.home.cards.guesses import ENDING, OFFERS, TELLING
 from bot.views import Card
 from tests.rigs.office import REGISTRY, WORDS
 from tests.typed.stage import Stage
@@ -29,11 +29,13 @@ def ask(stage: Stage, line: str) -> Card:
 
 
 def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirms() -> None:
-    assert {intention for intention, _ in WORDS("en").vocabulary.examples} == OFFERS.keys()
+    taught = {intention for intention, _ in WORDS("en").vocabulary.examples}
+    assert OFFERS.keys() <= taught
+    assert taught | ENDING | TELLING <= OFFERS.keys() | REGISTRY.commands.keys()
     for offer in (offer for offers in OFFERS.values() for offer in offers):
         assert offer.command in REGISTRY.commands
         assert "yes" not in offer.args.split()
-        assert offer.command != "vote" or offer.args == "{number}"
+        assert offer.command != "vote" or offer.args == "{vote}"
 
 
 @pytest.mark.parametrize(
@@ -61,6 +63,45 @@ def test_guesses_name_the_group_and_the_date(stage: Stage, line: str, labels: li
 )
 def test_a_sentence_with_a_no_is_no_ballot(stage: Stage, line: str) -> None:
     assert ask(stage, line).title != "Is this your vote?"
+
+
+@pytest.mark.parametrize(
+    ("line", "command"),
+    [
+        ("I no longer wish to be part of procurement", "leave"),  # they are not in it
+        ("nous avons quitté la salle de formation avant midi", "leave"),
+        ("Bintou is on leave until Friday", "away"),
+        ("could somebody chase the late groups or maybe not", "nudge"),  # only the secretariat may
+    ],
+)
+def test_no_button_does_what_somebody_cannot_mean(stage: Stage, line: str, command: str) -> None:
+    assert [button for button in ask(stage, line).buttons if button.command == command and button.args] == []
+
+
+@pytest.mark.parametrize(
+    ("line", "label"),
+    [
+        ("call me Bintou", "Change my name"),
+        ("Confirmo mi asistencia presencial a la reunión", "I will be in the room"),
+        ("je cherche le dernier rapport du groupe formation", "Report of Training"),
+        ("publie le procès-verbal", "Read the minutes"),
+    ],
+)
+def test_a_sentence_that_begins_like_a_command_gets_guesses(stage: Stage, line: str, label: str) -> None:
+    assert ask(stage, line).buttons[0].label == label
+
+
+def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> None:
+    text = "our fleet course has moved to June"
+
+    assert ask(stage, f"pls pass this on to everyone: {text}").buttons[0].args == (text,)
+
+
+def test_a_group_that_may_be_the_first_word_of_an_update_is_not_cut_off(stage: Stage) -> None:
+    answer = stage.types("delegate", "update training materials are ready")
+
+    assert not answer.changed
+    assert "training materials are ready" in answer.text
 
 
 def test_a_statement_is_shown_as_an_update(stage: Stage) -> None:

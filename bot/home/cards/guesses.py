@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from bot.commands.context import Command
+from bot.domain.policy import Action
 from bot.phrases import marked
 
 
@@ -16,10 +18,18 @@ class Offer:
     command: str
     args: str = ""
     """separated by blanks. It is only offered if the sentence has a value for each placeholder"""
+    acts: bool = False
+    """whether a press changes something at once. Only the best guess may"""
+    action: Action | None = None
+    """what the reader must be allowed to do, if the command does several things"""
+
+    @property
+    def placeholders(self) -> set[str]:
+        return {word[1:-1] for word in self.args.split() if word[0] == "{"}
 
 
 _VOTES = Offer(marked("See votes"), "votes")
-_VOTE = (Offer(marked("Show vote {number}"), "vote", "{number}"), _VOTES)
+_VOTE = (Offer(marked("Show vote {number}"), "vote", "{vote}"), _VOTES)
 _GROUPS = Offer(marked("See groups"), "groups")
 _GROUP = Offer(marked("Show {group}"), "show", "{group}")
 _MEETING = Offer(marked("See the meeting"), "meeting")
@@ -30,6 +40,7 @@ _UPDATES = (
     Offer(marked("Read updates"), "updates"),
 )
 _WRITE = Offer(marked("Write an update"), "update")
+_REPORT = Offer(marked("Report of {group}"), "report", "{group}")
 _FEWER = Offer(marked("Fewer messages"), "unsubscribe")
 
 # Of an intention's offers, the first that fits the sentence is shown.
@@ -38,24 +49,24 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "ballot": _VOTE,
     "vote": _VOTE,
     "votes": (_VOTES,),
-    "result": (Offer(marked("Result of vote {number}"), "result", "{number}"), _VOTES),
-    "comment": (Offer(marked("Comment on vote {number}"), "comment", "{number}"), _VOTES),
+    "result": (Offer(marked("Result of vote {number}"), "result", "{vote}"), _VOTES),
+    "comment": (Offer(marked("Comment on vote {number}"), "comment", "{vote}"), _VOTES),
     "motion": (
-        Offer(marked("Prepare this vote in {group}"), "motion", "{group} {told}"),
+        Offer(marked("Prepare this vote in {group}"), "motion", "{group} {told}", acts=True),
         Offer(marked("Prepare a vote"), "motion"),
     ),
     "drafts": (Offer(marked("My drafts"), "drafts"),),
     "poll": (Offer(marked("Make a poll"), "poll"),),
     "extend": (
-        Offer(marked("Extend vote {number}"), "extend", "{number}"),
+        Offer(marked("Extend vote {number}"), "extend", "{vote}"),
         Offer(marked("Extend a vote"), "extend"),
     ),
     "close": (
-        Offer(marked("Close vote {number}"), "close", "{number}"),
+        Offer(marked("Close vote {number}"), "close", "{vote}"),
         Offer(marked("Close a vote early"), "close"),
     ),
     "void": (
-        Offer(marked("Cancel vote {number}"), "void", "{number}"),
+        Offer(marked("Cancel vote {number}"), "void", "{vote}"),
         Offer(marked("Cancel a vote"), "void"),
     ),
     "election": (Offer(marked("See the elections"), "election"),),
@@ -66,15 +77,23 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Who is in {group}"), "show", "{group} everything"),
         Offer(marked("People"), "people"),
     ),
-    "join": (Offer(marked("Join {group}"), "join", "{group}"), Offer(marked("Join a group"), "join")),
-    "leave": (Offer(marked("Leave {group}"), "leave", "{group}"), Offer(marked("Leave a group"), "leave")),
+    "join": (
+        Offer(marked("Join {group}"), "join", "{other}", acts=True),
+        _GROUP,
+        Offer(marked("Join a group"), "join"),
+    ),
+    "leave": (
+        Offer(marked("Leave {group}"), "leave", "{own}", acts=True),
+        _GROUP,
+        Offer(marked("Leave a group"), "leave"),
+    ),
     "mandate": (
         Offer(marked("Mandate: {group}"), "mandate", "{group}"),
         Offer(marked("See a mandate"), "mandate"),
     ),
     "propose": (Offer(marked("Propose a group"), "propose"),),
     "role": (
-        Offer(marked("Make {person} {role} in {group}"), "role", "{group} {person} as {role}"),
+        Offer(marked("Make {person} {role} in {group}"), "role", "{group} {person} as {role}", acts=True),
         Offer(marked("Give a role"), "role"),
     ),
     "outputs": (Offer(marked("See outputs"), "outputs"),),
@@ -86,19 +105,23 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     # updates, reports and calls
     "news": (Offer(marked("Post this as an update"), "preview-update", "{text}"), _WRITE),
     "tell": (
-        Offer(marked("Post this to {group}"), "update", "{group} {told}"),
+        Offer(marked("Post this to {group}"), "update", "{own} {told}", acts=True),
         Offer(marked("Post this as an update"), "preview-update", "{told}"),
         _WRITE,
     ),
-    "no news": (Offer(marked("No news"), "no-news", "{group}"), Offer(marked("No news"), "no-news")),
+    "no news": (
+        Offer(marked("No news"), "no-news", "{own}", acts=True),
+        Offer(marked("No news"), "no-news", acts=True),
+    ),
     "updates": _UPDATES,
     "catch up": (_UPDATES[0], Offer(marked("What is new"), "catch up")),
     "edit": (Offer(marked("Edit my last update"), "edit", "{update}"), *_UPDATES),
     "withdraw": (Offer(marked("Withdraw my last update"), "withdraw", "{update}"), *_UPDATES),
     "report": (
-        Offer(marked("Report of {group}"), "report", "{group}"),
+        _REPORT,
         Offer(marked("The group’s report"), "report"),
     ),
+    "read report": (_REPORT, Offer(marked("Read the briefing"), "briefing")),
     "ask for news": (
         Offer(marked("Ask {group} for news"), "ask for news", "{group}"),
         Offer(marked("Ask for news"), "ask for news"),
@@ -113,11 +136,13 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     # meetings
     "meeting": (_MEETING,),
-    "plan meeting": (Offer(marked("Plan a meeting"), "meeting", "new"),),
+    "who comes": (_MEETING,),
+    "move meeting": (_MEETING,),
+    "plan meeting": (Offer(marked("Plan a meeting"), "meeting", "new", action=Action.ADMINISTER),),
     "sign up": (_SIGN_UP,),
-    "in the room": (Offer(marked("I will be in the room"), "attend", "{meeting} in"), _SIGN_UP),
-    "online": (Offer(marked("I will join online"), "attend", "{meeting} online"), _SIGN_UP),
-    "not coming": (Offer(marked("I am not coming"), "attend", "{meeting} no"), _SIGN_UP),
+    "in the room": (Offer(marked("I will be in the room"), "attend", "{meeting} in", acts=True), _SIGN_UP),
+    "online": (Offer(marked("I will join online"), "attend", "{meeting} online", acts=True), _SIGN_UP),
+    "not coming": (Offer(marked("I am not coming"), "attend", "{meeting} no", acts=True), _SIGN_UP),
     "agenda": (Offer(marked("See the agenda"), "agenda"),),
     "item": (Offer(marked("Propose an item"), "item"),),
     "paper": (Offer(marked("Hand in a paper"), "paper"),),
@@ -134,13 +159,17 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("People at {organisation}"), "people", "{organisation}"),
         Offer(marked("People"), "people"),
     ),
+    "organisations": (Offer(marked("Organisations and their people"), "people"),),
     "organisation": (
-        Offer(marked("I work for {organisation}"), "organisation", "{organisation}"),
+        Offer(marked("I work for {organisation}"), "organisation", "{organisation}", acts=True),
         Offer(marked("My organisation"), "organisation"),
     ),
     "delegates": (Offer(marked("Who votes for {organisation}"), "delegates", "{organisation}"), _ME),
     "delegate": (Offer(marked("Name a delegate"), "delegate"),),
-    "alternate": (Offer(marked("Name an alternate"), "delegate", "alternate"),),
+    "alternate": (
+        Offer(marked("Name an alternate: {person}"), "delegate", "{person} alternate", acts=True),
+        Offer(marked("Name an alternate"), "delegate", "alternate"),
+    ),
     "invite": (Offer(marked("Invite a person"), "invite"),),
     "claims": (Offer(marked("People to confirm"), "claims"),),
     "left": (Offer(marked("I left my job"), "left", "me"),),
@@ -149,32 +178,35 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Somebody has left"), "left"),
     ),
     "nudge": (Offer(marked("Send reminders"), "nudge"),),
-    "desk": (Offer(marked("What is missing"), "desk"),),
+    "desk": (Offer(marked("What is missing"), "desk"), *_VOTE),
     # oneself
     "home": (Offer(marked("My to-do list"), "home"),),
     "help": (Offer(marked("Help"), "help"),),
     "me": (_ME,),
     "name": (Offer(marked("Change my name"), "name"),),
-    "mail": (Offer(marked("My mail address"), "mail"),),
+    "mail": (
+        Offer(marked("Send my mail to {person}"), "mail", "{address}", acts=True),
+        Offer(marked("My mail address"), "mail"),
+    ),
     "web": (Offer(marked("Open in the browser"), "web"),),
     "link": (Offer(marked("Link my accounts"), "link"),),
     "language": (
-        Offer(marked("Switch to {language}"), "language", "{language}"),
+        Offer(marked("Switch to {language}"), "language", "{language}", acts=True),
         Offer(marked("Change the language"), "language"),
     ),
     "timezone": (
-        Offer(marked("Use the time of {place}"), "timezone", "{place}"),
+        Offer(marked("Use the time of {place}"), "timezone", "{place}", acts=True),
         Offer(marked("Change the time zone"), "timezone"),
     ),
     "away": (
-        Offer(marked("Away from {since} until {until}"), "away", "from {since} until {until}"),
-        Offer(marked("Away until {until}"), "away", "until {until}"),
+        Offer(marked("Away from {since} until {until}"), "away", "from {since} until {until}", acts=True),
+        Offer(marked("Away until {until}"), "away", "until {until}", acts=True),
         Offer(marked("Say when I am away"), "away"),
     ),
-    "back": (Offer(marked("I am back"), "back"),),
-    "snooze": (Offer(marked("No reminders until {date}"), "snooze", "{date}"), _FEWER),
+    "back": (Offer(marked("I am back"), "back", acts=True),),
+    "snooze": (Offer(marked("No reminders until {date}"), "snooze", "{date}", acts=True), _FEWER),
     "quiet": (
-        Offer(marked("No messages {hours}"), "quiet", "{hours}"),
+        Offer(marked("No messages {hours}"), "quiet", "{hours}", acts=True),
         Offer(marked("Quiet hours"), "quiet"),
     ),
     "my data": (Offer(marked("See my data"), "my data"),),
@@ -182,3 +214,24 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "contact": (),
     "other": (),
 }
+ENDING = frozenset({
+    "leave", "withdraw", "forget", "left", "somebody left", "organisation", "end membership", "close", "void",
+    "recuse", "discard", "cancel call", "cancel-election", "hide update", "freeze", "signoff", "refuse",
+    "unlink", "unfollow",
+})  # fmt: skip
+"""Intentions that end or remove something. They get a button only if the guess is sure."""
+TELLING = frozenset({"tell", "contact", "report", "decide", "item", "motion", "poll", "comment", "action"})
+"""Intentions whose sentences may go on with any text."""
+
+
+def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer, ...]:
+    """An intention that is not in the table is a command. Its button opens the form, or else the help."""
+    if intention in OFFERS or not intention:
+        return OFFERS.get(intention, ())
+    command = commands[intention]
+    label, is_harmless = command.title or command.summary, command.reads or command.required
+    return (
+        Offer(label, intention)
+        if is_harmless
+        else Offer(label, "help", intention, action=command.actions[0]),
+    )

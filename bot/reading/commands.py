@@ -1,0 +1,125 @@
+"""Reads a line that begins with a command: as in the help, or with a mistake that the command can explain."""
+
+from __future__ import annotations
+
+from bot.commands.context import Takes
+from bot.commands.fitting import FREE, NUMBERED, Attempt
+from bot.commands.leftovers import split_leftovers
+from bot.domain.meetings.meetings import Attendance
+from bot.domain.spelling import fold_text
+from bot.reading.line import LONGEST_READ, OPENING, Line
+from bot.requests import Args, Meant, split_command
+
+_NAMED = (Takes.GROUP, Takes.ORGANISATION, Takes.MEETING)
+
+
+def read_command(line: Line) -> Attempt | None:
+    """The command, if every word fits. Polite words around it and one wrong letter are ignored."""
+    plain = _strip_courtesy(line)
+    for text in dict.fromkeys((line.text, plain)):
+        attempt = line.sense.try_command(text) or line.sense.try_command(_mend_verb(text, line))
+        if attempt and attempt.fits:
+            # “find pumps please”; the name of one's own organisation is no courtesy there
+            is_search = attempt.command.reads and attempt.takes_text and not line.organisations
+            if text == plain or not is_search:
+                return attempt
+    return None
+
+
+def _mend_verb(text: str, line: Line) -> str:
+    word, registry = split_command(text)[0], line.sense.registry
+    near = [] if line.vocabulary.is_word(word) else sorted(registry.verbs.find_near(word.strip(".,:;!?")))
+    is_clear = len({registry.resolve(verb, Args())[0] for verb in near}) == 1
+    return f"{near[0]} {split_command(text)[1].source}" if is_clear else text
+
+
+def _strip_courtesy(line: Line) -> str:
+    """The line without polite words at its ends. A text for others keeps its end."""
+    kept = [at for at, word in enumerate(line.plain) if word]
+    if not kept:
+        return line.text
+    start, end = len(line.before(kept[0]).rstrip(f"{OPENING}#@<")), len(line.text)
+    if kept[-1] + 1 < len(line.words) and end <= LONGEST_READ:
+        attempt = line.sense.try_command(line.text[start:])
+        if not attempt or attempt.command.reads or not attempt.takes_text:
+            end = line.words[kept[-1] + 1].start
+    return line.text[start:end].strip(" ,;–-")
+
+
+def read_invitation(line: Line) -> Meant | None:
+    """An invitation in which the organisation does not come first: “invite Ana Reyes from Harbour Aid”."""
+    attempt = line.sense.try_command(_strip_courtesy(line))
+    if attempt is None or attempt.command.name != "invite" or len(line.organisations) != 1:
+        return None
+    organisation, small = line.organisations[0], line.vocabulary.words("small")
+    verb, parts = next(at for at, word in enumerate(line.plain) if word), []
+    for places in (
+        range(verb + 1, organisation.places.start),
+        range(organisation.places.stop, len(line.words)),
+    ):
+        name = [
+            at
+            for at in places
+            if line.plain[at] and (line.said[at] not in small or line.before(at)[-1] == ".")
+        ]
+        parts += [line.between(name)] if name else []
+    if not parts or (len(parts) > 1 and all(" " in part or "@" not in part for part in parts)):
+        return None  # “Ana from Harbour Aid, her address is …”
+    return "invite", Args.from_form({"organisation": organisation.value, "name": " ".join(parts)})
+
+
+def read_attendance(line: Line) -> Meant | None:
+    """“Attend online” without the number of the meeting, for which the form asks."""
+    attempt = line.sense.try_command(_strip_courtesy(line))
+    if attempt is None or attempt.command.name != "attend":
+        return None
+    words, ctx = fold_text(" ".join(attempt.args.tokens)), line.ctx
+    how = next((key for key in Attendance if words in ctx.list_spellings("attendance", key)), "")
+    is_answer = how or words in ctx.list_spellings("choice", "yes")
+    return ("attend", Args.from_form({"how": how})) if is_answer else None
+
+
+def read_wrong_value(line: Line) -> Meant | None:
+    """The command, if only its date cannot be read, or only a name before a keyword, “#1” or quoted texts."""
+    attempt = line.attempt
+    if attempt is None or attempt.left or not attempt.wrong or not all(attempt.values.values()):
+        return None
+    rest = range(1, len(attempt.args.tokens))
+    has_rest = any(param.after or param.takes is Takes.NUMBERED for param in attempt.given)
+    is_formal = has_rest or (rest and all(map(attempt.args.is_quoted, rest)))
+    is_named = is_formal and all(param.takes in _NAMED for param in attempt.wrong)
+    is_dated = all(p.after not in ("", "from") and p.takes is Takes.MOMENT for p in attempt.wrong)
+    return attempt.meant if is_named or is_dated else None
+
+
+def read_wrong_word(line: Line) -> Meant | None:
+    """A command that changes something, with one wrong word next to a number or name: “tiebreak 2 abstain”.
+
+    Its texts must be quoted or begin with a capital, because “cancel two of the sessions” is a sentence.
+    """
+    attempt = line.attempt
+    if attempt is None or attempt.left or attempt.command.reads or attempt.command.casts or not attempt.given:
+        return None
+    first = line.vocabulary.write_digits(line.said)[1:2]
+    is_numbered = "".join(first).isdecimal() and attempt.given[0].takes in (
+        Takes.NUMBER,
+        Takes.MEETING,
+        Takes.WORD,
+    )
+    texts = (attempt.values[param.name] for param in attempt.given if param.takes in FREE)
+    is_set_off = line.has_quotes or all(text[:1].isupper() for text in texts)
+    is_wrong = [param.takes for param in attempt.wrong] in ([Takes.NUMBER], [Takes.WORD])
+    is_step = len(attempt.args.tokens) == len(attempt.given) == 2
+    return attempt.meant if is_wrong and is_set_off and (is_numbered or is_step) else None
+
+
+def read_refusable(line: Line) -> Meant | None:
+    """A command as in the help with a wrong value or words too many, so that its answer can explain that."""
+    attempt = line.attempt
+    if attempt is None or attempt.fits or any(param.name in NUMBERED for param in attempt.wrong):
+        return None
+    values, rest = split_leftovers(line.ctx, attempt.command, attempt.values, attempt.left)
+    wrong = [p for p in attempt.wrong if not line.sense.accepts(attempt.command, p, values[p.name])]
+    is_long = len(line.words) > 3 and not line.has_quotes
+    is_sentence = any(not p.after and (is_long or p.takes in (*FREE, Takes.MOMENT)) for p in wrong)
+    return None if is_sentence or (rest and (wrong or not attempt.given)) else attempt.meant
