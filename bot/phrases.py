@@ -83,9 +83,9 @@ class Speech:
 
     def join_some(self, names: Sequence[str], of: int) -> str:
         """The first names of a longer list, and how many more there are."""
-        said, more = ", ".join(names), of - len(names)
+        joined, more = ", ".join(names), of - len(names)
         both = marked("{names} and {count} more")
-        return self.words(both, names=said, count=more) if more > 0 else said
+        return self.words(both, names=joined, count=more) if more > 0 else joined
 
     def say(self, message: str, **values: Value) -> views.Spans:
         """A sentence with its placeholders filled."""
@@ -127,7 +127,7 @@ class Speech:
         )
 
     def write_command(self, verb: str, *rest: str | int | Phrase) -> views.Typed:
-        words = (views.plain(self.phrase(one)) if isinstance(one, Phrase) else str(one) for one in rest)
+        words = (views.plain(self.phrase(part)) if isinstance(part, Phrase) else str(part) for part in rest)
         return views.Typed(" ".join((self.name("verb", verb), *words)))
 
     def text(self, message: str, style: views.Style = views.Style.NORMAL, **values: Value) -> views.Text:

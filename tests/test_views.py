@@ -149,3 +149,11 @@ def test_an_excerpt_keeps_the_number_with_which_a_line_begins() -> None:
         WORDS("en").prose("1. Mai is a holiday.\n\n- **No** course").words
         == "1. Mai is a holiday.\nNo course"
     )
+
+
+def test_a_menu_stays_a_menu_in_two_languages() -> None:
+    options = tuple(Button(name, "answer", (name,)) for name in ("Dakar", "Lima"))
+    english = Card("Where?", (Actions(options, "Choose", "Dakar · Lima"),), "en")
+    french = Card("Where?", (Actions(options, "Choisir", "Dakar · Lima"),), "fr")
+
+    assert join_languages(english, french).body == (Actions(options, "Choose / Choisir", "Dakar · Lima"),)

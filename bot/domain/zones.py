@@ -33,7 +33,7 @@ Pacific/Port_Moresby Pacific/Noumea Pacific/Auckland Pacific/Fiji Pacific/Apia
 
 def _list_words(zones: Mapping[str, str]) -> Mapping[str, tuple[str, ...]]:
     """The zones of each word, from texts with several words and several zones."""
-    return {word: tuple(found.split()) for words, found in zones.items() for word in words.split()}
+    return {word: tuple(names.split()) for words, names in zones.items() for word in words.split()}
 
 
 _ABBREVIATED = _list_words(

@@ -39,7 +39,11 @@ def find_round(tx: Transaction, meeting: Meeting) -> Round | None:
     """The latest sending of the briefing; None before the first."""
     planned = find_briefing_time(tx, meeting)
     rounds = [Round(planned, planned - SAME), *(Round(at, at) for at in list_manual_briefings(tx, meeting))]
-    return max((one for one in rounds if one.at <= tx.now), key=lambda one: one.at, default=None)
+    return max(
+        (announcement for announcement in rounds if announcement.at <= tx.now),
+        key=lambda announcement: announcement.at,
+        default=None,
+    )
 
 
 def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:

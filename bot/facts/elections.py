@@ -48,8 +48,8 @@ def find_voting_units(tx: Transaction) -> dict[int, int]:
 def list_current_votes(tx: Transaction, election: rules.Election) -> list[Vote]:
     """The latest votes of an election: one, or one for each candidate to confirm."""
     held = tx.elections.votes(election.id)
-    latest = [one for one in held if one.candidate_id is not None] or held[-1:]
-    return [vote for one in latest if (vote := _find_latest(tx, one.vote_id))]
+    latest = [round_ for round_ in held if round_.candidate_id is not None] or held[-1:]
+    return [vote for round_ in latest if (vote := _find_latest(tx, round_.vote_id))]
 
 
 def _find_latest(tx: Transaction, vote_id: int) -> Vote | None:

@@ -48,7 +48,7 @@ def list_reporting_groups(tx: Transaction) -> list[Group]:
 
 def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
     """The vacant roles of a group. Only communities with an advisory group have focal points."""
-    advised = any(one.kind is GroupKind.ADVISORY for one in tx.groups.all())
+    advised = any(other.kind is GroupKind.ADVISORY for other in tx.groups.all())
     vacant = vacant_roles(group, tx.groups.list_officers(group.id))
     return [role for role in vacant if advised or role is not Role.FOCAL_POINT]
 
@@ -85,7 +85,9 @@ def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership
     """The last representative of each listed organisation that has none at the moment."""
     recently = tx.groups.ended_memberships(group.id, tx.now - UNREPRESENTED)
     last = unrepresented_since_last([*tx.groups.memberships(group.id), *recently], tx.now)
-    return tuple(one for one in last if not tx.organisations.get(one.organisation_id).unlisted)
+    return tuple(
+        membership for membership in last if not tx.organisations.get(membership.organisation_id).unlisted
+    )
 
 
 def list_ended_memberships(tx: Transaction, member: Member, at: datetime) -> list[Membership]:
@@ -121,14 +123,14 @@ def list_lead_ids(tx: Transaction, group_id: int) -> set[int]:
 def find_lead(tx: Transaction, group: Group) -> Member | None:
     """The lead of a group, or else a co-lead."""
     held = {m.role: m.member_id for m in tx.groups.list_officers(group.id) if m.role in LEADING}
-    found = held.get(Role.LEAD) or held.get(Role.COLEAD)
-    return tx.people.member(found) if found else None
+    lead_id = held.get(Role.LEAD) or held.get(Role.COLEAD)
+    return tx.people.member(lead_id) if lead_id else None
 
 
 def find_objectives(tx: Transaction, group: Group, at: datetime) -> Mapping[int, Objective]:
     """The objectives of the mandate in force at an instant, by number. Empty without a mandate."""
     mandate = version_at(tx.mandates.versions(group.id), at)
-    return {one.number: one for one in mandate.charter.objectives} if mandate else {}
+    return {objective.number: objective for objective in mandate.charter.objectives} if mandate else {}
 
 
 def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
@@ -141,7 +143,9 @@ def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
 
 def list_outdated_groups(tx: Transaction) -> list[Group]:
     """The working groups whose mandates had already ended when they were loaded."""
-    ended = (one for one in tx.mandates.all_current().values() if is_outdated(one, tx.community.zone))
+    ended = (
+        mandate for mandate in tx.mandates.all_current().values() if is_outdated(mandate, tx.community.zone)
+    )
     groups = (tx.groups.get(mandate.group_id) for mandate in ended)
     return [group for group in groups if group.state in ACTIVE_STATES]
 
@@ -217,15 +221,15 @@ def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> rul
 
 def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Group, rules.Engagement]:
     groups = filter(rules.has_standing, tx.groups.all())
-    found = ((group, find_engagement(tx, group.id, organisation.id)) for group in groups)
-    return {group: engagement for group, engagement in found if engagement}
+    engagements = ((group, find_engagement(tx, group.id, organisation.id)) for group in groups)
+    return {group: engagement for group, engagement in engagements if engagement}
 
 
 def _group_by(values: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[T]]:
-    found = defaultdict(list)
+    grouped = defaultdict(list)
     for value in values:
-        found[key(value)].append(value)
-    return found
+        grouped[key(value)].append(value)
+    return grouped
 
 
 def _list_attendances(
@@ -273,7 +277,11 @@ def list_inactive(tx: Transaction, group_id: int) -> dict[int, rules.Engagement]
     if not any(step.standing is rules.Standing.INACTIVE for step in tx.standing.steps(group_id)):
         return {}
     known = find_group_engagements(tx, group_id)
-    return {one: e for one, e in known.items() if find_standing(tx, e) is rules.Standing.INACTIVE}
+    return {
+        organisation_id: e
+        for organisation_id, e in known.items()
+        if find_standing(tx, e) is rules.Standing.INACTIVE
+    }
 
 
 def list_left_off(tx: Transaction, vote: Vote) -> dict[int, rules.Engagement]:

@@ -70,7 +70,7 @@ def number_sessions(tx: Transaction, meeting: Meeting) -> list[tuple[int, Sessio
 
 
 def find_session_number(tx: Transaction, session: Session) -> int:
-    return [one.id for one in tx.meetings.sessions(session.meeting_id)].index(session.id) + 1
+    return [other.id for other in tx.meetings.sessions(session.meeting_id)].index(session.id) + 1
 
 
 def find_rooms(tx: Transaction, meeting: Meeting) -> tuple[Room, ...]:
@@ -81,8 +81,8 @@ def find_rooms(tx: Transaction, meeting: Meeting) -> tuple[Room, ...]:
 
 
 def list_unregistered(tx: Transaction, meeting: Meeting) -> list[Organisation]:
-    said = {r.organisation_id for r in tx.meetings.registrations(meeting.id)}
-    return [o for o in tx.organisations.all() if o.id not in said]
+    answered = {r.organisation_id for r in tx.meetings.registrations(meeting.id)}
+    return [o for o in tx.organisations.all() if o.id not in answered]
 
 
 def list_attendees(
@@ -114,7 +114,7 @@ def has_declined(tx: Transaction, meeting: Meeting, member: Member) -> bool:
 
 def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
     """The items on the agenda, in order. Dropped items and those whose source is gone are left out."""
-    return [one for one in tx.agenda.of_meeting(meeting.id) if _is_on_agenda(tx, one, meeting)]
+    return [item for item in tx.agenda.of_meeting(meeting.id) if _is_on_agenda(tx, item, meeting)]
 
 
 def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting) -> bool:

@@ -43,7 +43,9 @@ def list_minuted_elections(tx: Transaction, meeting: Meeting) -> list[Election]:
 def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
     """How each vote has ended and who has each seat, in a form that a version keeps for comparison."""
     votes = [f"vote {vote.id}: {vote.result or ''}" for vote in list_minuted_votes(tx, meeting)]
-    candidates = (c for one in list_minuted_elections(tx, meeting) for c in tx.elections.candidates(one.id))
+    candidates = (
+        c for election in list_minuted_elections(tx, meeting) for c in tx.elections.candidates(election.id)
+    )
     return sorted(votes + [f"seat {c.seat}: {c.key}" for c in candidates if c.seat])
 
 

@@ -160,14 +160,18 @@ def name_account(tx: Transaction, key: rules.IdentityKey) -> str:
 
 
 def mention(tx: Transaction, member_id: int) -> Person:
-    accounts = (one.key for one in tx.people.identities(member_id))
+    accounts = (identity.key for identity in tx.people.identities(member_id))
     references = tuple((key.platform.value, key.tenant, key.user) for key in accounts)
     return Person(tx.people.member(member_id).name, references)
 
 
 def select_new_rows(tx: Transaction, rows: Iterable[OrganisationRow]) -> list[OrganisationRow]:
     """The rows of a list whose organisations are not registered yet."""
-    known = {fold_text(name) for one in tx.organisations.all() for name in (one.name, *one.former_names)}
+    known = {
+        fold_text(name)
+        for organisation in tx.organisations.all()
+        for name in (organisation.name, *organisation.former_names)
+    }
     return [row for row in rows if fold_text(row.name) not in known]
 
 
@@ -224,7 +228,9 @@ def has_owner(tx: Transaction, action: ActionPoint) -> bool:
 
 
 def list_own_actions(tx: Transaction, member: rules.Member) -> list[ActionPoint]:
-    return [one for one in tx.actions.list_open() if one.member_id == member.id and has_owner(tx, one)]
+    return [
+        action for action in tx.actions.list_open() if action.member_id == member.id and has_owner(tx, action)
+    ]
 
 
 def list_votes_open_to(tx: Transaction, unit: Unit) -> list[Vote]:

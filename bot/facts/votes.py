@@ -256,8 +256,14 @@ def list_endorsements(tx: Transaction, output: Output) -> dict[Subject, Endorsem
     """The endorsement of the latest version of an output, and of earlier versions that are endorsed."""
     votes = tx.votes.about_subject(Subject.of_output(output).unversioned)
     subjects = (Subject.of_output(output, version.number) for version in reversed(output.versions))
-    found = {subject: current_endorsement(subject, votes, tx.now, tx.community.zone) for subject in subjects}
-    return {s: one for s, one in found.items() if one.is_endorsed or s.version == output.latest.number}
+    endorsements = {
+        subject: current_endorsement(subject, votes, tx.now, tx.community.zone) for subject in subjects
+    }
+    return {
+        s: endorsement
+        for s, endorsement in endorsements.items()
+        if endorsement.is_endorsed or s.version == output.latest.number
+    }
 
 
 def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, Subject]:

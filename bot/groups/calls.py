@@ -7,11 +7,10 @@ from datetime import timedelta
 
 from bot.commands.context import Context
 from bot.domain.groups.calls import EARLY, Call
-from bot.domain.groups.groups import LEADING
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
-from bot.facts.groups import list_without_channel
+from bot.facts.groups import list_lead_ids, list_without_channel
 from bot.facts.prompts import (
     Planned,
     PromptKind,
@@ -85,7 +84,7 @@ def _list_ending(tx: Transaction) -> Iterator[Matter]:
 def _list_leads(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     """The leads, unless one of them has posted an update since the call began and planned the next."""
     if call := tx.calls.get(matter.subject_id):
-        leads = {m.member_id for m in tx.groups.list_officers(call.group_id) if m.role in LEADING}
+        leads = list_lead_ids(tx, call.group_id)
         authors = {update.member_id for update in tx.updates.since(call.starts_at, [call.group_id])}
         if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
             yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))

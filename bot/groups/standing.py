@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
-from bot.domain.groups.groups import LEADING, Group
+from bot.domain.groups.groups import Group
 from bot.domain.groups.standing import (
     Engagement,
     Standing,
@@ -18,7 +18,7 @@ from bot.domain.groups.standing import (
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import organisation_unit
-from bot.facts.groups import find_group_engagements, find_standing
+from bot.facts.groups import find_group_engagements, find_standing, list_lead_ids
 from bot.facts.prompts import tell
 from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK
 from bot.ports import Transaction
@@ -70,7 +70,7 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
             step = StandingStep(engagement.organisation_id, Standing.INACTIVE, tx.now, meeting.id)
             _take(tx, group, step)
             key = join_key("standing-inactive", group.id, step.organisation_id, meeting.id)
-            leads = {m.member_id for m in tx.groups.list_officers(group.id) if m.role in LEADING}
+            leads = list_lead_ids(tx, group.id)
             told = leads | _representatives(tx, group, step.organisation_id)
             until = tx.now + TOLD_WITHIN
             tell(tx, key, STANDING_INACTIVE, group.id, told, organisation_unit(step.organisation_id), until)
@@ -86,8 +86,8 @@ def _all_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
 
 def _take(tx: Transaction, group: Group, step: StandingStep) -> None:
     tx.standing.add_step(group.id, step)
-    said = {"organisation": step.organisation_id, "standing": step.standing.value}
-    tx.log.append("standing", Key.GROUP.of(group.id), said)
+    payload = {"organisation": step.organisation_id, "standing": step.standing.value}
+    tx.log.append("standing", Key.GROUP.of(group.id), payload)
 
 
 def _representatives(tx: Transaction, group: Group, organisation_id: int) -> set[int]:

@@ -107,7 +107,7 @@ def _list_told(tx: Transaction, person: Member, organisation: Organisation) -> s
     """The members to tell: the people of the organisation and of all others for which the person voted."""
     mandated = {d.organisation_id for d in tx.organisations.delegations_of(person.id)}
     concerned = map(tx.organisations.get, sorted(mandated | {organisation.id}))
-    return {member.id for one in concerned for member in list_people_of(tx, one)}
+    return {member.id for organisation_id in concerned for member in list_people_of(tx, organisation_id)}
 
 
 MANY = 1000
@@ -159,7 +159,7 @@ def spare_if_needed(tx: Transaction, member_id: int) -> bool:
 
 
 def list_due(tx: Transaction) -> list[int]:
-    return [one.member_id for one in tx.keeping.pending_erasures() if one.due_at <= tx.now]
+    return [erasure.member_id for erasure in tx.keeping.pending_erasures() if erasure.due_at <= tx.now]
 
 
 def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
@@ -198,9 +198,12 @@ def erase_expired(tx: Transaction) -> None:
 
 
 def forecast_erasures(tx: Transaction, until: datetime) -> ErasureForecast:
-    people = ((one.due_at, tx.people.member(one.member_id)) for one in tx.keeping.pending_erasures())
+    people = (
+        (erasure.due_at, tx.people.member(erasure.member_id)) for erasure in tx.keeping.pending_erasures()
+    )
     return ErasureForecast(
-        tuple(one for one in people if one[0] <= until), tx.keeping.count_expired(tx.community.keep, until)
+        tuple(person for person in people if person[0] <= until),
+        tx.keeping.count_expired(tx.community.keep, until),
     )
 
 

@@ -141,8 +141,8 @@ class Deliverer:
 
     async def route(self) -> None:
         """Gives due prompts their connection. It is looked up on a snapshot, because that takes time."""
-        while self.sender.messengers and (found := await self.store.read(self._find_routes)):
-            await self.store.run(lambda tx, found=found: _write_routes(tx, found))  # type: ignore[misc]
+        while self.sender.messengers and (routes := await self.store.read(self._find_routes)):
+            await self.store.run(partial(_write_routes, routes=routes))
 
     def _find_routes(self, tx: Transaction) -> Sequence[Route]:
         return [
@@ -194,8 +194,8 @@ def _track_until_done(under_way: set[int], numbers: Collection[int], job: Job) -
     return finish
 
 
-def _write_routes(tx: Transaction, found: Sequence[Route]) -> None:
-    for number, connection, urgent in found:
+def _write_routes(tx: Transaction, routes: Sequence[Route]) -> None:
+    for number, connection, urgent in routes:
         tx.deliveries.route(number, connection, urgent)
 
 

@@ -91,14 +91,14 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
     waiting = Counter(prompt.member_id for prompt in prompts if prompt.member_id is not None)
     lost = {member.id: why for member, why in select_unreached(tx, map(tx.people.member, sorted(waiting)))}
     for number, why in lost.items():
-        said = WHY[why].format(person=tx.people.member(number).name)
+        cause = WHY[why].format(person=tx.people.member(number).name)
         yield Problem(
             "undeliverable",
             Key.MEMBER.of(number),
-            f"{said} Messages not sent: {waiting[number]}.",
+            f"{cause} Messages not sent: {waiting[number]}.",
             "The page “Secretariat” shows what helps.",
         )
-    for parked in (*tx.slots.list_parked(), *(one for one in prompts if one.member_id not in lost)):
+    for parked in (*tx.slots.list_parked(), *(prompt for prompt in prompts if prompt.member_id not in lost)):
         yield Problem(
             "undeliverable",
             parked.what,
@@ -184,7 +184,7 @@ def _find_suspended_votes(tx: Transaction) -> Iterator[Problem]:
 
 
 def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
-    for webhook in (one for one in tx.webhooks.all() if one.trouble_since):
+    for webhook in (hook for hook in tx.webhooks.all() if hook.trouble_since):
         tried = "the bot tries again" if webhook.next_at else "the bot has stopped trying"
         yield Problem(
             "webhook",
@@ -193,7 +193,7 @@ def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
             f"({webhook.trouble}); {tried}.",
             "Ask the person who runs that tool. Then press “Try again” on the page “Secretariat”.",
         )
-    for token in (one for one in tx.tokens.list_since(tx.now - SHOWN) if one.needs_successor(tx.now)):
+    for token in (token for token in tx.tokens.list_since(tx.now - SHOWN) if token.needs_successor(tx.now)):
         yield Problem(
             "token",
             Key.TOKEN.of(token.id),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Sequence
 from functools import partial
 
@@ -58,7 +59,8 @@ def _is_in_message(tx: Transaction, message: Message, name: str, speeches: Speec
 
 
 def _is_in_card(card: Card, name: str) -> bool:
-    return name in encode_reply(Reply(card))
+    """Searches the card's JSON, in which quotation marks are escaped."""
+    return json.dumps(name, ensure_ascii=False)[1:-1] in encode_reply(Reply(card))
 
 
 def renew_messages(tx: Transaction, shown: Iterable[Shown]) -> None:

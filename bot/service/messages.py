@@ -232,19 +232,22 @@ def _each(message: Sequence[Delivery], do: Callable[[Transaction, Delivery], Non
 
 
 def _give_back(message: Sequence[Delivery]) -> Note:
-    return _each(message, lambda tx, one: tx.deliveries.retry(one, tx.now, tried=False))
+    return _each(message, lambda tx, delivery: tx.deliveries.retry(delivery, tx.now, tried=False))
 
 
 def _reroute(message: Sequence[Delivery], connection: Connection) -> Note:
-    return _each(message, lambda tx, one: tx.deliveries.route(one.id, connection, find_urgency(one.prompt)))
+    return _each(
+        message,
+        lambda tx, delivery: tx.deliveries.route(delivery.id, connection, find_urgency(delivery.prompt)),
+    )
 
 
 def _park(message: Sequence[Delivery], reason: str) -> Note:
-    return _each(message, lambda tx, one: tx.deliveries.park(one, reason))
+    return _each(message, lambda tx, delivery: tx.deliveries.park(delivery, reason))
 
 
 def _skip(message: Sequence[Delivery], reason: str) -> Note:
-    return _each(message, lambda tx, one: tx.deliveries.skip(one, reason))
+    return _each(message, lambda tx, delivery: tx.deliveries.skip(delivery, reason))
 
 
 def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member_id: int) -> Parcel:

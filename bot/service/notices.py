@@ -51,8 +51,8 @@ def _join_words(left: str, right: str) -> str:
 
 def _join_elements(left: Element, right: Element) -> tuple[Element, ...]:
     match left, right:
-        case Text(spans=(Link() as one,)), Text(spans=(Link() as other,)) if one.url == other.url:
-            return (replace(left, spans=(replace(one, text=_join_words(one.text, other.text)),)),)
+        case Text(spans=(Link() as link,)), Text(spans=(Link() as other,)) if link.url == other.url:
+            return (replace(left, spans=(replace(link, text=_join_words(link.text, other.text)),)),)
         case Text(), Text():
             return (left, *_find_addition(left, right))
         case Fields(), Fields() if len(left.pairs) == len(right.pairs):
@@ -67,7 +67,8 @@ def _join_elements(left: Element, right: Element) -> tuple[Element, ...]:
             map(_get_action, right.buttons)
         ):
             pairs = zip(left.buttons, right.buttons, strict=True)
-            return (Actions(tuple(replace(a, label=_join_words(a.label, b.label)) for a, b in pairs)),)
+            buttons = tuple(replace(a, label=_join_words(a.label, b.label)) for a, b in pairs)
+            return (replace(left, buttons=buttons, menu=_join_words(left.menu, right.menu)),)
         case (Divider(), Divider()) | (Prose(), Prose()):
             return (left,)
         case _:

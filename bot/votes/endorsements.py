@@ -124,7 +124,7 @@ def _candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
 
 
 def list_endorsable(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
-    return [(str(one.subject), one.label) for one in _candidates(tx, speech)]
+    return [(str(candidate.subject), candidate.label) for candidate in _candidates(tx, speech)]
 
 
 PARAMS = (
@@ -208,15 +208,21 @@ def _subject(ctx: Context, *, withdraws: bool) -> Subject:
 
 
 def _near(wanted: str, every: Sequence[Candidate]) -> list[Candidate]:
-    alike = {name for one in every for name in one.called}
+    alike = {name for candidate in every for name in candidate.called}
     close = set(get_close_matches(wanted, alike, 5, 0.6))
-    return [one for one in every if one.called & close or any(wanted in name for name in one.called)]
+    return [
+        candidate
+        for candidate in every
+        if candidate.called & close or any(wanted in name for name in candidate.called)
+    ]
 
 
 def _remedy(offered: Sequence[Candidate]) -> Phrase:
     if not offered:
         return phrase("There is none yet.")
-    return phrase("Choose one of: {names}.", names="; ".join(one.label for one in offered[:MOST_OFFERED]))
+    return phrase(
+        "Choose one of: {names}.", names="; ".join(candidate.label for candidate in offered[:MOST_OFFERED])
+    )
 
 
 def _offer_candidates(ctx: Context, refusal: Refusal, offered: Sequence[Candidate]) -> Refusal:

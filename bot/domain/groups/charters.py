@@ -9,6 +9,7 @@ from datetime import date, timedelta
 
 from bot.domain.community import Charter, Deliverable, Names, Objective, Source
 from bot.domain.refusal import Refusal
+from bot.domain.spelling import read_number
 
 LONGEST = 500
 """Of an objective or a deliverable's title, in code points."""
@@ -83,8 +84,8 @@ def revise_charter(base: Charter, fields: Said, original: str, earlier: Iterable
     return drafted
 
 
-def _purpose(said: Said, base: Charter, original: str) -> str:
-    purpose = " ".join(said.get("purpose", dict(base.purpose).get(original, "")).split())
+def _purpose(fields: Said, base: Charter, original: str) -> str:
+    purpose = " ".join(fields.get("purpose", dict(base.purpose).get(original, "")).split())
     if not purpose:
         raise Refusal("A mandate needs a purpose.", remedy="One sentence is enough.")
     return _refuse_too_long(purpose)
@@ -188,11 +189,11 @@ def read_day(words: str) -> date:
         ) from None
 
 
-def _number(said: Said, name: str, before: int, most: int) -> int:
-    words = said.get(name, str(before)).strip()
-    if not (words.isascii() and words.isdecimal() and 1 <= int(words[:9]) <= most):
+def _number(fields: Said, name: str, before: int, most: int) -> int:
+    words = fields.get(name, str(before)).strip()
+    if not 1 <= read_number(words) <= most:
         raise Refusal("“{words}” is not a number from 1 to {most}.", words=words, most=most)
-    return int(words)
+    return read_number(words)
 
 
 def _source(fields: Said, name: str, before: Source | None, original: str) -> Source | None:
@@ -254,5 +255,5 @@ def _translate_source(source: Source | None, language: str, line: str) -> Source
     """Sets the title in another language; the link is the same in all languages."""
     if source is None:
         return None
-    found = _SOURCE.fullmatch(" ".join(line.split()))
-    return replace(source, titles=_set_language(source.titles, language, found[1] if found else ""))
+    match = _SOURCE.fullmatch(" ".join(line.split()))
+    return replace(source, titles=_set_language(source.titles, language, match[1] if match else ""))

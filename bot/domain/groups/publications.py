@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from bot.domain.prose import quote_plain
 from bot.domain.refusal import Refusal
+from bot.domain.spelling import read_number
 from bot.domain.texts import Wording, check_title
 
 LONGEST_TITLE = 120
@@ -45,10 +46,10 @@ class Output:
 
     def version(self, number: int) -> OutputVersion:
         """The version with this number. Raises LookupError if there is none."""
-        found = next((version for version in self.versions if version.number == number), None)
-        if found is None:
-            raise LookupError(f"output {self.id} has no version {number}")
-        return found
+        for version in self.versions:
+            if version.number == number:
+                return version
+        raise LookupError(f"output {self.id} has no version {number}")
 
 
 def checked_title(text: str) -> str:
@@ -174,7 +175,7 @@ def checked_objective(number: str, objectives: Collection[int]) -> int | None:
     word = number.strip().lstrip("#")
     if not word:
         return None
-    if not (word.isascii() and word.isdecimal() and len(word) < 4 and int(word) in objectives):
+    if read_number(word) not in objectives:
         raise Refusal(
             "The group has no objective {number}.", number=word, remedy="You can leave the number out."
         )

@@ -10,6 +10,7 @@ from enum import StrEnum
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import read_number
 from bot.domain.texts import check_title
 
 LONGEST_TITLE = 200
@@ -108,16 +109,16 @@ def check_item_title(text: str) -> str:
 
 def check_minutes(words: str) -> int | None:
     """The duration of an item; None if nothing was given. Refuses anything but a number of minutes."""
-    number = words.strip()
-    if not number:
+    if not words.strip():
         return None
-    if not (number.isascii() and number.isdecimal() and len(number) < 5 and 1 <= int(number) <= LONGEST_ITEM):
+    minutes = read_number(words)
+    if not 1 <= minutes <= LONGEST_ITEM:
         raise Refusal(
             "“{words}” is not a number of minutes.",
             words=words,
             remedy=phrase("Write a number from 1 to {limit}.", limit=LONGEST_ITEM),
         )
-    return int(number)
+    return minutes
 
 
 def schedule_items(items: Sequence[Item], sessions: Sequence[Session]) -> Mapping[int, datetime]:
@@ -224,4 +225,4 @@ class ActionPoint:
 
 def sort_own_first(actions: Iterable[ActionPoint], member_id: int) -> list[ActionPoint]:
     """The member's own actions first, then by due date."""
-    return sorted(actions, key=lambda one: (one.member_id != member_id, one.due_at, one.id))
+    return sorted(actions, key=lambda action: (action.member_id != member_id, action.due_at, action.id))

@@ -82,9 +82,9 @@ def parse_terms(text: str, small: Collection[str] = ()) -> tuple[Term, ...]:
     Each word may be the beginning of a longer one. Words in quotation marks must match exactly. `small` words
     are ignored if there are others. Text without any words finds nothing.
     """
-    found = tuple(_split_terms(text))
-    telling = tuple(t for t in found if not t.begins or t.words[0] not in small)
-    return (telling or found)[:MOST_TERMS] or ((Term(()),) if text.strip() else ())
+    terms = tuple(_split_terms(text))
+    telling = tuple(t for t in terms if not t.begins or t.words[0] not in small)
+    return (telling or terms)[:MOST_TERMS] or ((Term(()),) if text.strip() else ())
 
 
 def matches_name(asked: Collection[Term], names: Iterable[str]) -> bool:

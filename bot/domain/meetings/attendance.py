@@ -87,8 +87,8 @@ def find_own_presence(marks: Iterable[Mark], session_id: int, member_id: int) ->
 
 def list_unmarked(answers: Iterable[Registration], marks: Iterable[Mark], session_id: int) -> tuple[int, ...]:
     """The organisations that registered and are not marked yet for a session."""
-    said = group_by_session(marks)
-    return tuple(o for o in list_coming(answers) if (session_id, o) not in said)
+    marked = group_by_session(marks)
+    return tuple(o for o in list_coming(answers) if (session_id, o) not in marked)
 
 
 def list_to_call(answers: Iterable[Registration], marks: Iterable[Mark], session_id: int) -> frozenset[int]:

@@ -78,8 +78,8 @@ def find_latest_decent(at: datetime, zone: str, hours: Hours) -> datetime:
         return at
     for day in range(0, -DAYS, -1):
         ends = (wall - timedelta(minutes=1) for wall in _list_instants((hours.end, MIDNIGHT), at, zone, day))
-        if found := [end for end in ends if end <= at and is_decent(end, zone, hours)]:
-            return max(found)
+        if decent := [end for end in ends if end <= at and is_decent(end, zone, hours)]:
+            return max(decent)
     return at
 
 
@@ -89,8 +89,8 @@ def find_next_decent(at: datetime, zone: str, hours: Hours) -> datetime:
         return at
     for day in range(DAYS):
         starts = _list_instants((hours.start, MIDNIGHT), at, zone, day)
-        if found := [start for start in starts if start >= at and is_decent(start, zone, hours)]:
-            return min(found)
+        if decent := [start for start in starts if start >= at and is_decent(start, zone, hours)]:
+            return min(decent)
     return at
 
 
@@ -193,7 +193,9 @@ class Due:
 
 def list_occasions(rule: PromptRule, matter: Matter) -> tuple[Occasion, ...]:
     """The times at which a rule sends reminders about a matter, in order."""
-    return tuple(sorted(_iterate_occasions(rule, matter), key=lambda one: (one.at, not one.is_opening)))
+    return tuple(
+        sorted(_iterate_occasions(rule, matter), key=lambda occasion: (occasion.at, not occasion.is_opening))
+    )
 
 
 def _iterate_occasions(rule: PromptRule, matter: Matter) -> Iterator[Occasion]:
@@ -224,7 +226,10 @@ def schedule_reader(
     Without `hours`, any time of the day suits.
     """
     moved = sorted(
-        ((one, _find_decent(one.at, matter, zone, hours) if hours else one.at) for one in among),
+        (
+            (occasion, _find_decent(occasion.at, matter, zone, hours) if hours else occasion.at)
+            for occasion in among
+        ),
         key=lambda pair: (pair[1], pair[0].at),
     )
     kept: list[Due] = []

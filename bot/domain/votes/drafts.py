@@ -68,8 +68,8 @@ _LINK_AT_END = re.compile(r"(.*\S)\s+(https?://\S+)", re.DOTALL)
 
 def split_link(question: str) -> tuple[str, str]:
     """A question without the link at its end, and that link. Titles have no room for a link."""
-    found = _LINK_AT_END.fullmatch(question.strip()) if "://" in question else None
-    return (found[1], found[2]) if found else (question, "")
+    match = _LINK_AT_END.fullmatch(question.strip()) if "://" in question else None
+    return (match[1], match[2]) if match else (question, "")
 
 
 _MARK = re.compile(r".*?\?(?=\s+\S)|[^:]*?:(?=\s+\S)", re.DOTALL)

@@ -43,8 +43,8 @@ def group_roll(
     inactive: Container[int] = (),
 ) -> tuple[Unit, ...]:
     """Units represented in the group for `joined_for`, except `inactive` ones. Founders need not wait."""
-    found = _list_representatives(memberships, now, joined_for, inactive)
-    tops = {unit_of(m.organisation_id, organisations).id for m in found}
+    representatives = _list_representatives(memberships, now, joined_for, inactive)
+    tops = {unit_of(m.organisation_id, organisations).id for m in representatives}
     return _sort_units(organisations[top] for top in tops)
 
 
@@ -56,18 +56,22 @@ def persons_roll(
     inactive: Container[int] = (),
 ) -> tuple[Unit, ...]:
     """The representatives themselves, under the same conditions."""
-    found = {m.member_id for m in _list_representatives(memberships, now, joined_for, inactive)}
-    units = (Unit(represent_self(member).unit, names[member]) for member in found)
+    member_ids = {m.member_id for m in _list_representatives(memberships, now, joined_for, inactive)}
+    units = (Unit(represent_self(member).unit, names[member]) for member in member_ids)
     return tuple(sorted(units, key=lambda unit: (unit.name.casefold(), int(unit.id[1:]))))
 
 
 def _list_representatives(
     memberships: Iterable[Membership], now: datetime, joined_for: timedelta, inactive: Container[int]
 ) -> Iterator[Membership]:
-    for one in memberships:
-        long_enough = one.founder or one.since <= now - joined_for
-        if one.role is Role.REPRESENTATIVE and long_enough and one.organisation_id not in inactive:
-            yield one
+    for membership in memberships:
+        long_enough = membership.founder or membership.since <= now - joined_for
+        if (
+            membership.role is Role.REPRESENTATIVE
+            and long_enough
+            and membership.organisation_id not in inactive
+        ):
+            yield membership
 
 
 def _sort_units(organisations: Iterable[Organisation]) -> tuple[Unit, ...]:

@@ -34,7 +34,7 @@ def render_gaps(tx: Transaction, group: rules.Group, speech: Speech) -> list[Tex
     """What needs attention, the most urgent first, without names of people."""
     if group.state in rules.ENDED_STATES:
         return []
-    return [speech.paragraph(*said, style=Style.NOTICE) for said in _list_gaps(tx, group, speech)]
+    return [speech.paragraph(*gap, style=Style.NOTICE) for gap in _list_gaps(tx, group, speech)]
 
 
 def _list_gaps(tx: Transaction, group: rules.Group, speech: Speech) -> Iterator[Spans]:

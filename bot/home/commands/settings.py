@@ -92,11 +92,11 @@ def me(ctx: Context) -> Reply:
 )
 def name(ctx: Context) -> Reply:
     """Sets the reader's name. Their chat program no longer changes it."""
-    said = check_name(ctx.text("name"))
-    ctx.tx.people.correct(ctx.member.id, name=said)
+    new_name = check_name(ctx.text("name"))
+    ctx.tx.people.correct(ctx.member.id, name=new_name)
     ctx.log("entry-corrected", Key.MEMBER.of(ctx.member.id), changed="name")
     return ctx.done(
-        "Name", ctx.speech.text("Others see you as {name}.", name=Strong(said)), ctx.button("You", "me")
+        "Name", ctx.speech.text("Others see you as {name}.", name=Strong(new_name)), ctx.button("You", "me")
     )
 
 
@@ -119,7 +119,7 @@ def language(ctx: Context) -> Reply:
     """Sets the reader's language, which the answer uses already."""
     code = find_language(ctx, ctx.text("language"))
     if code is None:
-        spoken = ", ".join(ctx.speeches(one).name("language", one) for one in ctx.tx.community.languages)
+        spoken = ", ".join(ctx.speeches(code).name("language", code) for code in ctx.tx.community.languages)
         raise Refusal(
             "I do not speak “{language}” yet.",
             language=ctx.text("language"),
@@ -245,9 +245,9 @@ FREE = {
 
 def _read_hours(words: str) -> Hours:
     """The remaining hours for reminders."""
-    found = _HOURS.fullmatch(words.strip())
+    match = _HOURS.fullmatch(words.strip())
     try:
-        ends = [time(int(h), int(m)) for h, m in (found.group(1, 2), found.group(3, 4))] if found else []
+        ends = [time(int(h), int(m)) for h, m in (match.group(1, 2), match.group(3, 4))] if match else []
     except ValueError:
         ends = []
     if not ends or ends[0] == ends[1]:
@@ -299,5 +299,5 @@ def snooze(ctx: Context) -> Reply:
 def _set_snooze(ctx: Context, until: datetime | None) -> None:
     ctx.tx.people.set(ctx.member.id, snoozed_until=until)
     ctx.tx.deliveries.hurry(ctx.member.id)
-    said = {"until": until.isoformat()} if until else {}
-    ctx.log("snoozed", Key.MEMBER.of(ctx.member.id), **said)
+    payload = {"until": until.isoformat()} if until else {}
+    ctx.log("snoozed", Key.MEMBER.of(ctx.member.id), **payload)

@@ -72,7 +72,7 @@ def why(ctx: Context) -> Reply:
     reasons, names = (REASONS, NAMES) if ctx.is_brief else (len(titles), len(ctx.commands))
     lines = [
         ctx.speech.paragraph(Strong(reason), " ", ctx.speech.join_some(called[:names], len(called)))
-        for reason, called in sorted(titles.items(), key=lambda one: -len(one[1]))[:reasons]
+        for reason, called in sorted(titles.items(), key=lambda pair: -len(pair[1]))[:reasons]
     ]
     more = ctx.button("Details", "why", "everything") if ctx.is_brief else None
     return ctx.done("What you cannot do here, and who can", *lines, more)
@@ -147,7 +147,9 @@ def _can_use(ctx: Context, command: Command) -> bool:
     )
     groups = (Target(group_id=group) for group in (*ctx.actor.leads, *ctx.actor.chairs))
     targets = (target, *groups)
-    return command.casts or any(is_allowed(ctx.actor, one, to) for one in command.actions for to in targets)
+    return command.casts or any(
+        is_allowed(ctx.actor, action, to) for action in command.actions for to in targets
+    )
 
 
 def _about_vote(ctx: Context) -> Reply:

@@ -122,8 +122,8 @@ def _endorses(tx: Transaction, vote: Vote) -> bool:
     """Whether an endorsement is based on this vote."""
     if not vote.rule.subject:
         return False
-    found = facts.find_endorsement(tx, Subject.parse(vote.rule.subject))
-    return found.is_endorsed and found.vote is not None and found.vote.id == vote.id
+    endorsement = facts.find_endorsement(tx, Subject.parse(vote.rule.subject))
+    return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
 
 
 def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:

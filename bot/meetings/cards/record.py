@@ -223,7 +223,9 @@ def _list_statements(tx: Transaction, meeting: Meeting) -> list[Update]:
 def _is_minuted(tx: Transaction, item: Item, points: Sequence[Entry]) -> bool:
     """Whether an item belongs in the minutes. A draft that was neither opened nor discussed does not."""
     vote = tx.votes.get(item.source.id) if item.source and item.source.kind is SourceKind.VOTE else None
-    return vote is None or vote.state is not VoteState.DRAFT or any(one.item_id == item.id for one in points)
+    return (
+        vote is None or vote.state is not VoteState.DRAFT or any(point.item_id == item.id for point in points)
+    )
 
 
 def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
@@ -265,8 +267,8 @@ def _render_reports(
 
 def _render_decisions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     made = [e for e in tx.decisions.of_meeting(meeting.id) if e.kind is EntryKind.DECISION]
-    said = [speech.paragraph(Strong(one.reference), ". ", one.text) for one in made]
-    return [*said, *decisions.render_worth(speech)] if made else []
+    paragraphs = [speech.paragraph(Strong(decision.reference), ". ", decision.text) for decision in made]
+    return [*paragraphs, *decisions.render_worth(speech)] if made else []
 
 
 def _render_actions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:

@@ -113,12 +113,12 @@ def name_unreached(tx: Transaction, found: Lost, speech: Speech) -> list[Text]:
     ]
 
 
-def select_troubled(found: Lost) -> Lost:
-    return [(member, why) for member, why in found if why not in AWAITED]
+def select_troubled(lost: Lost) -> Lost:
+    return [(member, why) for member, why in lost if why not in AWAITED]
 
 
-def select_awaited(found: Lost) -> list[Member]:
-    return [member for member, why in found if why in AWAITED]
+def select_awaited(lost: Lost) -> list[Member]:
+    return [member for member, why in lost if why in AWAITED]
 
 
 def _count_rest(tx: Transaction, found: Lost, speech: Speech) -> Iterator[Text]:

@@ -112,8 +112,8 @@ def _describe_opened(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
 
 
 def _describe_closed(_: Transaction, vote: Vote, speech: Speech) -> Spans:
-    said = outcome_name(vote.result, speech) if vote.result else ()
-    return (*_name_vote(vote, speech), " — ", *said)
+    outcome = outcome_name(vote.result, speech) if vote.result else ()
+    return (*_name_vote(vote, speech), " — ", *outcome)
 
 
 def _name_vote(vote: Vote, speech: Speech) -> Spans:

@@ -75,10 +75,10 @@ def render_nobody_reached(tx: Transaction, lost: reach.Lost, speech: Speech) -> 
 def render_lost(tx: Transaction, lost: reach.Lost, speech: Speech) -> list[Element]:
     if not lost:
         return []
-    said = speech.count_text(
+    summary = speech.count_text(
         "{count} person cannot be reached:", "{count} people cannot be reached:", len(lost), Style.NOTICE
     )
-    return [said, *reach.name_unreached(tx, lost, speech)]
+    return [summary, *reach.name_unreached(tx, lost, speech)]
 
 
 def render_settings(member: Member, now: datetime, speech: Speech) -> tuple[tuple[str, Spans], ...]:

@@ -71,10 +71,10 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
 
 def own_view(tx: Transaction, vote: Vote, unit: Unit, reader: Member, speech: Speech, url: str) -> Card:
     """An open vote for somebody who votes: what counts for them now, and the buttons."""
-    found = _counting_ballot(tx, vote, unit)
-    said = voted_words(tx, vote, unit, found, reader, speech) if found else _not_voted(vote, unit, speech)
-    until = speech.say("Until {at} you can change it.", at=vote.closes_at) if found else ()
-    return _ask(tx, vote, join_sentences(said, until), speech, url)
+    ballot = _counting_ballot(tx, vote, unit)
+    state = voted_words(tx, vote, unit, ballot, reader, speech) if ballot else _not_voted(vote, unit, speech)
+    until = speech.say("Until {at} you can change it.", at=vote.closes_at) if ballot else ()
+    return _ask(tx, vote, join_sentences(state, until), speech, url)
 
 
 def voted_words(

@@ -169,5 +169,7 @@ def is_own(tx: Transaction, vote: Vote, entry: Entry, member: Member) -> bool:
     """Whether the member cast this ballot or now votes for its unit."""
     if entry.canonical is None:
         return False
-    said, acting = json.loads(entry.canonical), tx.ballots.find_unit_of(vote, member.id)
-    return said.get("actor") == member.id or (acting is not None and acting[0].id == said["payload"]["unit"])
+    fields, acting = json.loads(entry.canonical), tx.ballots.find_unit_of(vote, member.id)
+    return fields.get("actor") == member.id or (
+        acting is not None and acting[0].id == fields["payload"]["unit"]
+    )

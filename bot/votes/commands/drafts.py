@@ -114,7 +114,7 @@ def _asks_same(one: Rule, other: Rule) -> bool:
 
 def _was_sent_by(ctx: Context, vote: Vote) -> bool:
     """Whether the reader has sent a draft to its mover."""
-    drafters = (one.member_id for one in ctx.tx.lives.steps(vote.id) if one.kind is StepKind.DRAFTED)
+    drafters = (step.member_id for step in ctx.tx.lives.steps(vote.id) if step.kind is StepKind.DRAFTED)
     return vote.mover_id != ctx.member.id and ctx.member.id in drafters
 
 

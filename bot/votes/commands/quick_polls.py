@@ -107,8 +107,7 @@ def _read_dates(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
 
 
 def _find_poll(ctx: Context) -> QuickPoll:
-    words = ctx.text("poll")
-    poll = ctx.tx.quick_polls.get(int(words)) if words.isdecimal() and len(words) < 18 else None
+    poll = ctx.tx.quick_polls.get(ctx.number("poll"))
     if poll is None or not _concerns(ctx, poll):
         raise Refusal("There is no such poll.")
     return poll
@@ -153,9 +152,9 @@ def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     hidden=True,
 )
 def answer(ctx: Context) -> Reply:
-    poll, option = _find_open(ctx), ctx.text("option")
+    poll = _find_open(ctx)
     before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
-    chosen = change_answer(poll, before, int(option) if option.isdecimal() and len(option) < 4 else 0)
+    chosen = change_answer(poll, before, ctx.number("option"))
     if chosen != before:
         ctx.tx.quick_polls.answer(poll.id, ctx.member.id, chosen)
     return _show_again(ctx, poll)

@@ -241,7 +241,7 @@ def _not_ready_refusal(why: rules.Certificate, vote: Vote, tx: Transaction) -> R
 
 
 def _show_result(ctx: Context, vote: Vote) -> Reply:
-    found = read_vote(ctx.tx, vote.id)
-    if found.state is VoteState.VOID:
-        return Reply(cards.render_vote(ctx.tx, found, ctx.speech, ctx.url))
-    return Reply(notices.render_result(ctx.tx, found, ctx.speech, ctx.url))
+    current = read_vote(ctx.tx, vote.id)
+    if current.state is VoteState.VOID:
+        return Reply(cards.render_vote(ctx.tx, current, ctx.speech, ctx.url))
+    return Reply(notices.render_result(ctx.tx, current, ctx.speech, ctx.url))

@@ -122,5 +122,5 @@ def search_votes(ctx: Context) -> Reply:
 
 def _matches(vote: Vote, wanted: Collection[str]) -> bool:
     """Whether each word is the number of the vote or begins a word of its question."""
-    said = {word for _, text in vote.rule.question for word in split_texts(text)}
-    return all(word == str(vote.id) or any(one.startswith(word) for one in said) for word in wanted)
+    asked = {word for _, text in vote.rule.question for word in split_texts(text)}
+    return all(word == str(vote.id) or any(other.startswith(word) for other in asked) for word in wanted)
