@@ -32,7 +32,7 @@ from bot.votes.commands import motions
 from bot.votes.commands.ending import void_vote
 from bot.votes.drafting import create_draft, plan_draft, preview_draft
 from bot.votes.endorsements import PARAMS
-from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote
+from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote, is_private
 from bot.votes.opening import profile_of
 from bot.votes.options import LONGEST_OPTION, build_options, read_option_names, read_seats, with_one_answer
 from bot.votes.prompts import SUGGESTED
@@ -281,7 +281,8 @@ def translate(ctx: Context) -> Reply:
     """Adds or replaces a translation. The original prevails, and the code covers all languages."""
     vote = find_vote(ctx)
     authorise_vote(ctx, MAY_DRAFT, vote)
-    find_visible_vote(ctx)  # refuses a draft that the member may not change
+    if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
+        find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
     if vote.state not in UNOPENED_STATES:
         raise Refusal(
             "Vote {number} is not a draft any more, so its text stays as it was opened.", number=vote.id
