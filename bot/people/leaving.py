@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 
 from bot.commands.context import Steps
 from bot.domain.groups.groups import IN_CHARGE
+from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.people import Member, Organisation, Unlisted
 from bot.domain.people.register import COOLING, WARNING, Kept
@@ -65,13 +66,13 @@ def leave_organisation(
         raise _build_last_refusal()
     secretaries = set(list_secretary_ids(tx)) - {person.id}
     told |= secretaries if missed else set()
-    key = f"left:{person.id}:{organisation.id}:{tx.now.isoformat()}"
+    key = join_key("left", person.id, organisation.id, tx.now)
     tell(tx, key, LEFT, person.id, told - {by}, f"o{organisation.id}")
     for action in actions:
         tell(tx, f"{key}:action:{action.id}", ACTION_OWNERLESS, action.id, secretaries)
     for seat in vacated:
         tell(tx, f"{key}:{seat.slug}", SEAT_VACANT, seat.id, secretaries - {by})
-    tx.log.append("left-organisation", f"member:{person.id}", {"organisation": organisation.id}, by)
+    tx.log.append("left-organisation", Key.MEMBER.of(person.id), {"organisation": organisation.id}, by)
 
 
 def refuse_ending(tx: Transaction, organisation: Organisation) -> None:
@@ -95,11 +96,11 @@ def end_organisation(tx: Transaction, organisation: Organisation, speeches: Spee
             tx.meetings.register(meeting.id, organisation.id, Attendance.NO, by)
     for claim in tx.organisations.claims(organisation.id):
         end_claim(tx, claim)
-        tell(tx, f"refused:{claim.id}", REFUSED_CLAIM, claim.id, [claim.member_id])
+        tell(tx, join_key("refused", claim.id), REFUSED_CLAIM, claim.id, [claim.member_id])
     for person in tx.people.list_confirmed(organisation.id):
         leave_organisation(tx, person, tx.organisations.get(organisation.id), speeches, by)
     tx.log.append(
-        "organisation-ended", f"organisation:{organisation.id}", {"organisation": organisation.id}, by
+        "organisation-ended", Key.ORGANISATION.of(organisation.id), {"organisation": organisation.id}, by
     )
 
 
@@ -127,9 +128,9 @@ def schedule_erasure(tx: Transaction, person: Member, by: int | None, after: tim
     refuse_last_secretary(tx, person)
     due_at = tx.now + after
     tx.keeping.request_erasure(person.id, by, due_at)
-    tx.log.append("forgetting-asked", f"member:{person.id}", {"due": due_at.isoformat()}, by)
+    tx.log.append("forgetting-asked", Key.MEMBER.of(person.id), {"due": due_at.isoformat()}, by)
     if by != person.id:
-        tell(tx, f"forgetting:{person.id}", TO_BE_FORGOTTEN, person.id, [person.id], deadline=due_at)
+        tell(tx, join_key("forgetting", person.id), TO_BE_FORGOTTEN, person.id, [person.id], deadline=due_at)
     return due_at
 
 
@@ -145,7 +146,7 @@ def reschedule_erased(tx: Transaction, gone: Iterable[int]) -> bool:
 def cancel_erasure(tx: Transaction, person: Member, by: int | None) -> bool:
     if not tx.keeping.cancel_erasure(person.id):
         return False
-    tx.log.append("forgetting-ended", f"member:{person.id}", {}, by)
+    tx.log.append("forgetting-ended", Key.MEMBER.of(person.id), {}, by)
     return True
 
 
@@ -169,7 +170,7 @@ def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
 def remove_name(tx: Transaction, member_id: int, found: Sequence[Mention], words: Speeches) -> None:
     gone = tx.keeping.replace_name(member_id, found, _name_nobody(tx, words))
     if gone:
-        tx.log.append("entries-erased", f"member:{member_id}", {"entries": ",".join(map(str, gone))})
+        tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, gone))})
 
 
 def erase_member(tx: Transaction, member_id: int, words: Speeches) -> None:
@@ -179,7 +180,7 @@ def erase_member(tx: Transaction, member_id: int, words: Speeches) -> None:
         leave_organisation(tx, person, tx.organisations.get(person.organisation_id), words, person.id)
     tx.people.remove_roles(person.id)
     tx.keeping.forget(person.id, _name_nobody(tx, words))
-    tx.log.append("forgotten", f"member:{person.id}", {})
+    tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
 
 
 def _name_nobody(tx: Transaction, words: Speeches) -> str:

@@ -7,6 +7,8 @@ from dataclasses import replace
 from datetime import datetime
 from itertools import islice
 
+from bot.domain.expecting import expect
+from bot.domain.keys import Key, join_key
 from bot.domain.people.people import IdentityKey, Member, Unreachable
 from bot.facts.client_secrets import list_expiring_secrets
 from bot.facts.prompts import find_private_address, list_secretaries, list_secretary_ids, replan_prompts, tell
@@ -30,17 +32,16 @@ def record_installation(tx: Transaction, installation: Installation) -> None:
     tx.senders.mark_repaired(installation.connection)
     tenant = ask_to_admit(tx, installation.connection, installation.name)
     about = {"platform": platform.value, "key": key, "scopes": installation.scopes}
-    tx.log.append("workspace-installed", f"tenant:{tenant.id}", about)
+    tx.log.append("workspace-installed", Key.TENANT.of(tenant.id), about)
 
 
 def ask_to_admit(tx: Transaction, connection: Connection, name: str) -> Tenant:
     """Stores the name of a tenant, and asks the secretariat once to admit it."""
     tx.tenants.save_name(*connection, name)
-    tenant = tx.tenants.get(*connection)
-    assert tenant is not None  # noqa: S101 - it was noted just now
+    tenant = expect(tx.tenants.get(*connection))
     if tenant.admitted_at is None:
         keepers = [asked.member.id for asked in list_secretaries(tx)]
-        tell(tx, f"installed:{tenant.id}", WORKSPACE_WAITS, tenant.id, keepers)
+        tell(tx, join_key("installed", tenant.id), WORKSPACE_WAITS, tenant.id, keepers)
     return tenant
 
 
@@ -53,7 +54,7 @@ def record_removal(tx: Transaction, connection: Connection, at: datetime) -> Non
     mark_cut(tx, connection, REMOVED)
     tenant = tx.tenants.get(*connection)
     about = {"platform": connection[0].value, "key": connection[1]}
-    tx.log.append("workspace-removed", f"tenant:{tenant.id if tenant else 0}", about)
+    tx.log.append("workspace-removed", Key.TENANT.of(tenant.id if tenant else 0), about)
 
 
 def leave_conversation(tx: Transaction, by: IdentityKey, here: ConversationKey) -> None:
@@ -71,7 +72,7 @@ def tell_about_cuts(tx: Transaction) -> None:
     keepers = [asked.member.id for asked in list_secretaries(tx)]
     for (platform, tenant), cut in tx.senders.list_broken().items():
         place = f"{platform.value}:{tenant}"
-        tell(tx, f"cut:{place}:{cut.since:%Y-%m-%dT%H:%M:%S}", CONNECTION_CUT, 0, keepers, place)
+        tell(tx, join_key("cut", place, f"{cut.since:%Y-%m-%dT%H:%M:%S}"), CONNECTION_CUT, 0, keepers, place)
 
 
 def warn_about_secrets(tx: Transaction) -> None:

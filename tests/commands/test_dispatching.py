@@ -109,3 +109,10 @@ def test_a_yes_never_answers_an_older_question_because_the_store_was_busy(
         assert not office.asks("Ana", *split_command("votes")).refused
     office.says("Ana", "yes")
     assert "packaging" in office.says("Ana", "updates training")
+
+
+@pytest.mark.parametrize("number", ["#9999", "#99999999999999"])
+def test_the_number_of_nobody_is_refused_like_an_unknown_name(office: Office, number: str) -> None:
+    office.member("Clerk", "secretary")
+
+    assert "I know nobody called" in office.says("Clerk", f"role training {number} as observer")
