@@ -30,6 +30,7 @@ class Coming(Prompted):
 
     def __init__(self, folder: Path, begins: datetime = BEGINS) -> None:
         super().__init__(folder)
+        self.now = max(self.now, begins - 22 * DAY)
         self.person("ana", "A", "delegate", zone="Europe/Rome")
         self.person("al", "A")
         self.person("ben", "B", "delegate")
