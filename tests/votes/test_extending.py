@@ -98,6 +98,12 @@ def test_at_the_closing_instant_an_extension_comes_too_late(timely: Timely, clos
     assert _state(timely) is VoteState.CLOSED
 
 
+def test_the_button_for_a_closed_vote_opens_no_form(timely: Timely, closes: datetime) -> None:
+    timely.later(days=6)
+
+    assert "Vote 1 is not open" in timely.reads("ana", "extend 1")
+
+
 def test_a_vote_is_not_made_shorter(timely: Timely, closes: datetime) -> None:
     for until in ("in 2 days", f"{closes:%Y-%m-%d %H:%M}"):
         assert "already" in timely.says("ana", f"extend 1 {until} because We are done.")
