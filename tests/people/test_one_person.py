@@ -250,3 +250,10 @@ def test_a_link_to_an_entry_that_was_joined_with_another_signs_nobody_in(listed:
     listed.do(linked)
 
     assert listed.do(lambda tx: sign_in(tx, "link", Hints())) is None
+
+
+def test_an_unused_code_for_a_secretary_does_not_stop_invitations(listed: Office) -> None:
+    payload = {"organisation": None, "name": "Sol", "mail": "", "role": "secretary"}  # of `invite-secretary`
+    listed.do(lambda tx: tx.codes.issue("AAAAA-AAAAA", "invitation", payload, tx.now + timedelta(days=1)))
+
+    assert "Give this code" in listed.says("sol", f"invite “{HARBOUR}” Zoe Hart zoe@example.org")
