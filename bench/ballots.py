@@ -58,7 +58,7 @@ class SlackBallots:
     path = "/slack/events"
 
     def __init__(self, voters: int, sink: Sink) -> None:
-        self._world = World(time.time, time.time)
+        self._world = World(time.time)
         self._sink = sink
         self._numbers = count()
         self._people = [User(name_voter(n), f"voter{n}", None, ZONE, LOCALE, TEAM) for n in range(voters)]

@@ -16,6 +16,7 @@ from sqlalchemy import (
     UnaryExpression,
     Update,
     bindparam,
+    literal_column,
     or_,
     select,
     update,
@@ -110,10 +111,9 @@ def insert_or(table: Table) -> Insert:
 
 def upsert(table: Table, key: Sequence[str], **values: Any) -> Insert:  # noqa: ANN401 - columns of any type
     """Inserts a row, or replaces the values of the one with the same key."""
-    statement = insert_or(table).values(**values)
-    return statement.on_conflict_do_update(
-        index_elements=list(key), set_={name: statement.excluded[name] for name in values if name not in key}
-    )
+    # SQLAlchemy's own `excluded` takes longer to build than the statement takes to run.
+    new = {name: literal_column(f'excluded."{name}"') for name in values if name not in key}
+    return insert_or(table).values(**values).on_conflict_do_update(index_elements=list(key), set_=new)
 
 
 def read_row(kind: type[T], row: Any, /, **changed: Any) -> T:  # noqa: ANN401 - a row, and any fields
