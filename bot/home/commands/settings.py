@@ -17,7 +17,8 @@ from bot.domain.people.people import Hours, check_name
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import FRIDAY, SATURDAY, SUNDAY, THURSDAY, weekend
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.when import instant, write_moment, zone_called
+from bot.domain.when import instant, write_moment
+from bot.domain.zones import zone_called
 from bot.facts.people import name_account, name_voting_rights
 from bot.facts.prompts import replan_prompts
 from bot.people.cards import delegates

@@ -13,7 +13,7 @@ from bot.domain.people.mail import check_address
 from bot.domain.people.people import OFFICES, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.when import zone_called
+from bot.domain.zones import zone_called
 from bot.facts.prompts import tell
 from bot.people.cards import register as cards
 from bot.people.identities import join_members, move_mail

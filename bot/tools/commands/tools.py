@@ -16,8 +16,8 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.tools.webhooks import LONGEST_LIFE as LONGEST
 from bot.domain.tools.webhooks import (
+    LONGEST_LIFE,
     LONGEST_NAME,
     SECRET,
     SECRET_BYTES,
@@ -187,7 +187,7 @@ def _read_scope(ctx: Context) -> TokenScope:
 
 @name_parameter("until")
 def _read_end(ctx: Context) -> datetime:
-    words, latest = ctx.text("until"), ctx.now + LONGEST
+    words, latest = ctx.text("until"), ctx.now + LONGEST_LIFE
     ends_at = instant(words, ctx.now, ctx.member.zone) if words else ctx.now + USUAL
     if ends_at > latest:
         raise Refusal("A token lasts a year at most.", remedy=phrase("Choose a day before {at}.", at=latest))
