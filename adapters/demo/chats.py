@@ -18,8 +18,8 @@ from bot.service.dispatch import Dispatch
 from bot.views import Card
 
 Payload = dict[str, Any]
-MOST_MESSAGES = 20
-"""Messages that each conversation keeps."""
+MOST_MESSAGES = 8
+"""Messages that a conversation keeps and a window shows, so that pages stay small."""
 FORM = -1
 """The number of the form in front, among those of messages."""
 

@@ -127,9 +127,10 @@ class Demo:
         chat = _find_chat(persona, fields)
         try:
             number, action = int(fields["message"]), dict(orjson.loads(fields.get("press", "{}")))
+            page = find_page(action)
         except (KeyError, TypeError, ValueError):
             raise Refused(400, "not a form of the chat") from None
-        if page := find_page(action):
+        if page:
             self._tour.has_read |= page == f"/{BRIEFING}"
             return await self._enter(site, visit, persona, page)
         async with self.stage.ticking:  # the answer comes first, then what the bot sends by itself
@@ -137,8 +138,8 @@ class Demo:
                 del chats.forms.get(chat, [])[-1:]  # a second press finds nothing left
             elif "press" in fields:
                 await chats.press(chat, number, action, fields)
-            else:
-                await chats.say(chat, fields.get("text", ""))
+            elif text := fields.get("text", "").strip():
+                await chats.say(chat, text)
         await self.stage.settle()
         if "as" in fields:
             return site.redirect(f"/#{chat.program}")
@@ -152,17 +153,15 @@ class Demo:
         return await self._enter(site, visit, persona, own_path(fields.get("to", "")) or usual)
 
     async def _enter(self, site: Site, visit: Visit, persona: Persona, path: str) -> Response:
-        """Signs in as a persona."""
+        """Signs in as a persona. The browser keeps its token, so that its open pages go on working."""
 
-        def begin(tx: Transaction) -> str:
+        def begin(tx: Transaction) -> None:
             if tx.people.get_identity(persona.session.identity) is None:
                 raise Refused(410, "forgotten")
-            session.end(tx, visit.token)
-            return session.begin(tx, persona.session)
+            session.store(tx, visit.token, persona.session)
 
-        response = site.redirect(path)
-        site.cookie.give(response, await site.store.run(begin))
-        return response
+        await site.store.run(begin)
+        return site.redirect(path)
 
     async def _step(self, site: Site, request: HttpRequest) -> Response:
         """Moves the clock to the next message, the next close or the next meeting."""

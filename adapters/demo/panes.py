@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from adapters.demo.cast import CAST, CHANNELS
-from adapters.demo.chats import FORM, Chat, Chats, Message, Payload
+from adapters.demo.chats import FORM, MOST_MESSAGES, Chat, Chats, Message, Payload
 from adapters.demo.tour import Task
 from adapters.slack.acts import parse_button
 from adapters.web.visits import own_path
@@ -42,7 +42,7 @@ class Pane:
 async def build_pane(chats: Chats, shown: Sequence[Chat], task: Task | None = None) -> Pane:
     """One person's chats in one window. It gets the task only if it is theirs."""
     entries = [Entry(chat, *seen) for chat in shown for seen in await chats.show(chat)]
-    entries.sort(key=lambda entry: entry.message.number)
+    entries = sorted(entries, key=lambda entry: entry.message.number)[-MOST_MESSAGES:]
     forms = [Entry(chat, Message(FORM, ""), view) for chat in shown for view in chats.forms.get(chat, ())]
     task = task if task and task.persona == shown[0].persona else None
     buttons = _list_buttons([entry.payload for entry in entries]) if task and not forms else ()
@@ -64,7 +64,7 @@ def _read_button(button: Payload) -> Button | None:
         case {"action_id": _, "value": str(value)}:
             return Button("", *parse_button(value))
         case {"data": {"command": str(command), "args": list(args)}}:
-            return Button("", command, tuple(args))
+            return Button("", command, tuple(map(str, args)))
         case _:
             return None
 

@@ -10,6 +10,7 @@ from typing import Any, cast
 
 import orjson
 
+from adapters.chat.asgi import Refused
 from adapters.chat.limits import Profiles
 from adapters.demo.cast import ChatPerson
 from adapters.teams import NAME, TeamsConnection
@@ -69,8 +70,10 @@ class TeamsPerson(ChatPerson):
         self, dispatch: Dispatch, action: Payload, fields: Mapping[str, str], views: Sequence[Payload]
     ) -> tuple[Payload | None, list[Payload]]:
         """Presses a button. Returns the card that the person sees instead, and the open dialogs."""
+        if not isinstance(action.get("data"), dict):
+            raise Refused(400, "nothing that Teams sends")
         data = {**action["data"], **fields}
-        if action["type"] == "Action.Execute":
+        if action.get("type") == "Action.Execute":
             return await self._execute(dispatch, {**action, "data": data}), list(views)
         name = "task/submit" if views else "task/fetch"
         told = await self._invoke(dispatch, name, {"data": data})

@@ -90,3 +90,18 @@ def test_a_visitor_who_skips_to_the_end_sees_the_result(demo: Website) -> None:
 
     until(lambda: "Start again" in browser.get("/").text)
     assert "8 for, 1 against" in browser.get("/").text
+
+
+@pytest.mark.parametrize("pane", [{"as": "3", "program": "slack"}, {"as": "10", "program": "teams"}])
+def test_a_page_of_the_tour_works_after_a_download_and_after_nonsense(
+    demo: Website, pane: dict[str, str]
+) -> None:
+    browser = demo.visitor()
+    page = browser.get("/")
+    fields = {**page.form("text").fields, **pane}
+
+    assert b"BEGIN:VCALENDAR" in browser.press(page, "Add to calendar").body
+
+    assert browser.post("/demo/press", {**fields, "text": "  "}).status == 200
+    for action in ("1", '{"data": 1}', '{"action_id": "a", "value": "x"}'):
+        assert browser.post("/demo/press", {**fields, "press": action}).status == 400
