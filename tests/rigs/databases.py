@@ -20,6 +20,7 @@ from urllib.parse import urlsplit
 import psycopg
 from psycopg import sql
 
+from tests.rigs.server import INHERITED
 from tests.rigs.waiting import PATIENCE
 
 NOBODY = 65534
@@ -160,7 +161,7 @@ def _run_as_nobody(command: list[str | Path], folder: Path) -> subprocess.Comple
 
 def _as_nobody(folder: Path) -> dict[str, Any]:
     """Options to start PostgreSQL's programs without root and without the developer's PG* variables."""
-    start: dict[str, Any] = {"cwd": folder, "env": {"PATH": "/usr/bin:/bin", "LC_ALL": "C"}}
+    start: dict[str, Any] = {"cwd": folder, "env": {**INHERITED, "PATH": "/usr/bin:/bin", "LC_ALL": "C"}}
     return start | ({"user": NOBODY, "group": NOBODY, "extra_groups": []} if os.geteuid() == 0 else {})
 
 

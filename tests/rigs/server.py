@@ -20,7 +20,10 @@ from tests.rigs.waiting import PATIENCE, until
 
 ROOT = Path(__file__).parents[2]
 SERVE = (sys.executable, "-m", "bot", "serve")
-
+INHERITED = {
+    name: os.environ[name] for name in ("PATH", "SYSTEMROOT", "LD_PRELOAD", "FAKETIME") if name in os.environ
+}
+"""The only variables that started programs get. Under `faketime` they have the same date as the tests."""
 
 PROCESSES = 16
 """Processes of a test run, each with its own ports."""
@@ -180,9 +183,8 @@ class Server:
         return self.log.read_text(errors="replace") if self.log.exists() else ""
 
     def _environment(self) -> dict[str, str]:
-        own = {name: os.environ[name] for name in ("PATH", "SYSTEMROOT") if name in os.environ}
         return {
-            **own,
+            **INHERITED,
             "HOME": str(self.folder),
             "PYTHONPATH": str(ROOT),
             "PYTHONUNBUFFERED": "1",
