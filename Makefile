@@ -4,7 +4,7 @@ INSTALL := requirements/install .venv
 PORT ?= 3978
 UV ?= $(BIN)/uv
 
-.PHONY: install demo test lab simulate faults lint bench mutate texts lock
+.PHONY: install demo test lab release simulate faults lint bench mutate texts lock
 
 # .venv/bin/plenary
 install: .venv/.runtime
@@ -24,6 +24,10 @@ test: .venv/.development
 # What takes long: vote storms, power cuts, crashes, PostgreSQL clusters, each row of the bench once.
 lab: .venv/.development
 	$(PYTEST) -n $(WORKERS) --dist loadscope --no-loadscope-reorder -m lab $(ARGS)
+
+# Keeps the data, buttons and words of a released version for the tests, in some minutes: make release COMMIT=1a2b3c4
+release: .venv/.development
+	$(BIN)/python -m tests.released.add $(COMMIT)
 
 # Every prompt of half a year, compared with a second calculation: some minutes.
 simulate: .venv/.development

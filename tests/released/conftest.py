@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from tests.released.opening import DATABASE, Serve
+from tests.released.versions import VERSIONS
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import ROOT, Server
 
-VERSIONS = sorted(scene.parent for scene in Path(__file__).parent.glob("*/scene.json"))
 CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "hurried.py"))
 
 
@@ -25,7 +25,7 @@ def serve(hatchery: Nursery) -> Serve:
     return served
 
 
-@pytest.fixture(scope="module", params=VERSIONS, ids=lambda version: version.name)
+@pytest.fixture(scope="module", params=VERSIONS)
 def version(request: pytest.FixtureRequest) -> Path:
     """The folder with the data of a released version."""
-    return request.param  # type: ignore[no-any-return]
+    return Path(__file__).with_name(request.param)

@@ -45,7 +45,14 @@ def on_teams(
     for user, content in (*sent, *cards):
         for part in _parts(content):
             if part.get("type") == "Action.Execute" and "args" in part["data"]:
-                yield names[user], part
+                yield names[user], _choose_first(part, content) if "menu" in part["data"] else part
+
+
+def _choose_first(button: Json, content: Any) -> Json:
+    """The button of a menu as a client sends it, with the first choice."""
+    name = button["data"]["menu"]
+    menu = next(part for part in _parts(content) if part.get("id") == name)
+    return {**button, "data": {**button["data"], name: menu["choices"][0]["value"]}}
 
 
 def on_the_web(people: Mapping[str, Person]) -> Iterator[Shown]:

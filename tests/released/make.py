@@ -1,12 +1,13 @@
-"""Creates the data of a released version by playing two years with it. README.md explains how to run it."""
+"""Creates the data of a released version by playing two years with it. add.py runs this."""
 
 from __future__ import annotations
 
 import json
-import lzma
 import re
 import shutil
+import subprocess
 import sys
+import tarfile
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -27,7 +28,7 @@ ours.__path__ = [str(Path(__file__).parent)]  # all other test modules are those
 
 from tests.released import acts, examples, scene  # noqa: E402
 from tests.released.mailed import Mailed  # noqa: E402
-from tests.released.opening import BACKUP, DATABASE, clock, opened, platforms, plenary  # noqa: E402
+from tests.released.opening import BACKUP, CALENDAR, DATABASE, PACKED, clock, opened, platforms  # noqa: E402
 from tests.released.play import Player, Stage  # noqa: E402
 from tests.rigs.server import ROOT, Server  # noqa: E402
 from tests.scenarios import town as towns  # noqa: E402
@@ -40,6 +41,7 @@ from tests.standins.slack import FakeSlack  # noqa: E402
 from tests.standins.teams import Message, User, text_of  # noqa: E402
 
 Json = dict[str, Any]
+STORY = Path(__file__).with_name("story")
 BEGUN = datetime(2026, 1, 12, 9, tzinfo=UTC)
 ENGLISH, ELSEWHERE = {"locale": "en-GB"}, {"team": OTHER_TEAM}
 PEOPLE = {
@@ -71,7 +73,7 @@ def main() -> None:
     FakeSlack.client = partialmethod(FakeSlack.client, patience=20.0)  # type: ignore[assignment]
     with TemporaryDirectory() as name, founded(Path(name)) as (town, stage):
         cards = answering()
-        stage.plays((VERSION / "story.txt").read_text("utf-8"))
+        stage.plays((STORY / "story.txt").read_text("utf-8"))
         people = {name: person for name, person in stage.people.items() if not isinstance(person, Voice)}
         shown = [
             *examples.on_slack(town.slack, people),
@@ -81,9 +83,13 @@ def main() -> None:
         links = examples.links(town.slack, town.teams, people)
         keep(town, people)
     buttons = examples.one_of_each(shown, names() | groups())
-    write("buttons", (pressed(stage, *one) for stage in kept() for one in buttons))
-    write("acts", (act for stage in kept() for act in done(stage)))
-    write("links", (followed(stage, link) for stage in kept() for link in links))
+    with kept() as stage:
+        write("buttons", (pressed(stage, *button) for button in buttons))
+    with kept() as stage:
+        write("acts", done(stage))
+    with kept() as stage:
+        write("links", (followed(stage, link) for link in links))
+        (VERSION / "meetings.ics").write_text(stage.people["Rosa"].opens(CALENDAR).html, "utf-8")
 
 
 def answering() -> list[tuple[User, Json]]:
@@ -106,8 +112,8 @@ def founded(folder: Path) -> Iterator[tuple[Town, Stage]]:
     with platforms(folder, VERSION / "community.yaml") as (slack, teams, letters, settings):
         clock(folder, BEGUN)
         server = served(folder, settings)
-        plenary(server, "community", "load", str(VERSION / "community.yaml"))
-        plenary(server, "organisations", "load", str(VERSION / "organisations.csv"))
+        run_plenary(server, "community", "load", str(VERSION / "community.yaml"))
+        run_plenary(server, "organisations", "load", str(STORY / "organisations.csv"))
         with server:
             town = Town(server, slack, teams, folder / "clock", names=iter(PEOPLE))
             people = dict(settled(town, letters))
@@ -120,6 +126,12 @@ def served(folder: Path, settings: dict[str, str]) -> Server:
     """Runs the server of this version with a movable clock."""
     command = (sys.executable, str(ROOT / "tests" / "rigs" / "hurried.py"))
     return Server(folder, f"sqlite:///{folder / DATABASE}", settings, command)
+
+
+def run_plenary(server: Server, *arguments: str) -> None:
+    """Runs `plenary ARGUMENTS` with the server's settings and clock."""
+    command = [sys.executable, *CHECKOUT.glob("tests/*/dated.py"), *arguments]
+    subprocess.run(command, cwd=server.folder, env=server._environment(), check=True)
 
 
 def settled(town: Town, letters: MailHost) -> Iterator[tuple[str, Player]]:
@@ -182,13 +194,14 @@ def keep(town: Town, people: dict[str, Any]) -> None:
     (VERSION / "scene.json").write_text(json.dumps(known, ensure_ascii=False, indent=1) + "\n", "utf-8")
     folder = town.server.folder
     town.server.stop()
-    town.server.cli("backup", BACKUP)
-    for file in (DATABASE, BACKUP):
-        (VERSION / f"{file}.xz").write_bytes(lzma.compress((folder / file).read_bytes(), preset=9))
-    shutil.rmtree(VERSION / "keys", ignore_errors=True)
+    run_plenary(town.server, "backup", BACKUP)
+    with tarfile.open(VERSION / PACKED, "w:xz", preset=9) as archive:
+        for file in (DATABASE, BACKUP):
+            archive.add(folder / file, file)
     shutil.copytree(folder / "data" / "keys", VERSION / "keys")
 
 
+@contextmanager
 def kept() -> Iterator[Stage]:
     """The stored community, opened once."""
     with TemporaryDirectory() as name, opened(VERSION, Path(name), served) as community:
@@ -210,8 +223,7 @@ def pressed(stage: Stage, who: str, act: Json) -> Json:
 
 def done(stage: Stage) -> Iterator[Json]:
     """Everything that people do in the story, with the required answers."""
-    for line in (VERSION / "acts.txt").read_text("utf-8").splitlines():
-        stage.plays(line)
+    for line in stage.play_each((STORY / "acts.txt").read_text("utf-8")):
         who, _, act = line.partition(": ")
         act, _, passages = act.partition(" → ")
         if act.startswith(("[", "{")):
@@ -229,8 +241,8 @@ def followed(stage: Stage, link: str) -> Json:
 
 def names() -> frozenset[str]:
     """The names of people, organisations and things."""
-    organisations = (VERSION / "organisations.csv").read_text("utf-8").splitlines()[1:]
-    quoted = re.findall("“(.+? .+?)”", (VERSION / "story.txt").read_text("utf-8"))
+    organisations = (STORY / "organisations.csv").read_text("utf-8").splitlines()[1:]
+    quoted = re.findall("“(.+? .+?)”", (STORY / "story.txt").read_text("utf-8"))
     return frozenset({*PEOPLE, *quoted, *(row.partition(",")[0] for row in organisations)})
 
 

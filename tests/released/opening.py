@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import json
-import lzma
 import shutil
 import sqlite3
-import subprocess
-import sys
+import tarfile
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
@@ -29,6 +27,9 @@ from tests.standins.teams import FakeTeams
 URL = "http://plenary.example"
 """The address in messages. The tests' browsers connect to the server directly."""
 DATABASE, BACKUP = "plenary.db", "backup.plenary"
+PACKED = "stored.tar.xz"
+"""Both files, which together take no more room than one."""
+CALENDAR = "/calendar/meetings.ics"
 
 Serve = Callable[[Path, dict[str, str]], Server]
 """Returns a server for the files in a folder with these settings."""
@@ -46,16 +47,6 @@ class Opened:
 
     def __post_init__(self) -> None:
         self.stage = Stage(self.people, partial(clock, self.server.folder))
-
-    def plays(self, text: str) -> None:
-        """Continues the story. An AssertionError names every line that failed."""
-        wrong = []
-        for line in text.splitlines():
-            try:
-                self.stage.plays(line)
-            except AssertionError as error:
-                wrong.append(str(error))
-        assert not wrong, "\n\n".join(wrong)
 
     def assert_nothing_went_wrong(self) -> None:
         """The log has no errors and no platform complains."""
@@ -84,8 +75,9 @@ def opened(version: Path, folder: Path, serve: Serve) -> Iterator[Opened]:
     """Serves a copy of the version's community from the time at which it was left."""
     known = json.loads((version / "scene.json").read_text("utf-8"))
     with platforms(folder, version / "community.yaml") as (slack, teams, letters, settings):
+        with tarfile.open(version / PACKED) as archive:
+            archive.extractall(folder, filter="data")
         for name in (DATABASE, BACKUP):
-            (folder / name).write_bytes(lzma.decompress((version / f"{name}.xz").read_bytes()))
             _move(folder / name, known["service_url"], teams.service_url)
         shutil.copytree(version / "keys", folder / "data" / "keys")
         (folder / "data" / "keys").chmod(0o700)
@@ -100,15 +92,6 @@ def opened(version: Path, folder: Path, serve: Serve) -> Iterator[Opened]:
             community = Opened(server, slack, teams, letters, people)
             yield community
             community.assert_nothing_went_wrong()
-
-
-def plenary(server: Server, *arguments: str) -> None:
-    """Runs `plenary ARGUMENTS` with the server's settings and clock."""
-    done = subprocess.run(
-        [sys.executable, *server.program, *arguments],
-        cwd=server.folder, env=server._environment(), capture_output=True, text=True, check=False,
-    )  # fmt: skip
-    assert done.returncode == 0, done.stdout + done.stderr
 
 
 def clock(folder: Path, at: datetime) -> None:

@@ -14,19 +14,19 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Protocol
 
 from tests.released.reworded import shows
 
-PATIENCE = 60.0  # seconds
+LONGEST_WAIT = 30.0  # seconds
 _LINE = re.compile(r"(?P<who>[\w ]+): (?P<act>.+?)(?: (?P<arrow>[→⇢]) (?P<says>.+))?")
 _PRESS = re.compile(r"\[(.+?)\]\s*(.*)")
 _TOLD = {
     "CODE": re.compile(r"\b([A-Z2-9]{5}-[A-Z2-9]{5})\b"),
-    "ITEM": re.compile(r"\(item (\d+)\)"),
+    "ITEM": re.compile(r"(?:\(item|^On the agenda|^Item proposed) (\d+)"),
     "MEETING": re.compile(r"^Meetings (\d+)\."),
 }
 
@@ -48,17 +48,28 @@ class Stage:
     told: dict[str, str] = field(default_factory=dict)
 
     def plays(self, text: str) -> None:
-        """Plays every line in order; raises AssertionError if part of an answer is missing."""
+        """Plays every line in order. An AssertionError names every line that failed."""
+        list(self.play_each(text))
+
+    def play_each(self, text: str) -> Iterator[str]:
+        """The same, but yields each action that was answered as expected."""
+        wrong = []
         for line in text.splitlines():
             if not line or line.startswith("#"):
                 continue
-            if found := _LINE.fullmatch(line):
-                self._line(found)
-            else:
+            if not (action := _LINE.fullmatch(line)):
                 self.reaches(datetime.fromisoformat(f"{line}+00:00"))
+                continue
+            try:
+                self._line(action)
+            except (AssertionError, LookupError, ValueError, StopIteration) as error:
+                wrong.append(f"{line}\n{error}")
+            else:
+                yield line
+        assert not wrong, "\n\n".join(wrong)
 
     def _line(self, line: re.Match[str]) -> None:
-        end = time.monotonic() + (PATIENCE if line["arrow"] == "⇢" else 0)
+        end = time.monotonic() + (LONGEST_WAIT if line["arrow"] == "⇢" else 0)
         while True:
             try:
                 return self._once(line)
@@ -73,13 +84,13 @@ class Stage:
             act = act.replace(name, last)
         answer = self._act(self.people[line["who"]], act)
         missing = [words for words in (line["says"] or "").split(" | ") if not shows(answer, words)]
-        assert not missing, f"{line[0]}\nlacks {missing}:\n{answer}"
+        assert not missing, f"lacks {missing}:\n{answer}"
         self.told |= {name: found[-1] for name, told in _TOLD.items() if (found := told.findall(answer))}
 
     def _act(self, player: Player, act: str) -> str:
         if press := _PRESS.fullmatch(act):
             return player.presses(press[1], press[2])
         if act.startswith("{"):
-            fields = (field.partition(": ") for field in act.strip("{}").split("; "))
+            fields = (field.partition(": ") for field in act.strip("{}").split("; ") if field)
             return player.fills(**{name: value for name, _, value in fields})
         return player.says(act)

@@ -56,7 +56,7 @@ def _known(person: Person) -> Json:
         case TeamsPerson(user=user):
             return asdict(user)
         case Mailed(name=name, mail=mail, jar=jar):
-            (cookie,) = jar
+            (cookie,) = (cookie for cookie in jar if cookie.name == "plenary")
             return {"name": name, "mail": mail, "session": cookie.value}
     raise TypeError(person)
 

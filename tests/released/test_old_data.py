@@ -49,7 +49,7 @@ def left(
 
     with opened(version, folder, restored) as community:
         community.people["Maeve"].opens("/chat")  # get this link before the limit for mails is reached
-        community.plays((version / "restored.txt").read_text("utf-8"))
+        community.stage.plays((version / "restored.txt").read_text("utf-8"))
         yield community
     if databases:
         databases.drop(url)
@@ -70,7 +70,7 @@ def test_everybody_is_still_reached_where_they_were(left: Opened) -> None:
 
 
 def test_every_fact_still_shows(left: Opened, version: Path) -> None:
-    left.plays((version / "facts.txt").read_text("utf-8"))
+    left.stage.plays((version / "facts.txt").read_text("utf-8"))
 
 
 def test_a_published_note_has_the_hash_it_had(left: Opened, version: Path) -> None:
@@ -84,6 +84,6 @@ def test_a_published_note_has_the_hash_it_had(left: Opened, version: Path) -> No
 
 
 def test_a_sealed_vote_is_counted_at_its_close_with_its_key(left: Opened) -> None:
-    left.plays(
+    left.stage.plays(
         "Luc: voter 19 b\nTomas: vote 19 a\n2027-03-07 10:00\nInes: result 19 ⇢ The cook: 3 | The cat: 2"
     )

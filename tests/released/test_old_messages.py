@@ -9,12 +9,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import vobject
 
 from tests.released.acts import again, carried, heading, in_dialog
 from tests.released.mailed import Mailed
-from tests.released.opening import Opened, Serve, opened
-from tests.released.reworded import shows
-from tests.scenarios.teams_person import TeamsPerson
+from tests.released.opening import CALENDAR, Opened, Serve, opened
+from tests.released.reworded import replaced, shows
 
 
 @pytest.fixture(scope="module")
@@ -45,6 +45,16 @@ def test_every_old_link_leads_to_its_page(community: Opened, version: Path) -> N
         assert not lacks(reader.opens(row["link"]).html, [row["says"]]), row
 
 
+def test_a_subscribed_calendar_keeps_its_events_and_their_instants(community: Opened, version: Path) -> None:
+    def read_events(calendar: str) -> set[tuple[str, float, float]]:
+        events = vobject.readOne(calendar).vevent_list
+        return {(e.uid.value, e.dtstart.value.timestamp(), e.dtend.value.timestamp()) for e in events}
+
+    released = read_events((version / "meetings.ics").read_text("utf-8"))
+
+    assert released <= read_events(community.people["Rosa"].opens(CALENDAR).html)
+
+
 def test_an_old_link_to_sign_in_signs_in(community: Opened, version: Path) -> None:
     link = json.loads((version / "scene.json").read_text("utf-8"))["sign_in"]
     browser = Mailed(community.server.url, "", "")
@@ -57,8 +67,10 @@ def test_a_client_of_teams_that_shows_a_buttons_fallback_opens_the_same_in_a_dia
 ) -> None:
     for row in rows(version, "buttons"):
         person = community.people[row["who"]]
-        if isinstance(person, TeamsPerson) and row["act"]["data"]["command"] in ("mandate", "show"):
-            assert not lacks(in_dialog(person, row["act"]), row["says"]), row
+        data = row["act"].get("data", {})
+        if data.get("command") in ("mandate", "show") and "menu" not in data:
+            again(person, row["act"])
+            assert heading(person) in in_dialog(person, row["act"]), row
 
 
 def test_every_old_button_is_answered_by_the_same_card_about_the_same(
@@ -68,6 +80,8 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
     for row in rows(version, "buttons"):
         person, (title, about) = community.people[row["who"]], row["says"]
         answer = again(person, row["act"])
+        if any(words in answer for words in replaced(title, about)):
+            continue
         titled = shows(heading(person), title) or (about and about in heading(person))
         same = titled and not lacks(answer, [about])
         # A refusal only names its subject in the title. A confirmation does not repeat the buttons.

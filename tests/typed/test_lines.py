@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -15,7 +16,7 @@ from tests.rigs.office import REGISTRY
 from tests.typed.stage import Stage
 
 LINES = sorted(Path(__file__).parent.glob("lines*.txt"))
-RELEASED = sorted(Path(__file__).parent.glob("5c10c10/lines*.txt"))
+RELEASED = sorted(Path(__file__).parents[1].glob("released/*/lines*.txt"))
 UNDERSTOOD = 0.95
 """The share of lines that must be understood. For others the bot asks or refuses."""
 
@@ -54,17 +55,17 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
 
 
 class Judge:
-    """Compares answers. It asks for that of each command only once."""
+    """Compares answers. It asks for each only once, because released lines are often today's too."""
 
     def __init__(self, stage: Stage) -> None:
         self._stage = stage
-        self._meant: dict[tuple[str, str], str] = {}
+        self._types = cache(stage.types)
 
     def verdict(self, line: Line) -> str:
         """“understood”, “asked” if nothing has changed, or “misread”."""
-        answer = self._stage.types(line.who, line.typed)
+        answer = self._types(line.who, line.typed)
         if line.command:
-            meant = self._told(line)
+            meant = _told(self._types(line.who, line.command).text)
             is_done = _told(answer.text) == meant
             pressed = self._press_buttons(line.who, answer.reply, None if line.is_offered else 1)
             understood = is_done or (not answer.changed and meant in pressed)
@@ -79,11 +80,10 @@ class Judge:
             pressed = self._stage.office.asks(who, button.command, Args.from_button(*button.args))
             yield _told(encode_reply(pressed))
 
-    def _told(self, line: Line) -> str:
-        key = (line.who, line.command)
-        if key not in self._meant:
-            self._meant[key] = _told(self._stage.types(*key).text)
-        return self._meant[key]
+
+@pytest.fixture(scope="module")
+def judge(stage: Stage) -> Judge:
+    return Judge(stage)
 
 
 def _told(text: str) -> str:
@@ -92,8 +92,7 @@ def _told(text: str) -> str:
 
 
 @pytest.mark.parametrize("file", LINES, ids=lambda file: file.stem)
-def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path) -> None:
-    judge = Judge(stage)
+def test_plain_words_are_understood_and_none_is_misread(judge: Judge, file: Path) -> None:
     found = {line: judge.verdict(line) for line in lines(file)}
 
     assert [line for line, what in found.items() if what == "misread"] == []
@@ -103,11 +102,9 @@ def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path
     )
 
 
-@pytest.mark.parametrize("file", RELEASED, ids=lambda file: file.stem)
-def test_a_line_of_5c10c10_does_what_it_did_or_has_that_as_its_first_button(stage: Stage, file: Path) -> None:
+@pytest.mark.parametrize("file", RELEASED, ids=lambda file: f"{file.parent.name}-{file.stem}")
+def test_a_released_line_does_what_it_did_or_has_that_as_its_first_button(judge: Judge, file: Path) -> None:
     """The words of answers to doubtful lines may change."""
-    judge = Judge(stage)
-
     assert [line for line in lines(file) if judge.verdict(replace(line, names=())) != "understood"] == []
 
 

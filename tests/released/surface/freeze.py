@@ -1,4 +1,4 @@
-"""Records what a released version understands: `.venv/bin/python tests/released/surface/freeze.py COMMIT`.
+"""Records what a released version understands. `../add.py` runs the copy of this file in that version.
 
 The questions come from this file, from `samples/` and from the source of that version. It answers them
 itself.
@@ -6,23 +6,13 @@ itself.
 
 from __future__ import annotations
 
-import io
 import json
-import logging
-import os
 import re
-import subprocess
 import sys
-import tarfile
 from collections.abc import Iterable
-from importlib import import_module
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from types import ModuleType
 from typing import Any
-
-HERE = Path(__file__).parent
-ROOT = HERE.parents[2]
 
 TIMES = ("2027-05-14", "2027-05-14 17:00", "2027-05-14T9:30", "2027-05-14 17:00 America/Panama", "in 5 d")
 UNITS = """
@@ -73,18 +63,6 @@ ADDRESS = re.compile(r'(?<=["}])/[\w.{}:/-]*(?:\?\w+(?==))?')
 """Text in the source that looks like a page's address, up to the first name in its query."""
 
 
-def main(commit: str) -> None:
-    """Creates the folder for a commit next to this file."""
-    logging.disable()
-    packed = subprocess.run(["git", "archive", commit], cwd=ROOT, stdout=subprocess.PIPE, check=True).stdout
-    with TemporaryDirectory() as checkout, TemporaryDirectory() as data:
-        with tarfile.open(fileobj=io.BytesIO(packed)) as archive:
-            archive.extractall(checkout, filter="data")
-        sys.path.insert(0, checkout)
-        os.chdir(HERE)
-        write(import_module("surface"), Path(commit), Path(data))
-
-
 def write(surface: ModuleType, folder: Path, data: Path) -> None:
     """Asks the version that `surface` has imported, and stores its answers."""
     from adapters.program.settings import VARIABLES
@@ -132,7 +110,3 @@ def addresses(sources: Iterable[str]) -> list[str]:
     """All possible addresses of pages. The version decides which of them exist."""
     found = (address for source in sources for address in ADDRESS.findall(source))
     return sorted({re.sub(r"\{.*?\}", "1", address) for address in found})
-
-
-if __name__ == "__main__":
-    main(sys.argv[1])
