@@ -17,7 +17,7 @@ def read_command(line: Line) -> Attempt | None:
     """The command, if every word fits. Polite words around it and one wrong letter are ignored."""
     plain = _strip_courtesy(line)
     for text in dict.fromkeys((line.text, plain)):
-        attempt = line.sense.try_command(text) or line.sense.try_command(_mend_verb(text, line))
+        attempt = line.sense.try_command(text) or _try_mended(text, line)
         if attempt and attempt.fits:
             # “find pumps please”; the name of one's own organisation is no courtesy there
             is_search = attempt.command.reads and attempt.takes_text and not line.organisations
@@ -26,11 +26,13 @@ def read_command(line: Line) -> Attempt | None:
     return None
 
 
-def _mend_verb(text: str, line: Line) -> str:
-    word, registry = split_command(text)[0], line.sense.registry
+def _try_mended(text: str, line: Line) -> Attempt | None:
+    """The command with one wrong letter, unless any words would fit it: “tomen nota …” makes no token."""
+    (word, args), registry = split_command(text), line.sense.registry
     near = [] if line.vocabulary.is_word(word) else sorted(registry.verbs.find_near(word.strip(".,:;!?")))
     is_clear = len({registry.resolve(verb, Args())[0] for verb in near}) == 1
-    return f"{near[0]} {split_command(text)[1].source}" if is_clear else text
+    attempt = line.sense.try_command(f"{near[0]} {args.source}") if is_clear else None
+    return None if attempt and attempt.is_only_text and not attempt.command.reads else attempt
 
 
 def _strip_courtesy(line: Line) -> str:

@@ -17,9 +17,9 @@ from bot.reading.wishes import find_wished
 from bot.requests import Args, Meant
 
 _POSSIBLE, _LIKELY, _SURE = 0.1, 0.3, 0.45
-"""The probability that a guess needs for a button, for one that acts at once, and to end something."""
+"""The probability that a guess needs for a button, to count as the best, and to act or end something."""
 _CERTAIN = 0.7
-"""The same for a button that ends something at once, or that acts although the line only asks or tells."""
+"""The same to end something at once, to act on a line that only asks, or to set aside a valid command."""
 _MOST_GUESSES = 3
 _STATEMENT = 6
 """From this many words on, a statement may be news."""
@@ -65,12 +65,13 @@ class Guess:
     def sure(self) -> str:
         return next((name for name, chance in self._chances.items() if chance >= _SURE), "")
 
-    def outweighs(self, command: str) -> bool:
+    def outweighs(self, command: str, *, fits: bool = False) -> bool:
         """Whether the line is an ordinary sentence that asks for more than its first word does."""
         words, is_word = self._particulars.sentence.split(), self._line.vocabulary.is_word
         odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
         is_formal = "{number}" in words or words[1:2] == ["{name}"] or self._line.has_quotes
-        if len(odd) > 1 or is_formal or self.sure in ("", "other"):
+        is_weak = self.sure in ("", "other") or (fits and self._chances[self.sure] < _CERTAIN)
+        if len(odd) > 1 or is_formal or is_weak:
             return False
         offer = self._choose_offer(self.sure)
         return self.sure != command or offer is None or bool(offer.args)
@@ -111,7 +112,9 @@ class Guess:
 
     def ask(self) -> Refusal:
         """The question with up to three guesses, and a way to reach a person."""
-        names = [*self._chances, "news"] if self.sure not in ("other", "contact") else []
+        least = _LIKELY if self.best in ("other", "contact") else _POSSIBLE
+        names = [name for name, chance in self._chances.items() if chance >= least]
+        names += [] if self.sure in ("other", "contact") else ["news"]
         names[1:1] = ["group"] if self.best == "members" else []
         offers = [*filter(None, map(self._choose_offer, names))] or (
             () if "contact" in self._chances else OFFERS["help"]
@@ -126,7 +129,7 @@ class Guess:
         """The first that the reader may use and that the sentence has the values for."""
         if (intention in ENDING and intention != self.sure) or (intention == "news" and not self.may_be_news):
             return None
-        least = _CERTAIN if self._line.is_unclear or intention in ENDING else _LIKELY
+        least = _CERTAIN if self._line.is_unclear or intention in ENDING else _SURE
         may_act = intention == self.best and self._chances.get(intention, 0) >= least
         for offer in list_offers(intention, self._ctx.commands):
             has_values = self._particulars.values.keys() >= offer.placeholders

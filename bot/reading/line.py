@@ -56,7 +56,9 @@ class Line:
             return word
         every = self.vocabulary.slips.find_near(word)
         near = every & self.vocabulary.own or every
-        return self._group_names.correct_word(word) if not near else near.pop() if len(near) == 1 else word
+        if near or self.vocabulary.is_word(word):
+            return near.pop() if len(near) == 1 else word
+        return self._group_names.correct_word(word)
 
     def has(self, *kinds: str) -> bool:
         """Whether it has a word of these classes of the vocabulary."""
@@ -80,9 +82,9 @@ class Line:
 
     def split_text(self) -> tuple[int, str]:
         """A text for others and the place of its first word: after a colon, a dash, a mark or “that”."""
-        that = self.vocabulary.words("that")
         for at in range(1, len(self.words)):
-            if self.is_separated(at) or _QUOTED.search(self.before(at)) or self.said[at - 1] in that:
+            is_that = self.between([at - 1]).casefold() in self.vocabulary.words("that")  # “qué” asks
+            if is_that or self.is_separated(at) or _QUOTED.search(self.before(at)):
                 return at, self.text[self.words[at - 1].end :].lstrip(" :,;.…–—-\u00a0")
         return 0, ""
 

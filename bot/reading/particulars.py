@@ -17,8 +17,7 @@ from bot.reading.ballots import find_likely_vote
 from bot.reading.line import Line
 
 _OF_DATES = ("months", "weekdays", "days", "units", "ends", "hours", "halves")
-_MOSTLY_NO_DATE = {"am", "d", "mon"}
-_OF_SENTENCES = {"back", "no", "be", "again", "then"}
+_OF_SENTENCES = {"back", "no", "be", "again", "then", "mon"}
 """Words that a date may have around it, but that say what a sentence is about."""
 _AFTER = {"after", "apres", "despues"}
 """These belong to a date, and also stay in the sentence: “no messages after 7pm” is no pause until then."""
@@ -103,7 +102,7 @@ class Particulars:
     def _take_times(self) -> None:
         """Takes the longest date from each run of words that may belong to one."""
         line, values = self._line, self._line.vocabulary.values
-        core = {words[-1] for kind in _OF_DATES for words in values.get(kind, ())} - _MOSTLY_NO_DATE
+        core = {words[-1] for kind in _OF_DATES for words in values.get(kind, ())} - {"am", "d", "de"}
         parts = {word for some in values.values() for words in some for word in words} - _OF_SENTENCES
         is_part = [word in parts or word.isdecimal() or word in ("j", "my") for word in self._words]
         for is_run, run in groupby(range(len(is_part)), key=is_part.__getitem__):

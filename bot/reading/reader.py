@@ -83,10 +83,13 @@ def _is_sentence(said: str, line: Line, exact: Attempt, question: Question, gues
     name = exact.command.name
     if name != "update" and question.text and said[0].isupper() and len(line.words) > 3:
         return True
-    is_capital = said[0].islower() and exact.args.source[:1].isupper() and not line.has("personal")
-    if not 1 < len(line.words) <= _LONGEST_WISH or line.is_separated(1) or is_capital or "\n" in said:
+    has_capital = any(word[:1].isupper() for word in exact.args.tokens[:2])
+    is_set_off = (said[0].islower() and has_capital and not line.has("personal")) or "\n" in said
+    if not 1 + exact.command.reads < len(line.words) <= _LONGEST_WISH or line.is_separated(1) or is_set_off:
         return False
-    return guess.outweighs(name) and not (name in ("update", "contact", "decide") and guess.sure == "news")
+    return guess.outweighs(name, fits=True) and not (
+        name in ("update", "contact", "decide") and guess.sure == "news"
+    )
 
 
 def _read_uncertain(said: str, line: Line, guess: Guess) -> Meant:

@@ -11,6 +11,7 @@ from bot.commands.registry import Router
 from bot.domain.groups.groups import (
     IN_CHARGE,
     JOINABLE,
+    LEADING,
     Group,
     Role,
     represented_organisations,
@@ -186,7 +187,9 @@ def _ask_before_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> 
     names = ", ".join(ctx.speech.name("role", role.value) for role in roles)
     return ctx.show(
         ctx.speech.words("Leave {group} and end your role?", group=group),
-        ctx.speech.text("Your role there: {role}. Joining again does not bring it back.", role=names),
+        ctx.speech.text("You lead {group}. Joining again does not bring that back.", group=group)
+        if LEADING.intersection(roles)
+        else ctx.speech.text("Your role there: {role}. Joining again does not bring it back.", role=names),
         ctx.button("Yes, leave", "leave", group.slug, "yes", style=Style.DANGER),
         ctx.button("Show the group", "show", group.slug),
     )
