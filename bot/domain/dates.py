@@ -8,7 +8,6 @@ from datetime import UTC, date, datetime
 from itertools import chain, pairwise
 
 from bot.domain.date_reading import HOUR, ISO_DATE, UNIT_LETTERS, DateReading, to_24_hours
-from bot.domain.date_reading import WITHIN as WITHIN  # noqa: PLC0414
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.when import instant, wall
 from bot.domain.words import Word, split_texts, split_words

@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.commands.params import write_example
-from bot.requests import split_command
-from bot.views import Form
+from bot.requests import Args, split_command
+from bot.views import Card, Form
 from tests.rigs.office import REGISTRY, WORDS
 from tests.rigs.timely import Timely
 from tests.typed.stage import Stage
@@ -64,7 +64,12 @@ def test_the_form_has_what_was_understood_and_names_the_rest(stage: Stage, line:
 
 @pytest.mark.parametrize(
     "text",
-    ['“Send the "final" list to all”', '"Send the "final" list to all"', "“Send the “final” list to all”"],
+    [
+        '“Send the "final" list to all”',
+        '"Send the "final" list to all"',
+        "“Send the “final” list to all”",
+        "“Lire « Les 72 heures » à tous”",
+    ],
 )
 def test_a_quoted_text_may_contain_quotation_marks(stage: Stage, text: str) -> None:
     answer = stage.types("secretary", f"action {text} ana@example.org in 9d")
@@ -90,3 +95,28 @@ def test_an_absence_may_begin_later(timely: Timely) -> None:
 
 def test_a_city_with_another_place_after_it_sets_no_time_zone(stage: Stage) -> None:
     assert not stage.types("secretary", "timezone Paris, Texas").changed
+
+
+@pytest.mark.parametrize(
+    ("line", "remark"),
+    [
+        ("away until Friday, Ben votes for me", "Ben votes for me"),
+        ("motion training “Buy a van?” closes Friday (secret)", "secret"),
+        ("meeting 1 date 9 November, in Rome", "in Rome"),
+    ],
+)
+def test_a_remark_after_a_date_stops_the_command(stage: Stage, line: str, remark: str) -> None:
+    answer = stage.types("secretary", line)
+
+    assert not answer.changed
+    assert isinstance(answer.reply.view, Card)
+    assert answer.reply.view.title == f"I do not understand “{remark}” here"
+    (button,) = answer.reply.view.buttons
+    assert not stage.office.asks("secretary", button.command, Args.from_button(*button.args)).refused
+
+
+def test_letters_within_a_name_do_not_name_somebody(stage: Stage) -> None:
+    answer = stage.types("secretary", "delegate “Blue Ridge Relief” yes")
+
+    assert not answer.changed
+    assert "Ana Reyes" in answer.text

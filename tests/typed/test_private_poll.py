@@ -1,0 +1,28 @@
+"""A poll that somebody types in a private Slack conversation keeps its question and its options."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.rigs.office import Office
+
+
+@pytest.mark.parametrize(
+    ("typed", "question", "options"),
+    [
+        ("poll Where do we meet? Monday, Tuesday", "Where do we meet?", ["Monday", "Tuesday"]),
+        ("sondage Où se voit-on ? lundi ou mardi", "Où se voit-on ?", ["lundi", "mardi"]),
+        ("encuesta ¿Dónde nos vemos? Lima, Quito", "¿Dónde nos vemos?", ["Lima", "Quito"]),
+    ],
+)
+def test_the_question_ends_at_its_mark(office: Office, typed: str, question: str, options: list[str]) -> None:
+    office.member("Clerk", "secretary")
+    office.member("Lea")
+    office.says("Clerk", "role training Lea as lead")
+
+    office.chats("Lea", typed)
+
+    draft = office.do(lambda tx: tx.votes.get(1))
+    assert draft
+    assert [text for _, text in draft.rule.question] == [question]
+    assert [option.names[0][1] for option in draft.rule.options] == options
