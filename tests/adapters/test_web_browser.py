@@ -45,6 +45,7 @@ def test_nothing_stands_in_the_way_of_assistive_technology(open_site: Website, c
             assert_accessible(page)
 
 
+@pytest.mark.lab
 def test_no_answer_stands_in_its_way_either(open_site: Website, chromium: Browser) -> None:
     with context(chromium, "en") as member:
         page = signed_in(open_site, member, "Ana Reyes")

@@ -53,9 +53,8 @@ def _fits(page: Page) -> None:
         assert page.evaluate("document.documentElement.scrollWidth") <= width, page.url
 
 
-@pytest.mark.parametrize(
-    ("language", "scheme"), [("en", "light"), pytest.param("fr", "dark", marks=pytest.mark.lab)]
-)
+@pytest.mark.lab
+@pytest.mark.parametrize(("language", "scheme"), [("en", "light"), ("fr", "dark")])
 def test_with_forty_organisations_and_twenty_five_votes_everything_is_readable(
     crowded: Website, chromium: Browser, language: str, scheme: str
 ) -> None:

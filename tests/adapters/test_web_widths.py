@@ -137,7 +137,7 @@ def _alone(tx: Transaction) -> None:
     tx.organisations.delegate(home.id, member.id, Rank.DELEGATE, None)
 
 
-@pytest.mark.parametrize("state", ["empty", "full"], indirect=True)
+@pytest.mark.parametrize("state", ["empty", pytest.param("full", marks=pytest.mark.lab)], indirect=True)
 def test_no_page_is_cut_or_in_anybodys_way(state: State, chromium: Browser) -> None:
     """Checks each page in one language, in turn. Only full pages are checked for accessibility."""
     wrong, turns = [], len(state.languages)

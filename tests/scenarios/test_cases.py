@@ -19,6 +19,7 @@ from tests.scenarios.town import PLATFORMS, Town
 from tests.scenarios.waiting import at_once
 from tests.standins.teams import text_of
 
+pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 
 TURNS = 2
@@ -31,8 +32,8 @@ CLOSES_IN_BANGKOK = "19:34"
     ("one", "other"),
     [
         ("slack", "teams"),
-        pytest.param("teams", "web", marks=pytest.mark.lab),
-        pytest.param("web", "slack", marks=pytest.mark.lab),
+        ("teams", "web"),
+        ("web", "slack"),
     ],
 )
 def test_delegate_and_alternate_click_at_once(stage: Town, one: str, other: str) -> None:

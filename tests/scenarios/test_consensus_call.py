@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted, tidy
 from tests.scenarios.town import CHANNEL, TEAM, Town
 
+pytestmark = pytest.mark.lab
 GROUPS = {"slack": "partnerships", "teams": "preparedness", "web": "procurement"}
 """One for each scenario, so that few people get messages about other calls."""
 

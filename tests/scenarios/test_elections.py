@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+import pytest
+
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, tidy
 from tests.scenarios.town import CHANNEL, TEAM, Town
 
+pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 COMMUNITY = str(ROOT / "tests" / "fixtures" / "communities" / "harbour.yaml")
 

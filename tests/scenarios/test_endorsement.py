@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from datetime import UTC, date, datetime, timedelta
 
+import pytest
 from babel.dates import format_date
 
 from adapters import clock, community
@@ -15,6 +16,7 @@ from tests.scenarios.slack_person import labels
 from tests.scenarios.town import CHANNEL, TEAM, Town
 from tests.scenarios.web_person import WebPerson
 
+pytestmark = pytest.mark.lab
 SHARED = "Shared, not endorsed."
 TITLE = "The first 72 hours"
 

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted, find_draft, sure
 from tests.scenarios.town import PLATFORMS, Town
 
+pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 REPORT = "Every module is on the site."
 

@@ -8,6 +8,8 @@ from tests.rigs.waiting import until
 from tests.scenarios.people import Person
 from tests.scenarios.town import Town
 
+pytestmark = pytest.mark.lab
+
 
 def _sheet(person: Person, title: str) -> str:
     """Waits for the sheet, which is sent automatically."""
@@ -70,7 +72,7 @@ def test_a_new_lead_gets_the_groups_mandate_and_people(stage: Town, platform: st
     )
 
 
-@pytest.mark.parametrize("platform", ["slack", pytest.param("teams", marks=pytest.mark.lab)])
+@pytest.mark.parametrize("platform", ["slack", ("teams")])
 def test_a_french_focal_point_gets_it_in_french(stage: Town, platform: str) -> None:
     person = stage.member(platform, next(stage.organisations), locale="fr-FR")
     stage.secretary.says(f"role training {person.mail} as focal point")

@@ -20,6 +20,7 @@ from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import Town, settings, stand_ins
 from tests.standins.slack import FakeSlack
 
+pytestmark = pytest.mark.lab
 TEAMS = [f"T1PARTNER{number:02}" for number in range(12)]
 KEY = "a secret of the operator’s, long and random"
 

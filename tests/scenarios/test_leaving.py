@@ -8,6 +8,7 @@ from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted
 from tests.scenarios.town import OTHER_TEAM, Town, code_in
 
+pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 
 

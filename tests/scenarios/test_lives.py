@@ -12,6 +12,7 @@ from tests.scenarios.company import Company, told
 from tests.scenarios.people import counted, find_draft, sure
 from tests.scenarios.town import Town
 
+pytestmark = pytest.mark.lab
 COMMUNITY = LIVES
 
 

@@ -14,6 +14,7 @@ from tests.scenarios.people import Person
 from tests.scenarios.town import SEEN, Town
 from tests.scenarios.waiting import at_once
 
+pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 COMMUNITY = LIVES
 BEFORE = timedelta(milliseconds=100)

@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person
 from tests.scenarios.town import Town
 
+pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 LOGISTICS = ROOT / "manifest" / "communities" / "logistics.yaml"
 

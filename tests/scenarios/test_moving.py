@@ -5,10 +5,13 @@ from __future__ import annotations
 import re
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted, find_draft, sure
 from tests.scenarios.town import PLATFORMS, Town
 
+pytestmark = pytest.mark.lab
 SOON, LATE, FAR = 70, 170, 700
 """Days until the meeting, before and after it moves, and until any other meeting."""
 

@@ -11,6 +11,8 @@ from tests.scenarios.people import Person
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import TEAM, Town
 
+pytestmark = pytest.mark.lab
+
 
 def test_where_the_delegates_account_is_closed_the_alternate_is_asked_at_once(stage: Town) -> None:
     organisation = next(stage.organisations)

@@ -21,6 +21,7 @@ from tests.scenarios.town import OTHER_TEAM, TEAM, Town, code_in, settings, stan
 from tests.scenarios.web_person import WebPerson
 from tests.standins.mail import MailHost, MailServerHere
 
+pytestmark = pytest.mark.lab
 HEADER = "name,class,parent,votes,delegate,alternate,mail,language\n"
 ASKS = "coming to the meeting?"
 NAMES = PEOPLE[-12:]

@@ -19,6 +19,7 @@ import pytest
 from tests.rigs.server import ROOT, SERVE, Server, free_port
 from tests.rigs.waiting import PATIENCE, until
 
+pytestmark = pytest.mark.lab
 ACTIVATED = (sys.executable, str(ROOT / "tests" / "rigs" / "activated.py"))
 
 
@@ -61,7 +62,6 @@ def test_no_connection_is_refused_while_the_bot_restarts(held: socket.socket, tm
     assert f"http://127.0.0.1:{port}" in server.log_text()
 
 
-@pytest.mark.lab
 @pytest.mark.skipif(shutil.which("systemd-socket-activate") is None, reason="there is no systemd here")
 def test_who_connects_before_systemd_has_started_the_bot_is_answered(tmp_path: Path) -> None:
     port, url = free_port(), f"sqlite:///{tmp_path / 'plenary.db'}"
@@ -79,7 +79,6 @@ def test_who_connects_before_systemd_has_started_the_bot_is_answered(tmp_path: P
         assert server.stop() == 0
 
 
-@pytest.mark.lab
 def test_a_request_that_has_begun_is_answered_before_the_end(tmp_path: Path) -> None:
     url = f"sqlite:///{tmp_path / 'plenary.db'}"
 
@@ -124,7 +123,6 @@ def test_a_second_wish_to_stop_does_not_cut_the_end_short() -> None:
     assert (done.returncode, done.stdout) == (0, "closed the store\n"), done.stderr
 
 
-@pytest.mark.lab
 def test_a_backup_is_made_beside_the_bot_and_put_back_once_it_has_stopped(tmp_path: Path) -> None:
     file = tmp_path / "plenary.db"
 
@@ -145,7 +143,6 @@ def test_a_backup_is_made_beside_the_bot_and_put_back_once_it_has_stopped(tmp_pa
         assert '"epoch": 2' in server.cli("doctor", "--json")
 
 
-@pytest.mark.lab
 def test_sockets_meant_for_another_process_are_left_alone(tmp_path: Path) -> None:
     url = f"sqlite:///{tmp_path / 'plenary.db'}"
     given = {"LISTEN_PID": "1", "LISTEN_FDS": "1"}

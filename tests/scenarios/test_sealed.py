@@ -24,6 +24,7 @@ from tests.scenarios.town import CHANNEL, Town
 from tests.scenarios.web_person import WebPerson
 from tests.standins.teams import User
 
+pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 COMMUNITY = str(ROOT / "tests" / "fixtures" / "communities" / "sealed.yaml")
 OPTIONS = (
@@ -161,7 +162,6 @@ def backup(town: Town, folder: Path, request: pytest.FixtureRequest) -> Iterator
     databases.drop(copy)
 
 
-@pytest.mark.lab
 def test_a_backup_opens_no_ballot(town: Town, tmp_path: Path, request: pytest.FixtureRequest) -> None:
     made = voted(town, "backups", "Who can read a backup?")
     with backup(town, tmp_path, request) as server:
@@ -182,9 +182,9 @@ def test_a_backup_opens_no_ballot(town: Town, tmp_path: Path, request: pytest.Fi
 @pytest.mark.parametrize(
     ("cast", "said"),
     [
-        pytest.param(5, "5 for, 0 against", marks=pytest.mark.lab),
+        (5, "5 for, 0 against"),
         (4, "Passed. With so few votes I show only the outcome."),
-        pytest.param(3, "Passed. With so few votes I show only the outcome.", marks=pytest.mark.lab),
+        (3, "Passed. With so few votes I show only the outcome."),
         (2, "Cancelled: with fewer than three votes a choice could be guessed."),
     ],
 )
@@ -225,7 +225,6 @@ def test_a_lost_key_voids_the_vote_and_the_secretariat_is_told(town: Town) -> No
         assert "key of its sealed votes was lost" in voter.says(f"vote {number}")
 
 
-@pytest.mark.lab
 def test_a_key_that_outlived_the_close_in_a_crash_is_destroyed_at_the_next_start(town: Town) -> None:
     voter = town.delegate("slack")
     number = town.opens("crashes", "Does the key die?", voter)

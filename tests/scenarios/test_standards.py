@@ -11,6 +11,7 @@ from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted, find_draft
 from tests.scenarios.town import Town
 
+pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 COMMUNITY = "standards"
 

@@ -11,6 +11,7 @@ from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted, find_draft, tidy
 from tests.scenarios.town import CHANNEL, PLATFORMS, TEAM, Town, code_in
 
+pytestmark = pytest.mark.lab
 COMMUNITY = "steering"
 
 Joining = Callable[..., list[Person]]
@@ -125,7 +126,7 @@ def test_fewer_than_the_minimum_for_do_not_pass(stage: Town, joining: Joining) -
 
 @pytest.mark.parametrize(
     ("roll", "fewest_for", "most_against"),
-    [(4, 3, 1), *(pytest.param(*one, marks=pytest.mark.lab) for one in ((5, 4, 1), (7, 5, 1), (9, 6, 2)))],
+    [(4, 3, 1), (5, 4, 1), (7, 5, 1), (9, 6, 2)],
 )
 def test_two_thirds_of_all_with_at_most_a_quarter_against(
     stage: Town, joining: Joining, roll: int, fewest_for: int, most_against: int

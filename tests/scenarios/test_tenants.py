@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.rigs.waiting import until
 from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import Town, code_in
 from tests.standins.teams import ALWAYS
+
+pytestmark = pytest.mark.lab
 
 
 def _partners(stage: Town, people: int) -> list[TeamsPerson]:

@@ -155,9 +155,8 @@ def cast(scene: Scene) -> Secret:
     return Secret(truth, units, {choice: (choice,) for choice in (*RANKINGS, *NEVER)})
 
 
-@pytest.mark.parametrize(
-    "database_url", ["sqlite", pytest.param("postgres", marks=pytest.mark.lab)], indirect=True
-)
+@pytest.mark.lab
+@pytest.mark.parametrize("database_url", ["sqlite", "postgres"], indirect=True)
 def test_no_ballot_can_be_told_before_or_after_the_close_by_who_holds_all_but_the_key(scene: Scene) -> None:
     since = wal_file(scene.url)
     secret = cast(scene)
