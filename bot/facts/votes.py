@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import lru_cache
 
@@ -11,12 +11,13 @@ from bot.domain.counting.figures import Choices, Circumstances, Figures
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING, Group, Role
 from bot.domain.groups.publications import Output
+from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.people import Member, Organisation, Rank
 from bot.domain.policy import Target
-from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Secrecy
+from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.prompts.prompts import LAST_DAY
 from bot.domain.votes.ballots import ballots_that_count
 from bot.domain.votes.endorsements import Endorsement, Subject, current_endorsement
@@ -26,8 +27,10 @@ from bot.domain.votes.rule import Rule
 from bot.domain.votes.steps import ConsensusCall, Step, StepKind, awaits_lot, replay_call
 from bot.domain.votes.votes import Ballot, Disclosure, Unit, Vote, VoteState, disclosure
 from bot.facts.groups import list_groups_of
+from bot.facts.meetings import list_voters_in_hall, read_meeting
 from bot.facts.prompts import is_reachable
 from bot.ports import Transaction
+from bot.ports.record import VOTE_CLOSED
 
 
 def read_vote(tx: Transaction, vote_id: int) -> Vote:
@@ -214,17 +217,24 @@ def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
 
 def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
     recused = tx.ballots.recused_units(vote.id)
-    there = _list_units_present(tx, vote) & (frozenset(vote.rule.units) - recused)
     lot = tx.lives.lot(vote.id)
-    return Circumstances(len(recused), len(there), lot.numbers if lot else ())
+    return Circumstances(len(recused), _count_present(tx, vote, recused), lot.numbers if lot else ())
 
 
-def _list_units_present(tx: Transaction, vote: Vote) -> frozenset[str]:
-    """Marks after the close do not change a known result."""
+def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int:
+    """Marks after the close do not change a known result. If a rule counts presence, voting shows it too."""
     if vote.meeting_id is None:
-        return frozenset()
-    marks = tx.meetings.attendance(vote.meeting_id, min(vote.closed_at or tx.now, vote.closes_at))
-    return _find_units(list_present(marks), tx.organisations.by_id())
+        return 0
+    there = list_present(
+        tx.meetings.attendance(vote.meeting_id, min(vote.closed_at or tx.now, vote.closes_at))
+    )
+    if vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT:
+        if vote.closed_at is None:
+            there |= list_voters_in_hall(tx, read_meeting(tx, vote.meeting_id))
+        for event in tx.log.list_since(VOTE_CLOSED, vote.closed_at) if vote.closed_at else ():
+            if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
+                return int(event.payload["present"])
+    return len(_find_units(there, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused))
 
 
 def _find_units(organisations: Iterable[int], known: Mapping[int, Organisation]) -> frozenset[str]:
