@@ -13,7 +13,7 @@ from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import replace_ids
 from bot.domain.texts import check_text
 from bot.requests import Args, Reply, Request, Written
-from bot.views import Actions, Card
+from bot.views import Card
 
 _WORD = re.compile(r"\s*\S+\s*")
 _NO_LETTERS = re.compile(r"[\W_]+")
@@ -106,5 +106,4 @@ def note_files(ctx: Context, reply: Reply) -> Reply:
         )
     if lost:
         notes.append(ctx.speech.text("I store no files, so I left out {files}.", files=", ".join(lost)))
-    at = len(card.body) - (bool(card.body) and isinstance(card.body[-1], Actions))
-    return replace(reply, view=replace(card, body=(*card.body[:at], *notes, *card.body[at:])))
+    return replace(reply, view=card.add_notes(*notes))

@@ -12,6 +12,7 @@ from bot.commands.context import Command, Context, Effect
 from bot.commands.shaping import note_files
 from bot.domain.refusal import Refusal
 from bot.facts.questions import Question, find_question
+from bot.home.commands.start import add_introduction
 from bot.prompts.previewing import ask_before_telling
 from bot.requests import Reply, decode_reply, encode_reply
 from bot.service.answers import ask_about_unused, fill_values, refusal_reply
@@ -40,7 +41,7 @@ def answer_refusals(ctx: Context) -> Iterator[None]:
     try:
         yield
     except Refusal as refusal:
-        raise Unchanged(refusal_reply(refusal, ctx.speech)) from None
+        raise Unchanged(add_introduction(ctx, refusal_reply(refusal, ctx.speech))) from None
 
 
 def run_reading(ctx: Context, keywords: Mapping[str, str]) -> Reply | MustWrite:
@@ -82,7 +83,7 @@ def _call_handler(ctx: Context) -> Reply:
         raise AssertionError(f"{ctx.command.name} did not ask the policy")
     if ctx.tx.log.appended > events_before and (form := ask_about_unused(ctx)):
         raise Unchanged(form)
-    return note_files(ctx, reply)
+    return add_introduction(ctx, note_files(ctx, reply))
 
 
 def _identify_request(ctx: Context) -> str:

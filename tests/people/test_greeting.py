@@ -9,6 +9,7 @@ import pytest
 
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
+from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.home.cards.start import LINES, WIDTH
 from bot.home.commands.why import REASONS
@@ -146,3 +147,11 @@ def test_a_first_message_says_what_plenary_is_for_whom_one_acts_and_what_to_do(
     assert who == "You work for Blue Ridge Relief."
     assert card.buttons[0].label == "See groups"
     assert "Plenary is where" not in str(office.chats("ana", "hello"))
+
+
+@pytest.mark.parametrize("first", ["groups", "votes", "join training", "update We met"])
+def test_a_newcomers_first_command_is_answered_with_what_plenary_is(office: Office, first: str) -> None:
+    office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
+
+    assert "Plenary is where" in office.writes("U1", first)
+    assert "Plenary is where" not in office.writes("U1", first)

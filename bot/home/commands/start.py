@@ -46,6 +46,17 @@ def _is_first_message(ctx: Context) -> bool:
     return ctx.in_chat and ctx.request.conversation.personal and not ctx.tx.questions.get(ctx.identity)
 
 
+def add_introduction(ctx: Context, reply: Reply) -> Reply:
+    """Adds what Plenary is to the answer to a newcomer's first typed command."""
+    card, is_new = reply.view, ctx.member.organisation_id is None and not ctx.member.community_roles
+    if not (is_new and ctx.request.args.line and isinstance(card, Card) and _is_first_message(ctx)):
+        return reply
+    line = notice.explain_plenary(ctx.tx, ctx.speech)
+    if line in card.body or not ctx.actor.admitted:
+        return reply
+    return replace(reply, view=card.add_notes(replace(line, style=Style.MUTED)))
+
+
 def _show_start(ctx: Context) -> Reply:
     """People from a workspace that is not admitted learn how to get admitted."""
     if not ctx.is_allowed(Action.BASICS):
