@@ -152,6 +152,8 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
         yield _build_prompt(asks, candidate.id, tx.now, member)
     for claim in due.claims:
         yield _build_prompt(people.CLAIM, claim.id, tx.now, member)
+    if tx.codes.peek(join_key("pending", member.id), "link-pending"):
+        yield _build_prompt(people.LINK, member.id, tx.now, member)
 
 
 def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:

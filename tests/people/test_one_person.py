@@ -14,6 +14,7 @@ from bot.people.commands.accounts import sign_in
 from bot.people.founding import load_organisations
 from bot.people.prompts import SAME_PERSON
 from bot.ports import Transaction
+from bot.prompts.kinds import list_duties
 from bot.requests import Hints, Reply, encode_reply
 from bot.views import Card
 from tests.rigs.office import WORDS, Office
@@ -257,3 +258,16 @@ def test_an_unused_code_for_a_secretary_does_not_stop_invitations(listed: Office
     listed.do(lambda tx: tx.codes.issue("AAAAA-AAAAA", "invitation", payload, tx.now + timedelta(days=1)))
 
     assert "Give this code" in listed.says("sol", f"invite “{HARBOUR}” Zoe Hart zoe@example.org")
+
+
+def test_a_link_that_waits_for_its_confirmation_is_on_the_to_do_list(listed: Office) -> None:
+    def list_titles(tx: Transaction) -> list[str]:
+        (sol,) = tx.people.find_by_name("sol")
+        return [card.title for _, card in list_duties(tx, sol, WORDS("en"), "")]
+
+    code = _code(listed.says("sol", "link"))
+    assert "Link an account" not in listed.do(list_titles)
+
+    listed.writes("U8", f"link {code} yes")
+
+    assert "Link an account" in listed.do(list_titles)
