@@ -108,7 +108,10 @@ def _open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[T
     for vote in list_votes_to_read(tx, meeting):
         if vote.state is VoteState.DRAFT:
             see = speech.button("See the draft", "drafts", str(vote.id))
-            yield Task(speech.words("A vote to open"), (question_title(vote.rule, speech),), (see,))
+            title = speech.words("A vote to open")
+            if vote.opens_at is None and tx.now < meeting.starts_at:  # it would begin at once
+                title = speech.words("A vote to open during the meeting")
+            yield Task(title, (question_title(vote.rule, speech),), (see,))
 
 
 def _lead_room(tx: Transaction, meeting: Meeting, speech: Speech) -> Task:
