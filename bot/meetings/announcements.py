@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.community import PromptRule
@@ -163,8 +162,15 @@ BRIEFING_NOW = PromptKind(
     by_mail=cards.adapt_briefing,
 )
 """For somebody who has just signed up, and is therefore awake."""
-BRIEFING_AGAIN = replace(BRIEFING_NOW, name=facts.AGAIN)
-"""The copy for the secretary who sends it."""
+BRIEFING_AGAIN = PromptKind(
+    "briefing-again",
+    linked=_render_briefing,
+    topic=_name_briefing,
+    why=_explain_coming,
+    calendar=list_meeting_events,
+    by_mail=cards.adapt_briefing,
+)
+"""The copy for the secretary who sends it; see `bot.facts.announcements.AGAIN`."""
 _BRIEFINGS = (BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN)
 
 

@@ -8,6 +8,8 @@ from io import BytesIO
 import docx
 
 from bot.domain.groups.publications import ReportState, Statement, UpdateKind
+from bot.domain.votes.steps import StepKind
+from bot.domain.votes.votes import Result
 from bot.facts.groups import list_reporting_groups
 from bot.ports import Transaction
 from tests.adapters.web_rig import Page, Website
@@ -109,3 +111,23 @@ def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site:
     site.wait(site.duties.tick())
     secretary.press(secretary.get(PAGE), "Draft the minutes")
     assert list_filled(secretary.get(PAGE)) == ["Send it round"]
+
+
+def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> None:
+    secretary = site.member("Ingrid Solberg")
+    vote = site.run(lambda tx: tx.votes.of_meeting(2)[0])
+    assert vote.opens_at is not None
+    site.clock.step(vote.opens_at)
+    site.wait(site.duties.tick())
+
+    def close(tx: Transaction) -> None:
+        tx.votes.close(vote.id, tx.now, Result.PASSED)
+        tx.lives.add_step(vote.id, StepKind.CLOSED)
+
+    site.run(close)
+    site.clock.step(vote.opens_at + vote.rule.challenge + timedelta(hours=1))
+    assert "Make it final" in secretary.get(PAGE).text
+
+    site.run(lambda tx: tx.lives.add_step(vote.id, StepKind.CHALLENGED, vote.mover_id, "o1", "Too short."))
+
+    assert "Make it final" not in secretary.get(PAGE).text
