@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from itertools import product
 from pathlib import Path
+from statistics import median
 
 from bench import load
 from bench.ballots import TEAM, Json, Press, SlackBallots, TeamsBallots, name_voter
@@ -120,7 +121,8 @@ async def measure_slack(bench: Bench) -> list[Figure]:
     vote = await prepare_hall(find_database(usual), usual, everybody.stop)
     shutil.copytree(usual, large)
     await _add_crowd(large, vote, everybody.stop * (LARGER - 1))
-    samples: dict[Act, list[tuple[float, Cost, Cost]]] = defaultdict(list)
+    samples: dict[Act, list[list[Cost]]] = defaultdict(list)
+    acknowledging = []
     with reserve_core() as core:
         async with Sink(TEAM) as sink:
             hall = Hall(SlackBallots(everybody.stop, sink), sink, vote)
@@ -138,18 +140,20 @@ async def measure_slack(bench: Bench) -> list[Figure]:
                         for server, folder in zip((in_usual, in_large), folders, strict=True):
                             await hall.perform(act, early, server, find_database(folder))
                             costs.append(await hall.perform(act, everybody, server, find_database(folder)))
-                        acknowledging = await _measure_cpu(stock, hall.build_requests(BALLOT, everybody))
-                        samples[act].append((acknowledging, costs[0], costs[1]))
-    return [figure for act in ACTS for figure in _compare(act, bench, samples[act])]
+                        samples[act].append(costs)
+                        acknowledging.append(
+                            await _measure_cpu(stock, hall.build_requests(BALLOT, everybody))
+                        )
+    return [figure for act in ACTS for figure in _compare(act, bench, samples[act], median(acknowledging))]
 
 
-def _compare(act: Act, bench: Bench, samples: Sequence[tuple[float, Cost, Cost]]) -> list[Figure]:
+def _compare(act: Act, bench: Bench, samples: Sequence[Sequence[Cost]], stock: float) -> list[Figure]:
     heading = f"{act.name} on Slack, {bench.voters} at once"
-    against_stock = [usual.cpu / stock for stock, usual, _ in samples]
-    against_usual = [large.cpu / usual.cpu for _, usual, large in samples]
-    seconds = [usual.seconds for _, usual, _ in samples]
+    against_stock = [usual.cpu / stock for usual, _ in samples]
+    against_usual = [large.cpu / usual.cpu for usual, large in samples]
+    seconds = [usual.seconds for usual, _ in samples]
     return [
-        Figure(heading, "processor time, ms", [usual.cpu * 1000 for _, usual, _ in samples]),
+        Figure(heading, "processor time, ms", [usual.cpu * 1000 for usual, _ in samples]),
         Figure(heading, "… against stock slack-bolt", against_stock, at_most=act.at_most),
         Figure(heading, f"… with {LARGER} times as many people, against this", against_usual, at_most=1.2),
         Figure(heading, "until the last answer, s", seconds, at_most=1 if act.at_most == 2 else None),
