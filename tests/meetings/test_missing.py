@@ -5,7 +5,6 @@ from __future__ import annotations
 from bot.domain.groups.groups import Role
 from bot.domain.profiles import Body
 from bot.facts.meetings import Missing, find_missing
-from bot.ports import Transaction
 from tests.rigs.office import HOME
 from tests.rigs.room import Room
 
@@ -15,12 +14,7 @@ def missing(room: Room) -> Missing:
 
 
 def named(room: Room, role: Role) -> None:
-    def join(tx: Transaction) -> None:
-        training = next(group for group in tx.groups.all() if group.slug == "training")
-        bob = tx.people.find_by_name("bob")[0]
-        tx.groups.join(training.id, bob.id, room.office.home(tx).id, role)
-
-    room.office.do(join)
+    room.office.joins("bob", role)
 
 
 def test_whoever_answers_reports_and_names_a_delegate_is_missing_no_more(room: Room) -> None:

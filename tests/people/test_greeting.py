@@ -43,15 +43,10 @@ def test_somebody_new_can_enter_a_code_or_choose_another_language(office: Office
 
 
 def test_nothing_waits_only_until_the_plan_asks_for_something_before_the_meeting(office: Office) -> None:
-    lead = office.member("lead")
-
-    def planned(tx: Transaction) -> None:
-        training = next(g for g in tx.groups.all() if g.slug == "training")
-        tx.groups.join(training.id, lead.id, office.home(tx).id, Role.LEAD)
-        begins = tx.now + timedelta(days=200)
-        tx.meetings.add("Spring meeting", begins, begins + timedelta(days=2), "UTC", "k")
-
-    office.do(planned)
+    office.member("lead")
+    office.joins("lead", Role.LEAD)
+    begins = office.now + timedelta(days=200)
+    office.do(lambda tx: tx.meetings.add("Spring meeting", begins, begins + timedelta(days=2), "UTC", "k"))
     assert "Nothing to do" in office.says("lead", "home")
 
     office.now += timedelta(days=195)

@@ -5,8 +5,6 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import Rank
-from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Actions, Card, Fields, Text, Typed
 from tests.rigs.office import REGISTRY, Office
@@ -18,17 +16,12 @@ LANGUAGES = ("en", "fr", "es")
 def people(office: Office) -> Office:
     """One person of each kind, with that name, and an open vote for the voter."""
     office.member("secretary", "secretary")
-    lead, voter, member = (office.member(name) for name in ("lead", "voter", "member"))
-
-    def placed(tx: Transaction) -> None:
-        home = office.home(tx).id
-        training = next(group for group in tx.groups.all() if group.slug == "training")
-        tx.groups.join(training.id, lead.id, home, Role.LEAD, founder=True)
-        for one in (voter, member):
-            tx.groups.join(training.id, one.id, home, Role.REPRESENTATIVE, founder=True)
-        tx.organisations.delegate(home, voter.id, Rank.DELEGATE, None)
-
-    office.do(placed)
+    for name in ("lead", "voter", "member"):
+        office.member(name)
+    office.joins("lead", Role.LEAD, founder=True)
+    for name in ("voter", "member"):
+        office.joins(name, Role.REPRESENTATIVE, founder=True)
+    office.appoints("voter")
     office.says("lead", "motion training “Shall we share trucks?” closes in 5d")
     assert " is open until" in office.says("lead", "open 1")
     return office

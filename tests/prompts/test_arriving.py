@@ -28,15 +28,10 @@ WEB = IdentityKey(Platform.WEB, "web", "lead")
 def desk(timely: Timely) -> Timely:
     """A secretary, a lead whose update is missing, and a meeting in two weeks."""
     timely.member("clerk", "secretary")
-    lead = timely.member("lead")
-
-    def made(tx: Transaction) -> None:
-        training = next(g for g in tx.groups.all() if g.slug == "training")
-        tx.groups.join(training.id, lead.id, timely.home(tx).id, Role.LEAD)
-        begins = tx.now + timedelta(days=14)
-        tx.meetings.add("Spring meeting", begins, begins + timedelta(days=2), "UTC", "k")
-
-    timely.do(made)
+    timely.member("lead")
+    timely.joins("lead", Role.LEAD)
+    begins = timely.now + timedelta(days=14)
+    timely.do(lambda tx: tx.meetings.add("Spring meeting", begins, begins + timedelta(days=2), "UTC", "k"))
     return timely
 
 

@@ -13,11 +13,12 @@ from sqlalchemy import insert
 
 from adapters.text.catalogues import languages
 from bot.domain.elections.elections import Consent, ElectionState
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.publications import ReportState, Statement, UpdateKind
 from bot.domain.groups.standing import Standing, StandingStep
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.people.people import Member, Organisation, Platform, Rank
+from bot.domain.people.people import Member, Organisation, Platform
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.remarks import RemarkKind
@@ -203,8 +204,7 @@ class World:
         return self.group.id
 
     def amended(self) -> tuple[int, str]:
-        mandate = self.tx.mandates.get_current(self.group.id)
-        assert mandate
+        mandate = expect(self.tx.mandates.get_current(self.group.id))
         charter = replace(mandate.charter, end=mandate.charter.end + DAY)
         return self.group.id, str(self.tx.mandates.adopt(self.group.id, charter, "Decision 1").version)
 
@@ -232,9 +232,7 @@ class World:
 
     def workspace(self) -> int:
         self.tx.tenants.save_name(Platform.SLACK, "T0PARTNER", "Partner")
-        tenant = self.tx.tenants.get(Platform.SLACK, "T0PARTNER")
-        assert tenant
-        return tenant.id
+        return expect(self.tx.tenants.get(Platform.SLACK, "T0PARTNER")).id
 
     def claim(self) -> int:
         newcomer = self.tx.people.add("Newcomer", "en", "UTC")
@@ -353,15 +351,10 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
 @pytest.fixture(scope="module")
 def office(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
     made = Office(tmp_path_factory.mktemp("kinds"))
-    ana, _ = made.member("Ana"), made.member("Ben")
-
-    def founded(tx: Transaction) -> None:
-        home, group = made.home(tx), next(g for g in tx.groups.all() if g.slug == "training")
-        tx.organisations.delegate(home.id, ana.id, Rank.DELEGATE, None)
-        for role in (Role.LEAD, Role.REPRESENTATIVE):
-            tx.groups.join(group.id, ana.id, home.id, role, founder=True)
-
-    made.do(founded)
+    made.member("Ana")
+    made.member("Ben")
+    made.appoints("Ana")
+    made.joins("Ana", Role.LEAD, Role.REPRESENTATIVE, founder=True)
     made.now += 370 * DAY
     begins = made.now + 3 * DAY
     made.do(lambda tx: tx.meetings.add("Next Meeting", begins, begins + DAY, "UTC", "next"))

@@ -7,6 +7,8 @@ import time
 from collections.abc import Callable
 from typing import Protocol, TypeVar
 
+from tests.rigs.waiting import until
+
 T = TypeVar("T")
 
 
@@ -67,6 +69,19 @@ def sure(person: Person, answer: str) -> str:
 def find_draft(person: Person) -> int:
     """The number of somebody's latest draft."""
     return max(map(int, re.findall(r"(\d+)\. ", person.says("drafts"))))
+
+
+def open_motion(clerk: Person, words: str) -> int:
+    """Lets somebody draft and open a vote; returns its number."""
+    clerk.says(f"motion {words}")
+    number = find_draft(clerk)
+    assert "is open" in clerk.says(f"open {number}")
+    return number
+
+
+def await_result(reader: Person, number: int, sign: str = "Clos") -> str:
+    """Waits until the result has these letters. If votes end together, one may close a moment later."""
+    return until(lambda: answer if sign in (answer := reader.says(f"result {number}")) else "")
 
 
 def tidy(text: str) -> str:

@@ -12,7 +12,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, tidy
+from tests.scenarios.people import Person, await_result, counted, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import PLATFORMS, Town
@@ -61,19 +61,11 @@ def test_delegate_and_alternate_click_at_once(stage: Town, one: str, other: str)
 
     stage.later(days=4)
     for number in votes:
-        assert "1 for, 0 against, 0 abstained" in _result(delegate, number)
+        assert "1 for, 0 against, 0 abstained" in await_result(delegate, number, "voted.")
 
 
 def _told(person: Person, *words: str) -> bool:
     return any(all(word in text for word in words) for text in person.reads())
-
-
-def _result(person: Person, number: int) -> str:
-    def closed() -> str:
-        answer = person.says(f"result {number}")
-        return answer if "voted." in answer else ""
-
-    return until(closed)
 
 
 def test_alternate_votes_and_delegate_stays_silent(stage: Town, platform: str) -> None:
@@ -91,7 +83,7 @@ def test_alternate_votes_and_delegate_stays_silent(stage: Town, platform: str) -
     until(lambda: _told(delegate, f"The alternate of {organisation} has voted", question))
     stage.later(days=4)
 
-    assert "0 for, 1 against, 0 abstained" in _result(alternate, number)
+    assert "0 for, 1 against, 0 abstained" in await_result(alternate, number, "voted.")
 
 
 def test_ballot_received_at_the_closing_instant(stage: Town) -> None:
@@ -118,7 +110,7 @@ def test_ballot_received_at_the_closing_instant(stage: Town) -> None:
                 assert re.search(rf"vote {number} is closed It closed [^;]*{CLOSES_IN_BANGKOK}", answer)
                 assert "and does not count" in answer
 
-    assert "3 for, 0 against, 0 abstained" in _result(voters[0], number)
+    assert "3 for, 0 against, 0 abstained" in await_result(voters[0], number, "voted.")
 
 
 def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_slack(stage: Town) -> None:

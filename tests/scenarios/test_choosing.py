@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import re
 
-from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, find_draft
+from tests.scenarios.people import Person, await_result, counted, open_motion
 from tests.scenarios.town import Town
 
 DATABASES = ("sqlite", "postgres")
@@ -24,22 +23,6 @@ def _voters(stage: Town, group: str, *platforms: str, locale: str = "en-GB") -> 
             or "Vous" in joined
         )
     return voters
-
-
-def _opens(clerk: Person, words: str) -> int:
-    """Lets somebody draft and open a vote; returns its number."""
-    clerk.says(f"motion {words}")
-    number = find_draft(clerk)
-    assert "is open" in clerk.says(f"open {number}")
-    return number
-
-
-def _result(stage: Town, reader: Person, number: int) -> str:
-    def closed() -> str:
-        answer = reader.says(f"result {number}")
-        return answer if "Closed" in answer or "Clos" in answer else ""
-
-    return until(closed)
 
 
 def test_a_choice_is_drafted_in_a_form_and_made_by_button_by_letter_and_by_name(
@@ -74,7 +57,7 @@ def test_a_choice_is_drafted_in_a_form_and_made_by_button_by_letter_and_by_name(
         assert "is not one of the options" in lead.says(f"vote {number} {'y' * 10_000}")
 
     stage.later(days=5, hours=1)
-    result = _result(stage, stage.secretary, number)
+    result = await_result(stage.secretary, number)
     assert "Chosen: Panama. 3 of 3 voted." in result
     assert re.search(r"C\. Panama\W+2.*A\. Dakar\W+1", result), result
 
@@ -86,7 +69,7 @@ def test_a_ranking_is_filled_in_typed_and_changed_and_its_stages_are_shown(
     filler, typist = _voters(stage, group, platform, platform)
     francophone, abstainer = _voters(stage, group, platform, "slack", locale="fr-FR")
     stage.settle()
-    number = _opens(stage.secretary, f"{group} “{question}” {CITIES} as group-ranking closes in 3d")
+    number = open_motion(stage.secretary, f"{group} “{question}” {CITIES} as group-ranking closes in 3d")
 
     form = filler.says(f"fill {number}")
     assert question in form
@@ -110,7 +93,7 @@ def test_a_ranking_is_filled_in_typed_and_changed_and_its_stages_are_shown(
     assert counted(typist.says(f"vote {number} B > C > D > A"), "Nairobi > Panama > Amman > Dakar")
 
     stage.later(days=3, hours=1)
-    result = _result(stage, stage.secretary, number)
+    result = await_result(stage.secretary, number)
     assert "Chosen: Nairobi." in result
     assert re.search(r"4 of \d voted\. Quorum reached \(\d\)\.", result), result
     french = francophone.says(f"résultat {number}")
@@ -124,11 +107,13 @@ def test_all_open_ballots_are_cast_in_one_form_and_each_is_answered_for_itself(
     (voter,) = _voters(stage, group, platform)
     stage.settle()
     opened = {
-        "yes or no": _opens(stage.secretary, f"{group} “Yes or no, {platform}?” closes in 4d"),
-        "one": _opens(stage.secretary, f"{group} “Which one, {platform}?” {CITIES} as group-choice"),
-        "order": _opens(stage.secretary, f"{group} “Which order, {platform}?” {CITIES} as group-ranking"),
-        "any": _opens(stage.secretary, f"{group} “Which ones, {platform}?” {CITIES} as straw-poll"),
-        "late": _opens(stage.secretary, f"{group} “Too late, {platform}?” closes in 2d"),
+        "yes or no": open_motion(stage.secretary, f"{group} “Yes or no, {platform}?” closes in 4d"),
+        "one": open_motion(stage.secretary, f"{group} “Which one, {platform}?” {CITIES} as group-choice"),
+        "order": open_motion(
+            stage.secretary, f"{group} “Which order, {platform}?” {CITIES} as group-ranking"
+        ),
+        "any": open_motion(stage.secretary, f"{group} “Which ones, {platform}?” {CITIES} as straw-poll"),
+        "late": open_motion(stage.secretary, f"{group} “Too late, {platform}?” closes in 2d"),
     }
     voter.says("votes")
     form = voter.presses("Vote on all")
@@ -158,7 +143,7 @@ def test_a_form_that_is_sent_after_the_close_counts_nothing_and_is_kept(stage: T
     group, question = GROUPS[platform], f"Too late, {platform}?"
     (voter,) = _voters(stage, group, platform)
     stage.settle()
-    number = _opens(stage.secretary, f"{group} “{question}” {CITIES} as group-ranking closes in 3d")
+    number = open_motion(stage.secretary, f"{group} “{question}” {CITIES} as group-ranking closes in 3d")
     voter.says(f"fill {number}")
     stage.later(days=3, hours=1)
 
@@ -166,14 +151,14 @@ def test_a_form_that_is_sent_after_the_close_counts_nothing_and_is_kept(stage: T
 
     assert f"Too late: vote {number} is closed" in answer
     assert "You had filled in: Dakar > Panama > Amman > Nairobi" in answer
-    assert re.search(r"\b0 of \d+ voted", _result(stage, stage.secretary, number))
+    assert re.search(r"\b0 of \d+ voted", await_result(stage.secretary, number))
 
 
 def test_an_objection_after_the_end_is_no_objection_and_its_text_is_kept(stage: Town, platform: str) -> None:
     group, reason = GROUPS[platform], "The budget is missing."
     (voter,) = _voters(stage, group, platform)
     stage.settle()
-    number = _opens(stage.secretary, f"{group} “Agreed, {platform}?” as consensus-call closes in 6d")
+    number = open_motion(stage.secretary, f"{group} “Agreed, {platform}?” as consensus-call closes in 6d")
     voter.says(f"object {number}")
     stage.later(days=6, hours=1)
 
@@ -181,4 +166,4 @@ def test_an_objection_after_the_end_is_no_objection_and_its_text_is_kept(stage: 
 
     assert f"Too late: consensus call {number} is closed" in answer
     assert platform == "slack" or reason in answer  # Slack keeps the form below the answer
-    assert "Agreed" in _result(stage, stage.secretary, number)
+    assert "Agreed" in await_result(stage.secretary, number)

@@ -8,8 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.rigs.server import ROOT
-from tests.rigs.waiting import until
-from tests.scenarios.people import Person
+from tests.scenarios.people import await_result
 from tests.scenarios.town import Town
 
 pytestmark = pytest.mark.lab
@@ -54,7 +53,7 @@ def test_nothing_that_happens_after_the_opening_changes_the_result(town: Town) -
         for voter, choice in zip(voters, ("yes", "no", "yes"), strict=True):
             voter.says(f"vote {number} {choice}")
     town.later(days=6)
-    expected = _outcome(_result(voters[0], calm))
+    expected = _outcome(await_result(voters[0], calm, "voted."))
 
     newcomer = town.delegate("slack")
     newcomer.says("join training")
@@ -71,15 +70,7 @@ def test_nothing_that_happens_after_the_opening_changes_the_result(town: Town) -
     assert "at least 3/4" in town.secretary.says("motion learning “Another?”")
 
     town.later(days=15)
-    result = _result(voters[0], stormy)
+    result = await_result(voters[0], stormy, "voted.")
     assert _outcome(result) == expected
     assert _code(result) == code
     assert "is not in" in newcomer.says(f"vote {stormy} yes")
-
-
-def _result(person: Person, number: int) -> str:
-    def closed() -> str:
-        answer = person.says(f"result {number}")
-        return answer if "voted." in answer else ""
-
-    return until(closed)

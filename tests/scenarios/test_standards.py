@@ -7,8 +7,7 @@ from collections.abc import Sequence
 
 import pytest
 
-from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, find_draft
+from tests.scenarios.people import Person, await_result, counted, open_motion
 from tests.scenarios.town import Town
 
 pytestmark = pytest.mark.lab
@@ -16,23 +15,9 @@ DATABASES = ("sqlite", "postgres")
 COMMUNITY = "standards"
 
 
-def _opens(clerk: Person, motion: str) -> int:
-    """Lets somebody draft and open a vote; returns its number."""
-    clerk.says(f"motion {motion}")
-    number = find_draft(clerk)
-    assert "is open" in clerk.says(f"open {number}")
-    return number
-
-
 def _result(stage: Town, number: int, *, days: float = 0) -> str:
-    """Waits for the result. If votes end together, one may close a moment later."""
     stage.later(days=days, hours=1)
-
-    def closed() -> str:
-        answer = stage.secretary.says(f"result {number}")
-        return answer if "Closed" in answer else ""
-
-    return until(closed)
+    return await_result(stage.secretary, number, "Closed")
 
 
 def _cast(number: int, people: Sequence[Person], *choices: str) -> None:
@@ -53,7 +38,7 @@ def members(town: Town) -> list[Person]:
 def test_a_confidential_approval_shows_how_many_and_never_who(stage: Town, members: list[Person]) -> None:
     francophone = stage.delegate("teams", locale="fr-FR")
     assert "Groupe Formats" in francophone.says("rejoindre “Groupe Formats”")
-    number = _opens(stage.secretary, "formats “Who edits?” “Ana” “Bo” “Cleo” “Dara” as editors")
+    number = open_motion(stage.secretary, "formats “Who edits?” “Ana” “Bo” “Cleo” “Dara” as editors")
     slack, teams, web, typist, *_ = members
 
     for person, approved in ((slack, "a,b"), (teams, "b,c"), (web, "b")):
@@ -81,8 +66,8 @@ def test_a_confidential_approval_shows_how_many_and_never_who(stage: Town, membe
 def test_three_to_one_meets_at_least_three_quarters_and_is_not_more(
     stage: Town, members: list[Person]
 ) -> None:
-    enough = _opens(stage.secretary, "formats “At least?” as group-decision")
-    stricter = _opens(stage.secretary, "formats “More than?” as stricter-decision")
+    enough = open_motion(stage.secretary, "formats “At least?” as group-decision")
+    stricter = open_motion(stage.secretary, "formats “More than?” as stricter-decision")
     for number in (enough, stricter):
         _cast(number, members, *["yes"] * 6, *["no"] * 2)
 
@@ -95,7 +80,7 @@ def test_three_to_one_meets_at_least_three_quarters_and_is_not_more(
 
 
 def test_an_abstention_spoils_unanimity_of_all_ballots(stage: Town, members: list[Person]) -> None:
-    number = _opens(stage.secretary, "formats “All of us?” as unanimity")
+    number = open_motion(stage.secretary, "formats “All of us?” as unanimity")
     _cast(number, members, "yes", "yes", "yes", "yes", "yes", "abstain")
 
     result = _result(stage, number, days=7)
@@ -113,7 +98,7 @@ def test_of_seven_seats_four_pass_and_abstainers_count_for_the_quorum_only(stage
     convenor = stage.member("slack", home)
     stage.secretary.says(f"seat convenor {convenor.mail}")
     questions = ("Four?", "Three?", "Too few?")
-    passing, failing, short = (_opens(convenor, f"board “{q}” as board-decision") for q in questions)
+    passing, failing, short = (open_motion(convenor, f"board “{q}” as board-decision") for q in questions)
     _cast(passing, board, "yes", "yes", "yes", "yes", "no", "no", "no")
     _cast(failing, board, "yes", "yes", "yes", "abstain", "abstain", "abstain", "abstain")
     _cast(short, board, "yes", "yes", "yes")

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, find_draft, tidy
+from tests.scenarios.people import Person, await_result, counted, open_motion, tidy
 from tests.scenarios.town import CHANNEL, PLATFORMS, TEAM, Town, code_in
 
 pytestmark = pytest.mark.lab
@@ -36,21 +36,12 @@ def joining(stage: Town) -> Iterator[Joining]:
 
 def _opens(stage: Town, motion: str) -> int:
     """Lets the secretary open a vote; returns its number."""
-    stage.secretary.says(f"motion maintainers {motion}")
-    number = find_draft(stage.secretary)
-    assert "is open" in stage.secretary.says(f"open {number}")
-    return number
+    return open_motion(stage.secretary, f"maintainers {motion}")
 
 
 def _result(stage: Town, number: int, *, days: float = 0) -> str:
-    """Waits for the result. If votes end together, one may close a moment later."""
     stage.later(days=days, hours=1)
-
-    def closed() -> str:
-        answer = stage.secretary.says(f"result {number}")
-        return answer if "Closed" in answer else ""
-
-    return until(closed)
+    return await_result(stage.secretary, number, "Closed")
 
 
 def test_a_candidate_of_whom_most_have_no_opinion_is_compared_with_nobody_by_them(

@@ -17,13 +17,6 @@ from tests.typed.stage import Stage
 ODD = "xyzzy"
 
 
-@pytest.fixture(scope="module")
-def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
-    made = Stage(tmp_path_factory.mktemp("words"))
-    yield made
-    made.office.close()
-
-
 def add_word(line: str) -> Iterator[str]:
     """The line with one more word, at each place after the command."""
     word, args = split_command(line)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 from bot.home.cards.guesses import ENDING, OFFERS, TELLING
@@ -12,13 +10,6 @@ from tests.rigs.office import REGISTRY, WORDS
 from tests.typed.stage import Stage
 
 SECRETARIAT = "Write to the secretariat"
-
-
-@pytest.fixture(scope="module")
-def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
-    made = Stage(tmp_path_factory.mktemp("guesses"))
-    yield made
-    made.office.close()
 
 
 def ask(stage: Stage, line: str) -> Card:

@@ -47,13 +47,6 @@ def lines(file: Path) -> Iterator[Line]:
             yield Line(who, line, command, names, is_offered)
 
 
-@pytest.fixture(scope="module")
-def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
-    made = Stage(tmp_path_factory.mktemp("typed"))
-    yield made
-    made.office.close()
-
-
 class Judge:
     """Compares answers. It asks for each only once, because released lines are often today's too."""
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.community import choose_name
-from bot.domain.votes.votes import Vote
-from bot.ports import Transaction
+from bot.domain.expecting import expect
 from tests.rigs.office import HOME, Office
 from tests.rigs.reading import reads
 
@@ -20,11 +19,7 @@ def clerk(office: Office) -> Office:
 def drafted(office: Office, line: str) -> tuple[str, ...]:
     """The options of the draft that a line creates; none if it is refused."""
     office.says("clerk", line)
-
-    def newest(tx: Transaction) -> Vote | None:
-        return tx.votes.get(1)
-
-    vote = office.do(newest)
+    vote = office.do(lambda tx: tx.votes.get(1))
     return tuple(choose_name(option.names, "en") for option in vote.rule.options) if vote else ()
 
 
@@ -95,13 +90,7 @@ def test_a_free_text_keeps_what_it_holds(clerk: Office) -> None:
     text = "Merci ! 👩‍💻 a\u200eb  “c” - please"
     clerk.says("clerk", "join training")
     clerk.says("clerk", f"update training {text}")
-
-    def posted(tx: Transaction) -> str:
-        update = tx.updates.get(1)
-        assert update is not None
-        return update.text
-
-    assert clerk.do(posted) == text
+    assert clerk.do(lambda tx: expect(tx.updates.get(1)).text) == text
 
 
 def test_a_name_may_have_a_sign_or_marks_around_it(clerk: Office) -> None:

@@ -9,7 +9,6 @@ import pytest
 
 from adapters import community
 from bot.domain.groups.groups import Role
-from bot.ports import Transaction
 from bot.requests import decode_reply
 from bot.views import Actions, Card, Choice, Form, Text, plain
 from manifest import list_communities
@@ -70,14 +69,10 @@ def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(o
 @pytest.fixture(scope="module")
 def group(office: Office) -> Office:
     """Ana leads Training, where Ben is a representative."""
-
-    def join(tx: Transaction) -> None:
-        training = next(one for one in tx.groups.all() if one.slug == "training")
-        for member, role in ((ana, Role.LEAD), (ana, Role.REPRESENTATIVE), (ben, Role.REPRESENTATIVE)):
-            tx.groups.join(training.id, member.id, office.home(tx).id, role)
-
-    ana, ben = office.member("Ana"), office.member("Ben")
-    office.do(join)
+    office.member("Ana")
+    office.member("Ben")
+    office.joins("Ana", Role.LEAD, Role.REPRESENTATIVE)
+    office.joins("Ben", Role.REPRESENTATIVE)
     office.now += timedelta(days=20)
     return office
 

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Rank
 from bot.domain.votes.votes import VoteState
@@ -27,12 +28,7 @@ def closes(timely: Timely) -> datetime:
 
 
 def _state(timely: Timely) -> VoteState:
-    def state(tx: Transaction) -> VoteState:
-        vote = tx.votes.get(1)
-        assert vote
-        return vote.state
-
-    return timely.do(state)
+    return timely.do(lambda tx: expect(tx.votes.get(1)).state)
 
 
 def test_an_extended_vote_takes_ballots_until_its_later_close_and_is_counted_then(

@@ -11,6 +11,7 @@ from unittest.mock import Mock
 import pytest
 
 from bot.domain.counting.figures import count_figures
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Member, Rank
 from bot.domain.profiles import Kind
@@ -41,12 +42,7 @@ class Held:
     people: dict[str, Member]
 
     def asks(self, question: Callable[[Transaction, Vote], T]) -> T:
-        def asked(tx: Transaction) -> T:
-            vote = tx.votes.get(self.number)
-            assert vote is not None
-            return question(tx, vote)
-
-        return self.office.do(asked)
+        return self.office.do(lambda tx: question(tx, expect(tx.votes.get(self.number))))
 
     def objects(self, name: str) -> None:
         def objected(tx: Transaction, vote: Vote) -> None:

@@ -10,7 +10,6 @@ from types import SimpleNamespace
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import Rank
 from bot.domain.votes.ballots import FIELD
 from bot.domain.votes.rule import Option
 from bot.ports import Transaction
@@ -30,15 +29,9 @@ def booth(office: Office) -> Office:
 
 
 def furnished(office: Office, group: str) -> Office:
-    voter = office.member("voter", "secretary")
-
-    def joined(tx: Transaction) -> None:
-        training = next(g for g in tx.groups.all() if g.slug == group)
-        for role in (Role.LEAD, Role.REPRESENTATIVE):
-            tx.groups.join(training.id, voter.id, office.home(tx).id, role, founder=True)
-        tx.organisations.delegate(office.home(tx).id, voter.id, Rank.DELEGATE, None)
-
-    office.do(joined)
+    office.member("voter", "secretary")
+    office.joins("voter", Role.LEAD, Role.REPRESENTATIVE, group=group, founder=True)
+    office.appoints("voter")
     return office
 
 

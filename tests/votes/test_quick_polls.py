@@ -109,11 +109,7 @@ def test_a_question_without_options_is_yes_or_no(asks: Ask) -> None:
 def test_a_poll_appears_in_the_channel_and_closes_by_itself(office: Office, asks: Ask) -> None:
     asked = asks("UANA", "poll Lunch? Soup, Rice")
     number = int(button(asked, "Soup").args[0])
-
-    def shown(tx: Transaction) -> Sequence[int]:
-        return tx.slots.conversations_showing(f"poll:{number}")
-
-    assert len(office.do(shown)) == 1
+    assert len(office.do(lambda tx: tx.slots.conversations_showing(f"poll:{number}"))) == 1
     asks("UBEN", button(asked, "Rice"))
     office.now += timedelta(days=3)
     late = asks("UANA", button(asked, "Soup"))

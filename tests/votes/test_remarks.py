@@ -26,14 +26,10 @@ def opened(timely: Timely) -> Timely:
     involved.
     """
     running.begin(timely)
-    people = {name: timely.member(name) for name in ("ben", "cleo", "dan")}
-
-    def founded(tx: Transaction) -> None:
-        home, group = timely.home(tx), next(g for g in tx.groups.all() if g.slug == "training")
-        tx.organisations.delegate(home.id, people["ben"].id, Rank.ALTERNATE, None)
-        tx.groups.join(group.id, people["cleo"].id, home.id, Role.OBSERVER)
-
-    timely.do(founded)
+    for name in ("ben", "cleo", "dan"):
+        timely.member(name)
+    timely.appoints("ben", Rank.ALTERNATE)
+    timely.joins("cleo", Role.OBSERVER)
     return timely
 
 

@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime
-from fractions import Fraction
 
 import pytest
 
-from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
 from bot.domain.votes.ballots import (
     StampMatch,
     match_stamp,
@@ -15,22 +13,10 @@ from bot.domain.votes.ballots import (
     parse_vote_number,
     without_stamp,
 )
-from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
+from tests.domain.votes.examples import RULE
 
 NOW = datetime(2026, 11, 24, 9, tzinfo=UTC)
-RULE = Rule(
-    (("en", "Shall we?"),),
-    (),
-    Kind.MOTION,
-    "plenary",
-    Quorum(QuorumOf.NONE),
-    Threshold(Share(Fraction(1, 2), at_least=False)),
-    Secrecy.OPEN,
-    "motion",
-    tie_break=False,
-    endorses=False,
-)
 
 
 def vote(stamp: str = "9f0c31d2") -> Vote:
