@@ -13,6 +13,7 @@ from tests.rigs.office import Office
         ("poll Where do we meet? Monday, Tuesday", "Where do we meet?", ["Monday", "Tuesday"]),
         ("sondage Où se voit-on ? lundi ou mardi", "Où se voit-on ?", ["lundi", "mardi"]),
         ("encuesta ¿Dónde nos vemos? Lima, Quito", "¿Dónde nos vemos?", ["Lima", "Quito"]),
+        ("poll Wann? 1. Mai, 2. Mai", "Wann?", ["1. Mai", "2. Mai"]),
     ],
 )
 def test_the_question_ends_at_its_mark(office: Office, typed: str, question: str, options: list[str]) -> None:

@@ -107,7 +107,9 @@ def _split_choices(text: str, between: str) -> tuple[str, ...]:
     numbers = [number.casefold() for number in _NUMBER.findall(text)]
     if len(numbers) > 1 and numbers in ([*"123456789"][: len(numbers)], [*ascii_lowercase][: len(numbers)]):
         before, *choices = _NUMBER.split(text)[::2]
-        return tuple(choice.strip(_ENDS) for choice in choices) if not before.strip() else ()
+        names = tuple(choice.strip(_ENDS) for choice in choices)
+        if before.strip() or len({*names}) == len(names):  # in “1. Mai, 2. Mai” the numbers are days
+            return () if before.strip() else names
     if point := _POINT.match(text.strip()):
         points = re.split(rf"(?:^|\s+){re.escape(point[1])}\s+", text)
         return tuple(choice.strip(_ENDS) for choice in points if choice.strip(_ENDS))
