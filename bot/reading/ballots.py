@@ -33,8 +33,8 @@ def read_ballot(line: Line) -> Meant | None:
     if line.vote is None:
         return None if line.numbers else _read_unnumbered(line)
     vote = _find_numbered(line)
-    of = ballot_reader(line.ctx, vote.rule) if vote else motion_reader(line.ctx)
-    choice = of.read(line.ballot, alone=False).choice
+    reader = ballot_reader(line.ctx, vote.rule) if vote else motion_reader(line.ctx)
+    choice = reader.read(line.ballot, alone=False).choice
     number = number_with_stamp(vote) if vote else line.vote.value
     return ("vote", Args.from_button(number, choice)) if choice else None
 
@@ -51,27 +51,21 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None
     """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
     named = _find_numbered(line) or _find_by_question(line)
     has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
-    if not (line.is_unclear or line.has_odd_number):
-        _ask_in_which(_guess_choices(line, loosely=intention == "ballot" or has_options), line.ctx)
+    choices = _guess_choices(line, loosely=intention == "ballot" or has_options)
+    if choices and not (line.is_unclear or line.has_odd_number):
+        raise _ask_in_which(choices, line.ctx)
     is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
-    if named and (
-        intention in ("ballot", "vote") or (not may_be_news and (intention == "votes" or is_short))
-    ):
+    is_choice = intention in ("ballot", "vote")
+    if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
         return "vote", Args.from_button(number_with_stamp(named))
-    is_unknown = line.votes and intention in ("ballot", "vote")
-    return ("vote", Args.from_button(line.vote.value)) if line.vote and is_unknown else None
+    return ("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
 
 
 def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
     """The open votes in which the line is a choice. `loosely`, it may say more than that."""
     numbers, asked = {number.value for number in line.numbers}, _find_by_question(line)
-    votes = (
-        [v for v in _list_open(line) if str(v.id) in numbers]
-        if numbers
-        else [asked]
-        if asked
-        else _list_open(line)
-    )
+    every = [asked] if asked and not numbers else _list_open(line)
+    votes = [vote for vote in every if not numbers or str(vote.id) in numbers]
     exact = [] if numbers else _find_matching(votes, line.ballot, line.ctx)
     guesses = ((vote, guess_choice(line.ctx, vote.rule, line.ballot)) for vote in votes if loosely)
     return exact or [(vote, choice) for vote, choice in guesses if choice]
@@ -145,17 +139,14 @@ def _find_matching(
     return [(vote, choice) for vote, choice in read if choice]
 
 
-def _ask_in_which(choices: Sequence[tuple[Vote, str]], ctx: Context) -> None:
-    if not choices:
-        return
-    if len(choices) == 1:
-        ask_before_changing(ctx, *choices[0])
-    speech, refusal = ctx.speech, Refusal("Is this your vote?", remedy=phrase("Then choose in which."))
+def _ask_in_which(choices: Sequence[tuple[Vote, str]], ctx: Context) -> Refusal:
+    speech, remedy = ctx.speech, phrase("Then choose in which.") if len(choices) > 1 else None
+    refusal = Refusal("Is this your vote?", remedy=remedy)
     for vote, choice in choices:
         words, question = choice_words(vote.rule, choice, speech), plain(question_words(vote.rule, speech))
-        label = f"{words}{speech.words(': ')}{question}"
-        refusal.offer(phrase("{name}", name=label), "vote", number_with_stamp(vote), choice)
-    if len(choices) == 1:
-        refusal.remedy = None
-        refusal.offer(phrase("Show vote {number}", number=choices[0][0].id), "vote", str(choices[0][0].id))
-    raise refusal
+        label = phrase("{name}", name=f"{words}{speech.words(': ')}{question}")
+        refusal.offer(label, "vote", number_with_stamp(vote), choice)
+        if len(choices) == 1:
+            ask_before_changing(ctx, vote, choice)
+            refusal.offer(phrase("Show vote {number}", number=vote.id), "vote", str(vote.id))
+    return refusal

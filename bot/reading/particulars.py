@@ -22,6 +22,7 @@ _OF_SENTENCES = {"back", "no", "be", "again", "then", "mon"}
 _AFTER = {"after", "apres", "despues"}
 """These belong to a date, and also stay in the sentence: “no messages after 7pm” is no pause until then."""
 _RANGE = re.compile(r"\s(?:to|until|till|au|al|hasta|jusqu\S+|[-–])\s", re.IGNORECASE)
+_FIGURES = re.compile(r"\d[:/]\d")
 _LINK = re.compile(r"https?://\S+")
 _LATEST_UPDATES, _LONGEST_DATE, _LONGEST_OPENING = 50, 12, 9
 
@@ -50,9 +51,8 @@ class Particulars:
             if line.between([at]).istitle() and (at or len(word) < 7) and not line.vocabulary.is_word(word):
                 self._take("name" if at else "somebody", [at], word)
         self._add_context()
-        self.sentence = " ".join(filter(None, self._words)) + "?" * (
-            "?" in said and "told" not in self.values
-        )
+        mark = "?" if "?" in said and "told" not in self.values else ""
+        self.sentence = " ".join(filter(None, self._words)) + mark
 
     def _take(self, name: str, places: Sequence[int], value: str, shown: str = "") -> None:
         """Replaces words with a placeholder, unless they are part of something else."""
@@ -87,11 +87,9 @@ class Particulars:
         may_be_misspelt = not line.groups and len(line.words) < _LONGEST_OPENING
         for group in Line(line.text, line.sense, mended=True).groups if may_be_misspelt else line.groups:
             self._take("group", group.places, group.value, titles[group.value])
-        for language in line.languages:
-            if len(line.between(language.places)) > 2:  # “en” is also French
-                self._take(
-                    "language", language.places, language.value, speech.name("language", language.value)
-                )
+        for named in line.languages:
+            if len(line.between(named.places)) > 2:  # “en” is also French
+                self._take("language", named.places, named.value, speech.name("language", named.value))
         for role in line.roles[:1]:
             self.values["role"], self.shown["role"] = role.value, speech.name("role", role.value)
         for zone in line.zones:
@@ -107,9 +105,7 @@ class Particulars:
         is_part = [word in parts or word.isdecimal() or word in ("j", "my") for word in self._words]
         for is_run, run in groupby(range(len(is_part)), key=is_part.__getitem__):
             places = [*run][:_LONGEST_DATE]
-            has_core = any(line.said[at] in core for at in places) or re.search(
-                r"\d[:/]\d", line.between(places)
-            )
+            has_core = any(line.said[at] in core for at in places) or _FIGURES.search(line.between(places))
             sizes = range(len(places) if is_run and has_core else 0, 0, -1)
             any(self._take_time(places[at : at + n]) for n in sizes for at in range(len(places) - n + 1))
 
@@ -121,9 +117,8 @@ class Particulars:
         first, _, last = _RANGE.sub("\n", words, count=1).partition("\n")
         end = self._read_date(last)
         # “From 3 to 10 May” has the month only once.
-        if end and (
-            start := self._read_date(first) or self._read_date(f"{first} {last.split(maxsplit=1)[-1]}")
-        ):
+        start = end and (self._read_date(first) or self._read_date(f"{first} {last.split(maxsplit=1)[-1]}"))
+        if start and end:
             self.values["since"], self.shown["since"] = start
         elif not (end := self._read_date(words)):
             return False

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import NoReturn
 
 from bot.commands.context import Command, Param, Takes
 from bot.commands.fitting import Sense
@@ -19,21 +18,6 @@ from bot.requests import Args, Meant
 _LONGEST_VALUE = 8
 """Most words in a date, in hours or in a time zone."""
 _PARSED = (Takes.MOMENT, Takes.ZONE, Takes.HOURS)
-
-
-def find_wished(line: Line, commands: Sequence[tuple[str, Sequence[Wish]]]) -> dict[str, list[set[int]]]:
-    """The commands that the line may ask for, each with the places of the words that do."""
-    forms, wished = [*map(line.vocabulary.list_forms, line.said)], dict[str, list[set[int]]]()
-    present = frozenset[str]().union(*forms)
-    for name, wishes in commands:
-        for wish in wishes:
-            missing = [part for part in wish if present.isdisjoint(part)]
-            if all(_SIGNS.keys() & part for part in missing) and all(_SIGNS[min(p)](line) for p in missing):
-                places = {at for at, form in enumerate(forms) if any(form & part for part in wish)}
-                wished.setdefault(name, []).append(places)
-    return wished
-
-
 _SIGNS: Mapping[str, Callable[[Line], object]] = {
     "{group}": lambda line: line.groups,
     "{vote}": lambda line: line.numbers,
@@ -43,6 +27,21 @@ _SIGNS: Mapping[str, Callable[[Line], object]] = {
     "{language}": lambda line: line.languages,
     "{organisation}": lambda line: line.ctx.member.organisation_id is None and line.organisations,
 }
+"""Whether a line has what a placeholder of the vocabulary stands for."""
+
+
+def find_wished(line: Line, commands: Sequence[tuple[str, Sequence[Wish]]]) -> dict[str, list[set[int]]]:
+    """The commands that the line may ask for, each with the places of the words that do."""
+    forms, wished = [*map(line.vocabulary.list_forms, line.said)], dict[str, list[set[int]]]()
+    present = frozenset[str]().union(*forms)
+    for name, wishes in commands:
+        for wish in wishes:
+            if all(
+                present & part or any(_SIGNS[sign](line) for sign in _SIGNS.keys() & part) for part in wish
+            ):
+                places = {at for at, form in enumerate(forms) if any(form & part for part in wish)}
+                wished.setdefault(name, []).append(places)
+    return wished
 
 
 def read_wish(line: Line) -> Meant | None:
@@ -55,31 +54,28 @@ def read_wish(line: Line) -> Meant | None:
             continue
         shows = line.sense.only_shows(command) and command.name != "find"  # “where do I find …”
         if all(param.name in values for param in command.required) if shows else not line.is_unclear:
-            return command.name, Args.from_form(
-                values | ({ASK: "first"} if command.name == "delegate" else {})
-            )
+            asks = {ASK: "first"} if command.name == "delegate" else {}
+            return command.name, Args.from_form(values | asks)
     return None
 
 
 def ask_to_move(line: Line) -> None:
     """Asks the secretary who gives a meeting another date without saying so: “meeting 1 by 2 weeks”."""
     known, ctx = line.vocabulary, line.ctx
-    named = find_wished(line, known.wants).get("meeting", [set()])[0]
+    if line.is_unclear or not ctx.is_allowed(Action.ADMINISTER):
+        return
+    wishes = [pair for pair in known.wants if pair[0] == "meeting"]
+    named = find_wished(line, wishes).get("meeting", [set()])[0]
     moving = {at for at, word in enumerate(line.said) if word in known.words("postponing")}
     numbers = [number for number in line.numbers if number.places.start - 1 in named]
-    if not (named and (moving or numbers)) or line.is_unclear:
+    if not (named and (moving or numbers)):
         return
     taken = {*named, *moving, *(at for number in numbers for at in number.places)}
     start, meeting = max(taken) + 1, ctx.tx.meetings.next()
     others = {line.plain[at] for at in range(start) if at not in taken} - known.words("small")
     when = line.between(at for at in range(start, len(line.words)) if line.plain[at])
     number = numbers[0].value if numbers else str(meeting.id) if meeting else ""
-    if (
-        number
-        and others <= {None}
-        and line.sense.is_date(when, moves=True)
-        and ctx.is_allowed(Action.ADMINISTER)
-    ):
+    if number and others <= {None} and line.sense.is_date(when, moves=True):
         later = line.sense.find_dates(f"by {when}")  # “postpone it a week” counts from its date
         needs_by = later and is_by(later[0]) and later != line.sense.find_dates(when)
         when, label = f"by {when}" if needs_by else when, phrase("Move it: {when}", when=when)
@@ -93,33 +89,31 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
     taken = set(asking)
     for param in command.params:
         names = _list_named(line, param)
-        if len({named.value for named in names}) > 1:
-            if param.takes is Takes.GROUP and not command.reads:
-                _refuse_several(line, command, param, names)
-        elif names:
+        different = {named.value for named in names}
+        if len(different) > 1 and param.takes is Takes.GROUP and not command.reads:
+            raise _ask_for_one(line, command, different)
+        if len(different) == 1:
             values[param.name] = names[0].value
             taken |= {at for named in names for at in named.places}
     if command.name == "left":  # “Ana has left Harbour Aid”, “I have left my organisation”
         taken |= {at for named in line.organisations for at in named.places}
         if line.has("me"):
             values.setdefault("person", "me")
-    plain = [at for at, word in enumerate(line.plain) if word]
-    left = _find_parsed(line, command, values, [at for at in plain if at not in taken])
-    left = [at for at in left if not _is_small(line, at, command)]
-    return values, left
+    left = _find_parsed(
+        line, command, values, [at for at, w in enumerate(line.plain) if w and at not in taken]
+    )
+    return values, [at for at in left if not _is_small(line, at, command)]
 
 
 def _is_small(line: Line, at: int, command: Command) -> bool:
     """Whether a word never changes what the command means."""
     known, word = line.vocabulary, line.said[at]
-    if line.sense.only_shows(command) and (
-        word in known.words("it") or not known.blank_phrases("asking", line.said)[at]
-    ):
-        return True
+    asks = word in known.words("it") or not known.blank_phrases("asking", line.said)[at]
     is_dated = any(param.takes is Takes.MOMENT and not param.after for param in command.params)
     if is_dated and word in known.words("beginning") and not line.has("ending"):
         return False  # “away from Friday” has no last day
-    return word in known.words("small", "us", *(param.name for param in command.params))
+    is_filler = word in known.words("small", "us", *(param.name for param in command.params))
+    return is_filler or (asks and line.sense.only_shows(command))
 
 
 def _find_parsed(line: Line, command: Command, values: dict[str, str], left: Sequence[int]) -> Sequence[int]:
@@ -127,12 +121,14 @@ def _find_parsed(line: Line, command: Command, values: dict[str, str], left: Seq
     kinds = (*_PARSED, Takes.TEXT) if command.reads else _PARSED
     # Values after a keyword change something, but “is the meeting on Friday” only asks.
     param = next((param for param in command.params if param.takes in kinds and not param.after), None)
-    if param is None:
-        return left
     for at in range(max(len(left) - _LONGEST_VALUE, 0), len(left)):
         words, first = line.between(left[at:]), line.said[left[at]]
-        is_around = param.takes is not Takes.MOMENT and first in line.vocabulary.words("small", "it")
-        if not is_around and line.sense.accepts(command, param, words):
+        is_small = first in line.vocabulary.words("small", "it")
+        if (
+            param
+            and (param.takes is Takes.MOMENT or not is_small)
+            and line.sense.accepts(command, param, words)
+        ):
             values[param.name] = words
             return left[:at]
     return left
@@ -160,16 +156,17 @@ def _list_named(line: Line, param: Param) -> Sequence[Named]:
             return ()
 
 
-def _refuse_several(line: Line, command: Command, param: Param, names: Sequence[Named]) -> NoReturn:
-    refusal = Refusal("I can do this for one at a time.", remedy=phrase("Which do you mean?"))
-    speech, slugs = line.ctx.speech, {named.value for named in names}
-    for group in line.ctx.tx.groups.all():
-        if group.slug in slugs:
-            label = f"{speech.name('verb', command.name).capitalize()} {group.name_in(speech.language)}"
-            refusal.offer(
-                phrase("{name}", name=label), command.name, *write_tokens(command, {param.name: group.slug})
-            )
-    raise refusal
+def _ask_for_one(line: Line, command: Command, slugs: set[str]) -> Refusal:
+    refusal, speech = (
+        Refusal("I can do this for one at a time.", remedy="Which do you mean?"),
+        line.ctx.speech,
+    )
+    for group in (group for group in line.ctx.tx.groups.all() if group.slug in slugs):
+        label = f"{speech.name('verb', command.name).capitalize()} {group.name_in(speech.language)}"
+        refusal.offer(
+            phrase("{name}", name=label), command.name, *write_tokens(command, {"group": group.slug})
+        )
+    return refusal
 
 
 def read_text(line: Line) -> Meant | None:
