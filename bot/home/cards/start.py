@@ -159,8 +159,8 @@ def _render_waiting(
     return elements
 
 
-def about(tx: Transaction, member: Member, speech: Speech, *, asked: bool = False) -> list[Element]:
-    """The member's profile. It leaves out the organisation if the page already asks for it."""
+def about(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
+    """The member's profile."""
     pairs: list[tuple[str, Cell]] = [
         (speech.words("You"), Strong(member.name)),
         (speech.words("Organisation"), _name_organisation(tx, member, speech)),
@@ -175,7 +175,7 @@ def about(tx: Transaction, member: Member, speech: Speech, *, asked: bool = Fals
     ]
     if member.find_absence_end(tx.now):
         buttons.insert(0, speech.button("I am back", "away", "back"))
-    if member.organisation_id is None and not asked and not find_claim(tx, member):
+    if member.organisation_id is None and not find_claim(tx, member):
         buttons.insert(0, speech.button("My organisation", "organisation", style=Style.PRIMARY))
     return [
         speech.text("About you", Style.HEADING),
