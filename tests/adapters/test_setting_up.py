@@ -20,7 +20,7 @@ import pytest
 
 from adapters.program.settings import read_settings
 from tests.rigs.nursery import Nursery
-from tests.rigs.server import ROOT
+from tests.rigs.server import INHERITED, ROOT
 from tests.rigs.waiting import PATIENCE
 from tests.scenarios.people import tidy
 from tests.standins.slack import FakeSlack
@@ -32,7 +32,7 @@ Setup = Callable[..., tuple[int, str]]
 
 
 def environment(folder: Path) -> dict[str, str]:
-    return {"PATH": os.environ["PATH"], "HOME": str(folder), "PYTHONPATH": str(ROOT), "TERM": "dumb"}
+    return {**INHERITED, "HOME": str(folder), "PYTHONPATH": str(ROOT), "TERM": "dumb"}
 
 
 @pytest.fixture

@@ -181,8 +181,3 @@ def _redirect(database_url: str, teams: FakeTeams, channel: Channel) -> None:
     else:
         with psycopg.connect(libpq_url(database_url)) as connection:
             connection.execute(statement.format("%s"), values)
-
-
-def slack_choices(message: SlackMessage) -> list[tuple[dict[str, Any], dict[str, Any]]]:
-    """The buttons of a notice with their blocks, in order."""
-    return [(b, e) for b in message.blocks if b["type"] == "actions" for e in b["elements"]]

@@ -20,9 +20,8 @@ from tests.rigs.waiting import PATIENCE, until
 
 ROOT = Path(__file__).parents[2]
 SERVE = (sys.executable, "-m", "bot", "serve")
-INHERITED = {
-    name: os.environ[name] for name in ("PATH", "SYSTEMROOT", "LD_PRELOAD", "FAKETIME") if name in os.environ
-}
+_NAMES = ("PATH", "SYSTEMROOT", "LD_PRELOAD", "FAKETIME", "FAKETIME_DONT_FAKE_MONOTONIC")
+INHERITED = {name: os.environ[name] for name in _NAMES if name in os.environ}
 """The only variables that started programs get. Under `faketime` they have the same date as the tests."""
 
 PROCESSES = 16
