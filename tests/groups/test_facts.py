@@ -8,6 +8,7 @@ import pytest
 
 from bot.domain.groups.groups import Group, GroupState, GroupStep
 from bot.facts import groups as facts
+from bot.facts.briefing import list_news_for
 from bot.groups.cards.overview import render_last_step
 from bot.ports import Transaction
 from tests.rigs.office import WORDS
@@ -51,20 +52,24 @@ def test_votes_do_not_wait_for_a_look_at_who_takes_part(room: Room, monkeypatch:
 
 
 def test_a_group_that_has_ended_is_asked_for_no_update_and_keeps_those_it_posted(room: Room) -> None:
-    def shared() -> dict[str, int]:
-        return room.office.do(
-            lambda tx: {group.slug: len(own) for group, own in facts.list_updates(tx, room.first).items()}
-        )
+    def shared(tx: Transaction) -> dict[str, int]:
+        posted = {
+            tx.groups.get(group_id).slug: len(news)
+            for group_id, news in list_news_for(tx, room.first).items()
+        }
+        return {group.slug: 0 for group in facts.list_reporting_groups(tx)} | posted
 
     def end(tx: Transaction) -> None:
         for slug in ("training", "procurement"):
             tx.groups.add_step(called(tx, slug).id, GroupStep(GroupState.CLOSED, tx.now))
 
     room.says("ana", "update training Tested in Dakar.")
-    assert (shared()["training"], shared()["procurement"]) == (1, 0)
+    before = room.office.do(shared)
+    assert (before["training"], before["procurement"]) == (1, 0)
     room.office.do(end)
-    assert shared()["training"] == 1
-    assert "procurement" not in shared()
+    after = room.office.do(shared)
+    assert after["training"] == 1
+    assert "procurement" not in after
 
 
 def test_whoever_leads_a_group_is_asked_about_it_before_the_secretariat(room: Room) -> None:
