@@ -16,9 +16,9 @@ from sqlalchemy import (
     UnaryExpression,
     Update,
     bindparam,
-    literal_column,
     or_,
     select,
+    text,
     update,
 )
 from sqlalchemy.dialects.postgresql import Insert, insert
@@ -112,7 +112,7 @@ def insert_or(table: Table) -> Insert:
 def upsert(table: Table, key: Sequence[str], **values: Any) -> Insert:  # noqa: ANN401 - columns of any type
     """Inserts a row, or replaces the values of the one with the same key."""
     # SQLAlchemy's own `excluded` takes longer to build than the statement takes to run.
-    new = {name: literal_column(f'excluded."{name}"') for name in values if name not in key}
+    new = {name: text(f'excluded."{name}"') for name in values if name not in key}
     return insert_or(table).values(**values).on_conflict_do_update(index_elements=list(key), set_=new)
 
 
