@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from itertools import pairwise
+from struct import Struct
 from zlib import crc32
 
 from bot.domain.spelling import fold_text
@@ -19,6 +20,8 @@ _WORD = re.compile(r"\{\w+\}|[^\W\d_]+|\?")
 _ROUNDS, _STEP = 2, 4.0
 """How often to go through the examples, and how much to learn from each."""
 _NEGLIGIBLE = 0.03
+_BITS, _UNIT = 32, 128
+"""Of a weight: its size, and how finely each of its two factors is rounded."""
 
 
 def _split(sentence: str) -> list[str]:
@@ -57,34 +60,44 @@ class Examples:
             for feature, count in uses.items()
             if count > 1 or " " not in feature
         }
-        self._weights = {feature: [0.0] * len(self._intentions) for feature in self._rarity}
-        for intention, features in lessons * _ROUNDS:
-            self._learn(intention, [feature for feature in features if feature in self._weights])
+        self._weights = dict.fromkeys(self._rarity, 0)
+        """by feature, the weights of all intentions in one integer, which is quicker to add than a list"""
+        self._packing = Struct(f"<{len(self._intentions)}I")
+        self._zero = sum(1 << (_BITS * place + _BITS - 1) for place in range(len(self._intentions)))
+        known = [
+            (intention, [name for name in names if name in self._rarity]) for intention, names in lessons
+        ]
+        for lesson in [(*lesson, self._measure(lesson[1])) for lesson in known] * _ROUNDS:
+            self._learn(*lesson)
 
-    def _learn(self, intention: int, features: Sequence[str]) -> None:
-        errors, step = self._estimate(features), _STEP / self._measure(features)
-        errors[intention] -= 1
-        for place, error in enumerate(errors):
-            if abs(error) > _NEGLIGIBLE:
-                for feature in features:
-                    self._weights[feature][place] -= step * error * self._rarity[feature]
+    def _learn(self, intention: int, features: Sequence[str], length: float) -> None:
+        odds = self._estimate(features, length)
+        total = sum(odds)
+        least, change = total * _NEGLIGIBLE, 0
+        if odds[intention] < total - least:
+            wrong = [(place, odd) for place, odd in enumerate(odds) if odd > least or place == intention]
+            change = sum(round(_UNIT * ((p == intention) - odd / total)) << _BITS * p for p, odd in wrong)
+        for feature in features if change else ():
+            self._weights[feature] += change * round(_UNIT * _STEP * self._rarity[feature] / length)
 
     def _measure(self, features: Sequence[str]) -> float:
         """The length of a sentence. Unknown words count too, and make every intention less sure."""
-        unknown = (feature for feature in features if feature not in self._rarity and " " not in feature)
-        known = sum(self._rarity.get(feature, 0) for feature in features)
-        return math.sqrt(known + self._rarest * len([*unknown])) or 1
+        sizes = [self._rarity.get(feature, 0 if " " in feature else self._rarest) for feature in features]
+        return math.sqrt(sum(sizes)) or 1
 
-    def _estimate(self, features: Sequence[str]) -> list[float]:
-        rows = [self._weights[feature] for feature in features if feature in self._weights]
-        length = self._measure(features)
-        odds = [math.exp(score / length) for score in map(sum, zip(*rows, strict=True))]
-        total = sum(odds)
-        return [odd / total for odd in odds] or [0.0] * len(self._intentions)
+    def _estimate(self, features: Sequence[str], length: float) -> list[float]:
+        """The odds of each intention."""
+        packed = sum([self._weights.get(feature, 0) for feature in features], self._zero)
+        scores = self._packing.unpack(packed.to_bytes(self._packing.size, "little"))
+        best, scale = max(scores), 1 / (length * _UNIT**2)
+        return [math.exp((score - best) * scale) for score in scores]
 
     def rank(self, sentence: str) -> list[tuple[str, float]]:
         """Intentions with their probability, the most likely first. An example itself is certain."""
-        chances = self._estimate(_list_features(words := _split(sentence)))
+        features = _list_features(words := _split(sentence))
+        odds = self._estimate(features, self._measure(features))
+        total = sum(odds)
+        chances = [odd / total for odd in odds]
         if (taught := self._taught.get(" ".join(words))) is not None:
             chances[taught] = 1.0
         return sorted(zip(self._intentions, chances, strict=True), key=lambda pair: -pair[1])

@@ -123,5 +123,7 @@ def read_refusable(line: Line) -> Meant | None:
     values, rest = split_leftovers(line.ctx, attempt.command, attempt.values, attempt.left)
     wrong = [p for p in attempt.wrong if not line.sense.accepts(attempt.command, p, values[p.name])]
     is_long = len(line.words) > 3 and not line.has_quotes
-    is_sentence = any(not p.after and (is_long or p.takes in (*FREE, Takes.MOMENT)) for p in wrong)
+    is_plain = attempt.command.reads and all(map(line.vocabulary.is_word, line.said))  # “briefing pack”
+    kinds = (*FREE, Takes.MOMENT, *[Takes.MEETING] * is_plain)
+    is_sentence = any(not param.after and (is_long or param.takes in kinds) for param in wrong)
     return None if is_sentence or (rest and (wrong or not attempt.given)) else attempt.meant

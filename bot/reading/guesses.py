@@ -17,9 +17,9 @@ from bot.reading.wishes import find_wished
 from bot.requests import Args, Meant
 
 _POSSIBLE, _LIKELY, _SURE = 0.1, 0.3, 0.45
-"""The probability that a guess needs for a button, to count as the best, and to act or end something."""
+"""The probability that a guess needs for a button, to count as the best, and for a button that acts."""
 _CERTAIN = 0.7
-"""The same to end something at once, to act on a line that only asks, or to set aside a valid command."""
+"""The same to end something, to act on a line that only asks, or to set aside a valid command."""
 _MOST_GUESSES = 3
 _STATEMENT = 6
 """From this many words on, a statement may be news."""
@@ -112,7 +112,7 @@ class Guess:
 
     def ask(self) -> Refusal:
         """The question with up to three guesses, and a way to reach a person."""
-        least = _LIKELY if self.best in ("other", "contact") else _POSSIBLE
+        least = _LIKELY if self.best in ("other", "contact") else max(self._chances.values(), default=0) / 3
         names = [name for name, chance in self._chances.items() if chance >= least]
         names += [] if self.sure in ("other", "contact") else ["news"]
         names[1:1] = ["group"] if self.best == "members" else []
@@ -127,10 +127,10 @@ class Guess:
 
     def _choose_offer(self, intention: str) -> Offer | None:
         """The first that the reader may use and that the sentence has the values for."""
-        if (intention in ENDING and intention != self.sure) or (intention == "news" and not self.may_be_news):
+        chance = self._chances.get(intention, 0)
+        if (intention in ENDING and chance < _CERTAIN) or (intention == "news" and not self.may_be_news):
             return None
-        least = _CERTAIN if self._line.is_unclear or intention in ENDING else _SURE
-        may_act = intention == self.best and self._chances.get(intention, 0) >= least
+        may_act = chance >= (_CERTAIN if self._line.is_unclear else _SURE) and intention == self.best
         for offer in list_offers(intention, self._ctx.commands):
             has_values = self._particulars.values.keys() >= offer.placeholders
             if has_values and self._is_allowed(offer) and (may_act or not offer.acts):

@@ -215,7 +215,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "other": (),
 }
 ENDING = frozenset({
-    "leave", "withdraw", "forget", "left", "somebody left", "organisation", "end membership", "close", "void",
+    "leave", "withdraw", "forget", "left", "somebody left", "end membership", "close", "void",
     "recuse", "discard", "cancel call", "cancel-election", "hide update", "freeze", "signoff", "refuse",
     "unlink", "unfollow",
 })  # fmt: skip
