@@ -74,3 +74,28 @@ def test_a_secretary_with_only_a_mailbox_signs_in_and_is_written_to_once_though_
     assert again["Subject"] == f"The same message again: {first['Subject']}"
     code = found(host, r"send me mail (\S+)")
     assert "You get mail at" in sol.says(f"mail {code}").text
+
+
+def test_a_member_writes_to_the_secretariat_and_gets_its_reply_by_mail(
+    server: Server, host: MailHost
+) -> None:
+    def open_mail(words: str, link: str) -> str:
+        until(lambda: host.received and words in host.received[-1]["Subject"])
+        return found(host, rf"{link}\W*{re.escape(server.url)}([^\s>]+)")
+
+    sol, ana = Browser(server.url), Browser(server.url)
+    sol.press(sol.get(open_mail("Plenary is ready", "")), "Sign in")
+    sol.says("add organisation “Atlas Aid” as ngo")
+    sol.says("invite “Atlas Aid” Ana Reyes ana@example.org")
+    until(lambda: "ana@example.org" in host.received[-1]["To"])
+    ana.press(ana.get(found(host, r"(/sign-in\?code=\S+)>")), "Sign in")
+
+    ana.press(ana.says("is there parking at the venue?"), "Write to the secretariat")
+    form = sol.press(sol.get(open_mail("writes to the secretariat", "Reply")), "Reply").form("field-text")
+    assert found(host, "(is there parking at the venue)")
+    sent = sol.post(form.action, {**form.fields, "field-text": "Yes, behind the hall."})
+    assert "Ana Reyes gets your reply" in sent.text
+
+    until(lambda: "replies for the secretariat" in host.received[-1]["Subject"])
+    assert "ana@example.org" in host.received[-1]["To"]
+    assert found(host, "(Yes, behind the hall)")
