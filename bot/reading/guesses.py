@@ -13,7 +13,7 @@ from bot.home.cards.guesses import ENDING, OFFERS, TELLING, Offer, list_offers
 from bot.people.cards.enquiries import offer_secretariat
 from bot.reading.line import Line
 from bot.reading.particulars import Particulars
-from bot.reading.wishes import find_wished
+from bot.reading.wishes import read_likely_wish
 from bot.requests import Args, Meant
 
 _POSSIBLE, _LIKELY, _SURE = 0.1, 0.3, 0.45
@@ -89,14 +89,8 @@ class Guess:
         offer, offers = self._choose_offer(self.sure), list_offers(self.sure, self._ctx.commands)
         if offers and not any(map(self._is_allowed, offers)):
             return offers[-1].command, Args.from_button(*offers[-1].args.split())
-        if (
-            offer
-            and not offer.action
-            and offer.command in find_wished(self._line, self._line.vocabulary.wants)
-        ):
-            shows = self._line.sense.only_shows(self._ctx.commands[offer.command]) and self.sure != "members"
-            return (offer.command, Args.from_button(*self._fill(offer))) if shows else None
-        return None
+        is_plain = offer and not offer.action and self.sure != "members"
+        return read_likely_wish(self._line, self._ctx.commands[offer.command]) if offer and is_plain else None
 
     def find_unknown_name(self) -> Meant | None:
         """The command with a group or a language that does not exist, so that its refusal can say so."""
