@@ -22,7 +22,9 @@ from sqlalchemy import (
     type_coerce,
 )
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import IN_CHARGE
+from bot.domain.keys import Key
 from bot.domain.people.register import EVERYTHING, Kept, Periods
 from bot.ports.people import Erasure, Mention, StoredRow, VoteExport
 from store import forgetting
@@ -68,9 +70,7 @@ def _expired_rows(periods: Periods, at: datetime) -> Iterator[tuple[Table, Colum
     yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < sent))
     dated = (remarks.c.at, update_versions.c.at, minute_versions.c.at, absences.c.until, reads.c.at)
     for column in (*dated, update_drafts.c.at, report_drafts.c.at):
-        kept = HOLDINGS[column.table.name].kept
-        assert kept is not None  # noqa: S101 - they are about people
-        yield column.table, column < since[kept]
+        yield column.table, column < since[expect(HOLDINGS[column.table.name].kept)]
 
 
 HIDDEN = frozenset({"hash", "token", "secret", "nonce", "leaf", "canonical", "answer"})
@@ -171,7 +171,7 @@ class Keeping(Subject):
         """Who exported votes of a member, newest first."""
         cast = select(votes.c.id, votes.c.meeting_id).join(ballots, ballots.c.vote_id == votes.c.id)
         rows = self._sql.execute(cast.where(ballots.c.member_id == member_id)).all()
-        subjects = {f"vote:{row.id}" for row in rows} | {f"meeting:{row.meeting_id}" for row in rows}
+        subjects = {Key.VOTE.of(row.id) for row in rows} | {Key.MEETING.of(row.meeting_id) for row in rows}
         exports = (
             select(reads).where(reads.c.subject.in_([EVERYTHING, *subjects])).order_by(reads.c.id.desc())
         )
@@ -192,7 +192,7 @@ def _event_of_member(_: Table, member_id: int, __: Sequence[Any]) -> ColumnEleme
     told = type_coerce(events.c.payload, Text)
     return or_(
         events.c.actor_id == member_id,
-        events.c.subject == f"member:{member_id}",
+        events.c.subject == Key.MEMBER.of(member_id),
         told.contains(f'"member":{member_id},'),
         told.contains(f'"member":{member_id}}}'),
     )

@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from importlib.resources import files
 
 from adapters.demo.cast import CAST, CHANNELS, Persona
+from bot.domain.keys import Key
 from bot.domain.people.people import Platform
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Hints, Request, split_command
@@ -67,4 +68,4 @@ def register(tx: Transaction, organisations: Mapping[str, str], cast: Iterable[P
             tx.organisations.delegate(home, member.id, persona.rank, None)
         if persona.office:
             tx.people.grant(member.id, persona.office)
-        tx.log.append("demonstration", f"member:{member.id}", {"member": member.id})
+        tx.log.append("demonstration", Key.MEMBER.of(member.id), {"member": member.id})

@@ -14,7 +14,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.facts.parts import render_part
 from bot.facts.people import find_claim, find_last_visit
-from bot.home.cards import start as notice
+from bot.home.cards import start as start_cards
 from bot.home.commands.settings import LANGUAGE, language
 from bot.phrases import Speech
 from bot.prompts.cards import news
@@ -51,7 +51,7 @@ def add_introduction(ctx: Context, reply: Reply) -> Reply:
     card, is_new = reply.view, ctx.member.organisation_id is None and not ctx.member.community_roles
     if not (is_new and ctx.request.args.line and isinstance(card, Card) and _is_first_message(ctx)):
         return reply
-    line = notice.explain_plenary(ctx.tx, ctx.speech)
+    line = start_cards.explain_plenary(ctx.tx, ctx.speech)
     if line in card.body or not ctx.actor.admitted:
         return reply
     return replace(reply, view=card.add_notes(replace(line, style=Style.MUTED)))
@@ -66,11 +66,11 @@ def _show_start(ctx: Context) -> Reply:
     is_known = ctx.member.organisation_id is not None or ctx.member.community_roles
     if "everything" in ctx.values or not is_known:
         cards = [card for _, card in asked]
-        return Reply(notice.render_start(ctx.tx, ctx.member, ctx.speeches, ctx.speech, ctx.url, cards))
+        return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.speeches, ctx.speech, ctx.url, cards))
     runs = ctx.is_allowed(Action.ADMINISTER)
     lines = render_part(lambda: build_desk(ctx.tx, ctx.speech, mails=ctx.mails).lines, ()) if runs else ()
     own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=OF_OFFICE) if lines else asked
-    return Reply(notice.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task")))
+    return Reply(start_cards.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task")))
 
 
 @router.command(
@@ -100,7 +100,7 @@ def _introduce(ctx: Context) -> Reply:
     if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE):
         return reply
     has_tasks = reply.view.title != ctx.speech.words("Nothing to do")
-    return Reply(notice.introduce(ctx.tx, ctx.member, ctx.speech, reply.view if has_tasks else None))
+    return Reply(start_cards.introduce(ctx.tx, ctx.member, ctx.speech, reply.view if has_tasks else None))
 
 
 def _greeting(ctx: Context, speech: Speech) -> Card:

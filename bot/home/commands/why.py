@@ -120,12 +120,12 @@ def _reasons(ctx: Context, prompt: Prompt) -> list[Element]:
 
 
 def _times(rule: PromptRule, speech: Speech) -> Spans:
-    said: list[str] = [
+    lines: list[str] = [
         speech.words("at the opening") if at is Milestone.OPENING else speech.words("half-way")
         for at in rule.at
     ]
-    said += ["".join(map(str, _before(before, speech))) for before in rule.before]
-    return (", ".join(said),)
+    lines += ["".join(map(str, _before(before, speech))) for before in rule.before]
+    return (", ".join(lines),)
 
 
 def _before(before: timedelta, speech: Speech) -> Spans:
