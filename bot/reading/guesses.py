@@ -69,12 +69,15 @@ class Guess:
         """Whether the line is an ordinary sentence that asks for more than its first word does."""
         words, is_word = self._particulars.sentence.split(), self._line.vocabulary.is_word
         odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
-        is_formal = "{number}" in words or words[1:2] == ["{name}"] or self._line.has_quotes
+        is_named = "".join(self._line.text.split()[1:2]).istitle() and not self._line.has("personal")
+        is_formal = is_named or "{number}" in words or self._line.has_quotes
         is_weak = self.sure in ("", "other") or (fits and self._chances[self.sure] < _CERTAIN)
         if len(odd) > 1 or is_formal or is_weak:
             return False
-        offer = self._choose_offer(self.sure)
-        return self.sure != command or offer is None or bool(offer.args)
+        if self.sure != command or command in ("contact", "report"):  # “contact the secretariat” is no text
+            return True
+        offer = self._choose_offer(command)
+        return not fits and offer is not None and bool(offer.args)
 
     @cached_property
     def may_be_news(self) -> bool:
@@ -84,11 +87,15 @@ class Guess:
         is_statement = len(line.words) > 3 and not line.text.endswith("?")
         return is_news and is_statement and bool(list_own_groups(self._ctx))
 
-    def find_command(self) -> Meant | None:
-        """The guess itself, if it only shows what the plain words ask for too, or says who may do it."""
-        offer, offers = self._choose_offer(self.sure), list_offers(self.sure, self._ctx.commands)
-        if offers and not any(map(self._is_allowed, offers)):
-            return offers[-1].command, Args.from_button(*offers[-1].args.split())
+    def find_forbidden(self) -> Meant | None:
+        """The guess itself if the reader may not do it, so that its refusal can say who may."""
+        offers = list_offers(self.sure, self._ctx.commands)
+        is_forbidden = offers and not any(map(self._is_allowed, offers))
+        return (offers[-1].command, Args.from_button(*offers[-1].args.split())) if is_forbidden else None
+
+    def find_shown(self) -> Meant | None:
+        """The guess itself, if it only shows something and the plain words ask for it too."""
+        offer = self._choose_offer(self.sure)
         is_plain = offer and not offer.action and self.sure != "members"
         return read_likely_wish(self._line, self._ctx.commands[offer.command]) if offer and is_plain else None
 

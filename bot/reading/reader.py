@@ -99,8 +99,9 @@ def _read_uncertain(said: str, line: Line, guess: Guess) -> Meant:
         (refusable if line.has_odd_number or line.has_quotes else None)
         or commands.read_wrong_word(line)
         or ballots.guess_vote(line, guess.best, may_be_news=guess.may_be_news)
-        or guess.find_command()
+        or guess.find_shown()
         or (refusable if refusable and (is_short or not guess.outweighs(refusable[0])) else None)
+        or guess.find_forbidden()
         or guess.find_unknown_name()
     ):
         return meant
