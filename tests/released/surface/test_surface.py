@@ -54,8 +54,8 @@ def today(version: str, released: Tree, tmp_path_factory: pytest.TempPathFactory
         return surface.answers(released, surface.settled(community, tmp_path_factory.mktemp(version)))
 
 
-_DAYS = re.compile(r"\b(\d+)j\b")
-"""French days, which are read as “5d”"""
+_DAYS = re.compile(r"\b(\d+)j\b|^(?:by|de|por) (\d+)(?:d| days| jours| días)$")
+"""Numbers of days. Each version has passed them to its commands in another spelling."""
 ZONE_KEYS = ("TZID", "TZNAME", "TZOFFSETFROM", "TZOFFSETTO")
 """Calendars now have their times in UTC. test_old_messages.py checks that the instants are the same."""
 
@@ -76,7 +76,7 @@ def lost(before: Any, now: Any, where: str = "") -> Iterator[str]:
     elif isinstance(before, list) and isinstance(now, list) and len(before) == len(now):
         for place, (held, holds) in enumerate(zip(before, now, strict=True), 1):
             yield from lost(held, holds, f"{where}{place} › ")
-    elif _DAYS.sub(r"\1d", str(before)) != _DAYS.sub(r"\1d", str(now)):
+    elif _DAYS.sub(r"\1\2d", str(before)) != _DAYS.sub(r"\1\2d", str(now)):
         yield f"{where}{before} (today {now})"
 
 
