@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 from aiohttp import web
 
 from tests.rigs.waiting import PATIENCE
+from tests.standins.stopping import stop_server
 
 from .api import Answer, Api
 from .shapes import Json
@@ -34,7 +35,7 @@ class Server:
 
     def stop(self) -> None:
         if self._runner is not None:
-            self.run(self._runner.cleanup())
+            self.run(stop_server(self._runner))
         self._loop.call_soon_threadsafe(self._loop.stop)
         self._thread.join(PATIENCE)
         self._loop.close()

@@ -10,6 +10,7 @@ from datetime import datetime
 from aiohttp import web
 
 from tests.rigs.waiting import PATIENCE
+from tests.standins.stopping import stop_server
 
 from .connector import Answer, Call
 from .limits import Fault, Faults
@@ -78,7 +79,7 @@ class Server:
 
     async def _close(self) -> None:
         if self._runner is not None:
-            await self._runner.cleanup()
+            await stop_server(self._runner)
 
     def _handler(self, endpoint: str, work: Work) -> Callable[[web.Request], Awaitable[web.StreamResponse]]:
         async def handle(request: web.Request) -> web.StreamResponse:
