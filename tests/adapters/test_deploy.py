@@ -8,6 +8,7 @@ import re
 import shlex
 import shutil
 import subprocess
+import time
 from importlib.resources import files
 from pathlib import Path
 
@@ -60,8 +61,8 @@ def test_after_two_days_the_first_backup_of_each_day_is_kept(tmp_path: Path) -> 
     hours = [tmp_path / f"202612{day}T{hour}0000Z.plenary" for day in (17, 18, 21) for hour in (10, 11, 12)]
     for copy in hours:
         copy.touch()
-        if "20261221" not in copy.name:
-            os.utime(copy, (0, 0))
+        changed_at = time.time() if "20261221" in copy.name else 0
+        os.utime(copy, (changed_at, changed_at))
 
     own = thins.replace("%%", "%").replace("$$", "$").replace("/var/lib/plenary-backup", str(tmp_path))
     subprocess.run(shlex.split(own), check=True)

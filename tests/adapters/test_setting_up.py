@@ -104,7 +104,8 @@ def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
     code, said = setup(SECRETARY, "--url=https://plenary.example.org/", "--yes")
 
     assert code == 0, said
-    assert "All is well." in said
+    # From 2027 on, a note about the built-in community's mandates follows.
+    assert "All is well." in said or "Everything works.\nThese mandates had already ended" in said
     assert f"export PLENARY_SETTINGS={tmp_path}/plenary.toml\n  plenary serve" in said
     assert "https://plenary.example.org/sign-in?code=" in said
     file = tmp_path / "plenary.toml"

@@ -128,7 +128,7 @@ def test_a_backup_is_made_beside_the_bot_and_put_back_once_it_has_stopped(tmp_pa
 
     with Server(tmp_path, f"sqlite:///{file}", {"PLENARY_SECRETARIES": "sol@example.org"}) as server:
         assert "read back and whole" in server.cli("backup", "one.plenary")
-        assert server.cli("doctor") == "All is well.\n"
+        assert server.cli("doctor").startswith(("All is well.\n", "Everything works.\nThese mandates"))
         with pytest.raises(AssertionError, match=rf"exit 2: .*in use by process {server.pid}"):
             server.cli("restore", "one.plenary", "--replace")
         server.stop()
