@@ -84,7 +84,8 @@ def _is_sentence(said: str, line: Line, exact: Attempt, question: Question, gues
     if name != "update" and question.text and said[0].isupper() and len(line.words) > 3:
         return True
     has_capital = any(word[:1].isupper() for word in exact.args.tokens[:2])
-    is_set_off = (said[0].islower() and has_capital and not line.has("personal")) or "\n" in said
+    is_own_setting = line.has("personal") and name != "contact"
+    is_set_off = (said[0].islower() and has_capital and not is_own_setting) or "\n" in said
     if not 1 + exact.command.reads < len(line.words) <= _LONGEST_WISH or line.is_separated(1) or is_set_off:
         return False
     return guess.outweighs(name, fits=True) and not (
