@@ -17,7 +17,7 @@ features:
       url: PLENARY_URL/slack/events
       description: Groups, updates, votes and meetings
       usage_hint: help
-      # People and channels come as ids, so that a name cannot stand for somebody else.
+      # People and channels come as ids, so that nobody is mistaken for a person with the same name.
       should_escape: true
   shortcuts:
     - name: Put to a vote

@@ -1,12 +1,12 @@
 # The Global Logistics Cluster as a community of Plenary.
 #
-# This file owns names, first mandates, seats, vote profiles, the calendar rule and the plan of prompts.
-# People, organisations, roles, who holds a seat and what became of a group belong to the running community:
+# This file sets names, first mandates, seats, vote profiles, the calendar rule and the reminders.
+# People, organisations, roles, the holders of seats and the states of groups are in the database:
 # loading the file again never touches them. docs/community-file.md explains every key, and
-# `plenary community check FILE` tells what is wrong and where.
+# `plenary community check FILE` lists all mistakes with their lines.
 #
 # The five working groups, their objectives and the seats are those of the cluster's public pages.
-# Where those pages give no number, a comment says so, and the number is this file's.
+# If those pages give no number, a comment says so, and the number is a proposal.
 
 community: logistics
 name:
@@ -24,7 +24,7 @@ strategy:                             # the working groups are its pillars
   fr: Stratégie 2022-2026
   es: Estrategia 2022-2026
 
-# Classes of organisations. `votes` is what an organisation of the class does unless it is loaded otherwise.
+# Classes of organisations. `votes` says whether they vote, unless the list of organisations says otherwise.
 organisations:
   ngo:
     name: {en: NGO, fr: ONG, es: ONG}
@@ -327,7 +327,7 @@ groups:
       review: 26 weeks
       minimum_units: 3
 
-# Who sits is elected and named in the running community; here are the chairs they sit on.
+# The seats. Their holders are elected or named in the running community.
 seats:
   sag-chair:                          # the global coordinator; votes only to break a tie
     body: sag
@@ -362,7 +362,7 @@ seats:
     kind: observer
     term: 2 years                     # the pages do not say; taken from the elected seats
 
-# The rules of each kind of vote. They are frozen into a vote when it opens: a change here is for later votes.
+# The rules of each kind of vote. They are frozen into a vote when it opens: a change here applies to later votes.
 # Shares are exact: `more than 1/2`, `at least 2/3`. `decided` is yes and no, `cast` counts abstentions too.
 profiles:
   group-decision:                     # one ballot for each organisation in the group; final at its close
@@ -504,9 +504,9 @@ profiles:
     challenge: 5d
     certified: yes
     election:                         # the pages ask for no seconders and set no cap
-      unopposed: declared             # where there are no more candidates than seats
+      unopposed: declared             # if there are no more candidates than seats
 
-  record-call:                        # by which the minutes are agreed
+  record-call:                        # agrees the minutes
     name: {en: Agreement on the record, fr: Accord sur le compte rendu, es: Acuerdo sobre el acta}
     body: plenary
     for: [plenary]
@@ -541,16 +541,16 @@ calendar:
   lasts: 4h
   phases: {papers: 14 days, freeze: 7 days, voting: 5d, record: 14 days}
 
-# What each meeting ends in: NFR 2027/1 is the first of the meetings of 2027.
+# The minutes of a meeting. NFR 2027/1 belongs to the first meeting of 2027.
 record:
   name: {en: Minutes, fr: Compte rendu, es: Acta}
   series: NFR
 
-# Who is asked, and when: only those who still have something to do, at a decent hour of theirs, and with one
-# message for all that is due within the hour. What is counted back moves earlier where it would come at night.
+# Reminders go only to people who still have something to do, during their working hours. One message
+# contains all that is due within the hour. A reminder before a deadline comes earlier if it would come at night.
 prompts:
-  ballot-due:                         # who votes for an organisation or seat that has not; in the last 24 hours
-    about: vote                       # its alternate too
+  ballot-due:                         # voters whose ballot is missing; in the last 24 hours
+    about: vote                       # their alternates too
     at: [opening, half-way]
     before: [24h, 3h]
     apart: 24h                        # except for the last
@@ -564,11 +564,11 @@ prompts:
     about: registration
     before: [4 weeks, 1 week]
     whom: everybody
-  missing-before:                     # the secretary, where anything is
+  missing-before:                     # the secretary, if anything is missing
     about: missing
     before: [2 weeks, 3 days]
     whom: secretary
-  quorum-forecast:                    # whoever opened a vote that is short of its quorum
+  quorum-forecast:                    # the person who opened a vote that is short of its quorum
     about: forecast
     at: [half-way]
     whom: opener
@@ -594,14 +594,14 @@ prompts:
 # What keeps an organisation on a group's roll: an update, a ballot in a vote of the group, or attending a meeting.
 standing:
   acts: 1                             # how many of these, in any mixture,
-  within: 365 days                    # in this time; while all its representatives are away the time stands still
+  within: 365 days                    # in this time; it pauses while all its representatives are away
   warning: 8 weeks                    # before the meeting after which it would be inactive
 
-# For how long what is kept about people is kept.
+# How long personal data is kept.
 keep:
   people: 1095 days                   # names and accounts, after somebody was last here
   words: 1825 days                    # comments, and reasons given with a vote
   messages: 365 days                  # what was sent to whom, and when
-  wordings: 1095 days                 # what something said before it was edited
+  wordings: 1095 days                 # earlier versions of edited texts
   absences: 730 days
   reads: 365 days                     # who has exported which votes

@@ -1,7 +1,7 @@
 # Member organisations that agree on standards, a board of seven seats, and a council that keeps the whole coherent.
 #
-# It is shipped as an example of another kind than logistics.yaml: several consortia work by rules like these, and
-# every name and number here is this file's own. docs/community-file.md explains every key.
+# This example differs from logistics.yaml. Several consortia work by rules like these, but
+# every name and number here is invented. docs/community-file.md explains every key.
 
 community: standards
 name: {en: Interchange Forum, fr: Forum de l’interopérabilité}
@@ -122,14 +122,14 @@ groups:
       review: 13 weeks
       minimum_units: 5
 
-  implementers:                       # whoever builds on the recommendations; it charters and decides nothing
+  implementers:                       # people who build on the recommendations; it decides nothing
     kind: information
     name: {en: Implementers’ Exchange, fr: Échange des développeurs}
     aliases: [implementers’ list, developers, développeurs]
 
 seats:
   convenor: {body: board, name: {en: Convenor, fr: Animation}, chair: yes}   # opens its votes, has none
-  board-seat:                         # of any member: the whole Forum elects them
+  board-seat:                         # open to any member; the whole Forum elects them
     body: board
     name: {en: Board seat, fr: Siège du conseil}
     count: 7
@@ -153,7 +153,7 @@ seats:
     term: 2 years
 
 profiles:
-  group-decision:                     # whoever takes part decides; an abstention is taking part
+  group-decision:                     # those who take part decide; an abstention counts as taking part
     name: {en: Decision of the group, fr: Décision du groupe}
     body: group
     threshold: {share: at least 3/4, base: decided}
@@ -173,7 +173,7 @@ profiles:
     threshold: {unanimous: yes, base: cast}
     window: 7d
     joined_for: 0 days
-  editors:                            # as many as are fit; who chose whom stays unknown to members
+  editors:                            # approve any number; members do not see who chose whom
     name: {en: Editors, fr: Rédaction}
     body: group
     kind: approval
@@ -182,7 +182,7 @@ profiles:
     window: 7d
     seats: 2
     joined_for: 0 days
-  resolution:                         # of the members, on anything but a recommendation; abstentions weigh
+  resolution:                         # of the members, on anything but a recommendation; abstentions count
     name: {en: Resolution of the members, fr: Résolution des membres}
     body: plenary
     threshold: {share: more than 1/2, base: cast}
@@ -221,7 +221,7 @@ profiles:
     shortest: 7d
     challenge: 10d
     election: {seconders: 2, cap: 1, unopposed: confirmed}
-  minutes-call:                       # by which the minutes are agreed
+  minutes-call:                       # agrees the minutes
     name: {en: Agreement on the minutes, fr: Accord sur le procès-verbal}
     body: plenary
     kind: consensus
@@ -240,12 +240,12 @@ calendar:
   lasts: 150 min
   phases: {papers: 28 days, freeze: 10 days, voting: 5d, record: 21 days}
 
-# PV 2027/1 is of the first of the meetings of 2027.
+# PV 2027/1 belongs to the first meeting of 2027.
 record:
   name: {en: Minutes, fr: Procès-verbal}
   series: PV
 
-# Votes take up to two weeks, so a prompt a day would be too many; of leads who stay silent the staff hears first.
+# Votes take up to two weeks, so daily reminders would be too many. The staff hears first about silent leads.
 prompts:
   ballot-due:
     about: vote

@@ -1,4 +1,4 @@
-# A project whose people vote for themselves, not for whoever employs them.
+# A project whose people vote for themselves, not for their employers.
 community: steering
 name: Lighthouse Project
 organisations:
