@@ -30,7 +30,7 @@ _FOREIGN = re.compile(rb"[\xc0-\xff]{3}|[\x80-\xff]{5}|\xc3[\x80-\xbf]")
 
 
 _MOST_LINES = 5
-"""further lines with the same problem that are told"""
+"""How many further lines with the same problem are listed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,7 +140,7 @@ class Problems(Exception):
 
 
 def place_problem(file: str, problem: tables.Problem) -> Problem:
-    """A problem of a list, said in English as an operator's files are."""
+    """Converts a problem of a list to English, the language of all messages to operators."""
     also = ", ".join(map(str, problem.also[:_MOST_LINES])) + ("…" if len(problem.also) > _MOST_LINES else "")
     what = f"{_write_english(problem.what)} (also on line {also})" if also else _write_english(problem.what)
     return Problem(file, problem.line, what, _write_english(problem.remedy))

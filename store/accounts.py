@@ -115,8 +115,8 @@ def note_use(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> bool:  
     if here.personal:
         person["conversation_id"] = conversation
     if person:
-        stood = {name: getattr(row, column) for name, column in _OWN.items()}
-        sql.run(_update_identity, identity=row.identity, **stood | person)
+        stored = {name: getattr(row, column) for name, column in _OWN.items()}
+        sql.run(_update_identity, identity=row.identity, **stored | person)
     return True
 
 

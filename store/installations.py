@@ -22,7 +22,7 @@ class Installations(Subject):
         return self._list(_installation, every)
 
     def get(self, connection: Connection) -> Installation | None:
-        return next((one for one in self.all() if one.connection == connection), None)
+        return next((installed for installed in self.all() if installed.connection == connection), None)
 
     def save(self, installation: Installation) -> None:
         """Adds an installation, or replaces the earlier one of the same workspace."""

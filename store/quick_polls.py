@@ -100,7 +100,7 @@ class QuickPolls(Subject):
 
 
 def drop_counts(sql: Sql, member_id: int) -> None:
-    """Has the polls that a member answered counted from their answers. Call this before deleting any."""
+    """Deletes the running counts of the polls that a member answered. Call this before deleting answers."""
     answered = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == member_id)
     sql.execute(delete(quick_counts).where(quick_counts.c.poll_id.in_(answered)))
 

@@ -40,12 +40,12 @@ class Remarks(Subject):
         """Sets the reason of a ballot, and replaces the earlier one of this unit and rank."""
         new = self._new(vote_id, RemarkKind.REASON, member_id, organisation_id, text)
         ballot = {"unit": given.unit, "rank": given.rank.value, "choice": given.choice}
-        stands = {"withdrawn_at": None, "hidden": "", "edited_at": self._sql.now}
+        shown = {"withdrawn_at": None, "hidden": "", "edited_at": self._sql.now}
         changed = {name: new[name] for name in ("member_id", "organisation_id", "text")}
         put = insert_or(remarks).values(**new, **ballot)
         put = put.on_conflict_do_update(
             index_elements=["vote_id", "unit", "rank"],
-            set_={**changed, **stands, "choice": given.choice},
+            set_={**changed, **shown, "choice": given.choice},
         )
         return _remark(self._sql.execute(put.returning(remarks)).one())
 

@@ -385,8 +385,8 @@ def _counts_up(ranks: Sequence[int | None]) -> bool:
 
 
 def _is_headed(name: str, words: frozenset[str]) -> bool:
-    said = {*split_texts(name)} - _SMALL
-    return bool(said) and words.issuperset(said)
+    heading = {*split_texts(name)} - _SMALL
+    return bool(heading) and words.issuperset(heading)
 
 
 def _separate_sums(rows: Sequence[Row]) -> tuple[list[Row], list[int]]:

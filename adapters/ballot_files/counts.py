@@ -94,8 +94,8 @@ def _convert_comparisons(count: Count) -> dict[str, Any]:
 
 def _convert_pairs(matrix: Mapping[tuple[str, str], int]) -> dict[str, dict[str, int]]:
     rows: dict[str, dict[str, int]] = {}
-    for (one, other), votes in matrix.items():
-        rows.setdefault(one, {})[other] = votes
+    for (candidate, other), votes in matrix.items():
+        rows.setdefault(candidate, {})[other] = votes
     return rows
 
 

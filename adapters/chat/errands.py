@@ -66,7 +66,7 @@ def _find_pause(failed: Undelivered, attempt: int) -> float:
 
 
 class Errands:
-    """Runs coroutines, `at_once` of them at a time; beyond `most` waiting ones a new one is dropped."""
+    """Runs coroutines, `at_once` of them at a time; if `most` are waiting, it drops new ones."""
 
     def __init__(self, at_once: int, most: int) -> None:
         self._at_once = at_once
@@ -75,7 +75,7 @@ class Errands:
         self._runners: set[asyncio.Task[None]] = set()
 
     def run(self, work: Coroutine[Any, Any, None]) -> None:
-        """Starts `work` soon. The task is kept here, for asyncio itself would let it be collected."""
+        """Starts `work` soon. The task is kept here, because asyncio would let it be collected."""
         if len(self._waiting) >= self._most:
             work.close()
             log.error("dropped an errand: %d are waiting", self._most)

@@ -41,8 +41,8 @@ class Failure(Enum):
 
 
 class NotInstalled(Exception):
-    def __init__(self, why: Failure, said: str = "") -> None:
-        super().__init__(said or why.value)
+    def __init__(self, why: Failure, reason: str = "") -> None:
+        super().__init__(reason or why.value)
         self.why = why
 
 
@@ -178,7 +178,7 @@ class Installing:
         try:
             await self.messengers[installation.connection].post(address, card, "installed", repeat=False)
         except Undelivered as error:
-            log.warning("whoever installed the app was not greeted: %s", error)
+            log.warning("the person who installed the app was not greeted: %s", error)
 
 
 def _sealing_place(connection: Connection, app: str) -> tuple[str, str, str]:

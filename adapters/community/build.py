@@ -109,8 +109,8 @@ def _build_charter(mandate: MandateShape) -> Charter:
     )
 
 
-def _build_source(said: SourceShape | None) -> Source | None:
-    return Source(_build_names(said.title), said.link) if said else None
+def _build_source(shape: SourceShape | None) -> Source | None:
+    return Source(_build_names(shape.title), shape.link) if shape else None
 
 
 def _build_seats(slug: str, seat: SeatShape) -> Iterator[SeatEntry]:

@@ -75,7 +75,7 @@ def _is_wanted(part: Payload, task: Task) -> bool:
 
 
 def find_page(action: Payload) -> str:
-    """The page of ours that a button leads to. The demonstration opens it without the private link."""
+    """The page to which a button leads. The demonstration opens it without the private link."""
     button = _read_button(action)
     return own_path(f"/{button.page}") if button and button.page else ""
 

@@ -76,8 +76,8 @@ class TeamsPerson(ChatPerson):
         if action.get("type") == "Action.Execute":
             return await self._execute(dispatch, {**action, "data": data}), list(views)
         name = "task/submit" if views else "task/fetch"
-        told = await self._invoke(dispatch, name, {"data": data})
-        return None, [told["task"]["value"]["card"]["content"]] if told else []
+        response = await self._invoke(dispatch, name, {"data": data})
+        return None, [response["task"]["value"]["card"]["content"]] if response else []
 
     async def refresh(self, dispatch: Dispatch, card: Payload) -> Payload | None:
         """The person's own view of a card, for which Teams asks by itself."""
@@ -89,23 +89,23 @@ class TeamsPerson(ChatPerson):
     async def say(self, dispatch: Dispatch, text: str) -> tuple[Payload | None, list[Payload]]:
         """Writes to the bot. In a channel, people mention it."""
         mention = {"type": "mention", "text": f"<at>{NAME}</at>", "mentioned": {"id": "28:demo"}}
-        said = text if self.personal else f"<at>{NAME}</at> {text}"
-        arrival = self._arrive({"type": "message", "text": said}, () if self.personal else (mention,))
+        line = text if self.personal else f"<at>{NAME}</at> {text}"
+        arrival = self._arrive({"type": "message", "text": line}, () if self.personal else (mention,))
         answering, messenger = self._answer(dispatch)
         if reply := await answering.answer_typed(arrival):
             await answering.replies.say(arrival, reply)
         return messenger.note, []
 
     async def _execute(self, dispatch: Dispatch, action: Payload, trigger: str = "manual") -> Payload | None:
-        told = await self._invoke(dispatch, "adaptiveCard/action", {"action": action, "trigger": trigger})
-        return told["value"] if told["type"] == CONTENT_TYPE else None
+        response = await self._invoke(dispatch, "adaptiveCard/action", {"action": action, "trigger": trigger})
+        return response["value"] if response["type"] == CONTENT_TYPE else None
 
     async def _invoke(self, dispatch: Dispatch, name: str, value: Payload) -> Payload:
         answering, _ = self._answer(dispatch)
         arrival = self._arrive({"type": "invoke", "name": name, "value": value})
-        told: Payload = orjson.loads((await answer(arrival, answering)).body)
+        response: Payload = orjson.loads((await answer(arrival, answering)).body)
         await answering.replies.close(ANSWER_SECONDS)
-        return told
+        return response
 
     def _answer(self, dispatch: Dispatch) -> tuple[Answering, _Messenger]:
         messenger = _Messenger(self.speeches, self.now)

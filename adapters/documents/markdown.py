@@ -89,9 +89,9 @@ def _write_line(spans: views.Spans, document: Document) -> str:
     return _BEGINNING.sub(_escape_list, line)
 
 
-def _escape_list(found: re.Match[str]) -> str:
+def _escape_list(marker: re.Match[str]) -> str:
     """Escapes characters that would start a list: the mark, or the one after a number."""
-    return f"{found[0]}\\" if found[0].isdecimal() else f"\\{found[0]}"
+    return f"{marker[0]}\\" if marker[0].isdecimal() else f"\\{marker[0]}"
 
 
 def _write_span(span: views.Span, document: Document) -> str:

@@ -203,7 +203,7 @@ def _collect_letters(tx: Transaction) -> Mapping[str, str]:
 
 
 def _check_fonts(letters: Mapping[str, str]) -> Iterator[Problem]:
-    """Looks for letters of names that no font has: PDFs show a box instead of each."""
+    """Looks for characters in names that no font has, because PDFs show them as boxes."""
     if not letters:
         return
     from adapters.documents.pdf import find_unwritable  # noqa: PLC0415 - most names need no other fonts

@@ -1,6 +1,6 @@
 """Makes sure that no number is given twice, whatever copy of the database is used.
 
-How far the database has come is noted next to the keys of sealed votes, which are in no backup.
+The highest numbers are stored next to the keys of sealed votes, which no backup contains.
 """
 
 from __future__ import annotations
@@ -65,7 +65,7 @@ async def forget_again(store: Store, folder: Path) -> None:
 
 @asynccontextmanager
 async def note_progress(store: Store, folder: Path) -> AsyncIterator[None]:
-    """Notes regularly how far the database has come, and once more at the end of the block."""
+    """Stores the database's highest numbers regularly, and once more at the end of the block."""
     has_failed = False
 
     async def note() -> None:

@@ -23,7 +23,7 @@ REST = 0.3
 GUARD_SECONDS = 1.0
 """Seconds between two checks whether the system clock was set back."""
 JUMP = 3600.0
-"""Seconds by which nobody corrects a clock that NTP keeps right."""
+"""Seconds from which a change of the clock counts as a jump. NTP corrects far less."""
 DOUBT = 600.0
 """Seconds after which a clock that was set ahead is believed."""
 

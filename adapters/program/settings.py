@@ -136,8 +136,8 @@ class Settings(BaseModel):
         return value
 
     def connections(self, chat: ChatPlatform[C]) -> tuple[C, ...]:
-        found: tuple[C, ...] = getattr(self, chat.platform.value, ())
-        return found
+        connections: tuple[C, ...] = getattr(self, chat.platform.value, ())
+        return connections
 
     def address(self) -> str:
         """The address that members use; raises SettingsErrors if it is not set."""

@@ -93,7 +93,7 @@ async def read_beside(settings: Settings, work: Callable[[Transaction], T]) -> T
 def _require_community(tx: Transaction, settings: Settings) -> None:
     """Loads the community from the settings if there is none yet, as the first `serve` would do."""
     try:
-        tx.community  # noqa: B018 - it is the question
+        tx.community  # noqa: B018 - raises LookupError if there is none
     except LookupError:
         source, label = community.find(settings.community)
         founding.load_community(tx, community.read_community(source, label), source)
@@ -153,7 +153,7 @@ class Upkeep:
     def set_up(self, file: Path) -> tuple[str, Diagnosis]:
         """Creates the database for a settings file. Returns the secretary's sign-in link, and problems."""
         settings = read_settings({"PLENARY_SETTINGS": str(file)})
-        KeyFolder(settings.keys_folder)  # how far the database has come is noted there from the first day
+        KeyFolder(settings.keys_folder)  # creates the folder that keeps the database's highest numbers
         code = run(run_in_store(settings, lambda tx: _set_up_community(tx, settings)))
         return code and f"{settings.url}/sign-in?code={code}", run(diagnose(settings))
 
@@ -244,8 +244,8 @@ async def _load_list(settings: Settings, text: str) -> tuple[OrganisationList, t
     """Reads a list on a snapshot and then loads it, so that votes wait only for the loading."""
     async with open_checked_store(settings, Clock()) as store:
         await store.run(lambda tx: _require_community(tx, settings))
-        found = await store.read(lambda tx: founding.read_organisations(tx, text, load_speeches()))
-        return found, await store.run(lambda tx: founding.load_organisations(tx, found.rows))
+        listed = await store.read(lambda tx: founding.read_organisations(tx, text, load_speeches()))
+        return listed, await store.run(lambda tx: founding.load_organisations(tx, listed.rows))
 
 
 async def _begin_epoch(settings: Settings) -> Restored:

@@ -70,13 +70,13 @@ def write_record(tx: Transaction, scope: Scope, key: str) -> Files:
     of: dict[str, list[Entry]] = defaultdict(list)
     for entry in entries:
         of[entry.subject].append(entry)
-    told = [votes.record_vote(tx, vote, of[Key.VOTE.of(vote.id)]) for vote in scope.votes]
+    records = [votes.record_vote(tx, vote, of[Key.VOTE.of(vote.id)]) for vote in scope.votes]
     files = {
-        "log.jsonl": "".join(f"{line}\n" for line in _write_log(tx, entries, told)).encode(),
-        "votes.jsonl": "".join(f"{canonical_json(record.line)}\n" for record in told).encode(),
-        "votes.csv": tables.write_csv([votes.SUMMARY, *(record.summary() for record in told)]).encode(),
+        "log.jsonl": "".join(f"{line}\n" for line in _write_log(tx, entries, records)).encode(),
+        "votes.jsonl": "".join(f"{canonical_json(record.line)}\n" for record in records).encode(),
+        "votes.csv": tables.write_csv([votes.SUMMARY, *(record.summary() for record in records)]).encode(),
         "ballots.csv": tables.write_csv(
-            [votes.BALLOTS, *(row for record in told for row in record.ballots())]
+            [votes.BALLOTS, *(row for record in records for row in record.ballots())]
         ).encode(),
     }
     size, root = tx.log.root()
@@ -106,12 +106,14 @@ def pack_files(files: Files) -> bytes:
     return held.getvalue()
 
 
-def _write_log(tx: Transaction, entries: Iterable[Entry], told: Collection[VoteRecord]) -> Iterator[str]:
+def _write_log(tx: Transaction, entries: Iterable[Entry], records: Collection[VoteRecord]) -> Iterator[str]:
     """The record in order: public entries, the hashes of secret and erased ones, and hashes of the rest."""
     shown = {entry.number: entry for entry in (*entries, *tx.record.erasures())}
-    openly = {Key.VOTE.of(record.vote.id) for record in told if record.openly}
+    openly = {Key.VOTE.of(record.vote.id) for record in records if record.openly}
     lines = {number: _write_entry(entry, openly) for number, entry in shown.items()}
-    roots = (record.line.get(when, "").partition(":")[0] for record in told for when in ("opened", "closed"))
+    roots = (
+        record.line.get(when, "").partition(":")[0] for record in records for when in ("opened", "closed")
+    )
     for first, size in list_covering_subtrees(tx.record.size(), shown.keys(), map(int, filter(None, roots))):
         lines[first] = canonical_json(
             {"first": first, "node": tx.record.hash_range(first, size), "size": size}

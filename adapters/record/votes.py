@@ -38,9 +38,9 @@ class VoteRecord:
     def summary(self) -> tuple[str, ...]:
         """The row in `votes.csv`."""
         question = self.vote.rule.question[0][1] if self.vote.rule.question else ""
-        said = (str(self.line.get(name, "")) for name in ("state", "result"))
+        outcome = (str(self.line.get(name, "")) for name in ("state", "result"))
         figures = str(len(self.line["roll"])), str(self.line.get("cast", ""))
-        return str(self.vote.id), question, *said, *figures, ">".join(self.line.get("winners", ()))
+        return str(self.vote.id), question, *outcome, *figures, ">".join(self.line.get("winners", ()))
 
     def ballots(self) -> Iterator[tuple[str, ...]]:
         """The rows in `ballots.csv`: the ballots that count, or only receipts if ballots are secret."""
@@ -105,14 +105,14 @@ def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:
 
 def _counted_ballots(entries: Iterable[Entry]) -> Mapping[str, tuple[Entry, str]]:
     """The last ballot of each unit. An alternate's only counts if the delegate has not voted."""
-    stands: dict[tuple[str, bool], tuple[Entry, str]] = {}
+    latest: dict[tuple[str, bool], tuple[Entry, str]] = {}
     for entry in entries:
         payload = json.loads(entry.canonical)["payload"] if entry.canonical else {}
         if entry.kind in CASTING:
-            stands[payload["unit"], payload.get("rank") != Rank.ALTERNATE] = entry, payload["choice"]
+            latest[payload["unit"], payload.get("rank") != Rank.ALTERNATE] = entry, payload["choice"]
         elif entry.kind == "unit-recused":
-            stands = {place: ballot for place, ballot in stands.items() if place[0] != payload["unit"]}
-    return {unit: stands[unit, by_delegate] for unit, by_delegate in sorted(stands)}
+            latest = {place: ballot for place, ballot in latest.items() if place[0] != payload["unit"]}
+    return {unit: latest[unit, by_delegate] for unit, by_delegate in sorted(latest)}
 
 
 Over = Callable[[int, int], str]
@@ -146,16 +146,16 @@ def list_covering_subtrees(
 
 def prove_inclusion(number: int, size: int, over: Over) -> list[str]:
     """The hashes that lead from a leaf up to the root of a tree of this size (RFC 6962, 2.1.1)."""
-    first, beside = 0, []
+    first, siblings = 0, []
     while size > 1:
         left = 1 << (size - 1).bit_length() - 1
         if number - first < left:
-            beside.append(over(first + left, size - left))
+            siblings.append(over(first + left, size - left))
             size = left
         else:
-            beside.append(over(first, left))
+            siblings.append(over(first, left))
             first, size = first + left, size - left
-    return beside[::-1]
+    return siblings[::-1]
 
 
 def prove_receipt(tx: Transaction, entry: Entry) -> dict[str, object]:

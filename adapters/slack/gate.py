@@ -144,4 +144,4 @@ def parse_form(body: bytes) -> dict[str, str]:
 
 _BROKEN_ESCAPE = re.compile(rb"%(?![0-9A-Fa-f]{2})")
 _REPLACED, _WRITTEN = "\ufffd", re.compile(rb"%EF%BF%BD", re.IGNORECASE)
-"""What stands for bytes that are not UTF-8, and how people's own one arrives."""
+"""The character that replaces invalid UTF-8, and its encoding if somebody has really typed it."""

@@ -141,7 +141,7 @@ class Handlers:
     async def _finish_submission(
         self, workspace: Workspace, submission: Submission, asking: asyncio.Task[tuple[Request, Reply]]
     ) -> None:
-        """Shows the answer to a form in the place of the message that it is still to come."""
+        """Replaces the request to wait by the answer to the form."""
         request, reply = await self._finish(workspace, submission.request, asking)
         if reply.public and not reply.posted and not request.conversation.personal:
             self._posts.run(workspace.post(reply, request))
@@ -152,7 +152,7 @@ class Handlers:
         self._modals.run(workspace.publish(reply.view, request))
 
     async def answer_mention(self, workspace: Workspace, mention: Mention) -> None:
-        """Answers a message, later if need be: Slack sends it again if its 200 takes three seconds.
+        """Answers a message, later if necessary: Slack sends it again after three seconds without a 200.
 
         The person would then read the answer twice.
         """

@@ -31,8 +31,8 @@ _REFUSALS = {
 def explain_refusal(error: Undelivered) -> Failure:
     if isinstance(error, Deferred | Throttled | Uncertain):
         return Failure.UNREACHABLE
-    found = (why for why, words in _REFUSALS.items() if str(error) in words.split())
-    return next(found, Failure.MISCONFIGURED)
+    failures = (why for why, words in _REFUSALS.items() if str(error) in words.split())
+    return next(failures, Failure.MISCONFIGURED)
 
 
 class SlackInstaller:

@@ -114,7 +114,7 @@ def _read_runs(section: object, named: Mapping[str, str]) -> Iterator[Run]:
             if (url := optional_text_at(element, "url"))
             else replace(look, text=words)
         )
-        yield from (Run("~"), run, Run("~")) if strike else (run,)  # without a sign it would count again
+        yield from (Run("~"), run, Run("~")) if strike else (run,)  # unmarked, they would look valid
 
 
 def _read_words(element: object, named: Mapping[str, str]) -> str:

@@ -97,8 +97,8 @@ def _choose_sheet(sheets: Iterator[Sheet]) -> tuple[str, str]:
 
 
 def _name_hidden(what: str, names: Sequence[int | str]) -> str:
-    said = ", ".join(map(str, names[:_MOST])) + (" …" if len(names) > _MOST else "")
-    return f"hidden {what} are read too: {said}" if names else ""
+    listed = ", ".join(map(str, names[:_MOST])) + (" …" if len(names) > _MOST else "")
+    return f"hidden {what} are read too: {listed}" if names else ""
 
 
 def _write_csv(rows: Iterator[Row]) -> tuple[str, int]:

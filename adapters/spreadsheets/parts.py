@@ -85,7 +85,7 @@ def events(
 
 def _find_part(file: ZipFile, part: str) -> ZipInfo:
     """Finds a part. Some programs write its name with backslashes or other capitals."""
-    for found in file.infolist():
-        if found.filename.replace("\\", "/").casefold() == part.casefold():
-            return found
+    for member in file.infolist():
+        if member.filename.replace("\\", "/").casefold() == part.casefold():
+            return member
     raise KeyError(part)

@@ -23,11 +23,11 @@ TEXTS = {
         "Slack or only a browser. One list of voters, one deadline, one result. Write help to begin."
     ),
 }
-"""What the manifest says of us, by its keys."""
+"""The app's name and descriptions, by their keys in the manifest."""
 MENU = marked("Post as update"), marked("Share this message as news of your group")
 """The texts of the message extension that no command has."""
 _SCHEMA = "https://developer.microsoft.com/json-schemas/teams/v1.25/MicrosoftTeams.Localization.schema.json"
-EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest a zip can name: the same package for the same answers
+EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest date in a zip; a fixed one keeps the package the same
 READING = ("ChannelMessage.Read.Group", "ChatMessage.Read.Chat")
 """The permissions to receive messages that do not mention us. Nobody can add the app and decline them."""
 LONGEST_NAME = 30

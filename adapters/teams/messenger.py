@@ -163,7 +163,7 @@ class TeamsMessenger:
     async def profile(self, near: Reference, user: str) -> Hints:
         """Returns the name and mail address of a member, according to the tenant."""
         member = await self._fetch_member(near, user)
-        # For the address of a guest their own tenant would have to vouch.
+        # Only a guest's own tenant could confirm their address.
         is_own = member.get("tenantId") in (None, near.tenant)
         mail = as_text(member.get("email")) if is_own else ""
         return Hints(name=as_text(member.get("name")), mail=mail, workspace=_read_domain(member))

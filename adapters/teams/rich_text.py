@@ -65,7 +65,7 @@ def read_chosen_message(message: Json) -> Written:
 
 
 def _list_files(attachments: Iterable[Json]) -> Iterator[Run]:
-    """Only we could open the address of a pasted picture, so that it has none."""
+    """Pasted pictures get no link, because only we could open their addresses."""
     for attachment in map(as_object, attachments):
         kind, name = as_text(attachment.get("contentType")), as_text(attachment.get("name"))
         if kind in _FILES:
@@ -105,7 +105,7 @@ class _Reader(HTMLParser):
         elif tag in ("td", "th") and self._has_words():
             self._runs.append(Run(" · "))
         elif tag in _STRUCK:
-            self.handle_data("~")  # without a sign the words would count again
+            self.handle_data("~")  # unmarked, struck words would look valid
         if tag in _KNOWN and len(self._open) < MOST_OPEN:
             self._open.append((tag, attributes))
 

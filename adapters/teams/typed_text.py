@@ -16,7 +16,7 @@ from bot.requests import LONGEST_LINE
 
 LONGEST_TEXT = 2 * LONGEST_LINE  # a text that is cut here is still refused
 _ENTITY = re.compile(r"&#?\w+;")
-"""Without its semicolon it is none: “&region=” in an address is no “®ion=”."""
+"""An entity needs its semicolon: “&region=” in an address must not become “®ion=”."""
 LONGEST_QUOTE = 2_000  # characters; the quote comes first
 _QUOTED = re.compile(r"""<quoted\s+messageId=["'](\d{1,20})["']\s*/>""")
 """The way newer clients write a quote in the text. Older ones only have it in the HTML."""

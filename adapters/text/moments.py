@@ -113,13 +113,13 @@ _ALSO = {
 def list_zones(country: str, languages: Sequence[Language]) -> Sequence[str]:
     """The IANA zones of a country; none if the country is unknown."""
     code = _country_codes(tuple(languages)).get(fold_text(country), "")
-    found: Sequence[str] = get_global("territory_zones").get(code, ())
-    return found
+    zones: Sequence[str] = get_global("territory_zones").get(code, ())
+    return zones
 
 
 @cache
 def _country_codes(languages: Sequence[Language]) -> Mapping[str, str]:
-    named = ((name, code) for one in languages for code, name in Locale(one).territories.items())
+    named = ((name, code) for language in languages for code, name in Locale(language).territories.items())
     return {fold_text(name): code for name, code in named if code.isalpha()} | _ALSO
 
 

@@ -1,7 +1,7 @@
 """Reads the Markdown that Plenary stores, and prepares its lines for the renderers.
 
-Every line stands for itself, as in a chat: a line after a list is no part of its last item. markdown-it reads
-what is within a line. It knows only bold, italics and links, so that everything else stays text.
+Each line is read separately, as in a chat: a line after a list is not part of its last item. markdown-it
+reads a single line. It knows only bold, italics and links, so that everything else stays text.
 """
 
 from __future__ import annotations

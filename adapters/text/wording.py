@@ -70,8 +70,8 @@ def _isolate_line(line: str, *, alone: bool) -> str:
     return f"{RIGHTWARDS}{named}" if alone and _starts_right_to_left(line) else named
 
 
-def _isolate_match(found: re.Match[str]) -> str:
-    return f"{FIRST}{found[0]}{LAST}"
+def _isolate_match(name: re.Match[str]) -> str:
+    return f"{FIRST}{name[0]}{LAST}"
 
 
 def _isolate_span(span: Span, *, alone: bool) -> Span:
@@ -138,15 +138,15 @@ _NAMED = re.compile(r"(?<!\w):([a-z0-9_+'-]+):(?!\w)")
 
 def replace_emoji_names(text: str) -> str:
     """Replaces names such as :tada: by the emoji. Names of a workspace's own emoji stay."""
-    return _NAMED.sub(lambda found: _load_emoji().get(found[1], found[0]), text) if ":" in text else text
+    return _NAMED.sub(lambda name: _load_emoji().get(name[1], name[0]), text) if ":" in text else text
 
 
 @lru_cache(1)
 def _load_emoji() -> Mapping[str, str]:
     """Emoji by name. Each line of the file contains an emoji and its names."""
     lines = (files("adapters.text") / "emoji.txt").read_text("utf-8").splitlines()
-    said = (line.split() for line in lines if not line.startswith("#"))
-    return {name: picture for picture, *names in said for name in names}
+    rows = (line.split() for line in lines if not line.startswith("#"))
+    return {name: picture for picture, *names in rows for name in names}
 
 
 def add_limit(field: Paragraph, speech: Speech) -> str:

@@ -151,5 +151,5 @@ def forget_form(response: Response) -> None:
     response.delete_cookie(COOKIE, path="/")
 
 
-def _pack_form(said: Mapping[str, str]) -> str:
-    return urlsafe_b64encode(zlib.compress(json.dumps(said, ensure_ascii=False).encode(), 9)).decode()
+def _pack_form(form: Mapping[str, str]) -> str:
+    return urlsafe_b64encode(zlib.compress(json.dumps(form, ensure_ascii=False).encode(), 9)).decode()

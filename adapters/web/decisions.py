@@ -79,8 +79,8 @@ class Asked:
 
     def at(self, page: int) -> str:
         """The address of another page of the same results."""
-        said = asdict(self) | {"page": page if page > 1 else ""}
-        return f"/decisions?{urlencode({name: value for name, value in said.items() if value})}"
+        query = asdict(self) | {"page": page if page > 1 else ""}
+        return f"/decisions?{urlencode({name: value for name, value in query.items() if value})}"
 
 
 def routes(site: Site) -> list[Route]:
@@ -161,8 +161,8 @@ def _read_search(tx: Transaction, asked: Asked, visit: Visit, speeches: Speeches
     return wanted
 
 
-def _intersect(one: Numbers, other: Numbers | None) -> Numbers:
-    return one if other is None else {kind: {*one[kind]} & {*other[kind]} for kind in one}
+def _intersect(numbers: Numbers, other: Numbers | None) -> Numbers:
+    return numbers if other is None else {kind: {*numbers[kind]} & {*other[kind]} for kind in numbers}
 
 
 def _list_periods(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
@@ -216,8 +216,8 @@ def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
     return [p for p in latest if p.kind is not PieceKind.VOTE or p.number not in under_way][:MOST_NEWS]
 
 
-def _find_rows(tx: Transaction, found: Sequence[Piece], visit: Visit) -> list[Row]:
-    return list_rows(archive.hits(tx, found, visit.speech, HERE), visit)
+def _find_rows(tx: Transaction, pieces: Sequence[Piece], visit: Visit) -> list[Row]:
+    return list_rows(archive.hits(tx, pieces, visit.speech, HERE), visit)
 
 
 SEARCHED_VOTES = 1000

@@ -144,7 +144,7 @@ async def _stream(site: Site, hub: Hub, visit: Visit, known: str, look: Look) ->
 
 
 async def _stream_news(site: Site, page: Page, visit: Visit, known: str, look: Look) -> AsyncIterator[str]:
-    told: dict[str, Mapping[str, int | str]] = {}
+    sent: dict[str, Mapping[str, int | str]] = {}
     while True:
         try:
             live = await site.store.read(lambda tx: look(tx, visit, known))  # noqa: B023 - read at once
@@ -152,9 +152,9 @@ async def _stream_news(site: Site, page: Page, visit: Visit, known: str, look: L
             return  # the browser connects again
         if live is None:
             return
-        fresh = {vote: counts for vote, counts in live.turnout.items() if told.get(vote) != counts}
+        fresh = {vote: counts for vote, counts in live.turnout.items() if sent.get(vote) != counts}
         if fresh:
-            told.update(fresh)
+            sent.update(fresh)
             yield f"event: turnout\ndata: {json.dumps(fresh)}\n\n"
         if live.shown != known:
             known = live.shown

@@ -162,8 +162,8 @@ def explain_refusal(form: views.Form, reply: Reply, reader: Reader) -> Fault:
         quoted = len(value) > 1 and any(value in text.spans for text in texts)
         if in_title or quoted or field.name == reply.about:
             # There is no room for buttons next to an input.
-            told = [f"{refused.title.rstrip('.')}."] if in_title or is_about else []
-            beside = " ".join([*told, *(_write_words(text.spans, reader) for text in texts)])
+            title = [f"{refused.title.rstrip('.')}."] if in_title or is_about else []
+            beside = " ".join([*title, *(_write_words(text.spans, reader) for text in texts)])
             return Fault({field.name: beside}, tuple(p for p in refused.body if isinstance(p, views.Actions)))
     return Fault({}, (cause, *refused.body))
 

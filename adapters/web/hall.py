@@ -148,7 +148,7 @@ def _describe_quorum(there: Gathering, visit: Visit) -> str:
 def _list_chair_buttons(tx: Transaction, meeting: Meeting, visit: Visit) -> tuple[Button, ...]:
     if not may_lead(tx, visit):
         return ()
-    return tuple(replace(one, style=Style.NORMAL) for one in agenda.to_next(tx, meeting, visit.speech))
+    return tuple(replace(button, style=Style.NORMAL) for button in agenda.to_next(tx, meeting, visit.speech))
 
 
 def may_lead(tx: Transaction, visit: Visit) -> bool:

@@ -124,14 +124,14 @@ def routes(site: Site) -> list[Route]:
     ]
 
 
-def answer(site: Site, **said: str) -> Response:
+def answer(site: Site, **result: str) -> Response:
     """Redirects to the sign-in page, which shows the result of its form.
 
     `failed` means a wrong code, `mailed` is the address to which a link goes if it is known, and `odd` is not
     a valid address. The values are in a cookie, because mail addresses must not appear in web addresses.
     """
     response = site.redirect("/sign-in?answered=yes")
-    site.remember(response, COOKIE, urlencode(said), LIFETIME)
+    site.remember(response, COOKIE, urlencode(result), LIFETIME)
     return response
 
 
@@ -156,7 +156,7 @@ def _sign_in(tx: Transaction, code: str, hints: Hints, before: str) -> str | Non
 
 
 def _find_first_page(tx: Transaction, token: str) -> str:
-    """Where somebody begins who is new, or who has to bring a new community in."""
+    """The first page for a newcomer, or for the secretary of an empty community."""
     begun = session.look(tx, token)
     known = tx.people.get_identity(begun.identity) if begun else None
     if known is None:

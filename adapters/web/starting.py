@@ -89,7 +89,7 @@ def list_doors(tx: Transaction, visit: Visit) -> dict[Door, set[int]]:
     """The groups in which the reader may start a vote, for each form that they may use."""
     who = visit.find_asker(tx)
     groups = {door: {offer.group.id for offer in drafting.list_offers(tx, who, door)} for door in Door}
-    return {door: found for door, found in groups.items() if found}
+    return {door: offered for door, offered in groups.items() if offered}
 
 
 def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Container[int]]) -> str:
@@ -142,7 +142,7 @@ def _who_may_start(tx: Transaction, visit: Visit) -> Spans:
 
 def _list_leads(tx: Transaction, member: Member, speech: Speech) -> Iterator[tuple[str, Spans]]:
     for group_id in sorted({membership.group_id for membership in tx.groups.of_member(member.id)}):
-        leading = (one.member_id for one in tx.groups.memberships(group_id) if one.role in LEADING)
+        leading = (held.member_id for held in tx.groups.memberships(group_id) if held.role in LEADING)
         if names := [tx.people.member(lead).name for lead in dict.fromkeys(leading)]:
             yield tx.groups.get(group_id).name_in(speech.language), (", ".join(names),)
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 
 def keep_private(path: Path) -> None:
-    """Creates a SQLite file that only its owner can read, and closes one that every account could read."""
+    """Creates a SQLite file that only its owner can read, and protects one that everybody could read."""
     with suppress(OSError):  # SQLite has a better error message
         os.close(os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600))
     for file in (path, *(path.with_name(f"{path.name}{end}") for end in ("-wal", "-shm"))):
@@ -52,9 +52,9 @@ class ProcessLock:
 
 
 def read_file_limit(database: Path) -> int | None:
-    """The bytes that a file may have if the process writes it that has opened this SQLite database.
+    """The file size limit of the process that has opened this SQLite database, in bytes.
 
-    Without such a process it is our own limit. None if there is none.
+    Without such a process it is our own limit. None means that there is no limit.
     """
     limit, _ = resource.getrlimit(resource.RLIMIT_FSIZE)
     with suppress(OSError, ValueError, AttributeError):  # only Linux knows the limits of others

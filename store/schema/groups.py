@@ -156,7 +156,7 @@ updates = table(
     Index(None, "group_id", "id"),
     Index(None, "group_id", "posted_at"),
     Index(None, "organisation_id", "group_id", "posted_at"),
-    told=True,
+    numbered=True,
 )
 """Updates and reports. `origin` is the chat message in which an update was typed."""
 
@@ -171,7 +171,7 @@ update_drafts = table(
     instant("at"),
     Column("origin", Text, index=True),
     Column("update_id", Id, ForeignKey("updates.id")),
-    told=True,
+    numbered=True,
 )
 """Texts that wait for their author's “Post it”. A button is too small to hold them."""
 
@@ -202,7 +202,7 @@ outputs = table(
     number(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
     words("title"),
-    told=True,
+    numbered=True,
 )
 
 output_versions = table(
@@ -231,7 +231,7 @@ calls = table(
     Column("revision", Integer, nullable=False),
     instant_if_any("cancelled_at"),
     Index(None, "group_id", "ends_at"),
-    told=True,
+    numbered=True,
 )
 
 call_presences = table(

@@ -21,7 +21,7 @@ meetings = table(
     instant_if_any("dropped_at"),
     UniqueConstraint("key"),
     Index(None, "ends_at"),
-    told=True,
+    numbered=True,
 )
 
 meeting_moves = table(
@@ -90,7 +90,7 @@ sessions = table(
     instant("changed_at"),
     instant_if_any("dropped_at"),
     UniqueConstraint("uid"),
-    told=True,
+    numbered=True,
 )
 """`sites` are ids. Cancelled sessions stay, because calendars still show them."""
 
@@ -159,7 +159,7 @@ agenda_items = table(
     Column("minutes", Integer),
     words("source"),
     instant_if_any("begun_at"),
-    told=True,
+    numbered=True,
 )
 
 
@@ -190,7 +190,7 @@ minutes = table(
     instant("at"),
     Column("item_id", Id, ForeignKey("agenda_items.id")),
     UniqueConstraint("meeting_id", "kind", "number"),
-    told=True,
+    numbered=True,
 )
 """Decisions of the room and points of discussion."""
 
@@ -219,7 +219,7 @@ actions = table(
     instant_if_any("done_at"),
     Column("done_by", Id, ForeignKey("members.id")),
     Column("group_id", Id),
-    told=True,
+    numbered=True,
 )
 
 

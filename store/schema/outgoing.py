@@ -34,7 +34,7 @@ slots = table(
     words("parked"),
     Column("reposted", Flag),
     UniqueConstraint("conversation_id", "key"),
-    told=True,
+    numbered=True,
 )
 
 STALE = text("want > sent")
@@ -66,7 +66,7 @@ deliveries = table(
     Index(None, "sent_to", "sent_at"),
     Index(None, "kind", "subject_id"),
     CheckConstraint("state IN ('new', 'sent', 'skipped', 'parked')", name="state"),
-    told=True,
+    numbered=True,
 )
 """Prompts that go out in one message have the number of the first of them in `message`.
 
@@ -119,6 +119,6 @@ enquiries = table(
     instant("at"),
     words("reply"),
     Column("replied_by", Id, ForeignKey("members.id"), index=True),
-    told=True,
+    numbered=True,
 )
 """What people write to the secretariat, and its reply."""

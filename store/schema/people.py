@@ -32,7 +32,7 @@ organisations = table(
     Column("class_word", Text),
     UniqueConstraint("folded"),
     CheckConstraint("votes IN (0, 1)", name="votes"),
-    told=True,
+    numbered=True,
 )
 """`unlisted` is NULL for members of the community. `former_names` has one name per line.
 
@@ -56,7 +56,7 @@ members = table(
     instant_if_any("snoozed_until"),
     Column("own", Text),
     Column("wants_fewer", Flag),
-    told=True,
+    numbered=True,
 )
 """Hours are minutes after midnight in the member's own zone; unset weekends are like any day.
 
@@ -138,7 +138,7 @@ claims = table(
     instant("made_at"),
     words("hints"),
     UniqueConstraint("member_id"),
-    told=True,
+    numbered=True,
 )
 
 IN_FORCE = text("until IS NULL")

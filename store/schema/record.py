@@ -156,7 +156,7 @@ tokens = table(
     instant("ends_at"),
     instant_if_any("used_at"),
     UniqueConstraint("hash"),
-    told=True,
+    numbered=True,
 )
 
 
@@ -176,7 +176,7 @@ webhooks = table(
     words("trouble"),
     instant_if_any("trouble_since"),
     UniqueConstraint("address"),
-    told=True,
+    numbered=True,
 )
 """`heard` is the number of the last entry in the record that the webhook has got or does not need. Without
 `next_at` the webhook is paused. The secret is sealed."""

@@ -131,11 +131,11 @@ metadata = MetaData(
 )
 
 
-def table(name: str, *items: SchemaItem, keyed: bool = False, told: bool = False) -> Table:
+def table(name: str, *items: SchemaItem, keyed: bool = False, numbered: bool = False) -> Table:
     """A table, strict on SQLite.
 
     SQLite stores `keyed` rows in the index of their key. This suits few or short rows that are always found
-    by the whole key. Messages contain the numbers of a `told` table, so SQLite never uses a number again:
+    by the whole key. Messages contain the numbers of a `numbered` table, so SQLite never uses a number again:
     otherwise an old button could mean a new row.
     """
     return Table(
@@ -144,7 +144,7 @@ def table(name: str, *items: SchemaItem, keyed: bool = False, told: bool = False
         *items,
         sqlite_strict=True,
         sqlite_with_rowid=not keyed,
-        sqlite_autoincrement=told,
+        sqlite_autoincrement=numbered,
     )
 
 

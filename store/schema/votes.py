@@ -40,7 +40,7 @@ votes = table(
     Column("edition", Integer),
     Column("chose_close", Flag),
     Index(None, "state", "closes_at"),
-    told=True,
+    numbered=True,
 )
 
 rolls = table(
@@ -175,7 +175,7 @@ remarks = table(
     Column("message", Text),
     UniqueConstraint("vote_id", "unit", "rank"),
     UniqueConstraint("conversation_id", "message"),
-    told=True,
+    numbered=True,
 )
 """Remarks about a vote. Reasons have the unit, rank and choice of their ballot. Replies in a chat have their
 conversation and message.
@@ -196,7 +196,7 @@ elections = table(
     words("state", ElectionState),
     Column("meeting_id", Id, ForeignKey("meetings.id")),
     instant_if_any("settled_at"),
-    told=True,
+    numbered=True,
 )
 """Elections. Seats, rules and question are from the time of the call."""
 
@@ -214,7 +214,7 @@ candidates = table(
     Column("place", Integer),
     words("seat"),
     Index(None, "election_id", "member_id"),
-    told=True,
+    numbered=True,
 )
 
 
@@ -265,7 +265,7 @@ quick_polls = table(
     instant("closes_at"),
     instant_if_any("closed_at"),
     Column("group_id", Id, index=True),
-    told=True,
+    numbered=True,
 )
 
 

@@ -51,7 +51,7 @@ class Reader:
         """Whether the token may read a vote. The rules are the same as on the pages."""
         return self.is_member or (vote.state is VoteState.CERTIFIED and is_for_all(self.tx, vote))
 
-    def said(self, say: Callable[[Speech], str]) -> dict[str, str]:
+    def translate(self, say: Callable[[Speech], str]) -> dict[str, str]:
         """Our own words in every language of the community."""
         return {code: say(self.speeches(code)) for code in self.tx.community.languages}
 
@@ -60,7 +60,7 @@ class Reader:
         return {code: choose_name(names, code) for code in self.tx.community.languages}
 
     def notice(self, worth: shapes.Worth) -> dict[str, str]:
-        return self.said(lambda speech: speech.words(NOTICES[worth], body=self.tx.groups.plenary))
+        return self.translate(lambda speech: speech.words(NOTICES[worth], body=self.tx.groups.plenary))
 
     def worth(self, vote: Vote) -> shapes.Worth:
         if vote.state is VoteState.VOID:
@@ -74,8 +74,8 @@ class Reader:
     def _endorses(self, vote: Vote) -> bool:
         if not gives_endorsement(vote):
             return False
-        found = facts.find_endorsement(self.tx, Subject.parse(vote.rule.subject))
-        return found.is_endorsed and found.vote is not None and found.vote.id == vote.id
+        endorsement = facts.find_endorsement(self.tx, Subject.parse(vote.rule.subject))
+        return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
 
 
 def describe_group(reader: Reader, group: Group) -> shapes.Group:

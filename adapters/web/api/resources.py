@@ -94,8 +94,8 @@ def _list_groups(reader: Reader, params: Paging) -> Found[shapes.Group]:
 
 
 def _get_group(reader: Reader, key: str) -> shapes.Group | None:
-    found = next((one for one in reader.tx.groups.all() if one.slug == key), None)
-    return content.describe_group(reader, found) if found else None
+    group = next((group for group in reader.tx.groups.all() if group.slug == key), None)
+    return content.describe_group(reader, group) if group else None
 
 
 def _list_meetings(reader: Reader, params: Paging) -> Found[shapes.Meeting]:
@@ -103,8 +103,8 @@ def _list_meetings(reader: Reader, params: Paging) -> Found[shapes.Meeting]:
 
 
 def _get_meeting(reader: Reader, key: str) -> shapes.Meeting | None:
-    found = reader.tx.meetings.get(_read_number(key))
-    return content.describe_meeting(reader, found) if found else None
+    meeting = reader.tx.meetings.get(_read_number(key))
+    return content.describe_meeting(reader, meeting) if meeting else None
 
 
 def _list_pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[Piece]:

@@ -104,8 +104,8 @@ def _refer_to(kind: str, shape: str) -> Json:
     return {kind: {"schema": {"$ref": f"#/components/schemas/{shape}"}}}
 
 
-def _describe_parameters(one: Resource[Any, Any]) -> Iterator[Json]:
-    for name, schema in one.params.model_json_schema()["properties"].items():
+def _describe_parameters(resource: Resource[Any, Any]) -> Iterator[Json]:
+    for name, schema in resource.params.model_json_schema()["properties"].items():
         about = schema.pop("description", "")
         yield {"name": name, "in": "query", "description": about, "schema": schema}
 
@@ -229,8 +229,8 @@ def _refuse_token(why: str) -> Refused:
 def _send_problem(
     status: int, detail: str, parameter: str | None = None, headers: Mapping[str, str] | None = None
 ) -> Response:
-    said = Problem(title=HTTPStatus(status).phrase, status=status, detail=detail, parameter=parameter)
-    return Response(said.model_dump_json(exclude_none=True), status, headers, "application/problem+json")
+    problem = Problem(title=HTTPStatus(status).phrase, status=status, detail=detail, parameter=parameter)
+    return Response(problem.model_dump_json(exclude_none=True), status, headers, "application/problem+json")
 
 
 async def _answer_error(_: HttpRequest, error: Exception) -> Response:

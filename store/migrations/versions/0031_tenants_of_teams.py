@@ -20,9 +20,11 @@ CONVERSATIONS = sa.table(
 def upgrade() -> None:
     """Their reference names the tenant. At the start, waiting messages look up their connection again."""
     database = op.get_bind()
-    found = database.execute(sa.select(CONVERSATIONS).where(CONVERSATIONS.c.platform == "teams")).all()
-    taken = {(row.tenant, row.external) for row in found}
-    for row in found:
+    conversations = database.execute(
+        sa.select(CONVERSATIONS).where(CONVERSATIONS.c.platform == "teams")
+    ).all()
+    taken = {(row.tenant, row.external) for row in conversations}
+    for row in conversations:
         tenant = _tenant(row.reference)
         if tenant and (tenant, row.external) not in taken:
             taken.add((tenant, row.external))
