@@ -2,20 +2,15 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import re
-import zlib
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
-from functools import cache
-from importlib.resources import files
 from itertools import count, takewhile
 from typing import Any, assert_never
-from urllib.parse import urlsplit
 
-from jinja2 import Environment, PackageLoader, StrictUndefined
+from jinja2 import Environment
 from jinja2.filters import do_mark_safe
 
 from adapters.chat import ranking
@@ -32,13 +27,11 @@ MOST_RANKS = 7
 """Number of ranks that fit next to each other. With more options, each gets a list."""
 BESIDE = 20
 """Characters of a label that fit next to a bar. Longer labels are placed above it."""
-HUES = 5
-"""Number of colours for initials in style.css."""
 DEEPEST = 6
 """The deepest heading in HTML."""
 
 # http or https with a host, or a path on our site. “//host” would lead to another site.
-_ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*", re.ASCII)
+ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*", re.ASCII)
 
 _VOTING = ("vote", "answer")
 """Commands whose buttons are the answers of a ballot, which all look alike."""
@@ -316,7 +309,7 @@ class Renderer:
                 machines = f"{at.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
                 return self._call("time", at=machines, shown=self._reader.time(at))
             case views.Link(text=text, url=url):
-                if not _ADDRESS.fullmatch(url):
+                if not ADDRESS.fullmatch(url):
                     return text
                 address = f"{self._root}{url}" if url.startswith("/") else url
                 return self._call("link", text=text or url, url=address)
@@ -345,58 +338,3 @@ def render_prose(text: views.Prose | str) -> str:
 def _measure_bar(number: int, most: int) -> int:
     """The length of a bar in per cent of the longest. Small numbers stay visible."""
     return max(round(100 * number / most), 2) if number > 0 else 0
-
-
-_TYPES = {"css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8", "svg": "image/svg+xml"}
-
-
-@dataclass(frozen=True, slots=True)
-class Asset:
-    content: bytes
-    type: str
-    version: str
-
-
-def _compact_css(source: bytes) -> bytes:
-    """Removes comments and the spaces that only help readers."""
-    return re.sub(rb"/\*.*?\*/\s*|\s+(?=[{}>])|(?<=[{};:,>])\s+", b"", source, flags=re.DOTALL)
-
-
-def load_assets() -> Mapping[str, Asset]:
-    assets = {}
-    for file in (files("adapters.web") / "static").iterdir():
-        kind = file.name.rpartition(".")[2]
-        if kind in _TYPES:
-            content = _compact_css(file.read_bytes()) if kind == "css" else file.read_bytes()
-            assets[file.name] = Asset(content, _TYPES[kind], hashlib.sha256(content).hexdigest()[:8])
-    return assets
-
-
-@cache
-def make_environment() -> Environment:
-    """Templates that escape all values and fail on undefined names."""
-    environment = Environment(
-        loader=PackageLoader("adapters.web"), autoescape=True, undefined=StrictUndefined,
-        trim_blocks=True, lstrip_blocks=True,
-    )  # fmt: skip
-    environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host, prose=render_prose)
-    environment.globals["ui"] = environment.get_template("ui.html").module
-    return environment
-
-
-def _write_initials(name: str) -> str:
-    """The first characters of the first and the last word: “WT” for Wei Lin Tan."""
-    initials = re.findall(r"(?<!\S)[^\w\s]*(\w)", name) or ["?"]
-    return "".join(initials[:1] + initials[1:][-1:]).upper()
-
-
-def _choose_hue(name: str) -> int:
-    return zlib.crc32(name.encode(errors="replace")) % HUES
-
-
-def _find_host(url: str) -> str:
-    """The host of a web address; empty for everything that must not become a link."""
-    try:
-        return (urlsplit(url).hostname or "") if _ADDRESS.fullmatch(url) else ""
-    except ValueError:
-        return ""

@@ -1,0 +1,73 @@
+"""Loads the templates with their filters, and the style sheet, scripts and icons."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+import zlib
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache
+from importlib.resources import files
+from urllib.parse import urlsplit
+
+from jinja2 import Environment, PackageLoader, StrictUndefined
+
+from adapters.web.render import ADDRESS, render_prose
+
+HUES = 5
+"""Number of colours for initials in style.css."""
+
+_TYPES = {"css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8", "svg": "image/svg+xml"}
+
+
+@dataclass(frozen=True, slots=True)
+class Asset:
+    content: bytes
+    type: str
+    version: str
+
+
+def _compact_css(source: bytes) -> bytes:
+    """Removes comments and the spaces that only help readers."""
+    return re.sub(rb"/\*.*?\*/\s*|\s+(?=[{}>])|(?<=[{};:,>])\s+", b"", source, flags=re.DOTALL)
+
+
+def load_assets() -> Mapping[str, Asset]:
+    assets = {}
+    for file in (files("adapters.web") / "static").iterdir():
+        kind = file.name.rpartition(".")[2]
+        if kind in _TYPES:
+            content = _compact_css(file.read_bytes()) if kind == "css" else file.read_bytes()
+            assets[file.name] = Asset(content, _TYPES[kind], hashlib.sha256(content).hexdigest()[:8])
+    return assets
+
+
+@cache
+def make_environment() -> Environment:
+    """Templates that escape all values and fail on undefined names."""
+    environment = Environment(
+        loader=PackageLoader("adapters.web"), autoescape=True, undefined=StrictUndefined,
+        trim_blocks=True, lstrip_blocks=True,
+    )  # fmt: skip
+    environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host, prose=render_prose)
+    environment.globals["ui"] = environment.get_template("ui.html").module
+    return environment
+
+
+def _write_initials(name: str) -> str:
+    """The first characters of the first and the last word: “WT” for Wei Lin Tan."""
+    initials = re.findall(r"(?<!\S)[^\w\s]*(\w)", name) or ["?"]
+    return "".join(initials[:1] + initials[1:][-1:]).upper()
+
+
+def _choose_hue(name: str) -> int:
+    return zlib.crc32(name.encode(errors="replace")) % HUES
+
+
+def _find_host(url: str) -> str:
+    """The host of a web address; empty for everything that must not become a link."""
+    try:
+        return (urlsplit(url).hostname or "") if ADDRESS.fullmatch(url) else ""
+    except ValueError:
+        return ""
