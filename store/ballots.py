@@ -18,6 +18,9 @@ from store.rules import Rules
 from store.schema.votes import ballots, counted, recusals, rolls, superseded, votes
 from store.statements.sql import Sql
 
+EARLIER = 32
+"""The most superseded ballots to read; nobody changes their mind more often within minutes."""
+
 
 class Ballots:
     """The rolls of votes, and the ballots of their units.
@@ -84,7 +87,9 @@ class Ballots:
 
     def replaced_ballots(self, vote_id: int, unit: str, identity_id: int) -> Sequence[Ballot]:
         """Ballots of an identity for a unit that were replaced, newest first."""
-        return casting.list_replaced(self._sql, vote_id, unit, identity_id)
+        return list(
+            map(casting.ballot_of, self._sql.rows(_earlier, vote=vote_id, unit=unit, identity=identity_id))
+        )
 
     def current_ballots(self, vote_id: int) -> Sequence[Ballot]:
         """The current ballots, by unit and rank."""
@@ -208,4 +213,17 @@ def _turnout() -> Select[Any]:
         count(ballots.c.unit.distinct(), ballots).label("cast"),
         count(rolls.c.unit, rolls).label("roll"),
         count(recusals.c.unit, recusals).label("recused"),
+    )
+
+
+def _earlier() -> Select[Any]:
+    return (
+        select(superseded)
+        .where(
+            superseded.c.vote_id == bindparam("vote"),
+            superseded.c.unit == bindparam("unit"),
+            superseded.c.identity_id == bindparam("identity"),
+        )
+        .order_by(superseded.c.id.desc())
+        .limit(EARLIER)
     )

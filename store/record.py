@@ -16,6 +16,7 @@ from sqlalchemy import (
     update,
 )
 
+from bot.domain.keys import Key
 from bot.ports.record import Entry, Quote, Witness
 from store.log import extend_edge, node_hash, root_hash
 from store.schema.record import ERASURES, NUMBERED, UNNUMBERED, events, quotes, tree, witnesses
@@ -67,7 +68,7 @@ class Record:
 
     def find_by_nonce(self, beginning: str) -> Entry | None:
         """The entry about a vote whose nonce begins like this. Searches vote by vote, to use the index."""
-        subjects = select(literal("vote:").concat(cast(votes.c.id, Text)))
+        subjects = select(literal(Key.VOTE.of("")).concat(cast(votes.c.id, Text)))
         among = events.c.nonce.between(beginning, f"{beginning}g")
         entries = self._entries(select(*_ENTRY).where(events.c.subject.in_(subjects), among, NUMBERED))
         return entries[0] if entries else None

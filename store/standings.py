@@ -11,6 +11,7 @@ from sqlalchemy import delete, func, select, true, update
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.standing import Absence, Act, Deed, StandingStep
+from bot.domain.people.delegations import organisation_unit
 from store.schema.groups import absences, call_presences, calls, memberships, standing_steps, updates
 from store.schema.votes import ballots, votes
 from store.statements.queries import read_row
@@ -39,7 +40,7 @@ class Standings(Subject):
                 updates.c.organisation_id.in_(numbers) if units else true(),
             )
         )
-        return [Act(f"o{row.organisation_id}", Deed.UPDATE, row.posted_at) for row in rows]
+        return [Act(organisation_unit(row.organisation_id), Deed.UPDATE, row.posted_at) for row in rows]
 
     def _calls(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
         """One act for each call of an organisation, however many of its people were there."""
@@ -50,7 +51,7 @@ class Standings(Subject):
             .where(calls.c.group_id == group_id, present.at >= since, calls.c.cancelled_at.is_(None))
             .group_by(present.call_id, present.organisation_id)
         )
-        acts = (Act(f"o{row.organisation_id}", Deed.CALL, row.at) for row in rows)
+        acts = (Act(organisation_unit(row.organisation_id), Deed.CALL, row.at) for row in rows)
         return [act for act in acts if not units or act.unit in units]
 
     def _ballots(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:

@@ -96,17 +96,17 @@ class _Server(uvicorn.Server):
         await super().shutdown(sockets)
 
 
-def count_inherited(environ: Mapping[str, str] = os.environ) -> int:
+def count_inherited() -> int:
     """The number of listening sockets that systemd keeps open while we restart.
 
     Clients that connect in the meantime wait in the queue instead of being refused.
     """
-    return int(environ.get("LISTEN_FDS", "0")) if environ.get("LISTEN_PID") == str(os.getpid()) else 0
+    return int(os.getenv("LISTEN_FDS", "0")) if os.getenv("LISTEN_PID") == str(os.getpid()) else 0
 
 
-def tell_ready(environ: Mapping[str, str] = os.environ) -> None:
+def tell_ready() -> None:
     """Tells systemd that we serve (sd_notify), so that it can restart the next replica."""
-    if where := environ.get("NOTIFY_SOCKET"):
+    if where := os.getenv("NOTIFY_SOCKET"):
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as out:
             out.sendto(b"READY=1", where.replace("@", "\0", 1) if where[0] == "@" else where)
 

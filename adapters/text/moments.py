@@ -54,11 +54,6 @@ def format_near(at: datetime, zone: str, language: Language, now: datetime | Non
     return f"{format_skeleton(skeleton, local, locale=_find_locale(language))}, {local:%H:%M}"
 
 
-def format_length(time: timedelta, language: Language) -> str:
-    """Formats a duration: "3 days"."""
-    return _count_units(time, language)
-
-
 def format_day(day: date, language: Language) -> str:
     return format_date(day, "medium", _find_locale(language))
 
@@ -73,11 +68,11 @@ def format_day_of(at: datetime, zone: str, language: Language) -> str:
 
 def format_distance(at: datetime, now: datetime, language: Language) -> str:
     """Formats the time from `now` to `at`: "in 3 days"."""
-    return _count_units(at - now, language, directed=True)
+    return format_length(at - now, language, directed=True)
 
 
-def _count_units(time: timedelta, language: Language, *, directed: bool = False) -> str:
-    """Uses whole units, and a larger unit only if it is precise enough: 10 days are not “1 week”."""
+def format_length(time: timedelta, language: Language, *, directed: bool = False) -> str:
+    """Formats a duration: "3 days". It uses a larger unit only if that is precise enough."""
     unit, length = next((unit, length) for unit, length, most in _UNITS if abs(time) < most)
     count = max(int(abs(time) / length + _ALMOST), 1)
     whole = count * length if time >= timedelta(0) else -count * length

@@ -94,15 +94,14 @@ class Renderer:
         """Renders a card or form as an article with a heading of `level`."""
         match view:
             case views.Card():
-                return self.article(view, level)
+                body = self.elements(view.body, level + 1)
+                return self._call(
+                    "card", title=view.title, lang=self._lang(view.language), level=level, body=body
+                )
             case views.Form():
                 return self.form(view, level)
             case _:
                 assert_never(view)
-
-    def article(self, card: views.Card, level: int = 2) -> str:
-        body = self.elements(card.body, level + 1)
-        return self._call("card", title=card.title, lang=self._lang(card.language), level=level, body=body)
 
     def elements(self, elements: tuple[views.Element, ...], level: int = 3) -> str:
         """Renders elements; headings among them have this `level`."""

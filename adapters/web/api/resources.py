@@ -168,10 +168,10 @@ def _get_decision(reader: Reader, key: str) -> shapes.Decision | None:
     return _find_decision(reader, Piece(kinds[kind], _read_number(number))) if kind in kinds else None
 
 
-def _list_results(reader: Reader, params: Narrowing) -> Found[shapes.Result]:
-    return _list_visible(
-        reader, params, lambda _, piece: _get_result(reader, str(piece.number)), PieceKind.VOTE
-    )
+def _list_kind(
+    kind: PieceKind, get: Callable[[Reader, str], S | None]
+) -> Callable[[Reader, Narrowing], Found[S]]:
+    return lambda reader, params: _list_visible(reader, params, lambda _, p: get(reader, str(p.number)), kind)
 
 
 def _get_result(reader: Reader, key: str) -> shapes.Result | None:
@@ -179,21 +179,9 @@ def _get_result(reader: Reader, key: str) -> shapes.Result | None:
     return content.describe_result(reader, vote) if vote else None
 
 
-def _list_calls(reader: Reader, params: Narrowing) -> Found[shapes.Call]:
-    return _list_visible(
-        reader, params, lambda _, piece: _get_call(reader, str(piece.number)), PieceKind.CALL
-    )
-
-
 def _get_call(reader: Reader, key: str) -> shapes.Call | None:
     call = reader.tx.calls.get(_read_number(key))
     return content.describe_call(reader, call) if call and reader.is_member else None
-
-
-def _list_updates(reader: Reader, params: Narrowing) -> Found[shapes.Update]:
-    return _list_visible(
-        reader, params, lambda _, piece: _get_update(reader, str(piece.number)), PieceKind.UPDATE
-    )
 
 
 def _get_update(reader: Reader, key: str) -> shapes.Update | None:
@@ -233,12 +221,12 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource(
         "results",
         "Votes with their figures, the newest first.",
-        shapes.Result, shapes.Results, Narrowing, _list_results, _get_result,
+        shapes.Result, shapes.Results, Narrowing, _list_kind(PieceKind.VOTE, _get_result), _get_result,
     ),
     Resource(
         "updates",
         "Updates and reports of groups, the newest first. Only for members.",
-        shapes.Update, shapes.Updates, Narrowing, _list_updates, _get_update,
+        shapes.Update, shapes.Updates, Narrowing, _list_kind(PieceKind.UPDATE, _get_update), _get_update,
     ),
     Resource(
         "reports",
@@ -248,6 +236,6 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource(
         "calls",
         "Calls of groups, the latest first. Only for members.",
-        shapes.Call, shapes.Calls, Narrowing, _list_calls, _get_call,
+        shapes.Call, shapes.Calls, Narrowing, _list_kind(PieceKind.CALL, _get_call), _get_call,
     ),
 )  # fmt: skip

@@ -13,8 +13,6 @@ from sqlalchemy import UniqueConstraint as Unique
 
 revision = "0020"
 down_revision = None
-branch_labels = None
-depends_on = None
 
 big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 schema = sa.MetaData(

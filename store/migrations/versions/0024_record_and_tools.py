@@ -7,8 +7,6 @@ from alembic import op
 
 revision = "0024"
 down_revision = "0020"
-branch_labels = None
-depends_on = None
 
 big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 NEWS = sa.text("kind IN ('note-published', 'vote-certified', 'vote-closed', 'vote-opened', 'webhook-tried')")

@@ -10,8 +10,6 @@ from bot.domain.votes.rule import read_rule
 
 revision = "0025"
 down_revision = "0024"
-branch_labels = None
-depends_on = None
 
 big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 

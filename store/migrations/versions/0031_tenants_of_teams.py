@@ -9,8 +9,6 @@ from alembic import op
 
 revision = "0031"
 down_revision = "0025"
-branch_labels = None
-depends_on = None
 
 CONVERSATIONS = sa.table(
     "conversations", *map(sa.column, ("id", "platform", "tenant", "external", "reference"))

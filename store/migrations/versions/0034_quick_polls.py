@@ -7,8 +7,6 @@ from alembic import op
 
 revision = "0034"
 down_revision = "0031"
-branch_labels = None
-depends_on = None
 
 big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
