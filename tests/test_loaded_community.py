@@ -60,7 +60,7 @@ def test_a_broken_part_takes_no_page_with_it(
     def fail(*_: object) -> None:
         raise RuntimeError(clerk.name)
 
-    monkeypatch.setattr("bot.prompts.cards.desk._list_late_actions", fail)
+    monkeypatch.setattr("bot.prompts.cards.needs._list_late_actions", fail)
     monkeypatch.setattr("bot.home.cards.start.about", fail)
 
     for page in ("home", "home everything", "desk"):

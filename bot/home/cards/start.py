@@ -23,7 +23,7 @@ from bot.people.cards import delegates
 from bot.people.cards.delegates import render_vacancy
 from bot.phrases import Cell, Speech, Speeches
 from bot.ports import Transaction
-from bot.prompts.cards.desk import NeedLine
+from bot.prompts.cards.needs import NeedLine
 from bot.views import Actions, Button, Card, Divider, Element, Moment, Strong, Style, Text, plain
 from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, votes
@@ -300,7 +300,7 @@ def _render_secretariat(desk: Sequence[NeedLine], speech: Speech) -> Iterator[El
     """The most urgent task with its buttons, and how many more there are."""
     first, *others = desk
     about = (": ", *first.about) if first.about else ()
-    yield speech.paragraph(Strong(first.said), *about)
+    yield speech.paragraph(Strong(first.title), *about)
     if first.button:
         yield Actions((first.button,))
     else:
