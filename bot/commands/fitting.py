@@ -135,8 +135,8 @@ class Sense:
 
     def is_first_day(self, words: str) -> bool:
         """Whether it is a first day and not a last one: “from Friday”."""
-        said, known = split_texts(words), self.ctx.speech.vocabulary
-        return not known.words("beginning").isdisjoint(said) and known.words("ending").isdisjoint(said)
+        texts, known = split_texts(words), self.ctx.speech.vocabulary
+        return not known.words("beginning").isdisjoint(texts) and known.words("ending").isdisjoint(texts)
 
     def _is_group(self, words: str) -> bool:
         """Whether it is a full name, or one word at the beginning of a name."""

@@ -26,11 +26,14 @@ def show_form(
     params: Iterable[Param] = (),
     intro: Iterable[Element] = (),
     args: tuple[tuple[str, str], ...] = (),
+    title: str = "",
 ) -> Reply:
     """The running command's form, for all its parameters or these. `args` are values without an input."""
-    command = replace(ctx.command, params=tuple(params) or ctx.command.params)
+    command = replace(
+        ctx.command, params=tuple(params) or ctx.command.params, title=title or ctx.command.title
+    )
     form = build_form(ctx, command, values, tuple(intro))
-    return Reply(replace(form, args=args or form.args))
+    return Reply(replace(form, args=(*form.args, *args)))
 
 
 def build_form(

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 
+from bot.domain.keys import join_key
 from bot.ports import Transaction
 from bot.ports.outgoing import TimerKind
 
@@ -20,7 +21,7 @@ class ClientSecret:
 
     @property
     def key(self) -> str:
-        return f"secret:{self.expires_on}:{self.name}"
+        return join_key("secret", str(self.expires_on), self.name)
 
     @property
     def warning_at(self) -> datetime:

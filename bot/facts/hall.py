@@ -7,9 +7,9 @@ from datetime import timedelta
 from bot.domain.meetings.attendance import Mark, Presence
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.delegations import read_unit_id
-from bot.domain.profiles import Body, Kind, Secrecy
+from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.meetings import list_votes_held
+from bot.facts.meetings import list_ballots_in_hall
 from bot.ports import Transaction
 
 BY_HANDS = timedelta(hours=1)
@@ -38,16 +38,12 @@ def is_complete(tx: Transaction, vote: Vote) -> bool:
 
 def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
     """Who was marked or has checked in, and who has voted openly during a session without that."""
-    marks, sessions = list(tx.meetings.attendance(meeting.id)), tx.meetings.sessions(meeting.id)
+    marks = list(tx.meetings.attendance(meeting.id))
     presences = {(mark.session_id, mark.member_id): mark.presence for mark in marks}
     in_room = {
         r.organisation_id for r in tx.meetings.registrations(meeting.id) if r.attendance is Attendance.IN
     }
-    votes = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
-    for ballot in (ballot for vote in votes for ballot in tx.ballots.current_ballots(vote.id)):
-        session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
-        if session is None or ballot.is_recorded or not ballot.unit.startswith("o"):
-            continue
+    for session, ballot in list_ballots_in_hall(tx, meeting):
         if (session.id, ballot.member_id) not in presences:
             organisation, member = read_unit_id(ballot.unit), ballot.member_id
             how = Presence.IN if organisation in in_room else Presence.ONLINE

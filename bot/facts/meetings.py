@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -20,6 +20,7 @@ from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member, Organisation
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.prompts.prompts import EVER, Matter
+from bot.domain.votes.ballots import Ballot
 from bot.domain.votes.rolls import find_note_state, unit_of
 from bot.domain.votes.steps import StepKind, is_final
 from bot.domain.votes.votes import UNOPENED_STATES, Result, Vote, VoteState
@@ -149,18 +150,18 @@ def list_votes_held(tx: Transaction, meeting: Meeting) -> list[Vote]:
     return [vote for vote in opened if tx.notes.find_by_call(vote.id) is None]
 
 
-def list_voters_in_hall(tx: Transaction, meeting: Meeting) -> frozenset[int]:
-    """The organisations that voted during a session. Secret votes do not say who took part."""
+def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
+    """The ballots that organisations cast during a session. Secret votes do not say who took part."""
     sessions = tx.meetings.sessions(meeting.id)
-    held = [vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN]
-    ballots = (ballot for vote in held for ballot in tx.ballots.current_ballots(vote.id))
-    return frozenset(
-        read_unit_id(ballot.unit)
-        for ballot in ballots
-        if ballot.unit.startswith("o")
-        and not ballot.is_recorded
-        and any(session.admits(ballot.cast_at) for session in sessions)
-    )
+    held = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
+    for ballot in (ballot for vote in held for ballot in tx.ballots.current_ballots(vote.id)):
+        session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
+        if session and ballot.unit.startswith("o") and not ballot.is_recorded:
+            yield session, ballot
+
+
+def list_voters_in_hall(tx: Transaction, meeting: Meeting) -> frozenset[int]:
+    return frozenset(read_unit_id(ballot.unit) for _, ballot in list_ballots_in_hall(tx, meeting))
 
 
 def read_meeting(tx: Transaction, meeting_id: int) -> Meeting:

@@ -159,6 +159,12 @@ def name_account(tx: Transaction, key: rules.IdentityKey) -> str:
     return f"{platform} ({tenant.name})" if tenant and tenant.name else platform
 
 
+def describe_member(tx: Transaction, member: rules.Member) -> str:
+    if member.organisation_id is None:
+        return member.name
+    return f"{member.name} ({tx.organisations.get(member.organisation_id).name})"
+
+
 def mention(tx: Transaction, member_id: int) -> Person:
     accounts = (identity.key for identity in tx.people.identities(member_id))
     references = tuple((key.platform.value, key.tenant, key.user) for key in accounts)
@@ -281,10 +287,10 @@ def collect_news(tx: Transaction, member: rules.Member, at: datetime) -> News:
 
 def collect_own_data(tx: Transaction, member: rules.Member) -> Mapping[Kept, Sequence[StoredRow]]:
     """All data about a member by kind, in the order of the kinds. Empty kinds are left out."""
-    found: dict[Kept, list[StoredRow]] = {kept: [] for kept in Kept}
+    by_kind: dict[Kept, list[StoredRow]] = {kept: [] for kept in Kept}
     for row in tx.keeping.list_rows(member.id):
-        found[row.kept].append(_without_sealed(tx, row))
-    return {kept: rows for kept, rows in found.items() if rows}
+        by_kind[row.kept].append(_without_sealed(tx, row))
+    return {kept: rows for kept, rows in by_kind.items() if rows}
 
 
 def _without_sealed(tx: Transaction, row: StoredRow) -> StoredRow:

@@ -52,7 +52,7 @@ def _list_readers(tx: Transaction, ids: Iterable[int], unit: str = "") -> Iterat
     wanted = {*ids} - {member.id for member in tx.people.list_without_account()}
     tx.read_people(wanted)
     for member in map(tx.people.member, sorted(wanted)):
-        if member.organisation_id is not None or member.community_roles:
+        if member.is_in_community:
             yield Recipient(member, unit)
 
 

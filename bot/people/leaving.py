@@ -53,9 +53,7 @@ def leave_organisation(
     actions = list_own_actions(tx, person)
     # First, because it may wait for an election, and everything else should end at one instant.
     leave_elections(tx, person.id, speeches)
-    tx.people.set(
-        person.id, organisation_id=None
-    )  # from here on, ballots of theirs wait for this transaction
+    tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
     tx.organisations.end_delegations(person.id)
     groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.groups.of_member(person.id)}
     missed = any(m.role in IN_CHARGE for m in tx.groups.of_member(person.id))
@@ -69,9 +67,9 @@ def leave_organisation(
     key = join_key("left", person.id, organisation.id, tx.now)
     tell(tx, key, LEFT, person.id, told - {by}, f"o{organisation.id}")
     for action in actions:
-        tell(tx, f"{key}:action:{action.id}", ACTION_OWNERLESS, action.id, secretaries)
+        tell(tx, join_key(key, Key.ACTION.of(action.id)), ACTION_OWNERLESS, action.id, secretaries)
     for seat in vacated:
-        tell(tx, f"{key}:{seat.slug}", SEAT_VACANT, seat.id, secretaries - {by})
+        tell(tx, join_key(key, seat.slug), SEAT_VACANT, seat.id, secretaries - {by})
     tx.log.append("left-organisation", Key.MEMBER.of(person.id), {"organisation": organisation.id}, by)
 
 
@@ -167,8 +165,8 @@ def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
     return tx.keeping.find_mentions(member_id, MANY)
 
 
-def remove_name(tx: Transaction, member_id: int, found: Sequence[Mention], words: Speeches) -> None:
-    gone = tx.keeping.replace_name(member_id, found, _name_nobody(tx, words))
+def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], words: Speeches) -> None:
+    gone = tx.keeping.replace_name(member_id, mentions, _name_nobody(tx, words))
     if gone:
         tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, gone))})
 

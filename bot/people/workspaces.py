@@ -71,7 +71,7 @@ def tell_about_cuts(tx: Transaction) -> None:
     replan_prompts(tx)
     keepers = [asked.member.id for asked in list_secretaries(tx)]
     for (platform, tenant), cut in tx.senders.list_broken().items():
-        place = f"{platform.value}:{tenant}"
+        place = join_key(platform.value, tenant)
         tell(tx, join_key("cut", place, f"{cut.since:%Y-%m-%dT%H:%M:%S}"), CONNECTION_CUT, 0, keepers, place)
 
 

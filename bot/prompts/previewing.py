@@ -11,8 +11,8 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Arrival, Prompt, Stage
 from bot.domain.refusal import Refusal
+from bot.facts.people import describe_member
 from bot.facts.prompts import find_private_address
-from bot.people.cards import reach
 from bot.ports.messenger import BY_MAIL
 from bot.prompts import kinds
 from bot.requests import Reply
@@ -110,7 +110,7 @@ def build_question(
 
 
 def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
-    people = ((str(reader), reach.describe_member(ctx.tx, ctx.tx.people.member(reader))) for reader in ways)
+    people = ((str(reader), describe_member(ctx.tx, ctx.tx.people.member(reader))) for reader in ways)
     options = tuple((value, f"{name} · {ways[int(value)]}") for value, name in people)
     return (Several("to", ctx.speech.words("Who gets it"), options, tuple(value for value, _ in options)),)
 
@@ -150,7 +150,7 @@ def _excerpt(ctx: Context, card: Card) -> Iterator[Element]:
 
 
 def _join_readers(ctx: Context, readers: Sequence[int]) -> str:
-    names = [reach.describe_member(ctx.tx, ctx.tx.people.member(reader)) for reader in readers[:MOST_NAMES]]
+    names = [describe_member(ctx.tx, ctx.tx.people.member(reader)) for reader in readers[:MOST_NAMES]]
     return ctx.speech.join_some(names, len(readers))
 
 

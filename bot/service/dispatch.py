@@ -163,17 +163,17 @@ class Dispatcher:
     async def _answer(self, request: Request, command: Command | None) -> Reply:
         try:
             if command and not (command.reads or command.writes_if):
-                return await self._carry_out(request, command)
-            reply = await self._look_up(request, command)
+                return await self._answer_in_transaction(request, command)
+            reply = await self._answer_from_snapshot(request, command)
             if isinstance(reply, MustWrite):
-                return await self._carry_out(request, reply.command, reply.prepared)
+                return await self._answer_in_transaction(request, reply.command, reply.prepared)
         except Unchanged as unchanged:
             reply = unchanged.reply
         if command is None or command.name != "thanks":  # the question before it stays open
             await self._questions.note(request, reply)
         return reply
 
-    async def _look_up(self, request: Request, command: Command | None) -> Reply | MustWrite:
+    async def _answer_from_snapshot(self, request: Request, command: Command | None) -> Reply | MustWrite:
         """Answers from a snapshot. New people are stored separately, so that slow work delays no ballot."""
 
         def work(tx: Transaction) -> Reply | MustWrite:
@@ -190,7 +190,9 @@ class Dispatcher:
         except NotIntroduced:  # two accounts of one person cannot be merged yet
             return await self._write(work)
 
-    async def _carry_out(self, request: Request, command: Command, prepared: object = None) -> Reply:
+    async def _answer_in_transaction(
+        self, request: Request, command: Command, prepared: object = None
+    ) -> Reply:
         def work(tx: Transaction) -> Reply:
             ctx = self._build_context(tx, request, command)
             ctx.prepared = prepared

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import takewhile
+from typing import TypeVar
 
 from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
 from bot.groups.cards import calls, updates
-from bot.meetings.cards import agenda, announcements, briefing, decisions, notes
+from bot.meetings.cards import agenda, briefing, decisions, notes
+from bot.meetings.cards.announcements import render_briefing, render_session
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.views import (
@@ -29,6 +31,8 @@ from bot.views import (
     plain,
 )
 from bot.votes.cards import ballots, notices, quick_polls, remarks
+
+T = TypeVar("T")
 
 
 def join_languages(first: Card, second: Card) -> Card:
@@ -113,53 +117,31 @@ def find_parent_notice(tx: Transaction, key: str) -> str:
 
 def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
     kind, number = split_key(key)
-    subject = int(number) if kind in _CARDS else 0
-    made = _CARDS[kind](tx, subject, speech, url) if kind in _CARDS else None
-    if made is None:
+    cards = {
+        Key.VOTE: _chain(tx.votes.get, lambda vote: notices.render_notice(tx, vote, speech, url)),
+        Key.RESULT: _chain(tx.votes.get, lambda vote: notices.announcement(tx, vote, speech, url)),
+        Key.POLL: _chain(tx.quick_polls.get, lambda poll: quick_polls.card(tx, poll, speech)),
+        Key.REMARK: _chain(tx.remarks.get, lambda remark: remarks.render_remark(tx, remark, speech)),
+        Key.ELECTION: _chain(tx.elections.get, lambda called: candidates.render_election(tx, called, speech)),
+        Key.CALL: _chain(tx.calls.get, lambda call: calls.render_call(tx, call, speech)),
+        Key.UPDATE: _chain(tx.updates.get, lambda update: updates.render_notice(tx, update, speech, url)),
+        Key.AGENDA: _chain(tx.meetings.get, lambda meeting: agenda.card(tx, meeting, speech, url)),
+        Key.DECISION: _chain(tx.decisions.get_by_id, lambda entry: decisions.card(tx, entry, speech)),
+        Key.NOTE: _chain(tx.notes.get, lambda note: notes.summary(tx, note, speech, url)),
+        "digest": _chain(tx.meetings.get, lambda meeting: briefing.render_digest(tx, meeting, speech, url)),
+        "briefing": _chain(tx.meetings.get, lambda meeting: render_briefing(tx, meeting, speech, url)),
+        "session": _chain(tx.meetings.session, lambda session: render_session(tx, session, None, speech)),
+    }
+    card = cards[kind](int(number)) if kind in cards else None
+    if card is None:
         raise Refusal("There is nothing to show here any more.")
     if kind == Key.RESULT:
-        return replace(made, body=(*made.body, *ballots.record_link(tx, int(number), speech, url)))
-    return made
+        return replace(card, body=(*card.body, *ballots.record_link(tx, int(number), speech, url)))
+    return card
 
 
-_CARDS: Mapping[str, Callable[[Transaction, int, Speech, str], Card | None]] = {
-    "vote": lambda tx, id_, speech, url: (
-        notices.render_notice(tx, one, speech, url) if (one := tx.votes.get(id_)) else None
-    ),
-    "result": lambda tx, id_, speech, url: (
-        notices.announcement(tx, one, speech, url) if (one := tx.votes.get(id_)) else None
-    ),
-    "poll": lambda tx, id_, speech, _: (
-        quick_polls.card(tx, one, speech) if (one := tx.quick_polls.get(id_)) else None
-    ),
-    "remark": lambda tx, id_, speech, _: (
-        remarks.render_remark(tx, one, speech) if (one := tx.remarks.get(id_)) else None
-    ),
-    "election": lambda tx, id_, speech, _: (
-        candidates.render_election(tx, one, speech) if (one := tx.elections.get(id_)) else None
-    ),
-    "call": lambda tx, id_, speech, _: (
-        calls.render_call(tx, one, speech) if (one := tx.calls.get(id_)) else None
-    ),
-    "update": lambda tx, id_, speech, url: (
-        updates.render_notice(tx, one, speech, url) if (one := tx.updates.get(id_)) else None
-    ),
-    "agenda": lambda tx, id_, speech, url: (
-        agenda.card(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None
-    ),
-    "digest": lambda tx, id_, speech, url: (
-        briefing.render_digest(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None
-    ),
-    "briefing": lambda tx, id_, speech, url: (
-        announcements.render_briefing(tx, one, speech, url) if (one := tx.meetings.get(id_)) else None
-    ),
-    "session": lambda tx, id_, speech, _: (
-        announcements.render_session(tx, one, None, speech) if (one := tx.meetings.session(id_)) else None
-    ),
-    "decision": lambda tx, id_, speech, _: (
-        decisions.card(tx, one, speech) if (one := tx.decisions.get_by_id(id_)) else None
-    ),
-    "note": lambda tx, id_, speech, url: (
-        notes.summary(tx, one, speech, url) if (one := tx.notes.get(id_)) else None
-    ),
-}
+def _chain(
+    find: Callable[[int], T | None], render: Callable[[T], Card | None]
+) -> Callable[[int], Card | None]:
+    """Renders the thing with a number, if it exists."""
+    return lambda number: render(subject) if (subject := find(number)) else None

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import LEADING
-from bot.domain.keys import Key
+from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import ASKED, EVER, Matter, Prompt
@@ -189,7 +189,7 @@ def mail_result(tx: Transaction, vote: Vote) -> None:
     if is_endorsement or not _is_in_outcome(tx, vote):
         voters = (reader for reader in tx.mailboxes.list_readers() if tx.ballots.find_unit_of(vote, reader))
         readers = {*list_mail_readers(tx, vote.group_id), *(() if vote.rule.body == Body.PLENARY else voters)}
-        key = f"result:{vote.id}:{vote.result}{':final' if is_endorsement else ''}"
+        key = Key.RESULT.of(vote.id, str(vote.result), *(["final"] if is_endorsement else []))
         tell(tx, key, RESULT, vote.id, readers, deadline=tx.now + NEWS_FOR)
 
 
@@ -246,14 +246,14 @@ def openers(tx: Transaction, vote: Vote) -> list[Member]:
 
 
 def ask_officers(
-    tx: Transaction, vote: Vote, kind: PromptKind, members: Iterable[Member], occurrence: str = ""
+    tx: Transaction, vote: Vote, kind: PromptKind, members: Iterable[Member], *occasion: str | int
 ) -> None:
-    """Asks members to act, with buttons. Each member gets the request once per `occurrence`."""
-    tell(tx, f"{kind.name}:{vote.id}{occurrence}", kind, vote.id, (m.id for m in members), ASKED)
+    """Asks members to act, with buttons. Each member gets the request once per occasion."""
+    tell(tx, join_key(kind.name, vote.id, *occasion), kind, vote.id, (m.id for m in members), ASKED)
 
 
 def inform_members(
-    tx: Transaction, vote: Vote, kind: PromptKind, members: Iterable[Member], occurrence: str = ""
+    tx: Transaction, vote: Vote, kind: PromptKind, members: Iterable[Member], *occasion: str | int
 ) -> None:
     """Informs members about what others are asked to do. Nobody gets the message twice."""
-    tell(tx, f"{kind.name}:{vote.id}{occurrence}", kind, vote.id, (m.id for m in members))
+    tell(tx, join_key(kind.name, vote.id, *occasion), kind, vote.id, (m.id for m in members))

@@ -41,9 +41,9 @@ def is_awaited(vote: Vote | None, ctx: Context) -> bool:
     return bool(vote and acting and find_silent_unit(ctx.tx, vote, acting[0].id))
 
 
-def read_reply(said: str, ctx: Context) -> Meant | None:
+def read_reply(typed: str, ctx: Context) -> Meant | None:
     """The answer to the vote or poll that the words reply to, if they are one choice and nothing else."""
-    (kind, number), words = _find_answered(ctx), _THUMBS.get(said.strip(), said.strip())
+    (kind, number), words = _find_answered(ctx), _THUMBS.get(typed.strip(), typed.strip())
     if kind == "poll":
         return _read_poll_answer(words, int(number), ctx)
     vote = find_answered_vote(ctx)

@@ -62,10 +62,10 @@ _ORDER = (Presence.IN, Presence.ONLINE, Presence.ABSENT)
 
 def find_presences(marks: Iterable[Mark]) -> Mapping[int, Presence]:
     """The presence of each organisation at the meeting, over all sessions."""
-    found: dict[int, Presence] = {}
+    presences: dict[int, Presence] = {}
     for (_, organisation), presence in group_by_session(marks).items():
-        found[organisation] = min(found.get(organisation, presence), presence, key=_ORDER.index)
-    return found
+        presences[organisation] = min(presences.get(organisation, presence), presence, key=_ORDER.index)
+    return presences
 
 
 def list_present(marks: Iterable[Mark]) -> frozenset[int]:

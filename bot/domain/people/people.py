@@ -90,6 +90,11 @@ class Member:
     wants_fewer: bool = False
     """whether they have asked for fewer messages: no news that needs nothing from them"""
 
+    @property
+    def is_in_community(self) -> bool:
+        """Whether they are confirmed for an organisation, or hold an office of the community."""
+        return self.organisation_id is not None or bool(self.community_roles)
+
     def find_absence_end(self, now: datetime) -> datetime | None:
         """The end of their absence; None if they are not away. Until then their alternates vote."""
         return self.away_until if self.away_until is not None and self.away_until > now else None
@@ -233,14 +238,14 @@ class Likeness(Enum):
     OTHER = "other"
 
 
-def compare_members(one: Member, listed: Member, *, has_account: bool, said_by: int | None) -> Likeness:
+def compare_members(member: Member, listed: Member, *, has_account: bool, said_by: int | None) -> Likeness:
     """Compares two members with the same mail address (RULES §2).
 
     It identifies a listed person without an account. For everybody else it is only a hint, as it is if a
     workspace of another organisation gives the address. `said_by` is the organisation that owns the
     workspace, if any.
     """
-    if listed.organisation_id is None or one.organisation_id not in (None, listed.organisation_id):
+    if listed.organisation_id is None or member.organisation_id not in (None, listed.organisation_id):
         return Likeness.OTHER
     foreign = said_by not in (None, listed.organisation_id)
     return Likeness.DOUBTFUL if has_account or foreign else Likeness.SAME

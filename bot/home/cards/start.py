@@ -38,7 +38,7 @@ def render_start(
 ) -> Card:
     """The start page, which Slack, Teams, typed commands and the web share."""
     title = choose_name(tx.community.names, speech.language)
-    if member.organisation_id is None and not member.community_roles:
+    if not member.is_in_community:
         return _greet(tx, member, speeches, speech)
     body: list[Element] = [
         *render_part(lambda: _render_waiting(tx, member, speech, url, duties), []),

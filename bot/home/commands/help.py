@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from datetime import timedelta
 from itertools import islice
 
 from bot.commands.context import Command, Context, Effect, Param, Takes
-from bot.commands.forms import build_form
+from bot.commands.forms import show_form
 from bot.commands.params import list_own_groups, shorten_name, write_example
 from bot.commands.registry import Router
 from bot.domain.groups.groups import LEADING, Group, can_be_joined
@@ -53,12 +52,10 @@ SEARCHED = Param("about", Takes.LINE, "What are you looking for?")
 )
 def show_help(ctx: Context) -> Reply:
     about = fold_text(ctx.text("about"))
-    if not about or about in ctx.list_spellings(
-        "choice", "me"
-    ):  # “help me” does not ask about the command `me`
+    if not about or ctx.means("choice", "me", about):  # “help me” does not ask about the command `me`
         return _show_short(ctx)
     if about in ctx.list_spellings("choice", "form"):
-        return Reply(build_form(ctx, replace(ctx.command, title="Search", params=(SEARCHED,)), {}))
+        return show_form(ctx, {}, (SEARCHED,), title=marked("Search"))
     everything, _, subject = about.partition(" ")
     if everything in ctx.list_spellings("choice", "all") and (not subject or subject in SUBJECTS):
         return _show_subject(ctx, subject) if subject else _show_all(ctx)

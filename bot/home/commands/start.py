@@ -12,6 +12,7 @@ from bot.domain.community import choose_name
 from bot.domain.groups.groups import LEADING
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import read_number
 from bot.facts.parts import render_part
 from bot.facts.people import find_claim, find_last_visit
 from bot.home.cards import start as start_cards
@@ -48,7 +49,7 @@ def _is_first_message(ctx: Context) -> bool:
 
 def add_introduction(ctx: Context, reply: Reply) -> Reply:
     """Adds what Plenary is to the answer to a newcomer's first typed command."""
-    card, is_new = reply.view, ctx.member.organisation_id is None and not ctx.member.community_roles
+    card, is_new = reply.view, not ctx.member.is_in_community
     if not (is_new and ctx.request.args.line and isinstance(card, Card) and _is_first_message(ctx)):
         return reply
     line = start_cards.explain_plenary(ctx.tx, ctx.speech)
@@ -63,8 +64,7 @@ def _show_start(ctx: Context) -> Reply:
         return explain_admission(ctx, ctx.button("Help", "help"))
     ctx.authorise(Action.BASICS)
     asked = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url)
-    is_known = ctx.member.organisation_id is not None or ctx.member.community_roles
-    if "everything" in ctx.values or not is_known:
+    if "everything" in ctx.values or not ctx.member.is_in_community:
         cards = [card for _, card in asked]
         return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.speeches, ctx.speech, ctx.url, cards))
     runs = ctx.is_allowed(Action.ADMINISTER)
@@ -162,8 +162,7 @@ def speak(ctx: Context) -> Reply:
 )
 def thanks(ctx: Context) -> Reply:
     """One line for people who only say thanks or hello. Newcomers get their first step."""
-    is_new = ctx.member.organisation_id is None and not ctx.member.community_roles
-    if (is_new and find_claim(ctx.tx, ctx.member) is None) or _is_first_message(ctx):
+    if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)) or _is_first_message(ctx):
         return _introduce(ctx)
     ctx.authorise(Action.HELP)
     return ctx.done("I am here if you need me.")
@@ -238,11 +237,11 @@ def _since(ctx: Context) -> datetime:
     word = ctx.text("days").strip()
     if not word:
         return find_last_visit(ctx.tx, ctx.member)
-    days = word.rstrip("dDjJ")
-    if not (days.isascii() and days.isdecimal() and len(days) < 5 and 1 <= int(days) <= LONGEST):
+    days = read_number(word.rstrip("dDjJ"))
+    if not 1 <= days <= LONGEST:
         raise Refusal(
             "“{word}” is not a number of days.",
             word=word,
             remedy=phrase("Write a number from 1 to {limit}.", limit=LONGEST),
         )
-    return ctx.now - timedelta(days=int(days))
+    return ctx.now - timedelta(days=days)

@@ -9,7 +9,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.domain.texts import LONGEST_ARGUMENT
-from bot.people.cards.reach import describe_member
+from bot.facts.people import describe_member
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Asks, Card, Style, TextAnswer

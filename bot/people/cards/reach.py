@@ -8,6 +8,7 @@ from bot.domain.community import choose_name
 from bot.domain.people.people import Member, Platform, Unreachable
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.client_secrets import ClientSecret, list_expiring_secrets
+from bot.facts.people import describe_member
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL, Connection
@@ -106,10 +107,10 @@ def list_remedies(tx: Transaction, lost: Lost, speech: Speech) -> Iterator[Eleme
     yield from count_more(len(in_trouble) - MOST, speech)
 
 
-def name_unreached(tx: Transaction, found: Lost, speech: Speech) -> list[Text]:
+def name_unreached(tx: Transaction, lost: Lost, speech: Speech) -> list[Text]:
     return [
-        *(_render_line(tx, member, why, speech) for member, why in select_troubled(found)[:MOST]),
-        *_count_rest(tx, found, speech),
+        *(_render_line(tx, member, why, speech) for member, why in select_troubled(lost)[:MOST]),
+        *_count_rest(tx, lost, speech),
     ]
 
 
@@ -121,9 +122,9 @@ def select_awaited(lost: Lost) -> list[Member]:
     return [member for member, why in lost if why in AWAITED]
 
 
-def _count_rest(tx: Transaction, found: Lost, speech: Speech) -> Iterator[Text]:
-    yield from count_more(len(select_troubled(found)) - MOST, speech)
-    if absent := select_awaited(found):
+def _count_rest(tx: Transaction, lost: Lost, speech: Speech) -> Iterator[Text]:
+    yield from count_more(len(select_troubled(lost)) - MOST, speech)
+    if absent := select_awaited(lost):
         names = speech.join_some([describe_member(tx, member) for member in absent[:MOST]], len(absent))
         yield speech.text("Not here yet: {names}.", names=names)
 
@@ -142,9 +143,9 @@ def _suggest_remedy(tx: Transaction, member: Member, why: Unreachable, speech: S
     return speech.button("Invite {name}", "invite", organisation, f"#{member.id}", name=member.name)
 
 
-def invite_next(tx: Transaction, found: Lost, speech: Speech) -> Button:
+def invite_next(tx: Transaction, lost: Lost, speech: Speech) -> Button:
     """Invites the first of these people who has not come yet; otherwise it asks for a name."""
-    coming = (member for member, why in found if why in (*AWAITED, Unreachable.ADDRESSLESS))
+    coming = (member for member, why in lost if why in (*AWAITED, Unreachable.ADDRESSLESS))
     buttons = (_suggest_remedy(tx, member, Unreachable.NEW, speech) for member in coming)
     return next(filter(None, buttons), speech.button("Invite a person", "invite"))
 
@@ -153,15 +154,7 @@ def count_more(count: int, speech: Speech) -> list[Text]:
     """How many more there are than those shown; nothing if these are all."""
     if count <= 0:
         return []
-    return [
-        speech.paragraph(*speech.count("And {count} more.", "And {count} more.", count), style=Style.MUTED)
-    ]
-
-
-def describe_member(tx: Transaction, member: Member) -> str:
-    if member.organisation_id is None:
-        return member.name
-    return f"{member.name} ({tx.organisations.get(member.organisation_id).name})"
+    return [speech.count_text("And {count} more.", "And {count} more.", count, Style.MUTED)]
 
 
 def render_waiting_workspace(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 
 from bot.domain.people.people import OFFICES, Member
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.people import find_account_owner
-from bot.people.cards.reach import describe_member
+from bot.facts.people import describe_member, find_account_owner
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Card, Fields, Strong, Style, Text

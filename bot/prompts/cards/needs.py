@@ -17,7 +17,7 @@ from bot.facts.client_secrets import list_expiring_secrets
 from bot.facts.groups import list_outdated_groups
 from bot.facts.meetings import read_meeting
 from bot.facts.parts import render_part
-from bot.facts.people import has_owner
+from bot.facts.people import describe_member, has_owner
 from bot.meetings.cards import notes
 from bot.meetings.cards.missing import Gap, list_gaps
 from bot.people.cards import claims, reach
@@ -153,7 +153,7 @@ def _list_absent(tx: Transaction, lost: reach.Lost, speech: Speech, *, mails: bo
     line = speech.count_words(
         "{count} person is not here yet", "{count} people are not here yet", len(absent)
     )
-    names = join_names([reach.describe_member(tx, member) for member in absent], speech)
+    names = join_names([describe_member(tx, member) for member in absent], speech)
     if mails:
         button = speech.button("Invite them all", "invitations")
         yield NeedLine(Need.ABSENT, line, (names,), button=button)

@@ -102,10 +102,8 @@ def challenge(ctx: Context) -> Reply:
     reason = rules.checked_reason(ctx.text("reason"))
     ctx.tx.lives.add_step(vote.id, rules.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
     told = (*prompts.certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
-    prompts.ask_officers(
-        ctx.tx, vote, prompts.CHALLENGED, prompts.challenge_judges(ctx.tx, vote), f":{unit.id}"
-    )
-    prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, told, f":{unit.id}")
+    prompts.ask_officers(ctx.tx, vote, prompts.CHALLENGED, prompts.challenge_judges(ctx.tx, vote), unit.id)
+    prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, told, unit.id)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
         "Challenged",
@@ -188,7 +186,7 @@ def _is_upheld(ctx: Context) -> bool:
 def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None:
     people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challengers) if m is not None]
     told = (m for m in (*people, *prompts.certifiers(ctx.tx)) if m.id != ctx.member.id)
-    prompts.inform_members(ctx.tx, vote, prompts.RULED, told, f":{len(ctx.tx.lives.steps(vote.id))}")
+    prompts.inform_members(ctx.tx, vote, prompts.RULED, told, len(ctx.tx.lives.steps(vote.id)))
 
 
 @router.command(
