@@ -222,6 +222,11 @@ def was_on_agenda(tx: Transaction, vote: Vote) -> bool:
     return any(item.source == Source(SourceKind.VOTE, vote.id) for item in items)
 
 
+def waits_for_meeting(tx: Transaction, draft: Vote, meeting: Meeting) -> bool:
+    """Whether it is too early to open a motion, because it would begin at once and not with its meeting."""
+    return draft.opens_at is None and tx.now < meeting.starts_at and tx.elections.of_vote(draft.id) is None
+
+
 def was_discarded_unseen(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote was discarded while it was a draft that only its mover had seen."""
     if vote.state is not VoteState.VOID or vote.opened_at is not None or was_on_agenda(tx, vote):

@@ -56,3 +56,12 @@ def test_items_nobody_has_accepted_and_motions_nobody_has_opened_wait_for_the_se
     room.says("clerk", f"void {found.motions[0].id} Too early")
     assert "Sharing warehouses" not in [item.title for item in missing(room).items]
     assert not missing(room).motions
+
+
+def test_an_ordinary_motion_is_no_vote_to_open_until_the_meeting_begins(room: Room) -> None:
+    room.says("clerk", "motion plenary “Adopt the plan?”")
+    room.says("clerk", "hand in 1")
+    assert "vote to open" not in room.says("clerk", "desk everything")
+
+    room.begins(room.first)
+    assert "1 vote to open" in room.says("clerk", "desk everything")

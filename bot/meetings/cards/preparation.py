@@ -20,6 +20,7 @@ from bot.facts.meetings import (
     list_agenda_items,
     list_unregistered,
     list_votes_held,
+    waits_for_meeting,
 )
 from bot.facts.reports import list_groups_without_report
 from bot.meetings.cards import agenda, notes
@@ -109,7 +110,7 @@ def _open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[T
         if vote.state is VoteState.DRAFT:
             see = speech.button("See the draft", "drafts", str(vote.id))
             title = speech.words("A vote to open")
-            if vote.opens_at is None and tx.now < meeting.starts_at:  # it would begin at once
+            if waits_for_meeting(tx, vote, meeting):
                 title = speech.words("A vote to open during the meeting")
             yield Task(title, (question_title(vote.rule, speech),), (see,))
 
