@@ -108,7 +108,7 @@ async def forget_due(store: Store, words: Speeches, url: str) -> None:
             if mentions == before:
                 break
             before = mentions
-            await store.run(partial(leaving.remove_name, member_id=who, found=mentions, words=words))
+            await store.run(partial(leaving.remove_name, member_id=who, mentions=mentions, words=words))
         await store.run(partial(_forget_member, who=who, shown=shown, words=words))
 
 
