@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-import time
 from datetime import timedelta
 
 import pytest
 
 from bot.commands.context import DueTimer
 from bot.ports.outgoing import TimerKind
-from bot.sending import PatientStore, Sender
-from bot.service.duties import STEPS, Duties
-from tests.rigs.office import WORDS, Office
+from bot.service.duties import STEPS
+from tests.rigs.office import Office
 
 MINUTE = timedelta(minutes=1)
 
@@ -33,12 +31,10 @@ def test_a_timer_whose_step_fails_keeps_no_other_waiting_and_is_tried_again_a_mi
     monkeypatch.setitem(STEPS, TimerKind.VOTE_CLOSE, fails_at_first)  # type: ignore[arg-type]
     for vote in (1, 2):
         office.do(lambda tx, vote=vote: tx.timers.set(f"{vote}", TimerKind.VOTE_CLOSE, vote, office.now))
-    sender = Sender(PatientStore(office.store), {}, time.monotonic)
-    duties = Duties(office.store, office.seals, sender, WORDS, lambda *_: (), "", lambda: None)
 
-    office.fire(duties)
+    office.fire()
     assert done == [1, 2]
 
     office.now += MINUTE
-    office.fire(duties)
+    office.fire()
     assert done == [1, 2, 1]

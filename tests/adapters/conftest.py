@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, sync_playwright
 
+from tests.adapters.slack_rig import Scene, scene
 from tests.adapters.web_rig import Website, begins, play_story, website
 from tests.rigs.patient import lengthen
 from tests.rigs.waiting import PATIENCE
@@ -106,3 +107,17 @@ def demo_file(staged: Path, tmp_path: Path) -> Path:
 def demo(demo_file: Path) -> Iterator[Website]:
     with website(demo_file, demo=True) as running:
         yield running
+
+
+@pytest.fixture(scope="module")
+def shared_story(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A copy of the story for all tests of a module."""
+    return Path(shutil.copy(played, tmp_path_factory.mktemp("story") / "plenary.sqlite"))
+
+
+@pytest.fixture
+def here() -> Iterator[Scene]:
+    """Slack with our application in it. After the test, Slack must have no complaints."""
+    with scene() as made:
+        yield made
+        assert made.slack.violations == []

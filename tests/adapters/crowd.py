@@ -22,6 +22,7 @@ from bot.service.duties import AFTER_VOTE
 from bot.votes.closing import close_vote
 from bot.votes.opening import open_vote
 from tests.adapters.web_rig import WORDS
+from tests.rigs.office import find_group
 
 NAME = "Katastrophenhilfslogistikgemeinschaft der Regionen Nordwest "
 """60 characters. No phone can show its longest word on one line."""
@@ -84,7 +85,7 @@ def _opened(tx: Transaction, mover: Member, number: int, seals: KeyFolder) -> Vo
     )[number % 3]  # fmt: skip
     rules = tx.community.profile(profile)
     assert rules is not None
-    group = next(g for g in tx.groups.all() if g.slug == slug)
+    group = find_group(tx, slug)
     meeting = tx.meetings.next() if rules.body is Body.PLENARY else None
     options = (
         tuple(Option(option_key(at), (("en", f"{NAME}{at}"), ("fr", f"{NAME}{at}"))) for at in range(8))

@@ -6,10 +6,9 @@ import asyncio
 import hashlib
 import hmac
 import json
-import threading
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from gettext import NullTranslations
@@ -17,32 +16,25 @@ from typing import Any
 from urllib.parse import urlencode
 
 import pytest
-import uvicorn
 
 from adapters.chat.limits import Limits
-from adapters.slack import COMMAND, SlackConnection, handlers
+from adapters.slack import COMMAND, SlackConnection
 from adapters.slack.app import SlackApp
 from adapters.slack.gate import Gate
 from bot.phrases import Speech
 from bot.requests import Reply, Request
 from bot.views import Card, Text
-from tests.rigs.waiting import PATIENCE, until
+from tests.rigs.background import in_background, serve_asgi
+from tests.rigs.waiting import PATIENCE
 from tests.standins.slack import Client, FakeSlack
 
-handlers.WAITS = 60.0  # a busy machine stands still
 SECRET = "stand-in signing secret"
 CONNECTION = SlackConnection("T1", "A0PLENARY", SECRET, "xoxb-1")
 
 
-class Catalogue(NullTranslations):
-    """Leaves all messages in English."""
-
-    def pgettext(self, context: str, message: str) -> str:
-        return message
-
-
 def speeches(language: str) -> Speech:
-    return Speech(language, Catalogue())
+    """Uses English for every language."""
+    return Speech(language, NullTranslations())
 
 
 def now() -> datetime:
@@ -106,45 +98,19 @@ def scene(
             ),
         )
         app = SlackApp(all_of_them, core, now, speeches, limits)
-        with served(app) as url:
+        with in_background(serve_slack(app)) as url:
             yield Scene(slack, core, slack.client("T1", url), url, app)
 
 
-class Serving(threading.Thread):
-    """Runs the application on its own port and in its own thread."""
-
-    def __init__(self, app: SlackApp, *, warm: bool) -> None:
-        super().__init__(name="slack application", daemon=True)
-        self.app = app
-        self.warm = warm
-        self.server = uvicorn.Server(uvicorn.Config(app.asgi, port=0, lifespan="off", log_config=None))
-        self.ended_well = False
-
-    def run(self) -> None:
-        asyncio.run(self._live())
-        self.ended_well = True
-
-    async def _live(self) -> None:
-        await self.app.start()
-        if self.warm:
-            await self.app.warm()
-        await self.server.serve()
-        await self.app.close()
-
-
-@contextmanager
-def served(app: SlackApp, *, warm: bool = False) -> Iterator[str]:
+@asynccontextmanager
+async def serve_slack(app: SlackApp, *, warm: bool = False) -> AsyncIterator[str]:
     """Runs the application and yields its address. With `warm` it also opens sockets."""
-    serving = Serving(app, warm=warm)
-    serving.start()
-    until(lambda: serving.server.started)
-    try:
-        port = serving.server.servers[0].sockets[0].getsockname()[1]
-        yield f"http://127.0.0.1:{port}"
-    finally:
-        serving.server.should_exit = True
-        serving.join(PATIENCE)
-    assert serving.ended_well
+    await app.start()
+    if warm:
+        await app.warm()
+    async with serve_asgi(app.asgi) as url:
+        yield url
+    await app.close()
 
 
 def signed_headers(body: bytes, kind: str, secret: str = SECRET, at: float | None = None) -> dict[str, str]:

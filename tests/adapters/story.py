@@ -14,6 +14,7 @@ from adapters.demo.story import register
 from bot.domain.community import Names
 from bot.domain.counting.choices import option_key
 from bot.domain.counting.motion import CHOICES
+from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.rule import Option, draft_rule
@@ -22,7 +23,7 @@ from bot.facts.meetings import put_on_agenda
 from bot.ports import Store, Transaction
 from bot.requests import ConversationKey, Request, split_command
 from bot.service.dispatch import Dispatch
-from tests.rigs.office import WORDS
+from tests.rigs.office import WORDS, find_group
 
 FOUNDED = datetime(2026, 3, 2, 9, tzinfo=UTC)
 PRESENT = datetime(2026, 9, 15, 13, 20, tzinfo=UTC)
@@ -240,7 +241,7 @@ class Story:
 
 def _draft(tx: Transaction, motion: Motion) -> int:
     """Drafts a motion in all its languages at once, which the command cannot do."""
-    group = next(g for g in tx.groups.all() if g.slug == motion.group)
+    group = find_group(tx, motion.group)
     profile = tx.community.profile(motion.profile)
     mover = tx.people.find_by_name(motion.mover)[0]
     assert profile is not None
@@ -281,6 +282,4 @@ def _subject(tx: Transaction, title: str) -> str:
 
 
 def _next_meeting(tx: Transaction) -> int:
-    meeting = tx.meetings.next()
-    assert meeting is not None
-    return meeting.id
+    return expect(tx.meetings.next()).id

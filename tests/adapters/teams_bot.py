@@ -3,39 +3,25 @@
 from __future__ import annotations
 
 import asyncio
-import gettext
-import threading
-from collections.abc import Callable, Coroutine, Iterator
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Callable, Coroutine
+from contextlib import AbstractContextManager, asynccontextmanager
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import Any, TypeVar
 
 import aiohttp
-import uvicorn
 
 from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes
-from adapters.teams import TeamsConnection, answering
+from adapters.teams import TeamsConnection
 from adapters.teams.app import TeamsApp
-from bot.phrases import Speech
 from bot.requests import Reply, Request
 from bot.views import Card, Text
-from tests.rigs.waiting import PATIENCE, comes
+from tests.adapters.slack_rig import now, speeches
+from tests.rigs.background import in_background, run_on, serve_asgi
 from tests.standins.teams import App, FakeTeams
 
 T = TypeVar("T")
-
-answering.WAITS = 60.0  # a busy machine stands still
-
-
-def speech(language: str) -> Speech:
-    """Uses English for every language."""
-    return Speech(language, gettext.NullTranslations())
-
-
-def real_time() -> datetime:
-    return datetime.now(UTC)
 
 
 def connection(fake: FakeTeams, app: App | None = None, **changes: Any) -> TeamsConnection:
@@ -86,44 +72,26 @@ class Bot:
 
     def run(self, work: Coroutine[Any, Any, T]) -> T:
         """Runs a coroutine on the adapter's event loop."""
-        return asyncio.run_coroutine_threadsafe(work, self.loop).result(PATIENCE)
+        return run_on(self.loop, work)
 
 
-@contextmanager
 def teams_bot(
     *connections: TeamsConnection,
-    now: Callable[[], datetime] = real_time,
+    now: Callable[[], datetime] = now,
     limits: Limits | None = None,
     changes: Changes | None = None,
-) -> Iterator[Bot]:
+) -> AbstractContextManager[Bot]:
     """Serves the adapter until the block ends."""
-    loop = asyncio.new_event_loop()
-    thread = threading.Thread(target=loop.run_forever, daemon=True)
-    thread.start()
-    core = Core()
 
-    async def start() -> tuple[TeamsApp, aiohttp.ClientSession, uvicorn.Server, asyncio.Task[None]]:
-        session = aiohttp.ClientSession()
-        app = TeamsApp(connections, core.dispatch, now, speech, session, limits or Limits(), changes=changes)
-        await app.warm()
-        config = uvicorn.Config(app.asgi, port=0, lifespan="off", log_config=None, access_log=False)
-        server = uvicorn.Server(config)
-        serving = asyncio.create_task(server._serve())  # serve() would replace the process's signal handlers
-        await comes(lambda: server.started)
-        return app, session, server, serving
+    @asynccontextmanager
+    async def serve(core: Core) -> AsyncIterator[Bot]:
+        async with aiohttp.ClientSession() as session:
+            app = TeamsApp(
+                connections, core.dispatch, now, speeches, session, limits or Limits(), changes=changes
+            )
+            await app.warm()
+            async with serve_asgi(app.asgi) as url:
+                yield Bot(url, core, app, asyncio.get_running_loop())
+            await app.close()
 
-    async def stop() -> None:
-        server.should_exit = True
-        await serving
-        await app.close()
-        await session.close()
-
-    app, session, server, serving = asyncio.run_coroutine_threadsafe(start(), loop).result(PATIENCE)
-    try:
-        port = server.servers[0].sockets[0].getsockname()[1]
-        yield Bot(f"http://127.0.0.1:{port}", core, app, loop)
-    finally:
-        asyncio.run_coroutine_threadsafe(stop(), loop).result(PATIENCE)
-        loop.call_soon_threadsafe(loop.stop)
-        thread.join(PATIENCE)
-        loop.close()
+    return in_background(serve(Core()))

@@ -14,7 +14,8 @@ from adapters.teams.reference import Reference
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address
 from bot.requests import ConversationKey
-from tests.adapters.teams_bot import connection, speech
+from tests.adapters.slack_rig import speeches
+from tests.adapters.teams_bot import connection
 from tests.standins.teams import FakeTeams
 
 
@@ -27,7 +28,7 @@ class World:
         ours = connection(fake, **changes)
         self.ours = ours
         self.messenger = TeamsMessenger(
-            ours, session, Login(ours.registration, lambda: self.now, session), speech, lambda: self.now
+            ours, session, Login(ours.registration, lambda: self.now, session), speeches, lambda: self.now
         )
         self.ann = fake.add_user(fake.tenant, "Ann Otieno")
         fake.directory.install(fake.app, self.ann)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import time
 import urllib.request
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime, timedelta
@@ -19,13 +18,11 @@ from adapters.program.platforms import open_platforms
 from adapters.program.settings import Settings, SettingsErrors, read_settings
 from bot.facts.client_secrets import plan_secret_warnings
 from bot.prompts.commands.desk import build_desk
-from bot.sending import PatientStore, Sender
-from bot.service.duties import Duties
 from store import open_store
 from tests.rigs.communities import described
+from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.office import WORDS, Office
 from tests.rigs.outgoing import claimed
-from tests.rigs.server import Server
 from tests.rigs.waiting import until
 from tests.standins.teams import FakeTeams
 
@@ -43,8 +40,6 @@ def test_secretariat_and_doctor_warn_from_a_month_before_until_the_secret_is_ren
     office: Office, setting: str, service: str
 ) -> None:
     office.member("clerk", "secretary")
-    sender = Sender(PatientStore(office.store), {}, time.monotonic)
-    duties = Duties(office.store, office.seals, sender, WORDS, lambda *_: (), "", lambda: None)
     expires_on = office.now.date() + timedelta(days=31)
 
     def restart(days_later: int, year: int = expires_on.year) -> tuple[bool, bool, int]:
@@ -52,7 +47,7 @@ def test_secretariat_and_doctor_warn_from_a_month_before_until_the_secret_is_ren
         settings = read_settings({**TEAMS, **MAIL, setting: str(expires_on.replace(year=year))})
         office.now += timedelta(days=days_later)
         office.do(lambda tx: plan_secret_warnings(tx, list_secrets(settings)))
-        office.fire(duties)
+        office.fire()
         messages = office.do(lambda tx: claimed(tx, 100, timedelta(days=900)))
         return (
             f"My secret for {service} expire" in office.says("clerk", "secretariat"),
@@ -81,7 +76,9 @@ def test_the_file_takes_a_date_without_quotation_marks(tmp_path: Path) -> None:
     assert str(settings.smtp_secret_expires) == "2028-12-31"
 
 
-def test_a_refused_secret_is_reported_although_no_message_waits(tmp_path: Path, database_url: str) -> None:
+def test_a_refused_secret_is_reported_although_no_message_waits(
+    tmp_path: Path, database_url: str, hatchery: Nursery
+) -> None:
     async def read_desk() -> str:
         store = open_store(database_url, parse=described, clock=lambda now: now)
         try:
@@ -92,7 +89,7 @@ def test_a_refused_secret_is_reported_although_no_message_waits(tmp_path: Path, 
     def serve(password: str, metric: str) -> str:
         """The desk after the bot has tried the secret."""
         given = {"MICROSOFT_APP_PASSWORD": password, DATES[0]: str(datetime.now(UTC).date())}
-        with Server(tmp_path, database_url, teams.environment() | given) as server:
+        with NursedServer(tmp_path, database_url, teams.environment() | given, nursery=hatchery) as server:
             line = f'plenary_secret_refused{{connection="teams:{teams.tenant}"}} {metric}'.encode()
             until(
                 lambda: (

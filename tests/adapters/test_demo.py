@@ -13,7 +13,8 @@ from adapters.demo.cast import CAST
 from adapters.demo.story import PRESENT
 from bot.people import leaving
 from store.engine.inline import BEGINNING, set_aside
-from tests.adapters.web_rig import WORDS, Browser, Page, Website, events, website
+from tests.adapters.web_rig import Browser, Page, Website, events, website
+from tests.rigs.office import WORDS
 from tests.rigs.waiting import PATIENCE, until
 
 LARGEST = 50_000

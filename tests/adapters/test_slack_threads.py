@@ -2,22 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import Any
 
 import pytest
 
-from tests.adapters.slack_rig import Scene, scene
+from tests.adapters.slack_rig import Scene
 from tests.rigs.waiting import until
 from tests.standins.slack import Message
 
 WORDS = "Who pays for the fuel?"
-
-
-@pytest.fixture
-def here() -> Iterator[Scene]:
-    with scene() as made:
-        yield made
 
 
 @pytest.fixture

@@ -16,7 +16,8 @@ from bot.ports import Address
 from bot.requests import ConversationKey, Reply, Request
 from bot.service.dispatch import Busy, NotForUs
 from bot.views import Actions, Button, Card, Choice, Form, Line, Own, Text
-from tests.adapters.teams_bot import Bot, connection, real_time, said, teams_bot
+from tests.adapters.slack_rig import now
+from tests.adapters.teams_bot import Bot, connection, said, teams_bot
 from tests.rigs.waiting import until
 from tests.standins.teams import Channel, Client, FakeTeams, Message, User, buttons, text_of
 
@@ -504,9 +505,7 @@ def test_what_says_that_it_came_by_itself_must_be_a_refresh(
 
     teams.submit(ann, shown, "Votes", activity=by_itself)
     teams.deliver(
-        teams.shapes.invoke(
-            ann, shown, "task/fetch", {"data": {"command": "votes", "args": []}}, real_time()
-        ),
+        teams.shapes.invoke(ann, shown, "task/fetch", {"data": {"command": "votes", "args": []}}, now()),
         activity=by_itself,
     )
 
@@ -647,7 +646,7 @@ def test_each_conversation_is_welcomed_once(
 def test_a_welcome_replies_to_no_message(fake: FakeTeams, teams: Client, ann: User) -> None:
     chat = fake.directory.personal(fake.app, ann)
 
-    teams.deliver(teams.shapes.members_changed(ann, chat, real_time(), [{"id": fake.app.mri}]))
+    teams.deliver(teams.shapes.members_changed(ann, chat, now(), [{"id": fake.app.mri}]))
 
     assert ["replyToId" in message.activity for message in fake.personal(ann)] == [False]
 

@@ -30,7 +30,6 @@ from bot.views import (
     Line,
     Link,
     Moment,
-    Paragraph,
     Person,
     Ranking,
     Several,
@@ -38,11 +37,11 @@ from bot.views import (
     Style,
     Table,
     Text,
-    Typed,
     plain,
     ranking_field,
 )
-from tests.adapters.teams_bot import speech
+from tests.adapters.random_views import RandomViews
+from tests.adapters.slack_rig import speeches
 from tests.standins.teams import buttons, card_violations, text_of
 
 NAIROBI = Reader("Africa/Nairobi", "tenant-1")
@@ -71,88 +70,13 @@ nasty = st.sampled_from(
     ]
 )
 text = st.one_of(words, nasty)
-spans = st.lists(
-    st.one_of(
-        text,
-        st.builds(Strong, text),
-        st.builds(Code, text),
-        st.builds(Typed, text),
-        st.builds(Link, text, st.one_of(st.just("https://plenary.example/v/12"), text)),
-        st.builds(Moment, st.datetimes(datetime(1970, 1, 2), datetime(2100, 1, 1), timezones=st.just(UTC))),  # noqa: DTZ001
-        st.builds(
-            Person,
-            text,
-            st.sampled_from([(), (("teams", "tenant-1", "id-1"),), (("teams", "other", "id-2"),)]),
-        ),
-    ),
-    max_size=5,
-).map(tuple)
-language = st.sampled_from(["en", "fr", "ar", "not a language"])
-button = st.builds(
-    Button,
-    text,
-    st.just("vote"),
-    st.lists(st.text("ab12", max_size=8), max_size=3).map(tuple),
-    st.sampled_from(Style),
-)
-tables = st.integers(1, 4).flatmap(
-    lambda width: st.builds(
-        Table,
-        st.tuples(*[text] * width),
-        st.lists(st.tuples(*[spans] * width), max_size=4).map(tuple),
-        language,
-    )
-)
-element = st.one_of(
-    st.builds(Text, spans, language, st.sampled_from(Style)),
-    st.builds(Fields, st.lists(st.tuples(text, spans), max_size=4).map(tuple), language),
-    tables,
-    st.builds(Chart, text, st.lists(st.tuples(text, st.integers(0, 10**6)), max_size=4).map(tuple), language),
-    st.just(Divider()),
-    st.builds(Actions, st.lists(button, max_size=8).map(tuple)),
-)
-elements = st.lists(element, max_size=6).map(tuple)
-options = st.lists(
-    st.tuples(st.text("abc1", min_size=1, max_size=5), text),
-    min_size=1,
-    max_size=5,
-    unique_by=lambda pair: pair[0],
-).map(tuple)
-chosen = st.lists(st.text("abc1", min_size=1, max_size=1), unique=True, max_size=4).map(tuple)
-places = st.lists(
-    st.tuples(st.text("abc1", min_size=1, max_size=1), st.sampled_from(["1", "2", "9", "?", "", "x"])),
-    max_size=4,
-).map(tuple)
-inputs = st.lists(
-    st.one_of(
-        st.builds(Line, st.text("abc", min_size=1, max_size=8), text, text, text, st.booleans()),
-        st.builds(Paragraph, st.text("abc", min_size=1, max_size=8), text, text, text, st.booleans()),
-        st.builds(Choice, st.text("abc", min_size=1, max_size=8), text, options, text, text, st.booleans()),
-        st.builds(
-            Several, st.text("abc", min_size=1, max_size=8), text, options, chosen, text, st.booleans()
-        ),
-        st.builds(
-            Ranking,
-            st.text("abc", min_size=1, max_size=8),
-            text,
-            options,
-            places,
-            text,
-            st.booleans(),
-            st.booleans(),
-        ),
-    ),
-    max_size=4,
-    unique_by=lambda one: one.name,
-).map(tuple)
-cards = st.builds(Card, text, elements, language)
-forms = st.builds(Form, text, st.just("update"), inputs, text, language, intro=elements)
+ANY = RandomViews(text, st.sampled_from("abc1") | st.text("abc1", min_size=1, max_size=8))
 
 
 @settings(suppress_health_check=[HealthCheck.too_slow])
-@given(st.one_of(cards, forms), st.booleans())
+@given(ANY.cards | ANY.forms, st.booleans())
 def test_any_view_is_a_valid_card(view: Card | Form, dialog: bool) -> None:
-    card = render_view(view, NAIROBI, speech, dialog=dialog)
+    card = render_view(view, NAIROBI, speeches, dialog=dialog)
 
     assert card_violations(card, in_dialog=dialog) == []
     assert all(entity["mentioned"]["id"] == "id-1" for entity in card["msteams"]["entities"])
@@ -169,14 +93,14 @@ LONG = [
 
 
 @settings(suppress_health_check=[HealthCheck.too_slow])
-@given(st.one_of(cards, forms), st.sampled_from(LONG), st.integers(600, 3000))
+@given(ANY.cards | ANY.forms, st.sampled_from(LONG), st.integers(600, 3000))
 def test_a_view_of_any_length_fits_and_says_that_it_was_cut(
     view: Card | Form, long: Callable[[int], Element], length: int
 ) -> None:
     body = (*_elements(view), long(length))
     grown = replace(view, body=body) if isinstance(view, Card) else replace(view, intro=body)
 
-    card = render_view(grown, NAIROBI, speech)
+    card = render_view(grown, NAIROBI, speeches)
 
     assert card_violations(card) == []
     assert len(orjson.dumps(card)) <= LARGEST_CARD
@@ -193,7 +117,7 @@ def test_a_long_list_keeps_its_beginning_and_the_buttons_below_it() -> None:
         Actions((Button("Next", "votes", ("2",)),)),
     )
 
-    card = render_view(Card("Votes", body, "en"), NAIROBI, speech)
+    card = render_view(Card("Votes", body, "en"), NAIROBI, speeches)
 
     assert "vote 0:" in text_of(card)
     assert "vote 399:" not in text_of(card)
@@ -204,8 +128,8 @@ def test_a_long_list_keeps_its_beginning_and_the_buttons_below_it() -> None:
 def test_a_button_carries_its_command_three_ways() -> None:
     view = Card("Vote 12", (Actions((Button("Yes", "vote", ("12", "yes"), Style.PRIMARY),)),), "en")
 
-    action = render_view(view, NAIROBI, speech)["body"][1]["actions"][0]
-    inside = render_view(view, NAIROBI, speech, dialog=True)["body"][1]["actions"][0]
+    action = render_view(view, NAIROBI, speeches)["body"][1]["actions"][0]
+    inside = render_view(view, NAIROBI, speeches, dialog=True)["body"][1]["actions"][0]
 
     data = {"command": "vote", "args": ["12", "yes"]}
     assert (action["type"], action["verb"], action["data"]) == ("Action.Execute", "plenary", data)
@@ -225,7 +149,7 @@ def test_a_button_carries_its_command_three_ways() -> None:
 def test_buttons_stand_in_rows_that_a_phone_shows_whole(titles: list[str], found: list[int]) -> None:
     view = Card("Groups", (Actions(tuple(Button(title, "join", (title,)) for title in titles)),), "en")
 
-    rows = render_view(view, NAIROBI, speech)["body"][1:]
+    rows = render_view(view, NAIROBI, speeches)["body"][1:]
 
     assert [len(row["actions"]) for row in rows] == found
 
@@ -236,7 +160,7 @@ PLACES = ("Panama City and surroundings", "Dakar", "The Nairobi humanitarian log
 def labelled(*labels: str, above: Fields | None = None) -> tuple[list[str], str]:
     """The buttons as phones show them, and the text above them."""
     row = Actions(tuple(Button(label, "vote", (str(n),)) for n, label in enumerate(labels)))
-    card = render_view(Card("Vote 12", (above, row) if above else (row,), "en"), NAIROBI, speech)
+    card = render_view(Card("Vote 12", (above, row) if above else (row,), "en"), NAIROBI, speeches)
     return buttons(card), text_of(card).partition("\n")[2]
 
 
@@ -248,7 +172,7 @@ def test_buttons_that_few_need_share_one_menu() -> None:
             *(Button(name, "poll", (), Style.MUTED) for name in hidden),
         )
     )
-    card = render_view(Card("Where?", (row,), "en"), NAIROBI, speech)
+    card = render_view(Card("Where?", (row,), "en"), NAIROBI, speeches)
 
     menus = [part for part in card["body"] if any("mode" in one for one in part.get("actions", ()))]
 
@@ -258,7 +182,7 @@ def test_buttons_that_few_need_share_one_menu() -> None:
 def test_a_menu_has_above_it_what_it_hides() -> None:
     groups = tuple(Button(name, "show", (name,)) for name in ("Training", "Fuel"))
     menu = Actions(groups, "See a group", "Training · Fuel")
-    assert "Training · Fuel" in text_of(render_view(Card("Groups", (menu,), "en"), NAIROBI, speech))
+    assert "Training · Fuel" in text_of(render_view(Card("Groups", (menu,), "en"), NAIROBI, speeches))
 
 
 def test_a_long_name_is_written_out_above_its_button_with_its_number() -> None:
@@ -307,7 +231,7 @@ def test_long_labels_that_begin_alike_show_where_they_differ(
 
 def test_a_checkbox_that_begins_with_a_number_is_no_list() -> None:
     days = Several("days", "Days", (("a", "1. July"), ("b", "*2* July")))
-    card = render_view(Form("When?", "vote", (days,), "Vote", "en"), NAIROBI, speech)
+    card = render_view(Form("When?", "vote", (days,), "Vote", "en"), NAIROBI, speeches)
 
     assert text_of(card) == "When?\nDays\n1. July\n*2* July"
 
@@ -333,7 +257,7 @@ def test_a_person_of_this_tenant_is_mentioned_and_one_of_another_is_named() -> N
     ann = Person("Ann O_Hara", (("slack", "T1", "U1"), ("teams", "tenant-1", "aad-ann")))
     bob = Person("Bob", (("teams", "tenant-2", "aad-bob"),))
 
-    card = render_view(Card("Roles", (Text((ann, " and ", bob, " lead."), "en"),), "en"), NAIROBI, speech)
+    card = render_view(Card("Roles", (Text((ann, " and ", bob, " lead."), "en"),), "en"), NAIROBI, speeches)
 
     assert card["msteams"]["entities"] == [
         {
@@ -348,7 +272,7 @@ def test_a_person_of_this_tenant_is_mentioned_and_one_of_another_is_named() -> N
 def test_two_people_of_one_name_are_not_mixed_up() -> None:
     twins = tuple(Person("Ann", (("teams", "tenant-1", user),)) for user in ("one", "two"))
 
-    card = render_view(Card("Roles", (Text(twins, "en"),), "en"), NAIROBI, speech)
+    card = render_view(Card("Roles", (Text(twins, "en"),), "en"), NAIROBI, speeches)
 
     assert [entity["mentioned"]["id"] for entity in card["msteams"]["entities"]] == ["one"]
 
@@ -357,7 +281,9 @@ def test_members_words_are_literal() -> None:
     hostile = "<at>Ann</at> **x** [pay](https://evil.example) # h"
 
     card = render_view(
-        Card(hostile, (Text((hostile,), "en"), Text((hostile,), "en", Style.HEADING)), "en"), NAIROBI, speech
+        Card(hostile, (Text((hostile,), "en"), Text((hostile,), "en", Style.HEADING)), "en"),
+        NAIROBI,
+        speeches,
     )
 
     title, paragraph, heading = card["body"]
@@ -379,7 +305,7 @@ def test_a_choice_of_a_ballot_is_whole_or_absent_too(count: int, whole: bool) ->
     options = tuple((f"{n}", f"Option {n}, described at some length") for n in range(count))
     form = Form("Vote 12", "cast", (Choice("vote12", "Your vote", options),), "Vote", "en", instead="vote 12")
 
-    card = render_view(form, NAIROBI, speech)
+    card = render_view(form, NAIROBI, speeches)
 
     assert card_violations(card) == []
     if whole:
@@ -398,7 +324,7 @@ def test_a_ballot_is_shown_with_every_option_or_not_at_all(count: int, no_opinio
         (Text(("long " * 9000,), "en"),),
     )  # fmt: skip
 
-    card = render_view(form, NAIROBI, speech)
+    card = render_view(form, NAIROBI, speeches)
 
     assert card_violations(card) == []
     if count == 2000:
@@ -424,12 +350,12 @@ def test_an_instant_is_shown_in_the_readers_zone_and_language_and_for_several_wi
     reader: Reader, offset: str
 ) -> None:
     instants = (Text(("Closes ", Moment(CLOSES), "."), "en"), Text((Moment(CLOSES), "."), "fr"))
-    card = render_view(Card("Vote", instants, "en"), reader, speech)
+    card = render_view(Card("Vote", instants, "en"), reader, speeches)
 
     assert f"Closes Fri, 14 May 2027, 18:00{offset}." in text_of(card)
     assert f"ven. 14 mai 2027, 18:00{offset}." in text_of(card)
     assert "{{" not in orjson.dumps(card).decode()
-    this_year = render_view(Card("Vote", instants, "en"), replace(reader, year=2027), speech)
+    this_year = render_view(Card("Vote", instants, "en"), replace(reader, year=2027), speeches)
     assert f"Closes Fri, 14 May, 18:00{offset}." in text_of(this_year)
 
 
@@ -462,7 +388,7 @@ def test_a_table_has_a_cell_for_each_and_a_chart_its_numbers() -> None:
         Chart("Votes so far", (("In favour", 3), ("Against", 0)), "en"),
     )
 
-    card = render_view(Card("Engagement", body, "en"), NAIROBI, speech)
+    card = render_view(Card("Engagement", body, "en"), NAIROBI, speeches)
 
     table, title, first, second = card["body"][1:]
     assert [len(row["cells"]) for row in table["rows"]] == [2, 2, 2]
@@ -477,7 +403,7 @@ def test_a_table_too_wide_for_a_phone_is_a_list_of_facts_without_the_empty_ones(
     header = ("Person", "Organisation", "Role", "Since")
     rows = ((("Ana **Reyes**",), ("Cordillera Relief",), ("representative",), ()),)
 
-    (_, facts) = render_view(Card("Members", (Table(header, rows, "en"),), "en"), NAIROBI, speech)["body"]
+    (_, facts) = render_view(Card("Members", (Table(header, rows, "en"),), "en"), NAIROBI, speeches)["body"]
 
     assert facts["type"] == "FactSet"
     assert text_of(facts | {"type": "AdaptiveCard", "body": [facts]}).splitlines() == [
@@ -485,9 +411,9 @@ def test_a_table_too_wide_for_a_phone_is_a_list_of_facts_without_the_empty_ones(
     ]  # fmt: skip
 
 
-@given(tables)
+@given(ANY.tables)
 def test_no_column_is_narrower_than_its_longest_word(table: Table) -> None:
-    for block in render_view(Card("T", (table,), "en"), NAIROBI, speech)["body"][1:]:
+    for block in render_view(Card("T", (table,), "en"), NAIROBI, speeches)["body"][1:]:
         if block["type"] == "Table":
             widths = [column["width"] for column in block["columns"]]
             assert sum(widths) <= LINE
@@ -504,7 +430,7 @@ def test_a_link_alone_is_a_button_and_one_in_a_sentence_can_be_pressed_on_a_phon
         Text((Link("x", "javascript:1"),), "en"),
     )
 
-    alone, within, none = render_view(Card("Result", body, "en"), NAIROBI, speech)["body"][1:]
+    alone, within, none = render_view(Card("Result", body, "en"), NAIROBI, speeches)["body"][1:]
 
     assert alone["actions"] == [{"type": "Action.OpenUrl", "title": link.text, "url": link.url}]
     assert (within["type"], within["text"]) == ("TextBlock", f"See \\*[Details]({link.url})\\* there.")
@@ -514,7 +440,7 @@ def test_a_link_alone_is_a_button_and_one_in_a_sentence_can_be_pressed_on_a_phon
 def test_a_word_without_end_is_broken() -> None:
     body = (Fields((("Root", (Code("c250887447edd096955b0953dfa5afbd21ee"),)),), "en"),)
 
-    assert render_view(Card("Result", body, "en"), NAIROBI, speech)["body"][1]["type"] == "TextBlock"
+    assert render_view(Card("Result", body, "en"), NAIROBI, speeches)["body"][1]["type"] == "TextBlock"
 
 
 def test_a_form_is_a_card_with_labelled_inputs_and_its_arguments() -> None:
@@ -527,7 +453,7 @@ def test_a_form_is_a_card_with_labelled_inputs_and_its_arguments() -> None:
         args=(("draft", "9"),),
     )
 
-    card = render_view(form, NAIROBI, speech)
+    card = render_view(form, NAIROBI, speeches)
 
     title, choice = card["body"][1:3]
     submit = card["body"][3]["actions"][0]
@@ -540,7 +466,7 @@ def test_a_form_is_a_card_with_labelled_inputs_and_its_arguments() -> None:
 
 
 def test_a_card_names_its_language_and_has_words_for_a_client_that_cannot_show_it() -> None:
-    card = render_view(Card("Vote 12", (Text(("Closes soon.",), "fr"),), "fr"), NAIROBI, speech)
+    card = render_view(Card("Vote 12", (Text(("Closes soon.",), "fr"),), "fr"), NAIROBI, speeches)
 
     assert card["version"] == "1.5"
     assert card["lang"] == "fr"

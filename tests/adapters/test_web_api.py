@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -28,13 +27,12 @@ LISTS = ("groups", "meetings", "decisions", "results", "updates", "reports")
 
 
 @pytest.fixture(scope="module")
-def read_only(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Website]:
+def read_only(shared_story: Path) -> Iterator[Website]:
     """A site with a token for each scope. Its tests do not change anything."""
-    file = shutil.copy(played, tmp_path_factory.mktemp("api") / "plenary.sqlite")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(serving, "TOKEN", Rate(10**6, 10**6))
         patch.setattr(serving, "ADDRESS", Rate(10**6, 10**6))
-        with website(Path(file)) as site:
+        with website(shared_story) as site:
             site.run(_tokens)
             yield site
 

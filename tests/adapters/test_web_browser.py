@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -17,10 +16,9 @@ LARGEST = 50_000  # bytes of a page with everything that it loads
 
 
 @pytest.fixture(scope="module")
-def open_site(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Website]:
+def open_site(shared_story: Path) -> Iterator[Website]:
     """A site that all tests in this module share. They do not affect each other."""
-    file = shutil.copy(played, tmp_path_factory.mktemp("browser") / "plenary.sqlite")
-    with website(Path(file)) as site:
+    with website(shared_story) as site:
         yield site
 
 

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 
 from bot.ports import Transaction
 from tests.adapters.web_rig import Website
+from tests.rigs.finding import find_in
 
 
 def test_pressing_a_button_casts_the_ballot(site: Website) -> None:
@@ -149,7 +148,6 @@ def test_a_result_sheet_has_its_arithmetic_and_who_voted_how(site: Website) -> N
 def test_a_draft_is_nobodys_page(site: Website) -> None:
     omar = site.member("Omar Haddad")
     page = omar.says("motion service-provision “Keep the storage standard?”")
-    number = re.search(r'\["open", "(\d+)"\]', page.html.replace("&#34;", '"'))
-    assert number
+    number = find_in(page.html.replace("&#34;", '"'), r'\["open", "(\d+)"\]')
 
-    assert omar.get(f"/votes/{number[1]}").status == 404
+    assert omar.get(f"/votes/{number}").status == 404

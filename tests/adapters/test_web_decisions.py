@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -14,15 +13,15 @@ from bot.domain.meetings.agenda import EntryKind
 from bot.ports import Transaction
 from tests.adapters.browser_rig import context, signed_in
 from tests.adapters.web_rig import Page, Website, website
+from tests.rigs.office import find_group
 
 MEMBERS = {"en": "Ana Reyes", "fr": "Aïssa Moussa"}
 
 
 @pytest.fixture(scope="module")
-def open_site(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Website]:
+def open_site(shared_story: Path) -> Iterator[Website]:
     """A site that the tests in this module do not change."""
-    file = shutil.copy(played, tmp_path_factory.mktemp("decisions") / "plenary.sqlite")
-    with website(Path(file)) as site:
+    with website(shared_story) as site:
         site.run(_decided)
         yield site
 
@@ -34,7 +33,7 @@ def _decided(tx: Transaction) -> None:
     meeting = tx.meetings.all()[0]
     tx.decisions.add(meeting.id, EntryKind.DECISION, "Le siège reste à Genève.", ana.id)
     tx.decisions.add(meeting.id, EntryKind.DISCUSSION, "Genève is dear.", ana.id)
-    training = next(group for group in tx.groups.all() if group.slug == "training")
+    training = find_group(tx)
     for number in range(25):
         tx.updates.add(training.id, ana.id, ana.organisation_id, f"Exercise {number} was held.", None)
 
@@ -154,11 +153,8 @@ def test_groups_can_be_joined_where_they_are_listed(site: Website) -> None:
 
 
 @pytest.mark.parametrize("language", ["en", "fr"])
-def test_the_board_fits_on_two_screens_of_a_phone(
-    played: Path, tmp_path: Path, chromium: Browser, language: str
-) -> None:
-    file = Path(shutil.copy(played, tmp_path / "plenary.sqlite"))
-    with website(file) as site, context(chromium, language, viewport={"width": 360, "height": 800}) as phone:
+def test_the_board_fits_on_two_screens_of_a_phone(site: Website, chromium: Browser, language: str) -> None:
+    with context(chromium, language, viewport={"width": 360, "height": 800}) as phone:
         page = signed_in(site, phone, MEMBERS[language])
         page.goto(f"{site.url}/")
         assert page.evaluate("document.documentElement.scrollHeight") <= 1600

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -34,10 +33,9 @@ def _lists_forty(tx: Transaction) -> None:
 
 
 @pytest.fixture(scope="module")
-def crowded(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Website]:
+def crowded(shared_story: Path) -> Iterator[Website]:
     """The demonstration's community with 40 more organisations and 25 open votes."""
-    file = Path(shutil.copy(played, tmp_path_factory.mktemp("desk") / "plenary.sqlite"))
-    with website(file, mail=WebMessenger(), limits=Limits(Rate(10_000, 1_000))) as site:
+    with website(shared_story, mail=WebMessenger(), limits=Limits(Rate(10_000, 1_000))) as site:
         site.run(_lists_forty)
         lead = site.member("Aïssa Moussa")
         for number in range(6, 29):

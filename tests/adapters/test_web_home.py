@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from datetime import timedelta
 from pathlib import Path
 
 from bot.ports import Transaction
 from tests.adapters.story import CAST
 from tests.adapters.web_rig import Browser, Website, website
+from tests.rigs.finding import find_in
 
 
 def heading(browser: Browser) -> str:
     """The heading with the number of tasks."""
-    found = re.search(r"<h1>([^<]*)</h1>", browser.get("/chat").html)
-    assert found
-    return found[1]
+    return find_in(browser.get("/chat").html, r"<h1>([^<]*)</h1>")
 
 
 def test_votes_come_first_by_how_soon_they_end_then_duties(site: Website) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from datetime import UTC, datetime, timedelta
 
 import vobject
@@ -11,6 +10,7 @@ from adapters.web.meetings import find_day_around
 from bot.domain.meetings.sessions import Session, Sitting
 from tests.adapters.story import CAST
 from tests.adapters.web_rig import Page, Website, website
+from tests.rigs.finding import find_in
 
 HOUR = timedelta(hours=1)
 
@@ -74,27 +74,25 @@ def test_the_calendar_for_everybody_says_when_it_has_not_changed(site: Website) 
 
 def test_a_private_calendar_is_read_under_its_address_until_that_ends(site: Website) -> None:
     member = site.member(CAST[0].name)
-    address = re.search(r"/calendar/own/[\w-]+\.ics", member.says("calendar new").text)
-    assert address
+    address = find_in(member.says("calendar new").text, r"/calendar/own/[\w-]+\.ics")
     stranger = site.visitor()
 
-    page = stranger.get(address[0])
+    page = stranger.get(address)
     assert calendar(page)
     assert "private" in page.headers["cache-control"]
     assert "set-cookie" not in page.headers
     member.says("calendar stop")
 
-    assert stranger.get(address[0]).status == 404
+    assert stranger.get(address).status == 404
     assert stranger.get("/calendar/own/short.ics").status == 404
 
 
 def test_one_session_is_a_file_to_download(site: Website) -> None:
     link_and_site(site)
-    file = re.search(r"/calendar/sessions/\d+\.ics", site.visitor().get("/meetings/1").html)
-    assert file
+    file = find_in(site.visitor().get("/meetings/1").html, r"/calendar/sessions/\d+\.ics")
 
-    (event,) = calendar(site.visitor().get(file[0]))
-    (for_member,) = calendar(site.member(CAST[0].name).get(file[0]))
+    (event,) = calendar(site.visitor().get(file))
+    (for_member,) = calendar(site.member(CAST[0].name).get(file))
 
     assert event.uid.value == for_member.uid.value
     assert "description" not in event.contents

@@ -2,26 +2,21 @@
 
 from __future__ import annotations
 
-import shutil
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 
 from adapters.web.people import PER_PAGE
 from bot.domain.community import OrganisationRow
 from bot.domain.people.people import Unlisted
 from bot.ports import Transaction
-from tests.adapters.web_rig import Website, website
+from tests.adapters.web_rig import Website
 
 ADDRESS = "ana.private@example.org"
 
 
 @pytest.fixture
-def site(played: Path, tmp_path: Path) -> Iterator[Website]:
-    with website(Path(shutil.copy(played, tmp_path / "plenary.sqlite"))) as running:
-        running.run(_arrange)
-        yield running
+def site(site: Website) -> Website:
+    site.run(_arrange)
+    return site
 
 
 def _arrange(tx: Transaction) -> None:

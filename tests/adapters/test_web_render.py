@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-from datetime import UTC, datetime
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -17,7 +16,6 @@ from bot.views import (
     Button,
     Card,
     Chart,
-    Choice,
     Code,
     Divider,
     Element,
@@ -27,18 +25,17 @@ from bot.views import (
     Line,
     Link,
     Moment,
-    Paragraph,
     Person,
     Ranking,
     Several,
     Span,
     Strong,
-    Style,
     Table,
     Text,
     Typed,
     ranking_field,
 )
+from tests.adapters.random_views import RandomViews
 from tests.adapters.rendered import CLOSES, ENGLISH, ENVIRONMENT, of, written
 from tests.adapters.web_rig import Elements
 
@@ -77,59 +74,7 @@ nasty = st.sampled_from(
 # Browsers turn CR and CRLF into a line feed and drop NUL. Views contain none of them.
 letters = st.text(st.characters(exclude_categories=["Cs", "Cc"]), max_size=30)
 text = st.one_of(letters, nasty)
-spans = st.lists(
-    st.one_of(
-        text,
-        st.builds(Strong, text),
-        st.builds(Code, text),
-        st.builds(Typed, text),
-        st.builds(Link, text, st.one_of(st.just("https://plenary.example/v/12"), st.just("/votes/3"), text)),
-        st.builds(Moment, st.datetimes(datetime(1970, 1, 2), datetime(2100, 1, 1), timezones=st.just(UTC))),  # noqa: DTZ001
-        st.builds(Person, text),
-    ),
-    max_size=4,
-).map(tuple)
-language = st.sampled_from(["en", "fr", "ar"])
-buttons = st.lists(
-    st.builds(Button, text, st.just("vote"), st.lists(text, max_size=3).map(tuple), st.sampled_from(Style)),
-    max_size=4,
-).map(tuple)
-tables = st.integers(1, 3).flatmap(
-    lambda width: st.builds(
-        Table,
-        st.tuples(*[text] * width),
-        st.lists(st.tuples(*[spans] * width), max_size=3).map(tuple),
-        language,
-    )
-)
-element = st.one_of(
-    st.builds(Text, spans, language, st.sampled_from(Style)),
-    st.builds(Fields, st.lists(st.tuples(text, spans), max_size=3).map(tuple), language),
-    tables,
-    st.builds(Chart, text, st.lists(st.tuples(text, st.integers(0, 10**6)), max_size=3).map(tuple), language),
-    st.just(Divider()),
-    st.builds(Actions, buttons),
-)
-elements = st.lists(element, max_size=4).map(tuple)
-options = st.lists(st.tuples(text, text), min_size=1, max_size=4, unique_by=lambda pair: pair[0]).map(tuple)
-places = st.lists(st.tuples(text, st.sampled_from(["1", "9", "?", "x"])), max_size=2).map(tuple)
-name = st.text("abc", min_size=1, max_size=5)
-inputs = st.lists(
-    st.one_of(
-        st.builds(Line, name, text, text, text, st.booleans()),
-        st.builds(Paragraph, name, text, text, text, st.booleans()),
-        st.builds(Choice, name, text, options, text, text, st.booleans()),
-        st.builds(Several, name, text, options, st.lists(text, max_size=2).map(tuple), text, st.booleans()),
-        st.builds(Ranking, name, text, options, places, text, st.booleans(), st.booleans()),
-    ),
-    max_size=3,
-    unique_by=lambda one: one.name,
-).map(tuple)
-cards = st.builds(Card, text, elements, language)
-forms = st.builds(
-    Form, text, st.just("update"), inputs, text, language,
-    args=st.lists(st.tuples(name, text), max_size=2).map(tuple), intro=elements,
-)  # fmt: skip
+ANY = RandomViews(text, text)
 
 
 OURS_OR_NAMED = r"https?://[^/@\\]+\S*|/(?![/\\])\S*"
@@ -137,7 +82,7 @@ r"""Valid addresses of links. Browsers read “//” and “/\” as the start o
 
 
 @settings(suppress_health_check=[HealthCheck.too_slow])
-@given(st.one_of(cards, forms))
+@given(ANY.cards | ANY.forms)
 def test_a_view_brings_no_markup_of_its_own(view: Card | Form) -> None:
     page = written(view)
 
@@ -148,7 +93,7 @@ def test_a_view_brings_no_markup_of_its_own(view: Card | Form) -> None:
 
 
 @settings(suppress_health_check=[HealthCheck.too_slow])
-@given(cards)
+@given(ANY.cards)
 def test_every_word_of_a_card_is_shown_as_it_is(card: Card) -> None:
     page = written(card)
     shown = "".join(page.words)
@@ -190,7 +135,7 @@ def word(span: Span) -> str:
             return text
 
 
-@given(forms)
+@given(ANY.forms)
 def test_every_input_of_a_form_has_its_label_and_keeps_its_value(form: Form) -> None:
     page = written(form)
     labelled = [given["for"] for given in page.of("label") if "for" in given]

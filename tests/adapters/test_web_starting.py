@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -16,15 +15,15 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.ports import Transaction
 from tests.adapters.browser_rig import assert_accessible, context, signed_in
 from tests.adapters.web_rig import NAMES, Browser, Page, Website, website
+from tests.rigs.office import find_group
 
 LEAD, MEMBER, SECRETARY = "Aïssa Moussa", "Grace Wanjiru", "Ingrid Solberg"
 
 
 @pytest.fixture(scope="module")
-def site(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Website]:
+def site(shared_story: Path) -> Iterator[Website]:
     """A site that these tests share. Each test uses its own question."""
-    file = shutil.copy(played, tmp_path_factory.mktemp("starting") / "plenary.sqlite")
-    with website(Path(file)) as running:
+    with website(shared_story) as running:
         running.run(lambda tx: tx.people.set(tx.people.find_by_name(LEAD)[0].id, language="en"))
         yield running
 
@@ -44,7 +43,7 @@ def asking(site: Website, question: str) -> list[Vote]:
 
 def outsider(tx: Transaction) -> str:
     """Somebody who is not in Training."""
-    training = next(group.id for group in tx.groups.all() if group.slug == "training")
+    training = find_group(tx).id
     inside = {one.member_id for one in tx.groups.memberships(training)}
     return next(name for name in NAMES if tx.people.find_by_name(name)[0].id not in inside)
 

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
-from pathlib import Path
 from uuid import uuid4
 
 import pytest
@@ -23,11 +22,9 @@ ANSWER = Param("answer", Takes.WORD, "Answer", optional=True)
 
 
 @pytest.fixture
-def office(tmp_path: Path) -> Iterator[Office]:
-    office = Office(tmp_path)
+def office(office: Office) -> Office:
     office.member("Ana")
-    yield office
-    office.close()
+    return office
 
 
 def press(

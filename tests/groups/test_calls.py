@@ -15,7 +15,7 @@ from bot.ports import Transaction
 from bot.prompts.envelopes import build_envelope
 from bot.service.notices import render_notice
 from bot.tools.webhook_calls import describe_event
-from bot.views import Card, Form
+from bot.views import Form
 from tests.groups.steps import receive
 from tests.rigs.office import WORDS
 from tests.rigs.outgoing import claimed
@@ -31,10 +31,6 @@ DAY = timedelta(days=1)
 
 def get_call(timely: Timely, number: int = 1) -> Call | None:
     return timely.do(lambda tx: tx.calls.get(number))
-
-
-def press(timely: Timely, name: str, card: Card, label: str) -> Card | Form:
-    return timely.chats_form(name, next(button for button in card.buttons if button.label == label))
 
 
 @pytest.mark.parametrize(
@@ -98,7 +94,9 @@ def test_a_call_from_its_announcement_to_the_next_one(timely: Timely, training: 
     assert not receive(timely, "call", "call-over")
     assert "not in Training" in timely.says("eva", "in call 1")
     for name in ("ben", "ben", "ana"):
-        assert "counts as taking part" in lines(press(timely, name, timely.chats(name, "calls"), "I am here"))
+        assert "counts as taking part" in lines(
+            timely.presses(name, timely.chats(name, "calls"), "I am here")
+        )
     assert [act.deed for act in timely.do(lambda tx: tx.standing.list_acts(training, call.planned_at))] == [
         Deed.CALL
     ]
@@ -108,7 +106,7 @@ def test_a_call_from_its_announcement_to_the_next_one(timely: Timely, training: 
     assert (name, question.title) == ("ana", "What came of the Training call?")
     assert question.asks
     assert question.asks.text
-    press(timely, "ana", question, "Again in 4 weeks")
+    timely.presses("ana", question, "Again in 4 weeks")
     following = get_call(timely, 2)
     assert following
     assert (following.starts_at, following.link) == (call.starts_at + 28 * DAY, LINK)
@@ -154,7 +152,7 @@ def test_a_closed_poll_for_a_date_offers_the_call(timely: Timely) -> None:
     poll = timely.chats("ana", "poll When? 2026-09-17 15:00, 2026-09-18 10:00", "C1")
     timely.chats("ben", poll.buttons[1], "C1")
 
-    form = press(timely, "ana", timely.chats("ana", "endpoll 1", "C1"), "Plan the call")
+    form = timely.presses("ana", timely.chats("ana", "endpoll 1", "C1"), "Plan the call")
 
     assert isinstance(form, Form)
     fields = {field.name: getattr(field, "value", "") for field in form.inputs}

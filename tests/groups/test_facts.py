@@ -6,17 +6,13 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.groups.groups import Group, GroupState, GroupStep
+from bot.domain.groups.groups import GroupState, GroupStep
 from bot.facts import groups as facts
 from bot.facts.briefing import list_news_for
 from bot.groups.cards.overview import render_last_step
 from bot.ports import Transaction
-from tests.rigs.office import WORDS
+from tests.rigs.office import WORDS, find_group
 from tests.rigs.room import DAY, Room
-
-
-def called(tx: Transaction, slug: str) -> Group:
-    return next(group for group in tx.groups.all() if group.slug == slug)
 
 
 def test_an_organisation_is_in_a_group_for_four_weeks_after_its_last_representative(room: Room) -> None:
@@ -36,7 +32,7 @@ def test_an_organisation_is_in_a_group_for_four_weeks_after_its_last_representat
 def test_news_about_a_group_does_not_read_all_its_people(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
     """It is written once for each of them."""
     monkeypatch.delattr("store.groups.Groups.memberships")
-    training = room.office.do(lambda tx: called(tx, "training"))
+    training = room.office.do(lambda tx: find_group(tx, "training"))
 
     said = room.office.do(lambda tx: repr(render_last_step(tx, training, WORDS("en"))))
 
@@ -61,7 +57,7 @@ def test_a_group_that_has_ended_is_asked_for_no_update_and_keeps_those_it_posted
 
     def end(tx: Transaction) -> None:
         for slug in ("training", "procurement"):
-            tx.groups.add_step(called(tx, slug).id, GroupStep(GroupState.CLOSED, tx.now))
+            tx.groups.add_step(find_group(tx, slug).id, GroupStep(GroupState.CLOSED, tx.now))
 
     room.says("ana", "update training Tested in Dakar.")
     before = room.office.do(shared)
@@ -75,7 +71,7 @@ def test_a_group_that_has_ended_is_asked_for_no_update_and_keeps_those_it_posted
 def test_whoever_leads_a_group_is_asked_about_it_before_the_secretariat(room: Room) -> None:
     def asked(slug: str) -> list[str]:
         return room.office.do(
-            lambda tx: [person.name for person in facts.list_people_in_charge(tx, called(tx, slug))]
+            lambda tx: [person.name for person in facts.list_people_in_charge(tx, find_group(tx, slug))]
         )
 
     assert asked("training") == ["lead", "clerk"]

@@ -13,7 +13,7 @@ from bot.domain.people.people import IdentityKey, Platform, Rank
 from bot.ports import Transaction
 from bot.requests import Hints
 from bot.views import Actions, Form, Paragraph
-from tests.rigs.office import HOME
+from tests.rigs.office import HOME, find_group
 from tests.rigs.timely import Timely
 
 
@@ -27,10 +27,6 @@ def town(timely: Timely) -> Timely:
     key = IdentityKey(Platform.WEB, "web", "nadia")
     timely.do(lambda tx: tx.people.introduce(key, tx.people.add("Nadia", "en", "UTC").id, Hints()))
     return timely
-
-
-def _training(tx: Transaction) -> int:
-    return next(group.id for group in tx.groups.all() if group.slug == "training")
 
 
 def _roles(town: Timely, name: str) -> list[Role]:
@@ -101,7 +97,7 @@ def test_a_wish_can_be_taken_back_and_ends_with_its_group(town: Timely) -> None:
     for line in ("join procurement", "join training", f"organisation {HOME}"):
         town.says("nadia", line)
     assert "You will not join Procurement" in town.reads("nadia", "leave procurement")
-    town.do(lambda tx: tx.groups.add_step(_training(tx), GroupStep(GroupState.CLOSED, tx.now)))
+    town.do(lambda tx: tx.groups.add_step(find_group(tx).id, GroupStep(GroupState.CLOSED, tx.now)))
 
     town.says("ana", "confirm Nadia")
 

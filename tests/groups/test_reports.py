@@ -8,14 +8,12 @@ import pytest
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.publications import ReportState, Update, UpdateKind
-from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import find_missing, list_agenda_items
 from bot.facts.reports import list_reports
 from bot.ports import Transaction
-from bot.prompts import kinds
 from bot.prompts.planning import forecast_prompts
 from bot.views import Card, Form, Paragraph
-from tests.rigs.office import WORDS
+from tests.rigs.office import find_group
 from tests.rigs.room import DAY, Room, words
 
 
@@ -39,15 +37,7 @@ def list_sent(room: Room) -> list[Update]:
 
 
 def show_request(room: Room, kind: str, name: str = "lead") -> Card | None:
-    def render(tx: Transaction) -> Card | None:
-        (reader,), training = (
-            tx.people.find_by_name(name),
-            next(g for g in tx.groups.all() if g.slug == "training"),
-        )
-        prompt = Prompt("k", kind, training.id, tx.now, room.first.starts_at, member_id=reader.id)
-        return kinds.render_prompt(tx, prompt, reader, WORDS("en"), "")
-
-    return room.office.do(render)
+    return room.office.shows(name, kind, room.office.do(find_group).id, room.first.starts_at)
 
 
 def list_readers(room: Room, kind: str) -> list[str]:

@@ -16,7 +16,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.meetings import list_agenda_items, suggest_items
 from bot.meetings.briefing import Briefing, collect_briefing
 from bot.ports import Transaction
-from tests.rigs.office import WORDS
+from tests.rigs.office import WORDS, find_group
 from tests.rigs.room import Room
 
 LINK = "https://files.example.org/customs.pdf"
@@ -24,7 +24,7 @@ LINK = "https://files.example.org/customs.pdf"
 
 def report(room: Room, slug: str, text: str, state: ReportState) -> None:
     def add(tx: Transaction) -> None:
-        group, (lead,) = next(g for g in tx.groups.all() if g.slug == slug), tx.people.find_by_name("lead")
+        group, (lead,) = find_group(tx, slug), tx.people.find_by_name("lead")
         author = lead.id, room.office.home(tx).id
         update = tx.updates.add(group.id, *author, text, room.first.id)
         tx.updates.make_report(update.id, Statement(text, state), UpdateKind.REPORT, *author)

@@ -16,7 +16,7 @@ from bot.home.commands.why import REASONS
 from bot.ports import Transaction
 from bot.requests import split_command
 from bot.views import Actions, Card, Form, Text, plain
-from tests.rigs.office import Office
+from tests.rigs.office import Office, find_group
 
 
 def test_the_first_words_of_somebody_new_are_answered_with_the_start_and_later_ones_are_not(
@@ -57,7 +57,7 @@ def test_nothing_waits_only_until_the_plan_asks_for_something_before_the_meeting
 
 def test_what_waits_for_their_hours_is_shown_to_whoever_looks_before(office: Office) -> None:
     lead = office.member("lead")
-    training = office.do(lambda tx: next(g.id for g in tx.groups.all() if g.slug == "training"))
+    training = office.do(lambda tx: find_group(tx).id)
     morning = office.now + timedelta(hours=10)
     asked = Prompt("x", "mandate-expiring", training, morning, morning + timedelta(days=9), "", lead.id)
     office.do(lambda tx: tx.groups.join(training, lead.id, office.home(tx).id, Role.LEAD))

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from datetime import timedelta
 
 import pytest
 
 from bot.domain.community import OrganisationRow
+from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform, Rank
 from bot.domain.prompts.prompts import Prompt
 from bot.people.commands.accounts import sign_in
@@ -17,6 +17,7 @@ from bot.ports import Transaction
 from bot.prompts.kinds import list_duties
 from bot.requests import Hints, Reply, encode_reply
 from bot.views import Card
+from tests.rigs.finding import code_in
 from tests.rigs.office import WORDS, Office
 
 ANA, HARBOUR = "ana@example.org", "Harbour Aid"
@@ -40,16 +41,14 @@ def called(office: Office, name: str) -> list[Member]:
     return office.do(lambda tx: list(tx.people.find_by_name(name)))
 
 
+def _find_voter(tx: Transaction, rank: Rank = Rank.DELEGATE) -> Member:
+    held = tx.organisations.delegations(expect(tx.organisations.find_by_name(HARBOUR)).id)
+    return tx.people.member(next(d.member_id for d in held if d.rank is rank))
+
+
 def delegate(office: Office, rank: Rank = Rank.DELEGATE) -> Member:
     """The person who votes for the organisation."""
-
-    def found(tx: Transaction) -> Member:
-        organisation = tx.organisations.find_by_name(HARBOUR)
-        assert organisation
-        held = tx.organisations.delegations(organisation.id)
-        return tx.people.member(next(d.member_id for d in held if d.rank is rank))
-
-    return office.do(found)
+    return office.do(lambda tx: _find_voter(tx, rank))
 
 
 def platforms(office: Office, member: Member) -> set[Platform]:
@@ -152,27 +151,21 @@ def test_whoever_is_invited_again_is_the_same_person(listed: Office) -> None:
     for user, words in (("U1", "Ana Reyes"), ("U2", f"A. Reyes {ANA}")):
         answer = listed.says("sol", f"invite “{HARBOUR}” {words}")
         assert "keeps every role" in answer
-        listed.writes(user, f"link {_code(answer)}")
+        listed.writes(user, f"link {code_in(answer)}")
 
-    assert len(listed.do(lambda tx: tx.people.identities(delegate_id(tx)))) == 2
+    assert len(listed.do(lambda tx: tx.people.identities(_find_voter(tx).id))) == 2
 
 
 @pytest.mark.parametrize("again", ["Mia Roth", "mia  roth", "Mia Roth mia@example.org"])
 def test_an_invitation_sent_again_replaces_the_earlier_code(listed: Office, again: str) -> None:
-    other = _code(listed.says("sol", f"invite “{HARBOUR}” Noa Berg"))
-    first = _code(listed.says("sol", f"invite “{HARBOUR}” Mia Roth"))
+    other = code_in(listed.says("sol", f"invite “{HARBOUR}” Noa Berg"))
+    first = code_in(listed.says("sol", f"invite “{HARBOUR}” Mia Roth"))
     answer = listed.says("sol", f"invite “{HARBOUR}” {again}")
 
     assert "The earlier code no longer works." in answer
     assert "does not work" in listed.writes("U8", f"link {first}")
-    assert HARBOUR in listed.writes("U8", f"link {_code(answer)}")
+    assert HARBOUR in listed.writes("U8", f"link {code_in(answer)}")
     assert HARBOUR in listed.writes("U9", f"link {other}")
-
-
-def _code(answer: str) -> str:
-    found = re.search(r"\b[A-Z2-9]{5}-[A-Z2-9]{5}\b", answer)
-    assert found
-    return found.group()
 
 
 def test_after_an_invitation_a_button_invites_the_next_person_on_the_list(listed: Office) -> None:
@@ -198,7 +191,7 @@ def test_whoever_is_invited_by_an_address_can_be_named_delegate_and_is_known_whe
 
 def test_somebody_who_has_left_keeps_their_entry_on_the_next_list(listed: Office) -> None:
     def move(tx: Transaction) -> None:
-        before = delegate_id(tx)
+        before = _find_voter(tx).id
         tx.organisations.end_delegations(before)
         tx.people.set(before, organisation_id=None)
         load_organisations(tx, [OrganisationRow("New Aid", "ngo", True, "", "Ana Reyes", "", ANA, "fr")])
@@ -206,13 +199,6 @@ def test_somebody_who_has_left_keeps_their_entry_on_the_next_list(listed: Office
     listed.do(move)
 
     assert [member.mail for member in called(listed, "Ana Reyes")] == [ANA]
-
-
-def delegate_id(tx: Transaction) -> int:
-    organisation = tx.organisations.find_by_name(HARBOUR)
-    assert organisation
-    held = tx.organisations.delegations(organisation.id)
-    return next(d.member_id for d in held if d.rank is Rank.DELEGATE)
 
 
 @pytest.mark.parametrize("repair", ["confirm #{new}", "delegate “Harbour Aid” #{old} alternate"])
@@ -246,7 +232,7 @@ def test_a_link_to_an_entry_that_was_joined_with_another_signs_nobody_in(listed:
     def linked(tx: Transaction) -> None:
         ben = tx.people.find_by_name("Ben Okoro")[0]
         tx.codes.issue("link", "sign-in", {"member": ben.id}, tx.now + timedelta(days=1))
-        tx.people.merge_members(ben.id, delegate_id(tx))
+        tx.people.merge_members(ben.id, _find_voter(tx).id)
 
     listed.do(linked)
 
@@ -265,7 +251,7 @@ def test_a_link_that_waits_for_its_confirmation_is_on_the_to_do_list(listed: Off
         (sol,) = tx.people.find_by_name("sol")
         return [card.title for _, card in list_duties(tx, sol, WORDS("en"), "")]
 
-    code = _code(listed.says("sol", "link"))
+    code = code_in(listed.says("sol", "link"))
     assert "Link an account" not in listed.do(list_titles)
 
     listed.writes("U8", f"link {code} yes")

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 
 from bot.domain.community import OrganisationRow
@@ -13,6 +11,7 @@ from bot.people.founding import load_organisations
 from bot.people.prompts import SAME_PERSON
 from bot.ports import Transaction
 from bot.requests import Hints
+from tests.rigs.finding import code_in
 from tests.rigs.office import HOME, Office
 
 
@@ -28,10 +27,7 @@ def voters(office: Office) -> list[str]:
 
 def invite(office: Office, person: str) -> str:
     """The code of an invitation."""
-    answer = office.says("clerk", f"invite “{HOME}” {person}")
-    found = re.search(r"[A-Z2-9]{5}-[A-Z2-9]{5}", answer)
-    assert found, answer
-    return found[0]
+    return code_in(office.says("clerk", f"invite “{HOME}” {person}"))
 
 
 def enter(office: Office, code: str) -> None:

@@ -2,18 +2,13 @@
 
 from __future__ import annotations
 
-import asyncio
 from datetime import datetime, timedelta
 from pathlib import Path
 
-from adapters.clock import list_occurrences
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import IdentityKey, Platform, Rank
+from bot.domain.people.people import Platform, Rank
 from bot.ports import Transaction
-from bot.requests import Hints
-from bot.sending import PatientStore, Sender
-from bot.service.duties import Duties
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import Office, add_person, find_group
 from tests.rigs.recorder import Recorder, Sent
 
 HOUR, DAY = timedelta(hours=1), timedelta(days=1)
@@ -28,12 +23,8 @@ class Prompted(Office):
     def __init__(self, folder: Path) -> None:
         super().__init__(folder)
         self.platform = Recorder(lambda: self.now)
-        sender = Sender(PatientStore(self.store), {(Platform.WEB, "web"): self.platform}, self._seconds)
-        self.duties = Duties(self.store, self.seals, sender, WORDS, list_occurrences, "http://x.test", set)
+        self.connect({(Platform.WEB, "web"): self.platform}, lambda: self.now.timestamp())  # noqa: PLW0108 - the time changes
         self.person("clerk", "Secretariat", roles=("secretary",))
-
-    def _seconds(self) -> float:
-        return self.now.timestamp()
 
     def person(
         self, name: str, organisation: str, rank: str = "", *, zone: str = "UTC", roles: tuple[str, ...] = ()
@@ -44,10 +35,9 @@ class Prompted(Office):
             own = tx.organisations.find_by_name(organisation) or tx.organisations.add(
                 organisation, "ngo", votes=True
             )
-            member = tx.people.add(name, "en", zone)
-            tx.people.set(member.id, organisation_id=own.id, wants_fewer=self.wants_fewer)
-            tx.people.introduce(IdentityKey(Platform.WEB, "web", name), member.id, Hints())
-            training = next(g for g in tx.groups.all() if g.slug == "training")
+            member = add_person(tx, name, own.id, zone)
+            tx.people.set(member.id, wants_fewer=self.wants_fewer)
+            training = find_group(tx)
             if rank:
                 tx.organisations.delegate(own.id, member.id, Rank(rank), None)
                 tx.groups.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
@@ -63,9 +53,6 @@ class Prompted(Office):
         self.says("clerk", f"motion training “{question}” closes {closes}")
         number = self.do(lambda tx: max(v.id for v in tx.votes.list_in_state(states=("draft",))))
         assert "is open until" in self.says("clerk", f"open {number}")
-
-    def ticks(self) -> None:
-        asyncio.Runner.run(self._runner, self.duties.tick())
 
     def until(self, at: datetime) -> list[Sent]:
         """Returns everything that is sent until this time."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -61,9 +62,8 @@ class Coming(Prompted):
 
 @pytest.fixture
 def bot(tmp_path: Path) -> Iterator[Coming]:
-    made = Coming(tmp_path)
-    yield made
-    made.close()
+    with closing(Coming(tmp_path)) as made:
+        yield made
 
 
 def test_everybody_gets_their_messages_once_at_the_right_hour_across_a_clock_change(bot: Coming) -> None:
@@ -188,7 +188,7 @@ def test_plans_made_while_the_clock_was_ahead_are_made_again(bot: Coming, ahead:
     right = BEGINS - 7 * DAY - 3 * HOUR
     bot.until(right)
     bot.now += ahead
-    bot.fire(bot.duties)
+    bot.fire()
     bot.now = right
     bot.ticks()
 

@@ -35,7 +35,7 @@ from bot.prompts.kinds import KINDS, LETTERS, QUESTIONS, render_answer, render_p
 from bot.views import Card
 from store.schema.groups import updates
 from store.schema.record import epochs
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import WORDS, Office, find_group
 from tests.rigs.server import ROOT
 from tests.store.scene import OPTIONS
 
@@ -372,7 +372,7 @@ def test_what_a_kind_says_can_be_read_in_every_language(office: Office, name: st
             tx.meetings.next(),
         )
         assert meeting
-        group = next(g for g in tx.groups.all() if g.slug == "training")
+        group = find_group(tx)
         about = HAPPENS[name](World(tx, office.home(tx), ana, ben, group, meeting))
         subject, unit = about if isinstance(about, tuple) else (about, "")
         prompt, reader = Prompt("1", name, subject, tx.now, meeting.starts_at, unit), tx.people.member(ana.id)

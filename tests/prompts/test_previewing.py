@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Rank
 from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Form
+from tests.meetings.planning import now_is
 from tests.rigs.office import Office
 from tests.rigs.outgoing import claimed
 from tests.rigs.reading import lines
@@ -33,12 +33,6 @@ def concerned(office: Office) -> Office:
     return office
 
 
-def _meeting(office: Office) -> Meeting:
-    meeting = office.do(lambda tx: tx.meetings.get(1))
-    assert meeting is not None
-    return meeting
-
-
 def _told(office: Office) -> int:
     return office.do(lambda tx: len([d for d in claimed(tx) if d.prompt.kind == "meeting-moved"]))
 
@@ -56,7 +50,7 @@ def _fills(office: Office, field: str, value: str) -> Reply:
 
 
 def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(concerned: Office) -> None:
-    before = _meeting(concerned)
+    before = now_is(concerned)
     reply = _fills(concerned, "date", "2026-12-01")
     said = lines(reply.view)
 
@@ -64,12 +58,12 @@ def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(conce
     assert "Nothing is sent yet." in said
     assert "ana (Blue Ridge Relief), ben (Harbour Aid) read:" in said
     assert "now it begins" in said
-    assert _meeting(concerned) == before
+    assert now_is(concerned) == before
     assert not _told(concerned)
 
     concerned.asks("clerk", "meeting", Args.from_form(_asked(reply)))
 
-    assert f"{_meeting(concerned).starts_at:%m-%d}" == "12-01"
+    assert f"{now_is(concerned).starts_at:%m-%d}" == "12-01"
     assert _told(concerned) == 2
 
 
@@ -84,9 +78,9 @@ def test_what_cannot_be_undone_asks_even_if_it_is_typed_in_full(concerned: Offic
     typed = "meeting 1 drop The hall burnt down."
 
     assert "Tell 2 people?" in concerned.says("clerk", typed)
-    assert _meeting(concerned).dropped_at is None
+    assert now_is(concerned).dropped_at is None
     assert "is cancelled" in concerned.confirms("clerk", typed)
-    assert _meeting(concerned).dropped_at
+    assert now_is(concerned).dropped_at
 
 
 def test_what_is_typed_in_full_and_can_be_undone_is_done_at_once(concerned: Office) -> None:
@@ -108,7 +102,7 @@ def test_what_tells_nobody_is_done_at_once(concerned: Office) -> None:
     reply = _fills(concerned, "link", "https://example.org/room")
 
     assert not isinstance(reply.view, Form)
-    assert _meeting(concerned).link == "https://example.org/room"
+    assert now_is(concerned).link == "https://example.org/room"
 
 
 def test_a_long_text_stands_in_the_question_once_more(concerned: Office) -> None:

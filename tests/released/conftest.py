@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from pathlib import Path
 
 import pytest
@@ -10,9 +9,8 @@ import pytest
 from tests.released.opening import DATABASE, Serve
 from tests.released.versions import VERSIONS
 from tests.rigs.nursery import NursedServer, Nursery
-from tests.rigs.server import ROOT, Server
-
-CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "hurried.py"))
+from tests.rigs.server import Server
+from tests.scenarios.town import CLOCKED
 
 
 @pytest.fixture(scope="session")

@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.ports import Transaction
 from bot.ports.outgoing import Delivery
+from bot.prompts.kinds import render_prompt
+from bot.views import Card
+from tests.rigs.office import WORDS
 
 HERE = (Platform.SLACK, "T1")
 
@@ -21,3 +25,15 @@ def route(tx: Transaction) -> None:
     """Assigns the only connection to every due prompt."""
     for number, _ in tx.deliveries.list_unrouted(1000):
         tx.deliveries.route(number, HERE, 1)
+
+
+def deliver(tx: Transaction, *, only: str = "", language: str = "") -> list[tuple[str, str, Card]]:
+    """Sends the due prompts, or `only` one reader's. Returns kind, reader and card of those with content."""
+    messages = []
+    for delivery in claimed(tx, lease=timedelta(0)):
+        reader = tx.people.member(expect(delivery.prompt.member_id))
+        if only in ("", reader.name):
+            tx.deliveries.mark_sent(delivery, reader.id, "")
+            if card := render_prompt(tx, delivery.prompt, reader, WORDS(language or reader.language), ""):
+                messages.append((delivery.prompt.kind, reader.name, card))
+    return messages

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 
 from sqlalchemy import create_engine, text
 
+from tests.rigs.finding import find_in
 from tests.rigs.server import ROOT
-from tests.rigs.waiting import until
-from tests.scenarios.people import Person
+from tests.scenarios.people import Person, shown
 from tests.scenarios.town import Town
 
 RECEIPT = re.compile(r"\b[0-9A-Z]{4}(?:-[0-9A-Z]{4}){2}\b")
@@ -71,9 +71,7 @@ class Company:
         mover = by or self.town.secretary
         mover.says(f"motion {group} “{question}” {among}")
         opened = mover.presses("Open the vote", question)
-        found = re.search(r"Vote (\d+) is open", opened)
-        assert found, opened
-        return int(found[1])
+        return int(find_in(opened, r"Vote (\d+) is open"))
 
     def cast(self, number: int, choices: str) -> None:
         """Casts the delegates' ballots in order; a dot means none."""
@@ -90,21 +88,6 @@ class Company:
         for one in self.delegates[:5]:
             for meeting in re.findall(r"(\d+)\. ", one.says("meetings")):
                 one.says(f"attend {meeting} online")
-
-
-def shown(person: Person, command: str, words: str) -> str:
-    """Repeats a command until its answer contains these words."""
-
-    def answered() -> str:
-        answer = person.says(command)
-        return answer if words in answer else ""
-
-    return until(answered)
-
-
-def told(person: Person, *words: str) -> str:
-    """Waits for an unsolicited message with all these words."""
-    return until(lambda: next((t for t in reversed(person.reads()) if all(w in t for w in words)), ""))
 
 
 def _driven(url: str) -> str:

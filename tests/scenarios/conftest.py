@@ -7,7 +7,6 @@ bot uses SQLite, unless the module lists its DATABASES. The first of them is use
 from __future__ import annotations
 
 import shutil
-import sys
 import zlib
 from collections.abc import Callable, Iterator
 from functools import cache
@@ -19,11 +18,10 @@ import pytest
 from tests.rigs.databases import PostgresServer
 from tests.rigs.migrated import migrated
 from tests.rigs.nursery import NursedServer, Nursery
-from tests.rigs.server import ROOT, Server
-from tests.scenarios.town import FIRST_DAY, PLATFORMS, Town, csv, settings, stand_ins
+from tests.rigs.server import Server
+from tests.scenarios.company import Company
+from tests.scenarios.town import CLOCKED, FIRST_DAY, PLATFORMS, Town, csv, found_town, settings, stand_ins
 from tests.scenarios.waiting import outgoing
-
-CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "hurried.py"))
 
 Founding = Callable[[str, Path], str]
 """Creates a database with the community and its organisations. Any files are in the folder."""
@@ -116,11 +114,8 @@ def town(
         )
         if "PLENARY_SMTP_URL" in given:
             server.settings = {**given, "PLENARY_URL": server.url}
-        with server:
-            made = Town(server, slack, teams, folder / "clock")
-            made.admit()
+        with found_town(server, slack, teams) as made:
             yield made
-        made.assert_nothing_went_wrong()
 
 
 @pytest.fixture
@@ -134,3 +129,8 @@ def stage(town: Town) -> Iterator[Town]:
     town.slack.heal()
     town.teams.heal()
     town.assert_nothing_went_wrong(begun)
+
+
+@pytest.fixture(scope="module")
+def company(town: Town) -> Company:
+    return Company.met(town)

@@ -81,7 +81,7 @@ def open_motion(clerk: Person, words: str) -> int:
 
 def await_result(reader: Person, number: int, sign: str = "Clos") -> str:
     """Waits until the result has these letters. If votes end together, one may close a moment later."""
-    return until(lambda: answer if sign in (answer := reader.says(f"result {number}")) else "")
+    return shown(reader, f"result {number}", sign)
 
 
 def tidy(text: str) -> str:
@@ -107,3 +107,13 @@ def counted(answer: str, choice: str = "") -> bool:
     if choice:
         return f"You voted {choice}" in answer
     return any(words in answer for words in ("You voted", "Your vote is in", "Your vote for"))
+
+
+def shown(person: Person, command: str, words: str) -> str:
+    """Repeats a command until its answer contains these words."""
+    return until(lambda: answer if words in (answer := person.says(command)) else "")
+
+
+def told(person: Person, *words: str) -> str:
+    """Waits for an unsolicited message with all these words."""
+    return until(lambda: next((t for t in reversed(person.reads()) if all(w in t for w in words)), ""))

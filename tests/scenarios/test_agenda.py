@@ -4,22 +4,16 @@ from __future__ import annotations
 
 import re
 
-from tests.rigs.waiting import until
-from tests.scenarios.people import Person
+from tests.rigs.finding import find_in
+from tests.scenarios.people import told
 from tests.scenarios.town import PLATFORMS, Town
 
 DATABASES = ("sqlite", "postgres")
 
 
-def _told(person: Person, *words: str) -> str:
-    return until(lambda: next((t for t in reversed(person.reads()) if all(w in t for w in words)), ""))
-
-
 def _number(answer: str, title: str) -> str:
     """The number in front of an item on the agenda."""
-    found = re.search(rf"(\d+)\. {title}", answer)
-    assert found, answer
-    return found[1]
+    return find_in(answer, rf"(\d+)\. {title}")
 
 
 def test_an_item_goes_from_its_proposal_to_the_action_that_comes_of_it(stage: Town, platform: str) -> None:
@@ -39,7 +33,7 @@ def test_an_item_goes_from_its_proposal_to_the_action_that_comes_of_it(stage: To
     assert "Not endorsed" in decided
     assert "Action given" in clerk.says(f"action “Share the list” {person.mail} in 5d")
 
-    assert "Share the list" in _told(person, "Your action")
+    assert "Share the list" in told(person, "Your action")
     caught_up = person.says("catch up")
     assert f"{person.name} shares a list." in caught_up
     assert "Share the list" in caught_up

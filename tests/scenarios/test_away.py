@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted
-from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import Town
 
 
@@ -36,7 +35,7 @@ def test_while_the_delegate_is_away_the_alternate_acts_and_is_asked(stage: Town,
 
     assert "You are away until" in delegate.says("away")
     assert "Reminders come to you again" in delegate.presses("I am back", "You are away until")
-    until(lambda: any(f"{delegate.name} is back" in text for text in alternate.reads()))
+    told(alternate, f"{delegate.name} is back")
     assert "in reserve" in alternate.says(f"vote {number} no")
     until(lambda: any("has voted" in text and question in text for text in delegate.reads()))
     assert f"{alternate.name} has voted: Yes" in delegate.says(f"vote {number}")
@@ -60,7 +59,6 @@ def test_an_absence_is_said_in_a_form_or_in_french_and_ends_by_itself(stage: Tow
 def test_slacks_pickers_name_a_day_and_a_person(stage: Town) -> None:
     organisation = next(stage.organisations)
     delegate, colleague = stage.delegate("slack", organisation), stage.member("slack", organisation)
-    assert isinstance(colleague, SlackPerson)
     delegate.says("away")
     assert "You are away until 2099-01-02" in delegate.fills(**{"until.picked": "2099-01-02"})
     delegate.says("delegate")

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted, tidy
 from tests.scenarios.slack_person import SlackPerson
@@ -187,8 +188,6 @@ def test_half_a_character_is_refused_by_teams_gate_and_by_the_web(stage: Town) -
         stage.member("teams", next(stage.organisations)),
         stage.member("web", next(stage.organisations)),
     )
-    assert isinstance(teams, TeamsPerson)
-    assert isinstance(web, WebPerson)
     form = next(f for f in web.opens("/chat").forms if "text" in f.fields)
 
     with stage.unchanged():
@@ -241,14 +240,13 @@ def test_who_is_not_on_the_roll_is_told_since_when_it_is_frozen(stage: Town, pla
 
 def test_an_organisation_not_registered_is_told_that_it_could_have_been(stage: Town, platform: str) -> None:
     registered, late = stage.delegate("slack"), stage.delegate(platform)
-    meeting = re.search(r"(\d+)\. Global Logistics Meeting", registered.says("meetings"))
-    assert meeting
-    registered.says(f"attend {meeting[1]} online")
+    meeting = find_in(registered.says("meetings"), r"(\d+)\. Global Logistics Meeting")
+    registered.says(f"attend {meeting} online")
     stage.secretary.says(f"motion “global meeting” “Together, {platform}?” as plenary-motion")
     opened = stage.secretary.presses("Open the vote", f"Together, {platform}?")
     number = opened.partition("Vote ")[2].partition(" ")[0]
 
-    late.says(f"attend {meeting[1]} in")
+    late.says(f"attend {meeting} in")
     answer = late.says(f"vote {number} yes")
 
     assert "is not in this vote" in answer
@@ -328,7 +326,6 @@ def test_a_ballot_pressed_by_somebody_unconfirmed_opens_the_claim_form_and_is_no
 
 
 def _can_press(person: Person, question: str) -> bool:
-    assert isinstance(person, SlackPerson | TeamsPerson)
     try:
         person.sees("Yes", question)
     except AssertionError:
@@ -354,12 +351,10 @@ def add_readers(stage: Town) -> tuple[Team, WebPerson]:
     lead = stage.delegate("teams")
     stage.makes_lead(lead, "training")
     stage.secretary.says("follow training in en", channel=CHANNEL)
-    assert isinstance(lead, TeamsPerson)
     team = stage.teams.add_team(stage.teams.tenant, f"Readers of {lead.name}", lead.user)
     lead.client.install(team, lead.user)
     lead.says_in(team.general, "follow training in en")
     reader = stage.member("web", next(stage.organisations))
-    assert isinstance(reader, WebPerson)
     return team, reader
 
 

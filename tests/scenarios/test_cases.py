@@ -11,10 +11,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.rigs.waiting import until
-from tests.scenarios.people import Person, await_result, counted, tidy
-from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.teams_person import TeamsPerson
+from tests.rigs.finding import find_in
+from tests.scenarios.people import await_result, counted, tidy, told
 from tests.scenarios.town import PLATFORMS, Town
 from tests.scenarios.waiting import at_once
 from tests.standins.teams import text_of
@@ -40,7 +38,7 @@ def test_delegate_and_alternate_click_at_once(stage: Town, one: str, other: str)
     """The delegate's ballot counts, the alternate's is in reserve, and both get a message."""
     organisation = next(stage.organisations)
     delegate, alternate = stage.delegate(one, organisation), stage.member(other, organisation, "alternate")
-    until(lambda: _told(delegate, "New: who votes for", alternate.name))
+    told(delegate, "New: who votes for", alternate.name)
     votes: list[int] = []
     for turn in range(TURNS):
         question = f"At once on {one} and {other}, turn {turn}?"
@@ -56,16 +54,12 @@ def test_delegate_and_alternate_click_at_once(stage: Town, one: str, other: str)
         assert "You are the alternate" in kept or "kept in reserve" in kept
         assert "You voted No" in kept
         assert "that vote counts" in alternate.says(f"vote {number}")
-        until(lambda q=question: _told(delegate, f"The alternate of {organisation} has voted", q))
+        told(delegate, f"The alternate of {organisation} has voted", question)
         votes.append(number)
 
     stage.later(days=4)
     for number in votes:
         assert "1 for, 0 against, 0 abstained" in await_result(delegate, number, "voted.")
-
-
-def _told(person: Person, *words: str) -> bool:
-    return any(all(word in text for word in words) for text in person.reads())
 
 
 def test_alternate_votes_and_delegate_stays_silent(stage: Town, platform: str) -> None:
@@ -80,7 +74,7 @@ def test_alternate_votes_and_delegate_stays_silent(stage: Town, platform: str) -
     alternate.says(f"vote {number}")
 
     assert "counts only if the delegate does not vote" in alternate.presses("No", question)
-    until(lambda: _told(delegate, f"The alternate of {organisation} has voted", question))
+    told(delegate, f"The alternate of {organisation} has voted", question)
     stage.later(days=4)
 
     assert "0 for, 1 against, 0 abstained" in await_result(alternate, number, "voted.")
@@ -116,7 +110,6 @@ def test_ballot_received_at_the_closing_instant(stage: Town) -> None:
 def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_slack(stage: Town) -> None:
     """The newer ballot is valid."""
     voter = stage.delegate("slack")
-    assert isinstance(voter, SlackPerson)
     question = "In which order, on Slack?"
     number = stage.opens("training", question, voter)
     voter.says(f"vote {number}")
@@ -137,7 +130,6 @@ def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_slack(stage: 
 def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_teams(stage: Town) -> None:
     """The newer ballot is valid."""
     voter = stage.delegate("teams")
-    assert isinstance(voter, TeamsPerson)
     question = "In which order, on Teams?"
     number = stage.opens("training", question, voter)
     voter.says(f"vote {number}")
@@ -158,7 +150,6 @@ def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_teams(stage: 
 def test_teams_yes_then_no_then_the_resent_yes_with_a_new_id(stage: Town) -> None:
     """No is valid, and the voter learns how to change it to Yes."""
     voter = stage.delegate("teams")
-    assert isinstance(voter, TeamsPerson)
     question = "Yes, No, Yes?"
     number = stage.opens("training", question, voter)
     voter.says(f"vote {number}")
@@ -183,14 +174,13 @@ def test_unregistered_organisation_votes_in_the_plenary(stage: Town, platform: s
     """It is not on the roll. The answer says why, and until when it could have registered."""
     registered, late = stage.delegate("slack"), stage.delegate(platform, zone="Asia/Bangkok")
     late.says("timezone Bangkok")
-    meeting = re.search(r"(\d+)\. Global Logistics Meeting", registered.says("meetings"))
-    assert meeting
-    registered.says(f"attend {meeting[1]} online")
+    meeting = find_in(registered.says("meetings"), r"(\d+)\. Global Logistics Meeting")
+    registered.says(f"attend {meeting} online")
     day = datetime.now(UTC) + timedelta(days=stage.days + 1)
     with stage.standing_still(day.replace(hour=12, minute=34, second=56)):
         number = stage.opens("global meeting", f"Without {platform}?")
 
-    late.says(f"attend {meeting[1]} in")
+    late.says(f"attend {meeting} in")
     answer = late.says(f"vote {number} yes")
 
     assert re.search(rf"is not in this vote The list of voters closed [^.]*{CLOSES_IN_BANGKOK}", answer)

@@ -5,7 +5,6 @@ changes.
 from __future__ import annotations
 
 from tests.rigs.waiting import until
-from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import TEAM, Town
 from tests.standins.slack import Message
 
@@ -19,7 +18,6 @@ def _shown(stage: Town, channel: str, words: str) -> list[Message]:
 
 def test_a_channel_follows_a_group_from_the_invitation_on_and_under_another_id(stage: Town) -> None:
     lead = stage.delegate("slack")
-    assert isinstance(lead, SlackPerson)
     stage.makes_lead(lead, "training")
     stage.slack.add_channel(TEAM, TRUCKS, "trucks", [lead.user], bot=False, private=True)
 

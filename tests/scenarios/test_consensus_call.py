@@ -7,8 +7,8 @@ import re
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, tidy
-from tests.scenarios.town import CHANNEL, TEAM, Town
+from tests.scenarios.people import Person, counted, told
+from tests.scenarios.town import CHANNEL, Town
 
 pytestmark = pytest.mark.lab
 GROUPS = {"slack": "partnerships", "teams": "preparedness", "web": "procurement"}
@@ -36,20 +36,20 @@ def test_an_objection_stops_the_clock_until_it_is_withdrawn(stage: Town, platfor
     stage.secretary.says(f"follow {GROUPS[platform]} in en,fr", channel=CHANNEL)
     number = _calls(stage, GROUPS[platform], question, lead, objector, other)
     for person in (objector, delegate):
-        _is_told(person, "unless somebody objects" if person is objector else "sauf objection")
+        told(person, "unless somebody objects" if person is objector else "sauf objection")
     until(lambda: re.search(rf"(?s)call {number}: .+Appel au consensus {number} :", _notice(stage, question)))
 
     assert "Reason" in objector.presses("Object", question)
     assert f"You object for {ours}" in objector.fills(reason="The dates clash with Ramadan")
     for person in (lead, other, delegate, objector):
-        _is_told(person, ": “The dates clash" if person is not delegate else "« The dates clash")
+        told(person, ": “The dates clash" if person is not delegate else "« The dates clash")
     assert "Put it to a vote" not in " ".join(other.reads())
     assert "Une objection a arrêté le délai" in delegate.says(f"voter {number}")
     until(lambda: "An objection has stopped the clock" in _notice(stage, question))
 
     stage.later(days=6)
     assert "retirée" in delegate.says(f"rétracter {number}")
-    _is_told(other, "Nobody objects any more")
+    told(other, "Nobody objects any more")
     stage.later(days=9)
     assert "has no result yet" in lead.says(f"result {number}")
     stage.later(days=1, hours=1)
@@ -62,7 +62,7 @@ def test_an_objection_stops_the_clock_until_it_is_withdrawn(stage: Town, platfor
 def test_who_has_nothing_to_object_or_to_withdraw_is_told_so(stage: Town, platform: str) -> None:
     person, other, outsider = (stage.delegate(one) for one in (platform, "slack", platform))
     number = _calls(stage, "training", f"Meet online, {platform}?", other, person)
-    _is_told(person, "unless somebody objects")
+    told(person, "unless somebody objects")
 
     assert "needs no votes" in person.says(f"vote {number} yes")
     assert "needs no votes" in person.says(f"fill {number}")
@@ -72,7 +72,7 @@ def test_who_has_nothing_to_object_or_to_withdraw_is_told_so(stage: Town, platfo
         f"object {number} I do not like it"
     )
     person.says(f"object {number} Our line is bad")
-    _is_told(person, "objects: “Our line is bad”")
+    told(person, "objects: “Our line is bad”")
     assert "object already: “Our line is bad”" in person.says(f"object {number} And once more")
     assert "Only for: the person who objected or the delegate" in other.says(f"retract {number}")
 
@@ -118,11 +118,11 @@ def test_a_motion_is_drafted_from_a_call_that_is_objected_to(stage: Town, platfo
     question = f"Keep the handbook, {platform}?"
     lead, other = stage.delegate(platform), stage.delegate("slack")
     number = _calls(stage, GROUPS[platform], question, lead, other)
-    _is_told(lead, "If you agree, there is nothing to do" if platform != "web" else question)
+    told(lead, "If you agree, there is nothing to do" if platform != "web" else question)
     assert "Nobody objects" in lead.says(f"move {number}")
     assert "You object for" in other.says(f"object {number} It is too long")
     assert "Only for: the lead or co-lead of" in other.says(f"move {number}")
-    _is_told(lead, "Put it to a vote" if platform == "web" else "objects: “It is too long”")
+    told(lead, "Put it to a vote" if platform == "web" else "objects: “It is too long”")
 
     draft = lead.presses("Put it to a vote", question)
     assert ("only you see it" if platform == "web" else "A majority of the") in draft
@@ -136,14 +136,8 @@ def test_a_motion_is_drafted_from_a_call_that_is_objected_to(stage: Town, platfo
     assert "Too late" in other.says(f"retract {number}")
 
 
-def _is_told(person: Person, words: str) -> None:
-    """Waits longer for a message, because many are waiting after days that passed in a moment."""
-    until(lambda: any(words in text for text in person.reads()))
-
-
 def _notice(stage: Town, question: str) -> str:
-    shown = (tidy(stage.slack.text_of(m)) for m in stage.slack.messages(TEAM, CHANNEL))
-    return next((text for text in shown if question in text), "")
+    return next((text for text in stage.read_channel() if question in text), "")
 
 
 def _ended(answer: str) -> str:

@@ -100,9 +100,6 @@ class Circle:
 @pytest.fixture(scope="module")
 def circle(town: Town) -> Circle:
     on_slack, on_teams, on_web = (town.delegate(platform) for platform in ("slack", "teams", "web"))
-    assert isinstance(on_slack, SlackPerson)
-    assert isinstance(on_teams, TeamsPerson)
-    assert isinstance(on_web, WebPerson)
     for person in (on_slack, on_teams, on_web):
         person.says(f"join {GROUP}")
     town.settle()

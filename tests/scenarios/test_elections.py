@@ -7,10 +7,11 @@ from dataclasses import dataclass
 
 import pytest
 
+from tests.rigs.finding import find_in
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, tidy
-from tests.scenarios.town import CHANNEL, TEAM, Town
+from tests.scenarios.people import Person, shown, told
+from tests.scenarios.town import CHANNEL, Town
 
 pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
@@ -29,9 +30,7 @@ def _delegates(stage: Town, *platforms: str) -> list[Person]:
 def _called(stage: Town, words: str) -> int:
     """Lets the secretary call an election; returns its number."""
     answer = stage.secretary.says(f"call-election board {words}")
-    found = re.search(r"Election (\d+):", answer)
-    assert found, answer
-    return int(found[1])
+    return int(find_in(answer, r"Election (\d+):"))
 
 
 def _drafted(stage: Town, election: int) -> int:
@@ -42,21 +41,6 @@ def _drafted(stage: Town, election: int) -> int:
         return int(found[1]) if found else 0
 
     return until(drafted)
-
-
-def _reads(person: Person, words: str) -> str:
-    """Waits for an unsolicited message with these words."""
-    return until(lambda: next((text for text in reversed(person.reads()) if words in text), ""))
-
-
-def _page(person: Person, election: int, words: str) -> str:
-    """Waits until the election's page contains these words."""
-
-    def shown() -> str:
-        answer = person.says(f"election {election}")
-        return answer if words in answer else ""
-
-    return until(shown)
 
 
 def _letters(ballot: str) -> dict[str, str]:
@@ -97,22 +81,21 @@ def _nominated(stage: Town) -> Race:
     """Nominates people on Slack, Teams and the web. They accept with a button or in words."""
     platforms = ("slack", "teams", "web", "slack", "teams", "web")
     amazon, benue, congo, danube, ebro, fraser = _delegates(stage, *platforms)
-    home = re.search(r"belong to (.+?) One person", amazon.says("organisation Ural Relief"))
-    assert home
-    second_of_amazon = stage.member("web", home[1])
+    home = find_in(amazon.says("organisation Ural Relief"), r"belong to (.+?) One person")
+    second_of_amazon = stage.member("web", home)
     election = _called(stage, "warden until “in 3d” as ranked")
     race = Race(election, amazon, second_of_amazon, benue, congo, danube, ebro, fraser)
 
     assert "nominated, and asked" in amazon.says(f"nominate {election} {benue.mail}")
-    _reads(benue, "nominates you")
+    told(benue, "nominates you")
     assert "You are a candidate" in benue.presses("Accept", "nominates you")
     assert "nominated, and asked" in benue.says(f"nominate {election} {congo.mail}")
-    _reads(congo, "nominates you")
+    told(congo, "nominates you")
     assert "You are a candidate" in congo.says(f"accept {election} I keep the harbour books.")
     assert "nominated, and asked" in congo.says(f"nominate {election} {fraser.mail}")
-    _reads(fraser, "nominates you")
+    told(fraser, "nominates you")
     assert "You have declined" in fraser.presses("Decline", "nominates you")
-    _reads(congo, "has declined")
+    told(congo, "has declined")
     for person in (amazon, second_of_amazon, danube, ebro):
         assert "You are a candidate" in person.says(f"nominate {election} me")
     return race
@@ -142,7 +125,7 @@ def _opened(stage: Town, race: Race) -> tuple[int, dict[str, str]]:
     """Nominations close. One candidate withdraws, so there is a new draft without them."""
     stage.later(days=3, hours=1)
     first = _drafted(stage, race.election)
-    _reads(race.ebro, "You are not a candidate, because 0 of 1 other organisations seconded you.")
+    told(race.ebro, "You are not a candidate, because 0 of 1 other organisations seconded you.")
     assert "Nominations of election" in race.fraser.says(f"nominate {race.election} me")
     assert "You have withdrawn" in race.danube.says(f"decline {race.election}")
     vote = until(lambda: number if (number := _drafted(stage, race.election)) != first else 0)
@@ -161,12 +144,12 @@ def test_three_seats_from_the_call_to_a_runner_up(stage: Town) -> None:
     _vote(race.voters, vote, "a > d, a > d, a > d > b, d > c > a, d > b, b > c", letters)
 
     stage.later(days=5, hours=1)
-    page = _page(race.fraser, race.election, "elected,")
+    page = shown(race.fraser, f"election {race.election}", "elected,")
     for person, seat in ((race.amazon, "Warden 1"), (race.benue, "Warden 2"), (race.congo, "Warden 3")):
         assert re.search(rf"{person.name} \(\w+ \w+\): elected, {seat}", page)
     assert re.search(rf"{race.second_of_amazon.name} \(\w+ \w+\): runner-up 1", page)
-    _reads(race.amazon, "You are elected to Warden 1")
-    _reads(race.second_of_amazon, "You are runner-up 1")
+    told(race.amazon, "You are elected to Warden 1")
+    told(race.second_of_amazon, "You are runner-up 1")
     until(lambda: f"{race.amazon.name} " in _channel(stage) and "elected, Warden 3" in _channel(stage))
     assert "I keep the harbour books." not in _channel(stage)
     ends = re.findall(r"Warden \d \| [^|]+ \| until ([^|]*?\d\d:\d\d)", race.benue.says("show board"))
@@ -180,8 +163,7 @@ def test_three_seats_from_the_call_to_a_runner_up(stage: Town) -> None:
 
 def _channel(stage: Town) -> str:
     """What a conversation that follows the body shows about elections."""
-    shown = (tidy(stage.slack.text_of(m)) for m in stage.slack.messages(TEAM, CHANNEL))
-    return " ".join(text for text in shown if text.startswith("Election "))
+    return " ".join(text for text in stage.read_channel() if text.startswith("Election "))
 
 
 def _replaced(stage: Town, race: Race, ends: str) -> None:
@@ -192,9 +174,9 @@ def _replaced(stage: Town, race: Race, ends: str) -> None:
     assert following.name in clerk.says("seat warden-1 vacant gave it up")
     assert "I have asked" in clerk.presses("Offer the seat", "Warden 1")
     assert "has not answered" in clerk.says("offer warden-1")
-    _reads(following, "you are the next runner-up")
+    told(following, "you are the next runner-up")
     assert "You now hold the seat Warden 1" in following.presses("Accept", "next runner-up")
-    _reads(clerk, "has accepted")
+    told(clerk, "has accepted")
     board = race.benue.says("show board")
     assert re.search(rf"Warden 1 \| {following.name} \(\w+ \w+\) \| until {re.escape(ends)}", board)
     assert "Warden 2 | — | vacant" in board

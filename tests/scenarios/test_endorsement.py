@@ -11,10 +11,9 @@ from babel.dates import format_date
 
 from adapters import clock, community
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, find_draft, tidy
+from tests.scenarios.people import Person, counted, find_draft
 from tests.scenarios.slack_person import labels
 from tests.scenarios.town import CHANNEL, TEAM, Town
-from tests.scenarios.web_person import WebPerson
 
 pytestmark = pytest.mark.lab
 SHARED = "Shared, not endorsed."
@@ -24,7 +23,7 @@ TITLE = "The first 72 hours"
 def _until_meeting(stage: Town) -> timedelta:
     """The time until the next global meeting."""
     read = community.read_community(*community.find("logistics"))
-    now = datetime.now(UTC) + timedelta(days=stage.days)
+    now = stage.now
     coming = (o.sittings[0].starts_at for o in clock.list_occurrences(read, now))
     return next(at for at in coming if at > now) - now
 
@@ -72,7 +71,7 @@ def _certified(stage: Town, *numbers: int) -> None:
 
 
 def _channel(stage: Town) -> str:
-    return " ".join(tidy(stage.slack.text_of(m)) for m in stage.slack.messages(TEAM, CHANNEL))
+    return " ".join(stage.read_channel())
 
 
 def _buttons(stage: Town) -> list[str]:
@@ -115,7 +114,6 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     ):
         assert re.search(badge, answer), answer
     assert f"Approuvé par la réunion mondiale : vote {number} du" in french.says("livrables formation")
-    assert isinstance(french, WebPerson)
     assert f'/votes/{number}"' in french.front.html
     until(lambda: re.search(badge, _channel(stage)))
     assert f"Approuvé par la réunion mondiale : vote {number} du" in _channel(stage)

@@ -7,21 +7,20 @@ import urllib.request
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from email.message import EmailMessage
 from pathlib import Path
 
 import pytest
 
+from tests.rigs.finding import find_in
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
-from tests.scenarios.conftest import CLOCKED
 from tests.scenarios.pages import Page
 from tests.scenarios.people import tidy
-from tests.scenarios.town import until_first_day
+from tests.scenarios.town import CLOCKED, until_first_day
 from tests.scenarios.waiting import until_done
 from tests.scenarios.web_person import WebPerson
-from tests.standins.mail import MailHost, MailServerHere
+from tests.standins.mail import MailHost, MailServerHere, read_text
 
 PAGE = (ROOT / "docs" / "first-week.md").read_text("utf-8")
 COMMUNITY = PAGE.partition("```yaml\n")[2].partition("```")[0]
@@ -61,10 +60,9 @@ class Week:
 
     def person(self, name: str, mail: str, link: str) -> WebPerson:
         """Signs somebody in with a link."""
-        code = re.search(r"/sign-in\?code=([\w-]+)", link)
-        assert code, link
+        code = find_in(link, r"/sign-in\?code=([\w-]+)")
         person = WebPerson(self.server.url, name, mail)
-        person.signs_in(code[1])
+        person.signs_in(code)
         self.done.add("*Sign in*")
         return self.sees(person)
 
@@ -221,17 +219,11 @@ def _comes(office: Week) -> list[WebPerson]:
     people = []
     for short, name in PEOPLE.items():
         mail = f"{short}@example.org"
-        person = office.person(name, mail, _text(letters[mail]))
+        person = office.person(name, mail, read_text(letters[mail]))
         form = next(form for form in person.front.forms if form.action.startswith("/welcome"))
         person.sends(form, **{"group-training": "yes"})
         people.append(person)
     return people
-
-
-def _text(letter: EmailMessage) -> str:
-    body = letter.get_body(("plain",))
-    assert body
-    return str(body.get_content())
 
 
 def _vote(office: Week, *ballots: tuple[WebPerson, str]) -> None:

@@ -5,16 +5,12 @@ from __future__ import annotations
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, find_draft, sure
+from tests.scenarios.people import counted, find_draft, sure, told
 from tests.scenarios.town import PLATFORMS, Town
 
 pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 REPORT = "Every module is on the site."
-
-
-def _told(person: Person, *words: str) -> str:
-    return until(lambda: next((t for t in person.reads() if all(w in t for w in words)), ""))
 
 
 def test_a_group_closing_lets_its_open_votes_run_to_their_close_and_takes_nothing_new(stage: Town) -> None:
@@ -30,8 +26,8 @@ def test_a_group_closing_lets_its_open_votes_run_to_their_close_and_takes_nothin
 
     assert f"Its open votes still end as planned: {waiting}." in answer
     for voter in voters:
-        assert "Decision 4" in _told(voter, "Preparedness: closing", REPORT)
-    assert "vont jusqu’à leur fin" in _told(french, "en cours de clôture", REPORT)
+        assert "Decision 4" in told(voter, "Preparedness: closing", REPORT)
+    assert "vont jusqu’à leur fin" in told(french, "en cours de clôture", REPORT)
     for refused in (f"open {drafted}", "motion preparedness “Another?”"):
         assert "no new members or votes" in clerk.says(refused)
     assert "is closing" in stage.delegate("slack").says("join preparedness")
@@ -41,7 +37,7 @@ def test_a_group_closing_lets_its_open_votes_run_to_their_close_and_takes_nothin
     stage.later(days=4)
     until(lambda: "Passed. 3 for" in voters[0].says(f"result {waiting}"))
     for voter in voters:
-        _told(voter, "Preparedness: closed", "It is closed", REPORT)
+        told(voter, "Preparedness: closed", "It is closed", REPORT)
     shown = voters[2].says("show preparedness")
     assert "It is closed" in shown
     assert "under: Decision 4." in shown
@@ -62,7 +58,7 @@ def test_a_group_with_a_lead_closes_with_a_final_report(stage: Town) -> None:
     assert "Somebody leads this group" in clerk.says(f"{close} because “It is done”")
     assert "It is closed" in sure(clerk, clerk.fills(report=REPORT))
 
-    assert "Final report" in _told(lead, "Procurement: closed", REPORT)
+    assert "Final report" in told(lead, "Procurement: closed", REPORT)
 
 
 def test_a_group_without_a_lead_closes_for_a_reason_and_one_of_the_community_never(stage: Town) -> None:
@@ -72,7 +68,7 @@ def test_a_group_without_a_lead_closes_for_a_reason_and_one_of_the_community_nev
     assert "Nobody leads this group" in clerk.says("group partnerships close under “Decision 6”")
     assert "It is closed" in sure(clerk, clerk.fills(reason="Its members moved on."))
 
-    assert "Without a final report: Its members moved on." in _told(member, "Partnerships: closed")
+    assert "Without a final report: Its members moved on." in told(member, "Partnerships: closed")
     for body in ("global meeting", "sag"):
         assert "lasts as long as the community" in clerk.says(
             f"group “{body}” close under “Decision 7” because “Why not”"

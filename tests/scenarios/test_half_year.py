@@ -17,7 +17,7 @@ from tests.scenarios.people import Person, counted, sure, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import CHANNEL, Town
 from tests.scenarios.web_person import WebPerson
-from tests.standins.mail import MailHost, MailServerHere
+from tests.standins.mail import MailHost, MailServerHere, read_text
 
 pytestmark = pytest.mark.lab
 SETTINGS: dict[str, str] = {"PLENARY_MAIL_FROM": "Plenary <bot@example.org>"}
@@ -31,12 +31,6 @@ def host() -> Iterator[MailHost]:
     with MailServerHere(mails) as here:
         SETTINGS["PLENARY_SMTP_URL"] = f"smtp://127.0.0.1:{here.port}"
         yield mails
-
-
-def read_text(mail: EmailMessage) -> str:
-    body = mail.get_body(("plain",))
-    assert body
-    return str(body.get_content()).replace("\r\n", "\n")
 
 
 @dataclass
@@ -173,7 +167,6 @@ def hold_meeting(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPers
 def test_everybody_hears_what_they_need_from_joining_to_the_minutes(stage: Town, host: MailHost) -> None:
     slack, teams, mekong = stage.delegate("slack"), stage.delegate("teams"), next(stage.organisations)
     mail = MailPerson(stage.server.url, "Sok Dara", "sok@web.example", host=host)
-    assert isinstance(slack, SlackPerson)
     diary = Diary(stage, {"slack": slack, "teams": teams, "mail": mail, "secretary": stage.secretary})
 
     try:

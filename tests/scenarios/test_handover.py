@@ -4,16 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from tests.rigs.waiting import until
-from tests.scenarios.people import Person
+from tests.scenarios.people import told
 from tests.scenarios.town import Town
 
 pytestmark = pytest.mark.lab
-
-
-def _sheet(person: Person, title: str) -> str:
-    """Waits for the sheet, which is sent automatically."""
-    return until(lambda: next((text for text in person.reads() if title in text), ""))
 
 
 def test_a_new_delegate_gets_the_open_votes_the_dates_and_who_else_there_is(
@@ -28,7 +22,7 @@ def test_a_new_delegate_gets_the_open_votes_the_dates_and_who_else_there_is(
     alternate.says("away until in 9d")
     stage.secretary.says(f"delegate “{organisation}” {new.mail} letter “letter of {new.name}”")
 
-    notice = _sheet(new, f"To start with: {organisation}")
+    notice = told(new, f"To start with: {organisation}")
     assert f"You are delegate of {organisation} for the global meeting." in notice
     sheet = new.presses("Hand-over sheet", organisation)
     for words in (
@@ -56,7 +50,7 @@ def test_a_new_lead_gets_the_groups_mandate_and_people(stage: Town, platform: st
     stage.makes_lead(before, "procurement")
     stage.secretary.says(f"role procurement {lead.mail} as co-lead")
 
-    assert "You are co-lead of Procurement." in _sheet(lead, "To start with: Procurement")
+    assert "You are co-lead of Procurement." in told(lead, "To start with: Procurement")
     sheet = lead.presses("Hand-over sheet", "Procurement")
     for words in (
         "You are co-lead of Procurement.",
@@ -77,7 +71,7 @@ def test_a_french_focal_point_gets_it_in_french(stage: Town, platform: str) -> N
     person = stage.member(platform, next(stage.organisations), locale="fr-FR")
     stage.secretary.says(f"role training {person.mail} as focal point")
 
-    sheet = _sheet(person, "Pour commencer : Formation")
+    sheet = told(person, "Pour commencer : Formation")
     assert "Votre rôle : point focal, Formation." in sheet
     assert "Pour commencer : Formation" in person.says("passation formation")
     assert "ni groupe ni organisation" in person.says("passation rien du tout")

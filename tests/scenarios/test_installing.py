@@ -13,11 +13,10 @@ import pytest
 from tests.adapters.web_rig import Browser, Page
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.waiting import until
-from tests.scenarios.conftest import CLOCKED
 from tests.scenarios.names import ORGANISATIONS, PEOPLE
 from tests.scenarios.people import counted
 from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.town import Town, settings, stand_ins
+from tests.scenarios.town import CLOCKED, Town, found_town, settings, stand_ins
 from tests.standins.slack import FakeSlack
 
 pytestmark = pytest.mark.lab
@@ -95,11 +94,8 @@ def partners(hatchery: Nursery, tmp_path: Path) -> Iterator[Partners]:
             "SLACK_API_URL": slack.api_url,
         }
         server.settings = {**given, **app, "PLENARY_SECRET_KEY": KEY, "PLENARY_URL": server.url}
-        with server:
-            town = Town(server, slack, teams, tmp_path / "clock")
-            town.admit()
+        with found_town(server, slack, teams) as town:
             yield Partners(town)
-            town.assert_nothing_went_wrong()
 
 
 def _listed(partners: Partners) -> None:

@@ -5,15 +5,13 @@ from __future__ import annotations
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.slack_person import SlackPerson
+from tests.scenarios.people import told
 from tests.scenarios.town import Town
-from tests.scenarios.web_person import WebPerson
 
 
 def test_joining_takes_one_press_in_the_list_of_groups(stage: Town, platform: str) -> None:
     member = stage.delegate(platform)
     if platform == "web":
-        assert isinstance(member, WebPerson)
         member.opens("/groups")
         assert "Welcome to" in member.presses("Join")
     else:
@@ -29,16 +27,15 @@ def test_somebody_of_an_unlisted_organisation_is_welcomed_after_one_press(stage:
     newcomer.presses("My organisation")
     assert f"once {organisation} is added" in newcomer.fills(unlisted=organisation)
 
-    until(lambda: any(f"Add {organisation}" in message for message in stage.secretary.reads()))
+    told(stage.secretary, f"Add {organisation}")
     stage.secretary.presses(f"Add {organisation}")
 
-    until(lambda: any("Welcome to Training" in message for message in newcomer.reads()))
+    told(newcomer, "Welcome to Training")
 
 
 def test_slack_names_the_newcomer_on_the_home_tab_and_the_answer_ends_the_question(stage: Town) -> None:
     organisation = next(stage.organisations)
     delegate, newcomer = stage.delegate("slack", organisation), stage.newcomer("teams")
-    assert isinstance(delegate, SlackPerson)
     newcomer.says(f"organisation {organisation}")
     question = f"Does {newcomer.name} work for {organisation}?"
     until(lambda: any(question in message for message in delegate.reads()))

@@ -4,30 +4,26 @@ from __future__ import annotations
 
 import pytest
 
+from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted
-from tests.scenarios.town import OTHER_TEAM, Town, code_in
+from tests.scenarios.people import Person, counted, told
+from tests.scenarios.town import OTHER_TEAM, Town
 
 pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 
 
-def _told(person: Person, words: str) -> str:
-    """Waits for a message with these words."""
-    return until(lambda: next((text for text in person.reads() if words in text), ""))
-
-
 def _moves(stage: Town, person: Person, to: str, confirmed_by: Person) -> None:
     person.says(f"organisation {to}")
     assert f"is confirmed for {to}" in confirmed_by.says(f"confirm “{person.name}”")
-    _told(person, f"{to} is confirmed as your organisation")
+    told(person, f"{to} is confirmed as your organisation")
     _named(stage, person, to)
 
 
 def _named(stage: Town, person: Person, to: str) -> None:
     """Appoints a delegate and waits for the notice. In Teams it could be mistaken for an answer."""
     assert "is now delegate" in stage.secretary.says(f"delegate “{to}” “{person.name}”")
-    _told(person, f"To start with: {to}")
+    told(person, f"To start with: {to}")
 
 
 def _roll_call(stage: Town, person: Person, number: int) -> str:
@@ -56,7 +52,7 @@ def test_a_delegate_who_moves_leaves_the_ballot_behind_and_casts_no_second(
     mover.says("left me")
     assert f"You have left {left}" in mover.presses("Yes, I have left")
 
-    assert f"{alternate.name} votes for it in the meantime" in _told(
+    assert f"{alternate.name} votes for it in the meantime" in told(
         alternate, f"{mover.name} has left {left}"
     )
     assert "I do not know yet who you work for" in mover.says(f"vote {number} no")
@@ -76,8 +72,8 @@ def test_the_new_delegate_replaces_the_ballot_that_was_left_behind(stage: Town, 
     mover.says(f"vote {number} yes")
     assert "Only for: the person themselves" in successor.says(f"left {mover.mail} yes")
     assert f"{mover.name} has left" in stage.secretary.says(f"left {mover.mail} yes")
-    _told(mover, "I was told that you have left")
-    _told(successor, f"Nobody votes for {organisation} yet")
+    told(mover, "I was told that you have left")
+    told(successor, f"Nobody votes for {organisation} yet")
 
     _named(stage, successor, organisation)
     assert "has voted: Yes. That vote counts unless you vote" in successor.says(f"vote {number}")
@@ -96,7 +92,7 @@ def test_an_organisation_that_nobody_represents_leaves_the_group_after_four_week
     last.says("join procurement")
     assert unrepresented not in first.says("leave procurement")
     assert unrepresented in last.says("leave procurement")
-    _told(delegate, unrepresented)
+    told(delegate, unrepresented)
 
     assert "You represent" in new.says("join procurement")
     assert unrepresented not in new.says("show procurement")
@@ -106,7 +102,7 @@ def test_an_organisation_that_nobody_represents_leaves_the_group_after_four_week
     stage.later(days=27)
     assert unrepresented in delegate.says("show procurement")
     stage.later(days=1)
-    _told(delegate, f"{organisation} is out of Procurement")
+    told(delegate, f"{organisation} is out of Procurement")
     assert unrepresented not in delegate.says("show procurement")
 
 
@@ -116,7 +112,7 @@ def test_the_delegate_of_whoever_leaves_a_group_is_told_and_can_step_in(stage: T
     member.says("join partnerships")
     member.says("leave partnerships")
 
-    _told(delegate, f"Nobody represents {organisation} in Partnerships")
+    told(delegate, f"Nobody represents {organisation} in Partnerships")
     assert "You represent" in delegate.presses("Represent it", f"Nobody represents {organisation}")
 
 
@@ -130,8 +126,8 @@ def test_a_seat_is_given_up_and_the_secretariat_is_told(stage: Town) -> None:
     assert "Seats" in holder.says("left me")
     holder.presses("Yes, I have left")
 
-    _told(stage.secretary, "lead in Training")
-    assert f"Stand-in: {other.name}" in _told(stage.secretary, "has left their organisation")
+    told(stage.secretary, "lead in Training")
+    assert f"Stand-in: {other.name}" in told(stage.secretary, "has left their organisation")
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
@@ -148,7 +144,7 @@ def test_an_account_in_the_organisations_workspace_ends_and_a_code_leads_on(
     assert "What ends at once" in member.says("left me")
     code = code_in(member.presses("Yes, I have left"))
     stage.secretary.says(f"admit {tenant}")
-    _told(member, "not yours any more")
+    told(member, "not yours any more")
     assert "not confirmed yet" in member.says("me")
 
     again = stage.newcomer("slack", name=f"{member.name} again")

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import counted
-from tests.scenarios.town import Town, code_in
+from tests.scenarios.people import counted, told
+from tests.scenarios.town import Town
 
 DATABASES = ("sqlite", "postgres")
 
@@ -17,7 +18,7 @@ def test_two_linked_accounts_have_one_ballot_and_the_later_press_stands(stage: T
     preview = teams.says(f"link {code_in(slack.says('link'))}")
     assert slack.name in preview
     teams.presses("Yes, that is me")
-    until(lambda: any("Was that you?" in text for text in slack.reads()))
+    told(slack, "Was that you?")
     assert teams.name in slack.says("link pending")
     assert "one vote" in slack.presses("Yes, that is me")
 

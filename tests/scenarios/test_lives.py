@@ -7,18 +7,14 @@ import re
 
 import pytest
 
+from tests.rigs.finding import find_in
 from tests.scenarios.company import COMMUNITY as LIVES
-from tests.scenarios.company import Company, told
-from tests.scenarios.people import counted, find_draft, sure
+from tests.scenarios.company import Company
+from tests.scenarios.people import counted, find_draft, sure, told
 from tests.scenarios.town import Town
 
 pytestmark = pytest.mark.lab
 COMMUNITY = LIVES
-
-
-@pytest.fixture(scope="module")
-def company(town: Town) -> Company:
-    return Company.met(town)
 
 
 def test_a_chair_breaks_the_tie_of_the_board_and_silence_means_not_passed(
@@ -228,10 +224,9 @@ def test_a_lot_among_four_is_drawn_with_the_committed_number_and_the_chairs(
     drawn, silent = (company.opens("library", question, among=options) for question in (asked, unasked))
     company.cast(drawn, "a b c d")
     company.cast(silent, "a b c d")
-    seen = re.search(
-        r"Number for a lot, as its hash:? ([0-9a-f]{16})", company.delegates[0].says(f"vote {drawn}")
+    seen = find_in(
+        company.delegates[0].says(f"vote {drawn}"), r"Number for a lot, as its hash:? ([0-9a-f]{16})"
     )
-    assert seen
     stage.later(days=1, hours=1)
     waiting = company.result(drawn, "A lot decides between")
     assert "East, North, South, West" in waiting
@@ -246,7 +241,7 @@ def test_a_lot_among_four_is_drawn_with_the_committed_number_and_the_chairs(
     assert "Chosen: " in president.fills(number="48151623")
 
     sheet = company.result(drawn, "Numbers of the lot")
-    _verify(sheet, seen[1], "48151623")
+    _verify(sheet, seen, "48151623")
     assert "does not wait for a lot" in president.says(f"lot {drawn} 8")
 
     stage.later(hours=72)

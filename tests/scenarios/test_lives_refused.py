@@ -69,11 +69,6 @@ FRENCH = {
 }  # fmt: skip
 
 
-@pytest.fixture(scope="module")
-def company(town: Town) -> Company:
-    return Company.met(town)
-
-
 def test_nonsense_gets_a_sentence_in_ones_language_and_changes_nothing(company: Company, stage: Town) -> None:
     numbers = {
         "open": company.opens("garden", "Nonsense?", among="as decision"),

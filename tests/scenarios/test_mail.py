@@ -9,17 +9,13 @@ from pathlib import Path
 import pytest
 
 from tests.adapters.web_rig import Browser
+from tests.rigs.finding import find_in
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import Server
 from tests.rigs.waiting import until
-from tests.standins.mail import MailHost, MailServerHere
+from tests.standins.mail import MailHost, MailServerHere, read_text
 
 SOL = "sol@example.org"
-
-
-@pytest.fixture
-def host() -> MailHost:
-    return MailHost()
 
 
 @pytest.fixture
@@ -37,11 +33,7 @@ def server(tmp_path: Path, host: MailHost, hatchery: Nursery) -> Iterator[Server
 
 
 def found(host: MailHost, pattern: str) -> str:
-    body = host.received[-1].get_body(("plain",))
-    assert body is not None
-    match = re.search(pattern, body.get_content())
-    assert match, body.get_content()
-    return match.group(1)
+    return find_in(read_text(host.received[-1]), pattern)
 
 
 def test_a_secretary_with_only_a_mailbox_signs_in_and_is_written_to_once_though_an_answer_is_lost(

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.rigs.finding import find_in
 from tests.rigs.server import ROOT
 from tests.scenarios.people import await_result
 from tests.scenarios.town import Town
@@ -32,9 +33,7 @@ def _other_file(folder: Path) -> Path:
 
 
 def _code(answer: str) -> str:
-    found = re.search(r"[0-9A-F]{4}-[0-9A-F]{4}-[0-9A-F]{4}", answer)
-    assert found, answer
-    return found.group()
+    return find_in(answer, r"[0-9A-F]{4}-[0-9A-F]{4}-[0-9A-F]{4}")
 
 
 def _outcome(answer: str) -> str:
@@ -58,9 +57,8 @@ def test_nothing_that_happens_after_the_opening_changes_the_result(town: Town) -
     newcomer = town.delegate("slack")
     newcomer.says("join training")
     voters[1].says("leave training")
-    organisation = re.search(r"You vote for (.+?)\.", voters[0].says(f"vote {stormy}"))
-    assert organisation
-    town.member("slack", organisation[1], "delegate")
+    organisation = find_in(voters[0].says(f"vote {stormy}"), r"You vote for (.+?)\.")
+    town.member("slack", organisation, "delegate")
     town.server.stop()
     town.server.settings = {
         **town.server.settings, "PLENARY_COMMUNITY": str(_other_file(town.server.folder)),

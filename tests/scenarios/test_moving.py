@@ -7,8 +7,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, find_draft, sure
+from tests.scenarios.people import Person, counted, find_draft, sure, told
 from tests.scenarios.town import PLATFORMS, Town
 
 pytestmark = pytest.mark.lab
@@ -33,13 +34,7 @@ def _moves(stage: Town, meeting: str, days: int) -> str:
 
 def _shown(person: Person, command: str, label: str, following: str) -> str:
     """The text between two labels of an answer."""
-    found = re.search(rf"{label}\W+(.*?)\W+{following}", person.says(command))
-    assert found
-    return found[1]
-
-
-def _told(person: Person, *words: str) -> str:
-    return until(lambda: next((t for t in person.reads() if all(w in t for w in words)), ""))
+    return find_in(person.says(command), rf"{label}\W+(.*?)\W+{following}")
 
 
 def _reminded(person: Person) -> int:
@@ -76,12 +71,12 @@ def test_meeting_moved_while_a_vote_is_open(stage: Town) -> None:
     assert kept in answer
     for person in (slack, teams, web):
         now = _shown(person, f"meeting {meeting}", "Begins", "Ends")
-        told = _told(person, "New date for the meeting", "said: online")
-        assert f"was to begin {was[person.name]}" in told
-        assert f"now it begins {now}" in told
-    assert "en ligne" in _told(french, "Nouvelle date pour la réunion", "devait commencer")
+        message = told(person, "New date for the meeting", "said: online")
+        assert f"was to begin {was[person.name]}" in message
+        assert f"now it begins {now}" in message
+    assert "en ligne" in told(french, "Nouvelle date pour la réunion", "devait commencer")
     for clerk in stage.clerks[:2]:
-        assert "before the meeting begins" in _told(clerk, "has moved while votes are open", kept)
+        assert "before the meeting begins" in told(clerk, "has moved while votes are open", kept)
     assert _shown(web, f"vote {number}", "Closes", "Votes so far") == closes
     stage.later(days=6)
     until(lambda: "voted." in web.says(f"result {number}"))
@@ -108,7 +103,7 @@ def test_a_vote_that_opened_with_the_meeting_is_voided_and_waits_for_it_again(st
 
     _moves(stage, meeting, LATE)
     clerk = stage.clerks[0]
-    _told(clerk, f"Vote {number} is open and still closes")
+    told(clerk, f"Vote {number} is open and still closes")
     assert "Reason" in clerk.presses(f"Cancel vote {number}")
     assert "cancelled" in sure(clerk, clerk.fills(reason="The meeting has moved."))
     clerk.presses("Run it again")
@@ -141,7 +136,7 @@ def test_prompts_and_what_opens_with_the_meeting_move_with_it(stage: Town) -> No
     until(lambda: _reminded(lead) == 1)
 
     _moves(stage, meeting, LATE)
-    _told(lead, "New date for the meeting", f"Your drafts for it: {number}.")
+    told(lead, "New date for the meeting", f"Your drafts for it: {number}.")
 
     stage.later(days=56)
     assert f"Vote {number} is not open yet" in voter.says(f"vote {number} yes")

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import TEAM, Town
 
 
@@ -24,7 +22,6 @@ def test_a_member_who_moves_takes_their_clock_along_unless_they_have_set_it(stag
     mover, settled = (stage.delegate("slack", zone="Europe/Rome") for _ in range(2))
     settled.says("timezone Europe/Rome")
     for person in (mover, settled):
-        assert isinstance(person, SlackPerson)
         stage.slack.world.workspaces[TEAM].users[person.user].tz = "America/Los_Angeles"
     stage.later(days=2)
 
@@ -38,7 +35,6 @@ def test_the_secretaries_of_the_settings_have_their_names(stage: Town) -> None:
 
 def test_a_delegate_on_a_list_who_writes_from_teams_is_the_delegate(stage: Town) -> None:
     newcomer = stage.newcomer("teams")
-    assert isinstance(newcomer, TeamsPerson)
     table = f"name,class,delegate,mail\nRoster Relief,ngo,N. N.,{newcomer.user.mail}"
     stage.secretary.says("load")
     stage.secretary.fills(list=table)

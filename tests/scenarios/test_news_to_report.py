@@ -6,22 +6,15 @@ from collections import Counter
 from datetime import timedelta
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, sure
+from tests.scenarios.people import Person, sure, told
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import CHANNEL, TEAM, Town
 from tests.scenarios.web_person import WebPerson
 
 
-def waits_for(person: Person, words: str) -> str:
-    return until(lambda: next((message for message in person.reads() if words in message), ""))
-
-
 def found_group(stage: Town) -> tuple[SlackPerson, SlackPerson, WebPerson]:
     """Training has a lead, two more members and a channel."""
     lead, slack, web = (stage.delegate(platform) for platform in ("slack", "slack", "web"))
-    assert isinstance(slack, SlackPerson)
-    assert isinstance(web, WebPerson)
-    assert isinstance(lead, SlackPerson)
     for member in (lead, slack, web):
         member.says("join training")
     stage.makes_lead(lead, "training")
@@ -56,12 +49,12 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
 
     plan_meeting(stage)
     stage.later(days=1)
-    assert "I have a draft for you" in waits_for(lead, "Training’s report is due")
+    assert "I have a draft for you" in told(lead, "Training’s report is due")
     assert "I ask 1 person" in sure(lead, lead.presses("Ask for news"))
-    waits_for(slack, "Any news from")
+    told(slack, "Any news from")
     stage.rests()
     slack.client.say(slack.user, "The pilot in Dakar is finished.")
-    waits_for(slack, "Post this to Training?")
+    told(slack, "Post this to Training?")
     assert "update posted" in press("update as an answer", slack, "Post it")
 
     press("report", lead, "Finish the report")
@@ -86,16 +79,15 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
 
 def test_a_plain_answer_to_the_request_for_the_report_leads_to_the_report(stage: Town) -> None:
     lead = stage.delegate("slack")
-    assert isinstance(lead, SlackPerson)
     lead.says("join procurement")
     stage.makes_lead(lead, "procurement")
     stage.clerks[0].says(f"meeting new “Spring call” date {(stage.now + timedelta(days=9)).date()} 15:00")
     stage.later(days=3)
-    waits_for(lead, "Procurement’s report")
+    told(lead, "Procurement’s report")
     stage.rests()
 
     lead.client.say(lead.user, "The pilot in Dakar is finished and two more are planned.")
 
-    assert "Post as update" in waits_for(lead, "Use this for Procurement’s report?")
+    assert "Post as update" in told(lead, "Use this for Procurement’s report?")
     lead.presses("Finish the report", "Use this for")
     assert "two more are planned" in lead.fills(state="on-track")

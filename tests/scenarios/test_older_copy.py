@@ -13,11 +13,11 @@ import pytest
 
 from tests.rigs.databases import PostgresServer
 from tests.rigs.nursery import NursedServer, Nursery
-from tests.scenarios.conftest import CLOCKED, Founding
+from tests.scenarios.conftest import Founding
 from tests.scenarios.people import Person, counted
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.town import PLATFORMS, Town, settings, stand_ins
+from tests.scenarios.town import CLOCKED, PLATFORMS, Town, found_town, settings, stand_ins
 from tests.scenarios.web_person import WebPerson
 
 pytestmark = pytest.mark.lab
@@ -59,9 +59,8 @@ def copied(request: pytest.FixtureRequest, tmp_path: Path, hatchery: Nursery) ->
     url = founding("logistics", tmp_path)
     with stand_ins() as (slack, teams):
         given = {**settings(tmp_path, slack, teams, "logistics"), "PLENARY_KEYS": str(tmp_path / "keys")}
-        with NursedServer(tmp_path, url, given, CLOCKED, nursery=hatchery) as server:
-            town = Town(server, slack, teams, tmp_path / "clock")
-            town.admit()
+        server = NursedServer(tmp_path, url, given, CLOCKED, nursery=hatchery)
+        with found_town(server, slack, teams) as town:
             voters = {platform: town.delegate(platform) for platform in PLATFORMS}
             for voter in voters.values():
                 voter.says(f"join {GROUP}")
@@ -72,7 +71,6 @@ def copied(request: pytest.FixtureRequest, tmp_path: Path, hatchery: Nursery) ->
             back = _copy(request, server)
             server.start()
             yield Copied(town, server, voters, kept, tmp_path / "keys", back)
-        town.assert_nothing_went_wrong()
 
 
 def _copy(request: pytest.FixtureRequest, server: NursedServer) -> Callable[[], None]:

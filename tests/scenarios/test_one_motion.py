@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, tidy
+from tests.scenarios.people import Person, told
 from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.town import CHANNEL, TEAM, Town
+from tests.scenarios.town import CHANNEL, Town
 
 pytestmark = pytest.mark.lab  # test_council.py shows the same for seats
 
@@ -28,7 +28,6 @@ def _cast(stage: Town) -> tuple[SlackPerson, Person, Person, Person]:
     for person in (lead, other, late):
         assert "Training" in person.says("join training")
     stage.makes_lead(lead, "training")
-    assert isinstance(lead, SlackPerson)
     lead.says("follow training in en,fr", channel=CHANNEL)
     return lead, alternate, other, late
 
@@ -38,7 +37,7 @@ def test_one_motion_is_voted_on_all_platforms_and_has_one_result(stage: Town) ->
     draft = lead.says("motion training “Adopt the common vocabulary?” closes in 5d")
     assert "A majority of the 3 organisations" in draft
     assert "open until" in lead.says("open 1")
-    until(lambda: [text for text in _shown(stage) if "Adopt the common" in text])
+    stage.await_in_channel("Adopt the common")
 
     answer = lead.presses("Yes / Oui", "Adopt the common vocabulary?")
     assert "for Amazon Relief" in answer
@@ -47,7 +46,7 @@ def test_one_motion_is_voted_on_all_platforms_and_has_one_result(stage: Town) ->
     answer = alternate.says("voter 1 non")
     assert "Amazon Relief" in answer
     assert "réserve" in answer
-    until(lambda: any("alternate has voted" in text for text in lead.reads()))
+    told(lead, "alternate has voted")
 
     assert "for Benue Relief" in other.says("vote 1 no")
 
@@ -56,15 +55,11 @@ def test_one_motion_is_voted_on_all_platforms_and_has_one_result(stage: Town) ->
     until(lambda: not any(map(_asked, (lead, alternate, other))))
 
     stage.later(days=1)
-    text = until(lambda: " ".join(t for t in _shown(stage) if "Rejected. 1 for, 1 against" in t))
+    text = until(lambda: " ".join(t for t in stage.read_channel() if "Rejected. 1 for, 1 against" in t))
     assert FRENCH in text
     assert ENGLISH in other.says("result 1")
     assert FRENCH in alternate.says("résultat 1")
     assert "closed" in late.says("vote 1 yes")
-
-
-def _shown(stage: Town) -> list[str]:
-    return [tidy(stage.slack.text_of(m)) for m in stage.slack.messages(TEAM, CHANNEL)]
 
 
 def _asked(person: Person) -> list[str]:

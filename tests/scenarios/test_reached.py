@@ -8,7 +8,6 @@ import pytest
 
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person
-from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import TEAM, Town
 
 pytestmark = pytest.mark.lab
@@ -18,7 +17,6 @@ def test_where_the_delegates_account_is_closed_the_alternate_is_asked_at_once(st
     organisation = next(stage.organisations)
     delegate = stage.delegate("slack", organisation)
     alternate = stage.member("teams", organisation, "alternate")
-    assert isinstance(delegate, SlackPerson)
     delegate.says("join training")
     stage.settle()
     stage.slack.world.workspaces[TEAM].users[delegate.user].deleted = True

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-import re
-
+from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, tidy
-from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.town import CHANNEL, TEAM, Town
+from tests.scenarios.people import Person
+from tests.scenarios.town import CHANNEL, Town
 
 
 def test_a_receipt_finds_its_vote_for_whoever_cast_it(stage: Town, platform: str) -> None:
     other, voter = stage.delegate("slack"), stage.delegate(platform)
     number = stage.opens("training", f"Is {platform} fine?", other, voter)
     stage.makes_lead(other, "training")
-    assert isinstance(other, SlackPerson)
     other.says("follow training in en", channel=CHANNEL)
 
     code = _receipt(voter, f"vote {number} yes")
@@ -28,15 +25,9 @@ def test_a_receipt_finds_its_vote_for_whoever_cast_it(stage: Town, platform: str
     assert "is not a receipt" in voter.says(f"receipt {code[:-1]}")
 
     stage.later(days=5, hours=1)
-    until(lambda: [t for t in _shown(stage) if "Check the result" in t])
+    stage.await_in_channel("Check the result")
 
 
 def _receipt(voter: Person, words: str) -> str:
     answer = voter.says(words)
-    found = re.search(r"Receipt \W?([0-9A-Z]{4}(?:-[0-9A-Z]{4}){2})", answer)
-    assert found, answer
-    return found[1]
-
-
-def _shown(stage: Town) -> list[str]:
-    return [tidy(stage.slack.text_of(m)) for m in stage.slack.messages(TEAM, CHANNEL)]
+    return find_in(answer, r"Receipt \W?([0-9A-Z]{4}(?:-[0-9A-Z]{4}){2})")

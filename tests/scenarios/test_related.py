@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.rigs.waiting import until
+from tests.scenarios.people import told
 from tests.scenarios.town import Town
 
 DATABASES = ("sqlite", "postgres")
@@ -21,7 +21,7 @@ def test_whoever_the_childrens_delegates_name_casts_the_one_ballot(stage: Town, 
     assert f"Nobody votes for {parent} yet" in namer.says("home everything")
     namer.presses("Name a delegate", f"Nobody votes for {parent}")
     assert f"{named.name} is now delegate of {parent}" in namer.fills(person=named.mail)
-    until(lambda: any(f"New: who votes for {parent}" in text for text in rival.reads()))
+    told(rival, f"New: who votes for {parent}")
     assert "Only for: the delegate of" in rival.says(f"delegate “{parent}” {rival.mail}")
 
     assert f"for {parent}" in named.says(f"vote {number} yes")

@@ -10,14 +10,12 @@ from pathlib import Path
 
 import pytest
 
+from tests.rigs.finding import code_in
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.waiting import until
-from tests.scenarios.conftest import CLOCKED
 from tests.scenarios.names import ORGANISATIONS, PEOPLE
 from tests.scenarios.people import Person
-from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.town import OTHER_TEAM, TEAM, Town, code_in, settings, stand_ins
+from tests.scenarios.town import CLOCKED, OTHER_TEAM, TEAM, Town, found_town, settings, stand_ins
 from tests.scenarios.web_person import WebPerson
 from tests.standins.mail import MailHost, MailServerHere
 
@@ -74,7 +72,6 @@ class Dozen:
         match self.platform(name):
             case "mail":
                 person: Person = WebPerson(self.town.server.url, name, self.mail(name))
-                assert isinstance(person, WebPerson)
                 person.signs_in(self.link(name))
             case platform:
                 team = OTHER_TEAM if name == ELSEWHERE else TEAM
@@ -111,9 +108,6 @@ class Dozen:
     def loses_four(self) -> None:
         """One account is closed, its owner has left, a workspace removes the bot, and a chat is blocked."""
         closed, left, blocked = (self.people[name] for name in (CLOSED, LEFT, BLOCKED))
-        assert isinstance(closed, SlackPerson)
-        assert isinstance(left, SlackPerson)
-        assert isinstance(blocked, TeamsPerson)
         users = self.town.slack.world.workspaces[TEAM].users
         users[closed.user].deleted = True
         del users[left.user]
@@ -147,11 +141,8 @@ def dozen(hatchery: Nursery, tmp_path: Path) -> Iterator[Dozen]:
             "PLENARY_SMTP_URL": f"smtp://127.0.0.1:{here.port}",
             "PLENARY_MAIL_FROM": "Plenary <bot@example.org>",
         }
-        with server:
-            town = Town(server, slack, teams, tmp_path / "clock")
-            town.admit()
+        with found_town(server, slack, teams) as town:
             yield Dozen(town, host)
-            town.assert_nothing_went_wrong()
 
 
 def _count(said: str, words: str) -> int:

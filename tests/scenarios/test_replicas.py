@@ -13,12 +13,13 @@ import pytest
 
 from adapters.community import find
 from tests.rigs.databases import libpq_url
+from tests.rigs.finding import code_in
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import ROOT, Server
 from tests.rigs.waiting import PATIENCE
-from tests.scenarios.conftest import CLOCKED, Founding
+from tests.scenarios.conftest import Founding
 from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.town import TEAM, Town, code_in, settings, stand_ins
+from tests.scenarios.town import CLOCKED, TEAM, Town, settings, stand_ins
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack.delivery import post
 

@@ -18,9 +18,8 @@ from tests.rigs.evidence import Evidence, Row, seized, wal_file
 from tests.rigs.forensics import Secret, links, mentions
 from tests.rigs.server import ROOT, Server
 from tests.rigs.waiting import PATIENCE, until
-from tests.scenarios.conftest import CLOCKED
-from tests.scenarios.people import Person, counted, tidy
-from tests.scenarios.town import CHANNEL, Town
+from tests.scenarios.people import Person, counted, tidy, told
+from tests.scenarios.town import CHANNEL, CLOCKED, Town
 from tests.scenarios.web_person import WebPerson
 from tests.standins.teams import User
 
@@ -220,7 +219,7 @@ def test_a_lost_key_voids_the_vote_and_the_secretariat_is_told(town: Town) -> No
         assert "Tell the secretariat" in answer
 
     town.later(days=6)
-    until(lambda: any("keys folder" in text for text in town.secretary.reads()))
+    told(town.secretary, "keys folder")
     for voter in voters:
         assert "key of its sealed votes was lost" in voter.says(f"vote {number}")
 

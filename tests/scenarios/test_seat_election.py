@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 
 import pytest
 
 from adapters import community
 from adapters.clock import list_occurrences
+from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
 from tests.scenarios.names import MINISTRIES
-from tests.scenarios.people import Person, counted
+from tests.scenarios.people import Person, counted, shown
 from tests.scenarios.town import Town
 
 pytestmark = pytest.mark.lab
@@ -25,19 +26,7 @@ WEEK = timedelta(weeks=1)
 
 def _called(stage: Town, words: str) -> int:
     answer = stage.secretary.says(f"call-election sag {words}")
-    found = re.search(r"Election (\d+):", answer)
-    assert found, answer
-    return int(found[1])
-
-
-def _shown(person: Person, command: str, words: str) -> str:
-    """Repeats a command until its answer contains these words."""
-
-    def shown() -> str:
-        answer = person.says(command)
-        return answer if words in answer else ""
-
-    return until(shown)
+    return int(find_in(answer, r"Election (\d+):"))
 
 
 def _delegates(stage: Town) -> Iterator[Person]:
@@ -51,11 +40,10 @@ def _delegates(stage: Town) -> Iterator[Person]:
 
 def _vote_of(stage: Town, election: int) -> int:
     """Lets the secretary schedule the drafted vote for the opening of the meeting; returns its number."""
-    shown = _shown(stage.secretary, f"election {election}", "Draft of vote")
-    found = re.search(r"Draft of vote (\d+)", shown)
-    assert found
-    assert "with the meeting" in stage.secretary.says(f"open {found[1]}")
-    return int(found[1])
+    page = shown(stage.secretary, f"election {election}", "Draft of vote")
+    draft = find_in(page, r"Draft of vote (\d+)")
+    assert "with the meeting" in stage.secretary.says(f"open {draft}")
+    return int(draft)
 
 
 def _ballot(voter: Person, vote: int, order: str, *, form: bool) -> None:
@@ -71,15 +59,14 @@ def _ballot(voter: Person, vote: int, order: str, *, form: bool) -> None:
 def _before_a_meeting(stage: Town) -> datetime:
     """Moves to a week before the next meeting that is far enough away; returns its start."""
     file = community.read_community(*community.find("logistics"))
-    now = datetime.now(UTC) + timedelta(days=stage.days)
+    now = stage.now
     begins = next(at for o in list_occurrences(file, now) if (at := o.sittings[0].starts_at) > now + WEEK)
     _go(stage, begins - WEEK)
     return begins
 
 
 def _go(stage: Town, at: datetime) -> None:
-    now = datetime.now(UTC) + timedelta(days=stage.days)
-    stage.later(days=(at - now) / timedelta(days=1))
+    stage.later(days=(at - stage.now) / timedelta(days=1))
 
 
 def _standing(stage: Town, candidates: dict[str, Person]) -> tuple[int, int, int]:
@@ -100,7 +87,7 @@ def _standing(stage: Town, candidates: dict[str, Person]) -> tuple[int, int, int
     for person in (first, ministers[0]):
         assert "You are a candidate" in person.says(f"nominate {observer} me")
     stage.later(days=3, hours=1)
-    page = _shown(first, f"election {public}", "elected,")
+    page = shown(first, f"election {public}", "elected,")
     assert page.count("elected, Governmental seat") == 2
     assert "Governmental seat 1 | — | vacant" in first.says("show sag")
     return ngo, public, observer
@@ -114,7 +101,7 @@ def test_twenty_organisations_elect_the_advisory_group(stage: Town) -> None:
     vote, watched = _vote_of(stage, ngo), _vote_of(stage, observer)
 
     _go(stage, begins + timedelta(hours=1))
-    _shown(voters[2], f"election {ngo}", "open until")
+    shown(voters[2], f"election {ngo}", "open until")
     until(lambda: re.search(r"Governmental seat 1 (\| )?\w+ \w+ \(Ministry", voters[0].says("show sag")))
     _vote(voters, vote, candidates)
     for voter in voters[:3]:
@@ -127,10 +114,10 @@ def test_twenty_organisations_elect_the_advisory_group(stage: Town) -> None:
     stage.later(days=5, hours=1)
     assert "Final since" in stage.secretary.says(f"certify {vote}")
 
-    board = _shown(voters[3], "show sag", candidates["c"].name)
+    board = shown(voters[3], "show sag", candidates["c"].name)
     for number, key in enumerate("cos", 1):
         assert re.search(rf"NGO seat {number} (\| )?{candidates[key].name} \(", board), board
-    page = _shown(voters[3], f"election {observer}", "Not filled: Elected observer")
+    page = shown(voters[3], f"election {observer}", "Not filled: Elected observer")
     assert f"{again}, final" in page
     assert "elected, Governmental seat 2" in voters[3].says(f"election {public}")
 
@@ -146,10 +133,9 @@ def _vote(voters: list[Person], vote: int, candidates: dict[str, Person]) -> Non
 
 
 def _counted(person: Person, vote: int, candidates: dict[str, Person]) -> None:
-    result = _shown(person, f"result {vote}", "Chosen")
-    chosen = re.search(r"Chosen, in this order: (.*?)\. ", result)
-    assert chosen, result
-    assert re.findall(r"(\w+ \w+) \(", chosen[1]) == [candidates[key].name for key in "cos"]
+    result = shown(person, f"result {vote}", "Chosen")
+    chosen = find_in(result, r"Chosen, in this order: (.*?)\. ")
+    assert re.findall(r"(\w+ \w+) \(", chosen) == [candidates[key].name for key in "cos"]
     assert "Quota: 6, from 20 ballots for 3 seats." in result
 
 

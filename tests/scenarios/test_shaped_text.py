@@ -18,7 +18,7 @@ from adapters.mail.render import Writer
 from adapters.text.catalogues import load_speeches
 from store.schema.groups import updates
 from tests.rigs.waiting import until
-from tests.scenarios.people import counted
+from tests.scenarios.people import counted, told
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import CHANNEL, TEAM, Town
@@ -96,9 +96,6 @@ class Members:
 @pytest.fixture(scope="module")
 def members(town: Town) -> Members:
     on_slack, on_teams, on_web = (town.delegate(platform) for platform in ("slack", "teams", "web"))
-    assert isinstance(on_slack, SlackPerson)
-    assert isinstance(on_teams, TeamsPerson)
-    assert isinstance(on_web, WebPerson)
     for person in (on_slack, on_teams, on_web):
         person.says("join training")
     town.secretary.says("follow training in en", channel=CHANNEL)
@@ -294,7 +291,7 @@ def test_editing_the_message_changes_its_preview(stage: Town, members: Members, 
     (person.client.rewrite if platform == "slack" else person.client.edit)(
         typed, words.replace("Gomma", "Goma")
     )
-    until(lambda: any("in Goma" in message for message in person.reads()))
+    told(person, "in Goma")
     assert not any("Gomma" in message for message in person.reads())
     person.presses("Post it", "Goma")
 

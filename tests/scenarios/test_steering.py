@@ -7,9 +7,10 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
+from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, await_result, counted, open_motion, tidy
-from tests.scenarios.town import CHANNEL, PLATFORMS, TEAM, Town, code_in
+from tests.scenarios.people import Person, await_result, counted, open_motion, told
+from tests.scenarios.town import CHANNEL, PLATFORMS, Town
 
 pytestmark = pytest.mark.lab
 COMMUNITY = "steering"
@@ -145,7 +146,7 @@ def _links(gone: Person, kept: Person) -> None:
     """Enters a code of one account in the other, up to the final question."""
     gone.says(f"link {code_in(kept.says('link'))}")
     gone.presses("Yes, that is me")
-    until(lambda: any("Was that you?" in text for text in kept.reads()))
+    told(kept, "Was that you?")
     kept.says("link pending")
 
 
@@ -181,8 +182,7 @@ def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, joinin
     number = int(stage.secretary.presses("Open the vote", "Tabs or spaces?").partition("poll ")[2].split()[0])
 
     def notice() -> str:
-        shown = (tidy(stage.slack.text_of(m)) for m in stage.slack.messages(TEAM, CHANNEL))
-        return next((text for text in shown if "Tabs or spaces?" in text), "")
+        return next((text for text in stage.read_channel() if "Tabs or spaces?" in text), "")
 
     assert "Maintainers asks" in until(notice)
     for person, choice in zip(people, ("Spaces", "Spaces", "Tabs"), strict=True):

@@ -28,7 +28,6 @@ def voters(town: Town) -> list[TeamsPerson]:
 def channel(town: Town, voters: list[TeamsPerson]) -> Channel:
     """The channel with the group's votes. The delegates and somebody without a vote are members."""
     reader = town.newcomer("teams")
-    assert isinstance(reader, TeamsPerson)
     team = town.teams.add_team(town.teams.tenant, "Procurement", *(v.user for v in voters), reader.user)
     voters[0].client.install(team, by=voters[0].user)
     town.makes_lead(voters[0], "procurement")

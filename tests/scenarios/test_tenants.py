@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.town import Town, code_in
+from tests.scenarios.town import Town
 from tests.standins.teams import ALWAYS
 
 pytestmark = pytest.mark.lab
@@ -38,7 +39,6 @@ def _reads(person: TeamsPerson, what: str) -> bool:
 
 def test_a_limit_that_microsoft_sets_in_one_tenant_holds_back_no_other(stage: Town) -> None:
     home = stage.delegate("teams")
-    assert isinstance(home, TeamsPerson)
     first, second, third = _partners(stage, 3)
     for refused, busy in enumerate((first, second)):
         chat = stage.teams.directory.personal(stage.teams.app, busy.user)

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+from tests.rigs.finding import find_in
 from tests.rigs.server import free_port
 from tests.rigs.waiting import PATIENCE, until
 from tests.scenarios.people import Person
@@ -53,21 +54,19 @@ def test_a_tool_reads_until_its_token_is_ended(stage: Town, platform: str) -> No
     person.says("tools")
     person.presses("New token")
     made = person.fills(name=name, sees="members")
-    found = re.search(r"plenary_[\w-]{43}", made)
-    assert found, made
+    token = find_in(made, r"plenary_[\w-]{43}")
     number = stage.opens("training", f"Does {name} see this?", stage.delegate("slack"))
 
-    status, results = read(stage, "results?limit=5", found[0])
+    status, results = read(stage, "results?limit=5", token)
     assert status == 200
     (one,) = (one for one in results["items"] if one["id"] == number)
     assert (one["state"], one["worth"]) == ("open", "shared-not-endorsed")
     assert one["question"]["fr"] == f"Does {name} see this?"
     until(lambda: "Last used on" in person.says("tools"))
 
-    listed = re.search(rf"Token (\d+): {re.escape(name)}", person.says("tools"))
-    assert listed
-    assert "reads nothing here any more" in person.presses(f"End token {listed[1]}")
-    assert read(stage, "results", found[0])[0] == 401
+    listed = find_in(person.says("tools"), rf"Token (\d+): {re.escape(name)}")
+    assert "reads nothing here any more" in person.presses(f"End token {listed}")
+    assert read(stage, "results", token)[0] == 401
 
 
 def test_a_tool_hears_that_a_vote_opens_and_closes(stage: Town, platform: str, tool: Receiver) -> None:
@@ -89,6 +88,5 @@ def test_a_tool_hears_that_a_vote_opens_and_closes(stage: Town, platform: str, t
         return [one["type"] for one in told if one["data"].get("id") == number]
 
     until(lambda: heard() == ["vote.opened", "vote.closed"])
-    listed = re.search(r"Webhook (\d+): 127", person.says("tools"))
-    assert listed
-    assert "gets no more news" in person.presses(f"End webhook {listed[1]}")
+    listed = find_in(person.says("tools"), r"Webhook (\d+): 127")
+    assert "gets no more news" in person.presses(f"End webhook {listed}")

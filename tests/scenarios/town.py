@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 import re
+import sys
 import urllib.request
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
@@ -15,10 +16,11 @@ import pytest
 
 from tests.rigs.canaries import CANARIES, assert_no_canary
 from tests.rigs.digest import digests
-from tests.rigs.server import Server
+from tests.rigs.finding import code_in, find_in
+from tests.rigs.server import ROOT, Server
 from tests.rigs.waiting import PATIENCE, until
 from tests.scenarios.names import FAMILIES, MINISTRIES, ORGANISATIONS, PEOPLE
-from tests.scenarios.people import Person
+from tests.scenarios.people import Person, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.waiting import until_done
@@ -26,6 +28,8 @@ from tests.scenarios.web_person import WebPerson
 from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
 
+CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "hurried.py"))
+"""The command of a bot whose clock the test moves."""
 SEEN = {"requests", "conversations", "identities"}
 """Tables that every answer changes, because requests and visits are stored."""
 TEAM, OTHER_TEAM = "T0HOME001", "T0OTHER02"
@@ -122,10 +126,9 @@ class Town:
             case _:
                 slack = self._on_slack(name, team, locale, zone)
                 slack.says("web")
-                link = re.search(r"sign-in\?code=([\w-]+)", repr(slack.private()[-1].content))
-                assert link
+                link = find_in(repr(slack.private()[-1].content), r"sign-in\?code=([\w-]+)")
                 web = WebPerson(self.server.url, name, slack.mail, locale[:2])
-                web.signs_in(link[1])
+                web.signs_in(link)
                 return web
 
     def member(self, platform: str, organisation: str, rank: str = "", **how: str) -> Person:
@@ -173,6 +176,14 @@ class Town:
         clerk.says(f"motion {group} “{question}” {among} closes {closes}")
         opened = clerk.presses("Open the vote", question)
         return int(opened.partition("Vote ")[2].partition(" is open")[0])
+
+    def read_channel(self, channel: str = CHANNEL) -> list[str]:
+        """The texts in a channel of Slack, oldest first."""
+        return [tidy(self.slack.text_of(message)) for message in self.slack.messages(TEAM, channel)]
+
+    def await_in_channel(self, words: str, channel: str = CHANNEL) -> str:
+        """Waits for a message with these words in a channel of Slack."""
+        return until(lambda: next((text for text in self.read_channel(channel) if words in text), ""))
 
     def settle(self) -> None:
         """Lets enough time pass after people have joined a group, unless they have founded it."""
@@ -264,13 +275,6 @@ def _address(name: str) -> str:
     return name.lower().replace(" ", ".")
 
 
-def code_in(text: str) -> str:
-    """The code in an answer: two groups of five letters and digits."""
-    found = re.search(r"\b[A-Z2-9]{5}-[A-Z2-9]{5}\b", text)
-    assert found, text
-    return found.group()
-
-
 def csv(community: str) -> str:
     """A list of organisations to load, with a class of this community."""
     kind, public = ("ngo", "governmental") if community == "logistics" else ("member", "member")
@@ -335,3 +339,13 @@ def _handovers(person: Person) -> int:
 def _gets_handover(person: Person, before: int = 0) -> None:
     if isinstance(person, TeamsPerson):
         until(lambda: _handovers(person) > before)
+
+
+@contextmanager
+def found_town(server: Server, slack: FakeSlack, teams: FakeTeams) -> Iterator[Town]:
+    """Runs the bot with everybody admitted, and checks afterwards that nothing went wrong."""
+    with server:
+        town = Town(server, slack, teams, server.folder / "clock")
+        town.admit()
+        yield town
+    town.assert_nothing_went_wrong()

@@ -4,22 +4,20 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import timedelta
 from itertools import count
 from pathlib import Path
 
 import pytest
 
-from adapters.clock import list_occurrences
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform, Rank
 from bot.ports import Address, Throttled, Transaction
 from bot.ports.messenger import Call
 from bot.requests import ConversationKey, Hints
-from bot.sending import PatientStore, Sender
-from bot.service.duties import Duties
 from bot.views import Card
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import Office, find_group
 from tests.standins.slack import budgets as slack
 
 HERE = (Platform.SLACK, "T1")
@@ -64,19 +62,15 @@ class Town(Office):
     def __init__(self, folder: Path) -> None:
         super().__init__(folder)
         self.slack = StrictSlack(self)
-        sender = Sender(PatientStore(self.store), {HERE: self.slack}, self._read_seconds)
-        self.duties = Duties(self.store, self.seals, sender, WORDS, list_occurrences, "http://x.test", set)
+        self.connect({HERE: self.slack}, lambda: self.now.timestamp())  # noqa: PLW0108 - the time changes
         self.member("clerk", "secretary")
         self.do(self._settle)
         self.passes(5)
 
-    def _read_seconds(self) -> float:
-        return self.now.timestamp()
-
     @staticmethod
     def _settle(tx: Transaction) -> None:
         tx.tenants.admit(*HERE, None)
-        training = next(group for group in tx.groups.all() if group.slug == "training")
+        training = find_group(tx)
         for number in range(VOTERS):
             own = tx.organisations.add(f"Organisation {number}", tx.community.kinds[0].slug, votes=True)
             member = tx.people.add(f"Voter {number}", "en", "UTC")
@@ -100,9 +94,8 @@ class Town(Office):
 
 @pytest.fixture
 def town(tmp_path: Path) -> Iterator[Town]:
-    made = Town(tmp_path)
-    yield made
-    made.close()
+    with closing(Town(tmp_path)) as made:
+        yield made
 
 
 @pytest.mark.lab

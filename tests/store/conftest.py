@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -35,17 +36,15 @@ def postgres_template(postgres_server: PostgresServer) -> Iterator[str]:
 def sqlite(sqlite_template: Path, tmp_path: Path) -> Iterator[Database]:
     """A community in an SQLite file."""
     shutil.copy(sqlite_template, tmp_path / "plenary.db")
-    database = Database(f"sqlite:///{tmp_path / 'plenary.db'}")
-    yield database
-    database.close()
+    with closing(Database(f"sqlite:///{tmp_path / 'plenary.db'}")) as database:
+        yield database
 
 
 @pytest.fixture
 def postgres(postgres_server: PostgresServer, postgres_template: str) -> Iterator[Database]:
     """A community in PostgreSQL."""
-    database = Database(postgres_server.create(postgres_template))
-    yield database
-    database.close()
+    with closing(Database(postgres_server.create(postgres_template))) as database:
+        yield database
     postgres_server.drop(database.url)
 
 

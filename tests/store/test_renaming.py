@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.people.identities import add_account_ids
 from bot.ports import Transaction
@@ -20,9 +21,7 @@ NOW = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
 def _written_in(tx: Transaction, here: ConversationKey) -> int:
     """The id of a conversation in which Ann has written."""
     tx.people.meet(account("Ann"), here, Hints())
-    conversation = tx.people.conversation(here)
-    assert conversation is not None
-    return conversation.id
+    return expect(tx.people.conversation(here)).id
 
 
 def _shows(tx: Transaction, here: ConversationKey, key: str, reference: str) -> None:

@@ -13,6 +13,7 @@ from adapters.webhooks import Webhooks
 from bot.domain.tools.webhooks import LONGEST_LIFE as LONGEST
 from bot.domain.tools.webhooks import SHOWN, SOON, USUAL, TokenScope
 from bot.service.diagnosis import find_problems
+from tests.rigs.finding import find_in
 from tests.rigs.office import Office
 from tests.rigs.reading import reads
 
@@ -27,9 +28,7 @@ def clerk(office: Office) -> Office:
 
 
 def secret(said: str) -> str:
-    found = re.search(r"plenary_[\w-]{43}", said)
-    assert found, said
-    return found[0]
+    return find_in(said, r"plenary_[\w-]{43}")
 
 
 def test_a_token_is_shown_once_and_opens_what_it_says_until_its_end(clerk: Office) -> None:

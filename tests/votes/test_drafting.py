@@ -77,10 +77,6 @@ def group(office: Office) -> Office:
     return office
 
 
-def press(office: Office, name: str, card: Card, label: str, channel: str = "") -> Card:
-    return office.chats(name, next(button for button in card.buttons if button.label == label), channel)
-
-
 def read(card: Card) -> str:
     return " ".join(plain(part.spans) for part in card.body if isinstance(part, Text))
 
@@ -91,9 +87,9 @@ def test_the_preview_in_a_chat_begins_with_the_question_and_says_who_decides(gro
     assert preview.title == "Adopt the map?"
     assert "within 5 days" in read(preview)
     assert [button.label for button in preview.buttons[:3]] == ["Open the vote", "Edit", "Keep as a draft"]
-    assert "Adopt the map?" in str(press(group, "Ana", preview, "Keep as a draft"))
-    assert "only you see it" in press(group, "Ana", preview, "Details").title
-    assert "is open until" in read(press(group, "Ana", preview, "Open the vote"))
+    assert "Adopt the map?" in str(group.presses("Ana", preview, "Keep as a draft"))
+    assert "only you see it" in group.presses("Ana", preview, "Details").title
+    assert "is open until" in read(group.presses("Ana", preview, "Open the vote"))
 
 
 def test_a_question_that_is_sent_twice_is_one_draft(group: Office) -> None:
@@ -109,14 +105,14 @@ def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(gro
     assert refusal.title == "Ana leads Training and can start formal votes"
 
     for _ in range(2):  # people press twice
-        assert "sent it to Ana" in read(press(group, "Ben", refusal, "Send the question"))
+        assert "sent it to Ana" in read(group.presses("Ben", refusal, "Send the question"))
 
     (task,) = (button for button in group.chats("Ana", "to do").buttons if button.label == "Prepare the vote")
     preview = group.chats("Ana", task)
     assert preview.title == "Adopt the list?"
-    press(group, "Ana", preview, "Open the vote")
+    group.presses("Ana", preview, "Open the vote")
     assert "Prepare the vote" not in str(group.chats("Ana", "to do"))
-    assert "asks this already" in press(group, "Ben", refusal, "Send the question").title
+    assert "asks this already" in group.presses("Ben", refusal, "Send the question").title
 
 
 def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(group: Office) -> None:
@@ -126,14 +122,14 @@ def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(group: 
 
     drafts = group.chats("Ana", "drafts")
     assert "three" in str(drafts)
-    press(group, "Ana", drafts, "Discard")
+    group.presses("Ana", drafts, "Discard")
     assert "sent it to Ana" in read(group.chats("Ben", "suggest training Adopt four?"))
 
 
 def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(group: Office) -> None:
     refusal = group.chats("Ben", "motion training Adopt the plan?", "C1")
 
-    assert press(group, "Ben", refusal, "Ask as a quick poll", "C1").title == "Adopt the plan?"
+    assert group.presses("Ben", refusal, "Ask as a quick poll", "C1").title == "Adopt the plan?"
 
 
 def test_the_form_in_a_chat_asks_only_what_most_votes_need(group: Office) -> None:
@@ -150,7 +146,7 @@ def test_the_form_in_a_chat_asks_only_what_most_votes_need(group: Office) -> Non
 
 
 def test_a_chat_lists_the_open_votes_and_has_all_in_one_menu(group: Office) -> None:
-    press(group, "Ana", group.chats("Ana", "motion training Adopt the harbour?"), "Open the vote")
+    group.presses("Ana", group.chats("Ana", "motion training Adopt the harbour?"), "Open the vote")
 
     shown = group.chats("Ana", "votes").body
     menu, others = (part for part in shown if isinstance(part, Actions))

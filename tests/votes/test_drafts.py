@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from datetime import timedelta
 
@@ -11,11 +10,13 @@ import pytest
 from adapters import community
 from bot.domain.community import choose_name
 from bot.domain.profiles import Kind
-from bot.domain.votes.votes import Vote, VoteState
+from bot.domain.votes.votes import VoteState
 from bot.requests import Args, decode_reply
 from bot.views import Form
 from tests.rigs.communities import described
+from tests.rigs.finding import find_in
 from tests.rigs.office import Office
+from tests.votes.voters import get_vote
 
 
 @pytest.fixture
@@ -26,15 +27,7 @@ def office(office: Office) -> Iterator[Office]:
 
 
 def drafted(office: Office, words: str) -> int:
-    found = re.search(r"Draft (\d+)", answer := office.says("lead", words))
-    assert found, answer
-    return int(found[1])
-
-
-def vote(office: Office, number: int) -> Vote:
-    found = office.do(lambda tx: tx.votes.get(number))
-    assert found
-    return found
+    return int(find_in(office.says("lead", words), r"Draft (\d+)"))
 
 
 def filled(answer: str) -> dict[str, str]:
@@ -64,14 +57,14 @@ def test_the_discussion_of_a_draft_gives_nothing_of_it_away(office: Office) -> N
 
 def test_a_changed_draft_keeps_its_number_and_what_was_not_said_again(office: Office) -> None:
     number = drafted(office, "motion training “Where?” “Dakar” “Nairobi” as group-ranking closes in 3d")
-    closes = vote(office, number).closes_at
+    closes = get_vote(office, number).closes_at
 
     form = filled(office.says("lead", f"redraft {number}"))
     assert form["options"] == "Dakar\nNairobi"
     assert form["profile"] == "group-ranking"
     assert "Where do we meet?" in office.says("lead", f"redraft {number} “Where do we meet?”")
 
-    changed = vote(office, number)
+    changed = get_vote(office, number)
     assert choose_name(changed.rule.question, "en") == "Where do we meet?"
     assert changed.rule.profile == "group-ranking"
     assert [choose_name(option.names, "en") for option in changed.rule.options] == ["Dakar", "Nairobi"]
@@ -89,10 +82,10 @@ def test_a_changed_draft_keeps_its_number_and_what_was_not_said_again(office: Of
 )
 def test_a_poll_with_yes_and_no_takes_one_answer(office: Office, options: str, kind: Kind) -> None:
     number = drafted(office, f"poll training “Is Monday fine?” {options}")
-    assert vote(office, number).rule.kind is kind
+    assert get_vote(office, number).rule.kind is kind
 
     office.says("lead", f"redraft {number} “Is it fine?” “Yes” “No”")
-    assert vote(office, number).rule.kind is Kind.PLURALITY
+    assert get_vote(office, number).rule.kind is Kind.PLURALITY
 
 
 def test_a_translation_outlives_a_change_of_anything_but_its_text(office: Office) -> None:
@@ -100,9 +93,9 @@ def test_a_translation_outlives_a_change_of_anything_but_its_text(office: Office
     office.says("lead", f"translate {number} fr “Adopter la liste ?”")
 
     office.says("lead", f"redraft {number} closes in 4d")
-    assert dict(vote(office, number).rule.question)["fr"] == "Adopter la liste ?"
+    assert dict(get_vote(office, number).rule.question)["fr"] == "Adopter la liste ?"
     office.says("lead", f"redraft {number} “Adopt the new list?”")
-    assert [language for language, _ in vote(office, number).rule.question] == ["en"]
+    assert [language for language, _ in get_vote(office, number).rule.question] == ["en"]
 
 
 def test_a_form_can_take_an_own_close_back(office: Office) -> None:
@@ -110,7 +103,7 @@ def test_a_form_can_take_an_own_close_back(office: Office) -> None:
 
     office.fills("lead", "redraft", {"vote": str(number), "question": "Adopt the list?", "closes": ""})
 
-    changed = vote(office, number)
+    changed = get_vote(office, number)
     assert (changed.closes_at - changed.drafted_at).days == 5
 
 
@@ -126,17 +119,17 @@ def test_a_vote_is_open_for_the_time_of_its_rules_whatever_changed_after_the_dra
     for number in (usual, chosen):
         office.says("lead", f"open {number}")
 
-    assert vote(office, usual).closes_at == office.now + timedelta(days=4)
-    assert vote(office, chosen).closes_at == begun + timedelta(days=5)
+    assert get_vote(office, usual).closes_at == office.now + timedelta(days=4)
+    assert get_vote(office, chosen).closes_at == begun + timedelta(days=5)
 
 
 def test_a_close_is_moved_by_days_from_where_it_was(office: Office) -> None:
     number = drafted(office, "motion training “Adopt the list?” closes in 3d")
-    closes = vote(office, number).closes_at.replace(second=0, microsecond=0)
+    closes = get_vote(office, number).closes_at.replace(second=0, microsecond=0)
 
     office.says("lead", f"redraft {number} closes by 2 days")
 
-    assert vote(office, number).closes_at == closes + timedelta(days=2)
+    assert get_vote(office, number).closes_at == closes + timedelta(days=2)
 
 
 def test_only_who_wrote_a_draft_or_may_open_it_changes_or_discards_it(office: Office) -> None:
@@ -144,7 +137,7 @@ def test_only_who_wrote_a_draft_or_may_open_it_changes_or_discards_it(office: Of
 
     assert "Only for" in office.says("other", f"redraft {number} “Burn the list?”")
     assert "Only for" in office.says("other", f"discard {number}")
-    assert vote(office, number).state is VoteState.DRAFT
+    assert get_vote(office, number).state is VoteState.DRAFT
 
 
 def test_a_draft_is_no_vote_to_anybody_else(office: Office) -> None:
@@ -164,7 +157,7 @@ def test_a_private_draft_is_no_vote_to_others_who_may_open_votes(office: Office)
         f"void {number} Wrong.", f"vote {number}", f"translate {number} fr “Non ?”", f"reuse {number}",
     ):  # fmt: skip
         assert f"I cannot find vote {number}" in office.says("clerk", words), words
-    assert vote(office, number).state is VoteState.DRAFT
+    assert get_vote(office, number).state is VoteState.DRAFT
 
     office.do(lambda tx: tx.people.remove_roles(tx.people.find_by_name("lead")[0].id))
     assert "Adopt the list?" in office.says("clerk", f"drafts {number}")
@@ -196,7 +189,7 @@ def test_an_earlier_vote_fills_in_the_form_of_a_new_one(office: Office) -> None:
 def test_a_form_with_options_and_no_rules_means_those_that_take_them(office: Office) -> None:
     office.fills("lead", "motion", {"group": "training", "question": "Where?", "options": "Dakar\nNairobi"})
 
-    assert vote(office, 1).rule.profile == "group-choice"
+    assert get_vote(office, 1).rule.profile == "group-choice"
 
 
 def test_a_refusal_names_the_input_that_it_is_about(office: Office) -> None:

@@ -6,7 +6,6 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Rank
 from bot.domain.votes.votes import VoteState
@@ -14,8 +13,10 @@ from bot.domain.when import put_off
 from bot.ports import Transaction
 from bot.requests import Args, split_command
 from bot.views import Form
+from tests.rigs.office import find_group
 from tests.rigs.timely import Timely
 from tests.votes import running
+from tests.votes.voters import get_vote
 
 EXTENSION = "extend 1 by 2 days because Two delegates are travelling."
 DAY = timedelta(days=1)
@@ -27,21 +28,17 @@ def closes(timely: Timely) -> datetime:
     return running.close(timely)
 
 
-def _state(timely: Timely) -> VoteState:
-    return timely.do(lambda tx: expect(tx.votes.get(1)).state)
-
-
 def test_an_extended_vote_takes_ballots_until_its_later_close_and_is_counted_then(
     timely: Timely, closes: datetime
 ) -> None:
     assert running.read(closes + 2 * DAY) in timely.reads("ana", EXTENSION)
 
     timely.later(days=6)
-    assert _state(timely) is VoteState.OPEN
+    assert get_vote(timely).state is VoteState.OPEN
     timely.says("ana", "vote 1 yes")
 
     timely.later(days=1, minutes=1)
-    assert _state(timely) is VoteState.CLOSED
+    assert get_vote(timely).state is VoteState.CLOSED
     sheet = timely.reads("ana", "result 1")
     assert "1 of 1 voted" in sheet
     assert "given more time" in sheet
@@ -91,7 +88,7 @@ def test_at_the_closing_instant_an_extension_comes_too_late(timely: Timely, clos
 
     assert "is not open" in timely.says("ana", EXTENSION)
     timely.later(seconds=1)
-    assert _state(timely) is VoteState.CLOSED
+    assert get_vote(timely).state is VoteState.CLOSED
 
 
 def test_the_button_for_a_closed_vote_opens_no_form(timely: Timely, closes: datetime) -> None:
@@ -132,7 +129,7 @@ def test_a_form_shows_first_who_is_told_of_the_later_close(timely: Timely) -> No
         tx.people.set(cara.id, organisation_id=other.id)
         tx.organisations.delegate(other.id, cara.id, Rank.DELEGATE, None)
         tx.organisations.delegate(timely.home(tx).id, ben.id, Rank.ALTERNATE, None)
-        training = next(group for group in tx.groups.all() if group.slug == "training")
+        training = find_group(tx)
         tx.groups.join(training.id, cara.id, other.id, Role.REPRESENTATIVE, founder=True)
 
     timely.do(others)

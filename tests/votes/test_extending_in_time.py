@@ -9,16 +9,15 @@ from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-import psycopg
 import pytest
 
-from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.votes.votes import VoteState
-from bot.requests import ConversationKey, Request, split_command
+from bot.requests import split_command
 from bot.votes.commands import ending
-from tests.rigs.databases import libpq_url
 from tests.rigs.timely import Timely
+from tests.store.scene import waiting
 from tests.votes import running
+from tests.votes.voters import get_vote
 
 EXTENSION = "extend {} by 2 days because Two delegates are travelling."
 BEFORE = 0.3
@@ -49,13 +48,7 @@ class Racing(Timely):
 
         async def extended() -> bool:
             await asyncio.sleep(delay)
-            key = IdentityKey(Platform.WEB, "web", "ana")
-            here = ConversationKey(Platform.WEB, "web", "ana", personal=True)
-            return not (
-                await self._dispatch(
-                    Request(f"r{number}", key, here, *split_command(EXTENSION.format(number)))
-                )
-            ).refused
+            return not (await self.answer("ana", *split_command(EXTENSION.format(number)))).refused
 
         async def both() -> bool:
             asked = asyncio.ensure_future(extended())
@@ -67,8 +60,7 @@ class Racing(Timely):
         return self._runner.run(both())
 
     def vote(self, number: int) -> tuple[VoteState, datetime]:
-        vote = self.do(lambda tx: tx.votes.get(number))
-        assert vote
+        vote = get_vote(self, number)
         return vote.state, vote.closes_at
 
 
@@ -114,7 +106,7 @@ def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
     def slowly(*arguments: object) -> None:
         refuse(*arguments)  # type: ignore[arg-type]
         racing.now = closes
-        while not waited.is_set() and not _waiting(database_url):
+        while not waited.is_set() and not waiting(database_url):
             time.sleep(0.01)
         waited.set()
 
@@ -127,13 +119,3 @@ def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
     assert racing.vote(1) == (VoteState.OPEN, closes + timedelta(days=2))
     racing.later(days=2, minutes=1)
     assert racing.vote(1)[0] is VoteState.CLOSED
-
-
-def _waiting(url: str) -> bool:
-    """Whether a session is waiting for a lock, according to PostgreSQL."""
-    with psycopg.connect(libpq_url(url)) as connection:
-        (count,) = connection.execute(
-            "SELECT count(*) FROM pg_stat_activity "
-            "WHERE datname = current_database() AND wait_event_type = 'Lock'"
-        ).fetchone() or (0,)
-    return bool(count)

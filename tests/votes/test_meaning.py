@@ -17,6 +17,7 @@ from bot.requests import Args, Reply, split_command
 from bot.views import Button, Card, Form
 from tests.rigs.office import Office
 from tests.rigs.room import buttons, words
+from tests.votes.voters import list_choices
 
 OTHER = "00000000"
 """A stamp of no current vote."""
@@ -54,17 +55,13 @@ def pressed(office: Office, button: Button) -> Reply:
     return office.asks("voter", button.command, Args.from_button(*button.args))
 
 
-def stands(office: Office, vote: int) -> list[str]:
-    return office.do(lambda tx: [ballot.choice for ballot in tx.ballots.current_ballots(vote)])
-
-
 def test_a_vote_s_own_buttons_cast_in_it(booth: Office) -> None:
     vote = opened(booth, "training “Shall we?”")
     _, offered = shown(booth.asks("voter", "vote", Args.from_button(str(vote))))
 
     assert not pressed(booth, offered["No"]).refused
 
-    assert stands(booth, vote) == ["no"]
+    assert list_choices(booth, vote) == ["no"]
 
 
 def test_a_button_of_an_earlier_vote_changes_nothing_and_shows_what_is_open(booth: Office) -> None:
@@ -77,7 +74,7 @@ def test_a_button_of_an_earlier_vote_changes_nothing_and_shows_what_is_open(boot
         assert reply.refused
         assert f"from an earlier vote {vote}" in said
         assert "Shall we?" in shown(pressed(booth, offered["See open votes"]))[0]
-    assert stands(booth, vote) == []
+    assert list_choices(booth, vote) == []
 
 
 def test_a_vote_that_is_gone_is_named_by_its_number_alone(booth: Office) -> None:
@@ -95,10 +92,10 @@ def test_a_button_without_a_stamp_asks_which_vote_was_meant(booth: Office) -> No
     assert reply.refused
     assert "not counted yet" in said
     assert "Shall we?" in said
-    assert stands(booth, vote) == []
+    assert list_choices(booth, vote) == []
     assert "You have not voted yet" in shown(pressed(booth, offered["See the vote"]))[0]
     assert not pressed(booth, offered["Yes, count it"]).refused
-    assert stands(booth, vote) == ["no"]
+    assert list_choices(booth, vote) == ["no"]
 
 
 def test_whoever_types_a_number_means_the_vote_that_has_it(booth: Office) -> None:
@@ -107,7 +104,7 @@ def test_whoever_types_a_number_means_the_vote_that_has_it(booth: Office) -> Non
     assert "You voted" in booth.says("voter", f"vote {vote} no")
     assert not booth.asks("voter", "vote", Args.from_form({"vote": str(vote), "choice": "yes"})).refused
 
-    assert stands(booth, vote) == ["yes"]
+    assert list_choices(booth, vote) == ["yes"]
 
 
 def test_who_is_asked_which_choice_they_mean_is_not_asked_which_vote(booth: Office) -> None:
@@ -126,7 +123,7 @@ def test_who_is_asked_which_choice_they_mean_is_not_asked_which_vote(booth: Offi
 
     assert "can mean several options" in said
     assert not pressed(booth, offered["1"]).refused
-    assert stands(booth, 1) == ["b"]
+    assert list_choices(booth, 1) == ["b"]
 
 
 def test_a_vote_that_opened_before_ballots_had_stamps_takes_them_as_it_did(
@@ -137,11 +134,11 @@ def test_a_vote_that_opened_before_ballots_had_stamps_takes_them_as_it_did(
 
     booth.asks("voter", "vote", Args.from_button(str(vote), "1"))
 
-    assert stands(booth, vote) == ["yes"]
+    assert list_choices(booth, vote) == ["yes"]
     _, offered = shown(booth.asks("voter", "vote", Args.from_button(str(vote))))
     assert offered["No"].args == (str(vote), "2")
     assert not booth.asks("voter", "cast", Args.from_form({f"vote{vote}": "no"})).refused
-    assert stands(booth, vote) == ["no"]
+    assert list_choices(booth, vote) == ["no"]
 
 
 def filled(form: Form, fields: Mapping[str, str], **changed: str) -> Args:
@@ -163,9 +160,9 @@ def test_a_form_counts_in_the_votes_that_it_was_for(booth: Office) -> None:
     answer, _ = shown(booth.asks("voter", form.command, filled(form, said, **{FIELD: mixed})))
 
     assert f"from an earlier vote {first}" in answer
-    assert (stands(booth, first), stands(booth, second)) == ([], ["yes"])
+    assert (list_choices(booth, first), list_choices(booth, second)) == ([], ["yes"])
     booth.asks("voter", form.command, filled(form, said))
-    assert stands(booth, first) == ["b>a"]
+    assert list_choices(booth, first) == ["b>a"]
 
 
 def test_a_form_without_stamps_is_asked_about_with_what_was_filled_in(booth: Office) -> None:
@@ -176,9 +173,9 @@ def test_a_form_without_stamps_is_asked_about_with_what_was_filled_in(booth: Off
     )
 
     assert "Where?" in said
-    assert stands(booth, vote) == []
+    assert list_choices(booth, vote) == []
     pressed(booth, offered["Yes, count it"])
-    assert stands(booth, vote) == ["b>a"]
+    assert list_choices(booth, vote) == ["b>a"]
 
 
 def test_of_a_secret_ballot_in_a_form_no_choice_is_repeated(tmp_path: Path) -> None:
@@ -203,10 +200,10 @@ def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -
 
         another = office.asks("voter", form.command, filled(form, reason, **{FIELD: f"{vote}~{OTHER}"}))
         unsaid = office.asks("voter", form.command, filled(form, reason, **{FIELD: ""}))
-        assert (another.refused, unsaid.refused, stands(office, vote)) == (True, True, [])
+        assert (another.refused, unsaid.refused, list_choices(office, vote)) == (True, True, [])
 
         pressed(office, shown(unsaid)[1]["Yes, count it"])
-        assert stands(office, vote) == ["no"]
+        assert list_choices(office, vote) == ["no"]
         assert "It is too late." in office.do(lambda tx: [step.reason for step in tx.lives.steps(vote)])
     finally:
         office.close()

@@ -10,10 +10,11 @@ import pytest
 
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.people import Rank
-from bot.domain.votes.votes import Result, Vote, VoteState
+from bot.domain.votes.votes import Result, VoteState
 from bot.ports import Transaction
 from tests.rigs.office import HOME
 from tests.rigs.timely import Timely
+from tests.votes.voters import get_vote
 
 PLAIN = """\
 community: assembly
@@ -43,12 +44,6 @@ def hall(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Timely]:
     made.close()
 
 
-def vote(hall: Timely) -> Vote:
-    found = hall.do(lambda tx: tx.votes.get(1))
-    assert found
-    return found
-
-
 @pytest.mark.parametrize(
     ("motion", "ballot", "lasts", "result"),
     [
@@ -63,14 +58,14 @@ def test_they_decide_in_their_time(
 ) -> None:
     hall.says("ana", f"motion plenary {motion}")
     hall.says("ana", "open 1")
-    opened = vote(hall)
+    opened = get_vote(hall)
     assert (opened.state, opened.closes_at - hall.now) == (VoteState.OPEN, lasts)
     hall.says("ana", f"vote 1 {ballot}")
 
     hall.now += lasts
-    hall.fire(hall.duties)
+    hall.fire()
 
-    closed = vote(hall)
+    closed = get_vote(hall)
     assert closed.result is result
     in_the_hall = opened.rule.profile == "show-of-hands"
     assert ("can be challenged" not in hall.reads("ana", "result 1")) == in_the_hall

@@ -2,40 +2,30 @@
 
 from __future__ import annotations
 
-import asyncio
 import random
 import secrets
-import time
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass, field
-from datetime import UTC, datetime, timedelta
+from contextlib import closing
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
-from adapters import community
-from adapters.clock import list_occurrences
-from adapters.seals import KeyFolder
-from adapters.text.catalogues import languages, load_speeches
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import IdentityKey, Platform, Rank
+from bot.domain.people.people import Rank
 from bot.domain.votes.votes import VoteState
-from bot.ports import Store, Transaction
-from bot.requests import Args, ConversationKey, Hints, Reply, Request, encode_reply
-from bot.sending import PatientStore, Sender
-from bot.service.all_commands import all_commands
+from bot.ports import Transaction
+from bot.requests import Args, encode_reply
 from bot.service.diagnosis import Problem, find_problems
-from bot.service.dispatch import Dispatcher
-from bot.service.duties import Duties
-from store import open_store
+from tests.rigs.communities import described
 from tests.rigs.evidence import Evidence, seized, wal_file
 from tests.rigs.forensics import Secret, links, mentions
+from tests.rigs.office import Office, add_person, find_group
 from tests.rigs.server import ROOT
+from tests.votes.voters import get_vote
 
 COMMUNITY = ROOT / "tests" / "fixtures" / "communities" / "sealed.yaml"
-WORDS = load_speeches()
-REGISTRY = all_commands(map(WORDS, languages()))
 UNITS = 40
 OPTIONS = ("Alder", "Birch", "Cedar", "Douglas fir", "Elm", "Fig", "Ginkgo", "Hazel")
 RANKINGS = (
@@ -51,92 +41,49 @@ NEVER = ("d>a>h>e>b>g>c>f", "b>f>e>g>d>a>c")
 """Rankings that nobody chooses."""
 
 
-@dataclass
-class Scene:
-    """The bot without platforms. Forty delegates and forty alternates use the browser."""
+class Scene(Office):
+    """Forty delegates and forty alternates use the browser."""
 
-    url: str
-    keys: KeyFolder
-    now: datetime = datetime(2026, 9, 1, 9, tzinfo=UTC)
-    said: list[str] = field(default_factory=list)
-    """every answer"""
-
-    def __post_init__(self) -> None:
-        self.loop = asyncio.new_event_loop()
-        self.store = self.loop.run_until_complete(self._opened())
-        self.dispatcher = Dispatcher(self.store, self.keys, REGISTRY, WORDS, "http://x.test", lambda: None)
-        sender = Sender(PatientStore(self.store), {}, time.monotonic)
-        self.duties = Duties(self.store, self.keys, sender, WORDS, list_occurrences, "http://x.test", set)
-        self.loop.run_until_complete(self.store.run(self._found))
-
-    async def _opened(self) -> Store:
-        return open_store(
-            self.url, parse=lambda text: community.read_community(text, "stored"), clock=lambda _: self.now
-        )
+    def __init__(self, folder: Path, url: str) -> None:
+        super().__init__(folder, str(COMMUNITY), url)
+        self.answers: list[str] = []
 
     def _found(self, tx: Transaction) -> None:
         source = COMMUNITY.read_text("utf-8")
-        tx.load_community(community.read_community(source, "sealed"), source)
-        training = next(g for g in tx.groups.all() if g.slug == "training")
-        clerk = tx.people.add("Clerk", "en", "UTC")
-        tx.people.grant(clerk.id, "secretary")
-        tx.people.introduce(_key("clerk"), clerk.id, Hints())
+        tx.load_community(described(source), source)
+        tx.people.grant(add_person(tx, "clerk", None).id, "secretary")
         for number in range(1, UNITS + 1):
             own = tx.organisations.add(f"Organisation {number:02}", "member", votes=True)
             for rank in (Rank.DELEGATE, Rank.ALTERNATE):
-                member = tx.people.add(f"{rank.value} {number}", "en", "UTC")
-                tx.people.set(member.id, organisation_id=own.id)
-                tx.people.introduce(_key(f"{rank.value}-{own.id}"), member.id, Hints())
+                member = add_person(tx, f"{rank.value}-{own.id}", own.id)
                 tx.organisations.delegate(own.id, member.id, rank, None)
-                tx.groups.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
+                tx.groups.join(find_group(tx).id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
 
-    def close(self) -> None:
-        self.loop.run_until_complete(self.store.close())
-        self.loop.close()
-
-    def says(self, who: str, command: str, *args: str) -> Reply:
+    def sends(self, who: str, command: str, *args: str) -> None:
         """Sends somebody's command, one second after the previous one."""
         self.now += timedelta(seconds=1)
-        conversation = ConversationKey(Platform.WEB, "web", who, personal=True)
-        request = Request(
-            secrets.token_hex(6), _key(who), conversation, command, Args.from_text(" ".join(args))
-        )
-        reply = self.loop.run_until_complete(self.dispatcher(request))
-        self.said.append(encode_reply(reply))
-        assert not reply.refused, self.said[-1]
-        return reply
-
-    def ticks(self) -> None:
-        self.loop.run_until_complete(self.duties.tick())
-
-    def state(self, number: int) -> VoteState:
-        vote = self.loop.run_until_complete(self.store.read(lambda tx: tx.votes.get(number)))
-        assert vote
-        return vote.state
+        reply = self.asks(who, command, Args.from_text(" ".join(args)))
+        self.answers.append(encode_reply(reply))
+        assert not reply.refused, self.answers[-1]
 
     def troubles(self) -> list[Problem]:
-        return self.loop.run_until_complete(self.store.read(lambda tx: find_problems(tx, self.keys)))
+        return self.do(lambda tx: find_problems(tx, self.seals))
 
     def evidence(self, since: str) -> Evidence:
-        return seized(self.url, since).also(answers="\n".join(self.said).encode())
-
-
-def _key(who: str) -> IdentityKey:
-    return IdentityKey(Platform.WEB, "web", who)
+        return seized(self.url, since).also(answers="\n".join(self.answers).encode())
 
 
 @pytest.fixture
 def scene(database_url: str, tmp_path: Path) -> Iterator[Scene]:
-    made = Scene(database_url, KeyFolder(tmp_path / "keys"))
-    yield made
-    made.close()
+    with closing(Scene(tmp_path, database_url)) as made:
+        yield made
 
 
 def opened(scene: Scene, number: int = 1) -> None:
     """Opens another vote, which gets this number."""
     listed = " ".join(f"“{option}”" for option in OPTIONS)
-    scene.says("clerk", "motion", f"training “Which trees?” {listed} as ranking closes in 5d")
-    scene.says("clerk", "open", str(number))
+    scene.sends("clerk", "motion", f"training “Which trees?” {listed} as ranking closes in 5d")
+    scene.sends("clerk", "open", str(number))
 
 
 def cast(scene: Scene) -> Secret:
@@ -148,9 +95,9 @@ def cast(scene: Scene) -> Secret:
         truth[f"o{number}"] = chosen = lots.choice(RANKINGS)
         who = lots.choice(("delegate", "delegate", "alternate"))
         if lots.random() < 0.3:
-            scene.says(f"{who}-{number}", "vote", "1", lots.choice(RANKINGS))
+            scene.sends(f"{who}-{number}", "vote", "1", lots.choice(RANKINGS))
             scene.ticks()
-        scene.says(f"{who}-{number}", "vote", "1", chosen)
+        scene.sends(f"{who}-{number}", "vote", "1", chosen)
     units = {unit: (unit, f"Organisation {int(unit[1:]):02}") for unit in truth}
     return Secret(truth, units, {choice: (choice,) for choice in (*RANKINGS, *NEVER)})
 
@@ -167,12 +114,12 @@ def test_no_ballot_can_be_told_before_or_after_the_close_by_who_holds_all_but_th
     sealed = [row["choice"] for table in ("ballots", "superseded") for row in before.tables[table]]
     assert len(sealed) > UNITS
     assert len({len(str(text)) for text in sealed}) == 1
-    assert scene.keys.list_votes() == {1}
+    assert scene.seals.list_votes() == {1}
 
     scene.now += timedelta(days=6)
     scene.ticks()
     after = scene.evidence(since)
-    assert scene.keys.list_votes() == frozenset()
+    assert scene.seals.list_votes() == frozenset()
     counted = {row["choice"]: row["number"] for row in after.tables["counted"]}
     assert counted == Counter(secret.truth.values())
     assert list(counted) == sorted(counted), "stored in the order in which the ballots were opened"
@@ -186,7 +133,7 @@ def test_no_ballot_can_be_told_before_or_after_the_close_by_who_holds_all_but_th
 def test_the_doctor_says_that_the_key_of_an_open_vote_is_gone(scene: Scene) -> None:
     opened(scene)
     assert scene.troubles() == []
-    scene.keys.destroy(1)
+    scene.seals.destroy(1)
     (trouble,) = scene.troubles()
     assert trouble.what.startswith("The key of sealed vote 1 is missing")
     assert "before 2026-09-06" in trouble.remedy
@@ -203,18 +150,18 @@ def test_a_close_that_cannot_read_its_key_waits_for_it_and_keeps_no_other_waitin
     for number in (1, 2):
         opened(scene, number)
         for voter in range(1, 6):
-            scene.says(f"delegate-{voter}", "vote", str(number), RANKINGS[0])
+            scene.sends(f"delegate-{voter}", "vote", str(number), RANKINGS[0])
     key.rename(tmp_path / "away")
     key.mkdir()
     scene.now += timedelta(days=6)
     scene.ticks()
-    assert [scene.state(number) for number in (1, 2)] == [VoteState.OPEN, VoteState.CLOSED]
+    assert [get_vote(scene, number).state for number in (1, 2)] == [VoteState.OPEN, VoteState.CLOSED]
 
     key.rmdir()
     (tmp_path / "away").rename(key)
     scene.ticks()
-    assert scene.state(1) is VoteState.OPEN
+    assert get_vote(scene, 1).state is VoteState.OPEN
     scene.now += timedelta(minutes=1)
     scene.ticks()
-    assert scene.state(1) is VoteState.CLOSED
-    assert scene.keys.list_votes() == frozenset()
+    assert get_vote(scene, 1).state is VoteState.CLOSED
+    assert scene.seals.list_votes() == frozenset()

@@ -9,14 +9,13 @@ from fractions import Fraction
 from typing import Any
 
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import Rank
 from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.votes.opening import open_vote
-from tests.rigs.office import Office
+from tests.rigs.office import Office, add_delegate
 from tests.store import scene
 
 VOTERS = ("ana", "ben", "cleo", "dan", "eva")
@@ -26,14 +25,11 @@ PLACES = (Option("a", (("en", "Lima"),)), Option("b", (("en", "Oslo"),)))
 
 def add_voters(office: Office) -> None:
     """Each voter is the delegate of an organisation, such as “Team ana”."""
-    members = [office.member(name) for name in VOTERS]
 
     def join(tx: Transaction) -> None:
-        for member in members:
-            own = tx.organisations.add(f"Team {member.name}", tx.community.kinds[0].slug, votes=True)
-            tx.people.set(member.id, organisation_id=own.id)
-            tx.organisations.delegate(own.id, member.id, Rank.DELEGATE, None)
-            tx.groups.join(scene.group_id(tx), member.id, own.id, Role.REPRESENTATIVE, founder=True)
+        for name in VOTERS:
+            home, member = add_delegate(tx, name, f"Team {name}")
+            tx.groups.join(scene.group_id(tx), member, home, Role.REPRESENTATIVE, founder=True)
 
     office.do(join)
 
@@ -55,12 +51,12 @@ def start_vote(office: Office, *choices: str, **changes: Any) -> Vote:
     return vote
 
 
-def get_vote(office: Office) -> Vote:
-    return office.do(lambda tx: read_vote(tx, 1))
+def get_vote(office: Office, number: int = 1) -> Vote:
+    return office.do(lambda tx: read_vote(tx, number))
 
 
-def list_choices(office: Office) -> list[str]:
-    return [ballot.choice for ballot in office.do(lambda tx: tx.ballots.current_ballots(1))]
+def list_choices(office: Office, number: int = 1) -> list[str]:
+    return [ballot.choice for ballot in office.do(lambda tx: tx.ballots.current_ballots(number))]
 
 
 def read_entry(office: Office, kind: str) -> Mapping[str, Any]:

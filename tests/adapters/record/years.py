@@ -8,6 +8,7 @@ from pathlib import Path
 
 from adapters.record import files
 from adapters.seals import Signer
+from bot.domain.expecting import expect
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.ports import Transaction
@@ -115,9 +116,7 @@ class Years(Harbour):
         self.settle(vote.id)
 
     def vote(self, number: int) -> Vote:
-        found = self.do(lambda tx: tx.votes.get(number))
-        assert found is not None
-        return found
+        return expect(self.do(lambda tx: tx.votes.get(number)))
 
     def sequence(self) -> None:
         """Numbers the entries of the record."""

@@ -1,16 +1,16 @@
 """The HTTP server of the stand-in, in a background thread and on a free loopback port."""
 
 import asyncio
-import contextlib
 import json
-import threading
-from collections.abc import Coroutine
+from collections.abc import AsyncIterator, Coroutine
+from contextlib import ExitStack, asynccontextmanager, suppress
 from typing import Any, TypeVar
 
 from aiohttp import web
 
+from tests.rigs.background import in_background, run_on
 from tests.rigs.waiting import PATIENCE
-from tests.standins.stopping import stop_server
+from tests.standins.serving import serve_application
 
 from .api import Answer, Api
 from .shapes import Json
@@ -24,36 +24,29 @@ Result = TypeVar("Result")
 class Server:
     def __init__(self, api: Api, sockets: Sockets) -> None:
         self._api, self._sockets = api, sockets
-        self._loop = asyncio.new_event_loop()
-        self._thread = threading.Thread(target=self._loop.run_forever, name="fake slack", daemon=True)
-        self._runner: web.AppRunner | None = None
+        self._running = ExitStack()
         self.port = 0
 
     def start(self) -> None:
-        self._thread.start()
-        self.run(self._listen())
+        self.port = self._running.enter_context(in_background(self._serve()))
 
     def stop(self) -> None:
-        if self._runner is not None:
-            self.run(stop_server(self._runner))
-        self._loop.call_soon_threadsafe(self._loop.stop)
-        self._thread.join(PATIENCE)
-        self._loop.close()
+        self._running.close()
 
     def run(self, work: Coroutine[Any, Any, Result], patience: float = PATIENCE) -> Result:
         """Runs a coroutine on the server's event loop, from another thread."""
-        return asyncio.run_coroutine_threadsafe(work, self._loop).result(patience)
+        return run_on(self._loop, work, patience)
 
-    async def _listen(self) -> None:
+    @asynccontextmanager
+    async def _serve(self) -> AsyncIterator[int]:
+        self._loop = asyncio.get_running_loop()
         app = web.Application(client_max_size=MOST_BYTES)
         app.router.add_route("*", "/api/apps.connections.open", self._connections_open)
         app.router.add_route("*", "/api/{method}", self._method)
         app.router.add_post("/actions/{name}", self._respond)
         app.router.add_get("/link", self._sockets.link)
-        self._runner = web.AppRunner(app, access_log=None, shutdown_timeout=0.1)
-        await self._runner.setup()
-        await web.TCPSite(self._runner, "127.0.0.1", 0).start()
-        self.port = self._runner.addresses[0][1]
+        async with serve_application(app) as port:
+            yield port
 
     async def _method(self, request: web.Request) -> web.StreamResponse:
         is_json = request.content_type == "application/json"
@@ -67,7 +60,7 @@ class Server:
     async def _respond(self, request: web.Request) -> web.StreamResponse:
         body: Any = None  # refused, because it is not an object
         if request.content_type == "application/json":
-            with contextlib.suppress(ValueError):
+            with suppress(ValueError):
                 body = json.loads(await request.text())
         return await _reply(request, self._api.respond(request.match_info["name"], body))
 

@@ -2,15 +2,15 @@
 
 import asyncio
 import json
-import threading
 from collections import Counter
 from collections.abc import Awaitable, Callable
+from contextlib import AbstractAsyncContextManager, ExitStack
 from datetime import datetime
 
 from aiohttp import web
 
-from tests.rigs.waiting import PATIENCE
-from tests.standins.stopping import stop_server
+from tests.rigs.background import in_background
+from tests.standins.serving import serve_application
 
 from .connector import Answer, Call
 from .limits import Fault, Faults
@@ -44,42 +44,24 @@ class Server:
         self._faults = faults
         self._clock = clock
         self._violation = violation
-        self._loop: asyncio.AbstractEventLoop | None = None
-        self._thread: threading.Thread | None = None
-        self._runner: web.AppRunner | None = None
+        self._running = ExitStack()
         self._updating: set[str] = set()
         self.port = 0
         self.hits: Counter[str] = Counter()
         self.calls: list[Call] = []
 
     def start(self) -> None:
-        self._loop = asyncio.new_event_loop()
-        self._thread = threading.Thread(target=self._loop.run_forever, name="teams-standin", daemon=True)
-        self._thread.start()
-        asyncio.run_coroutine_threadsafe(self._serve(), self._loop).result(PATIENCE)
+        self.port = self._running.enter_context(in_background(self._serve()))
 
     def stop(self) -> None:
-        if self._loop is None or self._thread is None:
-            return
-        asyncio.run_coroutine_threadsafe(self._close(), self._loop).result(PATIENCE)
-        self._loop.call_soon_threadsafe(self._loop.stop)
-        self._thread.join(PATIENCE)
-        self._loop.close()
+        self._running.close()
 
-    async def _serve(self) -> None:
+    def _serve(self) -> AbstractAsyncContextManager[int]:
         application = web.Application(client_max_size=4 * 1024 * 1024)
         for method, path, endpoint, work in self._routes():
             application.router.add_route(method, path, self._handler(endpoint, work))
         application.router.add_route("*", "/{rest:.*}", self._handler("unknown", _nowhere))
-        self._runner = web.AppRunner(application, access_log=None, shutdown_timeout=0.1)
-        await self._runner.setup()
-        site = web.TCPSite(self._runner, "127.0.0.1", 0)
-        await site.start()
-        self.port = self._runner.addresses[0][1]
-
-    async def _close(self) -> None:
-        if self._runner is not None:
-            await stop_server(self._runner)
+        return serve_application(application)
 
     def _handler(self, endpoint: str, work: Work) -> Callable[[web.Request], Awaitable[web.StreamResponse]]:
         async def handle(request: web.Request) -> web.StreamResponse:
