@@ -182,7 +182,7 @@ def _preload() -> None:
     catalogues = importlib.import_module("adapters.text.catalogues")
     for language in catalogues.languages():
         _ = catalogues.load_speeches()(language).vocabulary.slips  # for typed words
-    templates = importlib.import_module("adapters.web.render").make_environment()
+    templates = importlib.import_module("adapters.web.loading").make_environment()
     for name in templates.list_templates():
         templates.get_template(name)
 
@@ -202,6 +202,7 @@ def _warm_up() -> None:
         community.says("ana", "motion training “Shall we?” closes in 5d")
         for words in ("open 1", "vote 1 yes", "vote 1", "votes", "groups", "me", "home", "meetings", "help"):
             community.says("ana", words)
+        community.says("ana", "is there parking at the venue?")  # learns the examples of sentences
         community.later(days=6)
         community.says("ana", "result 1")
         community.close()
