@@ -109,7 +109,7 @@ def insert_or(table: Table) -> Insert:
     return insert(table).inline()
 
 
-def upsert(table: Table, key: Sequence[str], **values: Any) -> Insert:  # noqa: ANN401 - columns of any type
+def upsert(table: Table, key: Sequence[str], /, **values: Any) -> Insert:  # noqa: ANN401 - columns of any type
     """Inserts a row, or replaces the values of the one with the same key."""
     # SQLAlchemy's own `excluded` takes longer to build than the statement takes to run.
     new = {name: text(f'excluded."{name}"') for name in values if name not in key}
