@@ -8,6 +8,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from itertools import islice
 
 from bot.domain.refusal import Phrase, phrase
@@ -72,6 +73,7 @@ def read_rows(text: str) -> list[Row]:
     return rows
 
 
+@lru_cache(maxsize=256)  # each cell is read several times, and many repeat
 def clean_cell(cell: str) -> str:
     """The text of a cell on one line. Line breaks and no-break spaces are spaces."""
     return clean_text(" ".join(cell.replace("\u00a0", " ").splitlines()))

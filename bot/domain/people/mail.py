@@ -33,8 +33,9 @@ _AROUND = re.compile(r"[<>()\[\]\"“”„«»‹›;*|!/]+")
 
 def split_address(words: str) -> tuple[str, str]:
     """Name and address in “Ana Reyes <ana@example.org>”, "" for what is missing. Several are no address."""
-    text = "".join(c for c in clean_text(unicodedata.normalize("NFKC", words)) if c.isprintable())
-    addresses = {(address := written.strip("'‘’")).casefold(): address for written in _WRITTEN.findall(text)}
+    text = "".join(filter(str.isprintable, clean_text(unicodedata.normalize("NFKC", words))))
+    matches = _WRITTEN.findall(text) if "@" in text else ()
+    addresses = {(address := written.strip("'‘’")).casefold(): address for written in matches}
     if len(addresses) != 1:
         return text, ""
     name = " ".join(_AROUND.sub(" ", _WRITTEN.sub(" ", text)).split())
