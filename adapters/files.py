@@ -1,4 +1,4 @@
-"""Reads text files as editors, Windows, Macs and spreadsheet programs save them."""
+"""Reads text files as editors and spreadsheet programs save them, and writes private files and archives."""
 
 from __future__ import annotations
 
@@ -6,9 +6,11 @@ import codecs
 import os
 import re
 import secrets
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from io import BytesIO
 from pathlib import Path
+from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from adapters import spreadsheets
 from bot.domain import tables
@@ -106,6 +108,15 @@ def replace_private(file: Path, content: bytes) -> None:
         draft.replace(file)
     finally:
         draft.unlink(missing_ok=True)
+
+
+def write_zip(contents: Mapping[str, bytes], compression: int = ZIP_DEFLATED) -> bytes:
+    """Packs files by name. They get no date, so the same files always give the same bytes."""
+    packed = BytesIO()
+    with ZipFile(packed, "w") as archive:
+        for name, content in contents.items():
+            archive.writestr(ZipInfo(name), content, compression)
+    return packed.getvalue()
 
 
 def line_of(error: UnicodeDecodeError) -> int:

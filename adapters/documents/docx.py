@@ -5,7 +5,7 @@ from __future__ import annotations
 import io
 from collections.abc import Iterable, Sequence
 from typing import assert_never
-from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
+from zipfile import ZipFile
 
 import docx
 from docx.document import Document as Word
@@ -18,6 +18,7 @@ from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
 from adapters.documents import Document, find_web_address, make_printable
+from adapters.files import write_zip
 from adapters.text.prose import Block, Item, nest_blocks
 from adapters.text.wording import is_right_to_left
 from bot import views
@@ -34,7 +35,6 @@ _LOOKS = {
 _HEADINGS = {views.Style.HEADING: "Heading 1", views.Style.SUBHEADING: "Heading 2"}
 WIDTH = Cm(16.2)
 """Width of the text on A4."""
-THE_ZIP_EPOCH = (1980, 1, 1, 0, 0, 0)
 
 
 def write(document: Document) -> bytes:
@@ -221,9 +221,7 @@ def _add_page_numbers(foot: Paragraph) -> None:
 
 def _repack(word: Word) -> bytes:
     """Removes the time of packing, so that the same document always has the same bytes."""
-    packed, again = io.BytesIO(), io.BytesIO()
+    packed = io.BytesIO()
     word.save(packed)
-    with ZipFile(packed) as read, ZipFile(again, "w") as written:
-        for name in read.namelist():
-            written.writestr(ZipInfo(name, THE_ZIP_EPOCH), read.read(name), ZIP_DEFLATED)
-    return again.getvalue()
+    with ZipFile(packed) as archive:
+        return write_zip({name: archive.read(name) for name in archive.namelist()})

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import io
-import zipfile
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -95,15 +93,6 @@ def write_record(tx: Transaction, scope: Scope, key: str) -> Files:
 def sign_files(files: Files, signer: Signer) -> Files:
     """Adds the signature of the manifest, which contains the hashes of all other files."""
     return {**files, SIGNATURE: f"{signer.sign(files[MANIFEST])}\n".encode()}
-
-
-def pack_files(files: Files) -> bytes:
-    """Packs the files as a ZIP archive. The same files always give the same bytes."""
-    held = io.BytesIO()
-    with zipfile.ZipFile(held, "w") as archive:
-        for name, content in files.items():
-            archive.writestr(zipfile.ZipInfo(name), content, zipfile.ZIP_DEFLATED)
-    return held.getvalue()
 
 
 def _write_log(tx: Transaction, entries: Iterable[Entry], records: Collection[VoteRecord]) -> Iterator[str]:

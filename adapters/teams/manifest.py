@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import io
 import json
-import zipfile
 from importlib.resources import files
 from typing import Any
 from urllib.parse import urlsplit
 from uuid import UUID
+from zipfile import ZIP_STORED
 
+from adapters.files import write_zip
 from adapters.teams import NAME
 from adapters.text.catalogues import SOURCE, languages, load_speeches
 from bot.phrases import Speech, marked
@@ -27,7 +27,6 @@ TEXTS = {
 MENU = marked("Post as update"), marked("Share this message as news of your group")
 """The texts of the message extension that no command has."""
 _SCHEMA = "https://developer.microsoft.com/json-schemas/teams/v1.25/MicrosoftTeams.Localization.schema.json"
-EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest date in a zip; a fixed one keeps the package the same
 READING = ("ChannelMessage.Read.Group", "ChatMessage.Read.Chat")
 """The permissions to receive messages that do not mention us. Nobody can add the app and decline them."""
 LONGEST_NAME = 30
@@ -47,12 +46,8 @@ def write_package(url: str, app_id: str, name: str = NAME, *, mentions_only: boo
     for language in manifest["localizationInfo"]["additionalLanguages"]:
         speech = load_speeches()(language["languageTag"])
         contents[language["file"]] = _write_json(_translate(manifest, speech))
-    archive = io.BytesIO()
     # Not compressed, because the result would depend on the compressor's version.
-    with zipfile.ZipFile(archive, "w", zipfile.ZIP_STORED) as package:
-        for file, content in contents.items():
-            package.writestr(zipfile.ZipInfo(file, EPOCH), content)
-    return archive.getvalue()
+    return write_zip(contents, ZIP_STORED)
 
 
 def _fill_template(template: bytes, url: str, app_id: str, name: str) -> dict[str, Any]:

@@ -118,7 +118,7 @@ def find_decisions(tx: Transaction, asked: Asked, visit: Visit, speeches: Speech
     return {
         "asked": asked,
         "number": number,
-        "said": _describe_search(asked, number, speech),
+        "summary": _describe_search(asked, number, speech),
         "rows": list_rows(archive.hits(tx, listed, speech, HERE, wanted.terms), visit),
         "kinds": [(kind.value, speech.words(_KINDS[kind])) for kind in _KINDS],
         "groups": [(group.slug, group.title_in(speech.language)) for group in tx.groups.all()],

@@ -9,6 +9,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
+from adapters.files import write_zip
 from adapters.record import files
 from adapters.record.votes import prove_receipt
 from adapters.web.site import NoSuchPage, Site, attach_file
@@ -37,7 +38,7 @@ def _route_pages(site: Site) -> list[Route]:
     async def receipt(request: HttpRequest, visit: Visit) -> Response:
         code = request.path_params.get("code") or request.query_params.get("code", "")
         page = await site.store.read(lambda tx: _find_receipt(tx, code, visit))
-        return await site.page(visit, "receipt.html", status=200 if page["said"] else 404, page=page)
+        return await site.page(visit, "receipt.html", status=200 if page["entry"] else 404, page=page)
 
     return [
         Route("/record", site.for_members(record, confirmed=True)),
@@ -58,7 +59,7 @@ def _route_downloads(site: Site) -> list[Route]:
     async def pack(request: HttpRequest, visit: Visit) -> Response:
         of, number = request.path_params.get("of", "community"), request.path_params.get("number", 0)
         of = of.removesuffix("s")
-        content = await asyncio.to_thread(files.pack_files, await export(of, number))
+        content = await asyncio.to_thread(write_zip, await export(of, number))
         await _log_download(site, visit, f"{of}:{number}" if number else EVERYTHING)
         return attach_file(content, "application/zip", f"{of}-{number}.zip" if number else "record.zip")
 
@@ -114,10 +115,10 @@ def _find_receipt(tx: Transaction, code: str, visit: Visit) -> Content:
     """A ballot in the record, if there is one. Only its voter gets the `file`, which names them."""
     sought = ballots.find_by_receipt(tx, code)
     if sought is None or visit.member is None:
-        return {"code": code, "said": (), "file": None}
+        return {"code": code, "entry": (), "file": None}
     vote, entry = sought
     return {
         "code": receipt_code(entry.nonce),
-        "said": ballots.render_entry(tx, vote, entry, visit.member, visit.speech),
+        "entry": ballots.render_entry(tx, vote, entry, visit.member, visit.speech),
         "file": prove_receipt(tx, entry) if ballots.is_own(tx, vote, entry, visit.member) else None,
     }

@@ -168,7 +168,7 @@ class Measured:
         tracemalloc.start()
         try:
             reader = Reader(tx, self.words, "https://x.test", TokenScope.MEMBERS)
-            return self.list.listed(reader, Narrowing(limit=PART, cursor=cursor))
+            return self.list.list_items(reader, Narrowing(limit=PART, cursor=cursor))
         finally:
             self.statements.append(len(asked))
             self.memory.append(tracemalloc.get_traced_memory()[1])

@@ -67,8 +67,8 @@ class Resource(Generic[S, P]):
     shape: type[S]
     part: type[shapes.Page[S]]
     params: type[P]
-    listed: Callable[[Reader, P], Found[S]]
-    one: Callable[[Reader, str], S | None]
+    list_items: Callable[[Reader, P], Found[S]]
+    get_item: Callable[[Reader, str], S | None]
 
 
 def _read_number(key: str) -> int:

@@ -124,8 +124,8 @@ def routes(site: Site) -> list[Mount]:
     paths = [Route("/openapi.json", _serve_description(site.url))]
     for resource in RESOURCES:
         paths += [
-            Route(f"/{resource.name}", api.several(resource)),
-            Route(f"/{resource.name}/{{id}}", api.single(resource)),
+            Route(f"/{resource.name}", api.serve_list(resource)),
+            Route(f"/{resource.name}/{{id}}", api.serve_item(resource)),
         ]
     errors = (Refused, Wrong, HTTPException, Overloaded, Exception)
     # Compression is safe here: other sites cannot make a browser send the token.
@@ -138,26 +138,26 @@ class Api:
     site: Site
     limits: Limits = field(default_factory=lambda: Limits(TOKEN, ADDRESS))
 
-    def several(self, resource: Resource[Any, Any]) -> Serve:
+    def serve_list(self, resource: Resource[Any, Any]) -> Serve:
 
-        def part(request: HttpRequest, reader: Reader) -> BaseModel:
-            page = resource.listed(reader, _read_params(request, resource))
+        def read_part(request: HttpRequest, reader: Reader) -> BaseModel:
+            page = resource.list_items(reader, _read_params(request, resource))
             here = request.url.include_query_params(cursor=page.cursor)
             more = f"{reader.url}/api/v1/{resource.name}?{here.query}" if page.cursor else None
             return resource.part(items=page.items, next=more)
 
-        return partial(self._serve, part)
+        return partial(self._serve, read_part)
 
-    def single(self, resource: Resource[Any, Any]) -> Serve:
+    def serve_item(self, resource: Resource[Any, Any]) -> Serve:
         """Serves one item. A public token does not reveal whether a hidden item exists."""
 
-        def one(request: HttpRequest, reader: Reader) -> BaseModel:
-            item: BaseModel | None = resource.one(reader, request.path_params["id"])
+        def read_item(request: HttpRequest, reader: Reader) -> BaseModel:
+            item: BaseModel | None = resource.get_item(reader, request.path_params["id"])
             if item is None:
                 raise Refused(404, "there is none with this id") if reader.is_member else Refused(403, HIDDEN)
             return item
 
-        return partial(self._serve, one)
+        return partial(self._serve, read_item)
 
     async def _serve(self, read: Read, request: HttpRequest) -> Response:
         scheme, _, secret = request.headers.get("authorization", "").partition(" ")

@@ -15,7 +15,7 @@ import pytest
 from hypothesis import settings
 from sqlalchemy import update
 
-from adapters.record import files
+from adapters.files import write_zip
 from adapters.seals import Signer
 from bot.domain.people.register import COOLING
 from bot.domain.profiles import Kind
@@ -57,7 +57,7 @@ def test_each_vote_by_itself_is_accepted_and_fits_the_root_in_its_message(years:
 
 def test_the_same_record_gives_the_same_bytes(years: Years) -> None:
     assert years.exported() == years.exported()
-    assert files.pack_files(years.exported()) == files.pack_files(years.exported())
+    assert write_zip(years.exported()) == write_zip(years.exported())
 
 
 def test_no_secret_choice_and_no_person_is_in_it(years: Years) -> None:
@@ -168,7 +168,7 @@ def test_an_election_still_proves_itself_once_a_candidate_is_forgotten(tmp_path:
 def test_it_runs_by_itself(years: Years, tmp_path: Path, packed: bool) -> None:
     exported, path = years.exported(), tmp_path / ("record.zip" if packed else "record")
     if packed:
-        path.write_bytes(files.pack_files(exported))
+        path.write_bytes(write_zip(exported))
     else:
         path.mkdir()
         for name, content in exported.items():
