@@ -201,7 +201,10 @@ class DateReading:
     def _number_beside_day(self, number: int) -> int:
         """The number of a day, or a bare hour after one: “the 4th”, “Friday 1700”, “tomorrow at 3”."""
         if self._is_ordinal():
-            self.days = [self._find_numbered_day(number)]
+            self.days = [self._find_numbered_day(number, self.now.date())]
+            if self.moved:  # or the one in the month that is planned
+                planned = self._find_numbered_day(number, max(self.moved.replace(day=1), self.now.date()))
+                self.days = [*dict.fromkeys((planned, *self.days))]
             return 2
         if not self._has_day or (self.clocks and not self.numbered):
             return 0
@@ -218,7 +221,7 @@ class DateReading:
 
     def _find_numbered_weekday(self, number: int) -> list[date]:
         """The next day with this number, if it is the weekday that is named."""
-        day = self._find_numbered_day(number)
+        day = self._find_numbered_day(number, self.now.date())
         return [day] if day.weekday() in {named.weekday() for named in self.weekdays} else []
 
     def _is_ordinal(self) -> bool:
@@ -226,11 +229,11 @@ class DateReading:
         number, *after = self.words[self.at : self.at + 2]
         return any(word.start == number.end and self._is_around(word.text) for word in after)
 
-    def _find_numbered_day(self, number: int) -> date:
-        """The next day with this number in its month."""
+    def _find_numbered_day(self, number: int, start: date) -> date:
+        """The first day from `start` on that has this number in its month."""
         if not 0 < number <= _LAST_DAY:
             raise ValueError(number)
-        days = (self.now.date() + timedelta(days=ahead) for ahead in range(2 * _LAST_DAY))
+        days = (start + timedelta(days=ahead) for ahead in range(2 * _LAST_DAY))
         return next(day for day in days if day.day == number)
 
     def _is_dotted_hour(self, second: int) -> bool:

@@ -154,6 +154,7 @@ def test_an_action_whose_owner_has_left_goes_to_the_secretariat(town: Timely) ->
         assert "Share the list" not in town.told("ana")
 
     assert "not confirmed" in town.reads("clerk", "reassign 1 ana")
+    assert "not confirmed" in town.reads("clerk", "action “Call the port” ana in 5d")
     town.says("clerk", "reassign 1 bo")
     assert "Share the list" in town.told("bo")
     assert "no owner" not in town.reads("clerk", "desk")

@@ -77,7 +77,7 @@ _NUMBER = re.compile(r"(?:^|\s)\(?(\d{1,2}|[a-z])[).]\s+", re.IGNORECASE)
 """“1) pizza 2) salad”, “a. pizza b. salad”"""
 _POINT = re.compile(r"([-–—*•·▪])\s+")
 """“• pizza • salad”"""
-_ENDS = " .,;:!?\u00a0\u202f"
+_ENDS = " .,;:!?¡¿\u00a0\u202f"
 
 
 def split_poll(line: str, ors: Iterable[str]) -> tuple[str, tuple[str, ...]]:
