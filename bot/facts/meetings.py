@@ -20,10 +20,9 @@ from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member, Organisation
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.prompts.prompts import EVER, Matter
-from bot.domain.votes.ballots import Ballot
 from bot.domain.votes.rolls import find_note_state, unit_of
 from bot.domain.votes.steps import StepKind, is_final
-from bot.domain.votes.votes import UNOPENED_STATES, Result, Vote, VoteState
+from bot.domain.votes.votes import UNOPENED_STATES, Ballot, Result, Vote, VoteState
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
 from bot.facts.reports import list_groups_without_report
 from bot.ports import Transaction

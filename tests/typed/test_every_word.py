@@ -86,6 +86,30 @@ def test_an_absence_may_begin_later(timely: Timely) -> None:
     assert find_end() is None
 
 
+@pytest.mark.parametrize(
+    ("line", "answer"),
+    [
+        ("away from Monday until Friday", "2026-09-07 00:00 UTC until 2026-09-11"),
+        ("away from 5 September until 2 weeks", "2026-09-05 00:00 UTC until 2026-09-19"),
+        ("away from 25 August until 10 September", "You are away until 2026-09-10"),
+        ("away from 1 February until 10 January", "The last day is before the first"),
+        ("away from 1 March until 5 March", "This replaces your absence from 2027-06-01"),
+    ],
+)
+def test_the_end_of_an_absence_counts_from_its_first_day(timely: Timely, line: str, answer: str) -> None:
+    timely.member("Ana")
+    timely.says("Ana", "away from 1 June until 10 June")
+
+    assert answer in timely.reads("Ana", line)
+
+
+def test_words_after_an_address_are_no_part_of_an_invited_name(stage: Stage) -> None:
+    answer = stage.types("secretary", "invite “Blue Ridge Relief” Tom Weber tom@example.org as delegate")
+
+    assert not answer.changed
+    assert "I do not understand “as delegate” here" in answer.text
+
+
 def test_a_city_with_another_place_after_it_sets_no_time_zone(stage: Stage) -> None:
     assert not stage.types("secretary", "timezone Paris, Texas").changed
 

@@ -14,6 +14,10 @@ from tests.rigs.office import Office
         ("sondage Où se voit-on ? lundi ou mardi", "Où se voit-on ?", ["lundi", "mardi"]),
         ("encuesta ¿Dónde nos vemos? Lima, Quito", "¿Dónde nos vemos?", ["Lima", "Quito"]),
         ("poll Wann? 1. Mai, 2. Mai", "Wann?", ["1. Mai", "2. Mai"]),
+        ("poll What closes first? Bar, Shop closes in 5d", "What closes first?", ["Bar", "Shop"]),
+        ("poll Training needs? Customs, Fleet", "Training needs?", ["Customs", "Fleet"]),
+        ("encuesta ¿Lunes o martes?", "¿Lunes o martes?", ["Lunes", "martes"]),
+        ("motion training Do we meet on Monday?", "Do we meet on Monday?", ["Yes", "No", "Abstain"]),
     ],
 )
 def test_the_question_ends_at_its_mark(office: Office, typed: str, question: str, options: list[str]) -> None:
