@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted
+from tests.scenarios.people import Person, counted, told
 from tests.scenarios.town import Town
 
 
@@ -21,8 +21,7 @@ def test_while_the_delegate_is_away_the_alternate_acts_and_is_asked(stage: Town,
     before = _asked(delegate, question)
 
     assert f"{alternate.name} stands in for you" in delegate.says("away until in 20d")
-    told = f"{delegate.name} is away until"
-    until(lambda: any(told in text and f"stand in for {organisation}" in text for text in alternate.reads()))
+    told(alternate, f"{delegate.name} is away until", f"stand in for {organisation}")
     assert "Away until" in delegate.says("me")
     assert f"{delegate.name}: delegate of {organisation}" in alternate.says("delegates")
     assert "Away until" in alternate.says("delegates")
