@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any
 
 import yaml
@@ -67,7 +68,7 @@ def parse_document(source: str, file: str) -> Document:
         raise CommunityErrors([Problem(file, 0, "larger than 1 MB", remedy)])
     source = _BEFORE_VALUE.sub(lambda start: _NO_BREAK.sub(" ", start[0]), source)
     try:
-        root = yaml.compose(source, Loader=_Loader)
+        root = _compose(source)
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line = mark.line + 1 if mark else 0
@@ -86,6 +87,13 @@ def parse_document(source: str, file: str) -> Document:
     walk = _Walk(file)
     tree = walk.value(root, ())
     return Document(file, tree, walk.lines, walk.written, tuple(walk.problems))
+
+
+@lru_cache(4)
+def _compose(source: str) -> yaml.Node | None:
+    """A start reads the same text from the settings and from the database, and PyYAML is slow."""
+    root: yaml.Node | None = yaml.compose(source, Loader=_Loader)
+    return root
 
 
 def _find_remedy(error: yaml.MarkedYAMLError, source: str, line: int) -> str:
