@@ -1,4 +1,4 @@
-"""Everything stored about a member, requests for erasure, and who exported votes."""
+"""Everything stored about a member, when it expires, and who exported votes."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from typing import Any
 from sqlalchemy import (
     ColumnElement,
     Table,
-    Text,
     delete,
     exists,
     false,
@@ -19,15 +18,14 @@ from sqlalchemy import (
     or_,
     select,
     tuple_,
-    type_coerce,
 )
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import IN_CHARGE
 from bot.domain.keys import Key
 from bot.domain.people.register import EVERYTHING, Kept, Periods
-from bot.ports.people import Erasure, Mention, StoredRow, VoteExport
-from store import forgetting
+from bot.ports.people import StoredRow, VoteExport
+from store.erasures import names_member
 from store.requests import KEEP_ANSWERS
 from store.schema import metadata
 from store.schema.groups import absences, memberships, report_drafts, seats, update_drafts, update_versions
@@ -38,7 +36,6 @@ from store.schema.people import (
     community_roles,
     conversations,
     delegations,
-    erasures,
     identities,
     members,
     reads,
@@ -87,47 +84,9 @@ class Keeping(Subject):
             kept = HOLDINGS[table.name].kept
             if kept is None:
                 continue
-            whose = _OTHERWISE.get(table.name, _names_member)
+            whose = _OTHERWISE.get(table.name, _refers_to_member)
             for row in self._sql.execute(select(table).where(whose(table, member_id, accounts))).mappings():
                 yield StoredRow(table.name, kept, _own(table, dict(row), member_id))
-
-    def request_erasure(self, member_id: int, by: int | None, due_at: datetime) -> None:
-        """Schedules the erasure of a member. Repeating it changes nothing."""
-        asked = {"member_id": member_id, "asked_by": by, "asked_at": self._sql.now, "due_at": due_at}
-        self._sql.insert_if_new(erasures, **asked)
-
-    def cancel_erasure(self, member_id: int) -> bool:
-        """Cancels an erasure; False if none was scheduled or it is done."""
-        waiting = delete(erasures).where(erasures.c.member_id == member_id, erasures.c.done_at.is_(None))
-        return self._sql.change(waiting) > 0
-
-    def get_erasure(self, member_id: int) -> Erasure | None:
-        return self._first(_erasure, select(erasures).where(erasures.c.member_id == member_id))
-
-    def is_known(self, member_id: int) -> bool:
-        """Whether the member exists and is not erased."""
-        gone = exists().where(erasures.c.member_id == members.c.id, erasures.c.done_at.is_not(None))
-        known = select(members.c.id).where(members.c.id == member_id, ~gone)
-        return self._sql.execute(known).first() is not None
-
-    def pending_erasures(self) -> Sequence[Erasure]:
-        """Scheduled erasures, by due date."""
-        return self._list(_erasure, select(erasures).filter_by(done_at=None).order_by(erasures.c.due_at))
-
-    def find_mentions(self, member_id: int, limit: int) -> Sequence[Mention]:
-        """The first texts in which others mention a member's name or address."""
-        return forgetting.find_mentions(self._sql, member_id, limit)
-
-    def replace_name(self, member_id: int, found: Sequence[Mention], called: str) -> Sequence[int]:
-        """Replaces the member's name by `called` in these texts.
-
-        Returns the numbers of log entries that had to be erased; only their hashes remain.
-        """
-        return forgetting.replace_name(self._sql, member_id, found, called)
-
-    def forget(self, member_id: int, called: str) -> None:
-        """Erases a member's data and puts `called` where a name is needed."""
-        forgetting.erase_member(self._sql, member_id, called)
 
     def list_inactive(self, since: datetime) -> Sequence[int]:
         """Members who have written nothing since then and represent nobody."""
@@ -182,20 +141,15 @@ Whose = Callable[[Table, int, Sequence[Any]], ColumnElement[bool]]
 """Which rows are about a member with these accounts."""
 
 
-def _names_member(table: Table, member_id: int, _: Sequence[Any]) -> ColumnElement[bool]:
+def _refers_to_member(table: Table, member_id: int, _: Sequence[Any]) -> ColumnElement[bool]:
     if table is members:
         return members.c.id == member_id
     return or_(*(column == member_id for column in member_columns(table)))
 
 
 def _event_of_member(_: Table, member_id: int, __: Sequence[Any]) -> ColumnElement[bool]:
-    told = type_coerce(events.c.payload, Text)
-    return or_(
-        events.c.actor_id == member_id,
-        events.c.subject == Key.MEMBER.of(member_id),
-        told.contains(f'"member":{member_id},'),
-        told.contains(f'"member":{member_id}}}'),
-    )
+    is_about = events.c.subject == Key.MEMBER.of(member_id)
+    return or_(events.c.actor_id == member_id, is_about, names_member(events.c.payload, member_id))
 
 
 _OTHERWISE: Mapping[str, Whose] = {
@@ -207,10 +161,7 @@ _OTHERWISE: Mapping[str, Whose] = {
     "requests": lambda _, __, accounts: or_(
         false(), *(requests.c.id.startswith(f"{account.id}:") for account in accounts)
     ),
-    "codes": lambda _, member_id, __: or_(
-        type_coerce(codes.c.payload, Text).contains(f'"member":{member_id},'),
-        type_coerce(codes.c.payload, Text).contains(f'"member":{member_id}}}'),
-    ),
+    "codes": lambda _, member_id, __: names_member(codes.c.payload, member_id),
     "events": _event_of_member,
 }
 """Tables that refer to members without a foreign key."""
@@ -222,6 +173,3 @@ def _own(table: Table, row: Mapping[str, Any], member_id: int) -> Mapping[str, A
     if "member_id" in hidden:
         hidden |= {*HOLDINGS[table.name].own.split()}
     return {name: value for name, value in row.items() if name not in hidden and value not in (None, "")}
-
-
-_erasure = partial(read_row, Erasure)

@@ -125,7 +125,7 @@ def schedule_erasure(tx: Transaction, person: Member, by: int | None, after: tim
     """Schedules an erasure and returns its date. Tells the person if they did not ask for it themselves."""
     refuse_last_secretary(tx, person)
     due_at = tx.now + after
-    tx.keeping.request_erasure(person.id, by, due_at)
+    tx.erasures.request(person.id, by, due_at)
     tx.log.append("forgetting-asked", Key.MEMBER.of(person.id), {"due": due_at.isoformat()}, by)
     if by != person.id:
         tell(tx, join_key("forgetting", person.id), TO_BE_FORGOTTEN, person.id, [person.id], deadline=due_at)
@@ -134,15 +134,15 @@ def schedule_erasure(tx: Transaction, person: Member, by: int | None, after: tim
 
 def reschedule_erased(tx: Transaction, gone: Iterable[int]) -> bool:
     """Schedules the erasure of people who were erased after the backup. Returns whether there are any."""
-    back = [erased_id for erased_id in sorted(gone) if tx.keeping.is_known(erased_id)]
+    back = [erased_id for erased_id in sorted(gone) if tx.erasures.is_known(erased_id)]
     for member_id in back:
-        tx.keeping.cancel_erasure(member_id)
-        tx.keeping.request_erasure(member_id, member_id, tx.now)
+        tx.erasures.cancel(member_id)
+        tx.erasures.request(member_id, member_id, tx.now)
     return bool(back)
 
 
 def cancel_erasure(tx: Transaction, person: Member, by: int | None) -> bool:
-    if not tx.keeping.cancel_erasure(person.id):
+    if not tx.erasures.cancel(person.id):
         return False
     tx.log.append("forgetting-ended", Key.MEMBER.of(person.id), {}, by)
     return True
@@ -150,7 +150,7 @@ def cancel_erasure(tx: Transaction, person: Member, by: int | None) -> bool:
 
 def spare_if_needed(tx: Transaction, member_id: int) -> bool:
     """Cancels the erasure of the last secretary, or of somebody active since. Returns whether it did."""
-    asked = tx.keeping.get_erasure(member_id)
+    asked = tx.erasures.get(member_id)
     seen = asked and asked.asked_by is None and member_id not in tx.keeping.list_inactive(asked.asked_at)
     return bool(seen or is_last_secretary(tx, member_id)) and cancel_erasure(
         tx, tx.people.member(member_id), None
@@ -158,15 +158,15 @@ def spare_if_needed(tx: Transaction, member_id: int) -> bool:
 
 
 def list_due(tx: Transaction) -> list[int]:
-    return [erasure.member_id for erasure in tx.keeping.pending_erasures() if erasure.due_at <= tx.now]
+    return [erasure.member_id for erasure in tx.erasures.list_pending() if erasure.due_at <= tx.now]
 
 
 def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
-    return tx.keeping.find_mentions(member_id, MANY)
+    return tx.erasures.find_mentions(member_id, MANY)
 
 
 def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], words: Speeches) -> None:
-    gone = tx.keeping.replace_name(member_id, mentions, _name_nobody(tx, words))
+    gone = tx.erasures.replace_name(member_id, mentions, _name_nobody(tx, words))
     if gone:
         tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, gone))})
 
@@ -177,7 +177,7 @@ def erase_member(tx: Transaction, member_id: int, words: Speeches) -> None:
     if person.organisation_id is not None:
         leave_organisation(tx, person, tx.organisations.get(person.organisation_id), words, person.id)
     tx.people.remove_roles(person.id)
-    tx.keeping.forget(person.id, _name_nobody(tx, words))
+    tx.erasures.forget(person.id, _name_nobody(tx, words))
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
 
 
@@ -190,16 +190,14 @@ def erase_expired(tx: Transaction) -> None:
     """Deletes data that is too old, and warns people who have been inactive for too long."""
     more = tx.keeping.prune(tx.community.keep, MANY)
     unseen = () if more else tx.keeping.list_inactive(tx.now - tx.community.keep[Kept.PEOPLE])
-    for member_id in (unseen_id for unseen_id in unseen if tx.keeping.get_erasure(unseen_id) is None):
+    for member_id in (unseen_id for unseen_id in unseen if tx.erasures.get(unseen_id) is None):
         schedule_erasure(tx, tx.people.member(member_id), None, WARNING)
     again = tx.now if more else tx.now + timedelta(days=1)
     tx.timers.set(TimerKind.RETENTION, TimerKind.RETENTION, 0, again)
 
 
 def forecast_erasures(tx: Transaction, until: datetime) -> ErasureForecast:
-    people = (
-        (erasure.due_at, tx.people.member(erasure.member_id)) for erasure in tx.keeping.pending_erasures()
-    )
+    people = ((erasure.due_at, tx.people.member(erasure.member_id)) for erasure in tx.erasures.list_pending())
     return ErasureForecast(
         tuple(person for person in people if person[0] <= until),
         tx.keeping.count_expired(tx.community.keep, until),

@@ -222,7 +222,7 @@ def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
     shutil.copy(bot.file, tmp_path / "copy")
 
     def gone(tx: Transaction) -> None:
-        tx.keeping.request_erasure(ana, ana, tx.now)
+        tx.erasures.request(ana, ana, tx.now)
         leaving.erase_member(tx, ana, load_speeches())
 
     bot.does(gone)

@@ -187,7 +187,7 @@ def test_a_call_stays_without_the_name_of_somebody_who_is_erased(timely: Timely)
     timely.later(days=16, hours=6)
     assert "You are in the Training call" in timely.says("Zanele Dube", "in call 1")
 
-    timely.do(lambda tx: tx.keeping.request_erasure(guest.id, guest.id, tx.now))
+    timely.do(lambda tx: tx.erasures.request(guest.id, guest.id, tx.now))
     timely.forget()
 
     found = reads(timely, "ben", "find talk") + reads(timely, "ben", "calls")

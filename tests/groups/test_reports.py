@@ -263,9 +263,7 @@ def test_reports_and_drafts_are_in_my_data_and_lose_the_name_of_somebody_who_is_
     assert "Thank Zanele" in list_own("lead")["updates"]
     assert "twice" in list_own("lead")["report_drafts"]
 
-    room.office.do(
-        lambda tx: tx.keeping.request_erasure(members["Zanele Dube"].id, members["lead"].id, tx.now)
-    )
+    room.office.do(lambda tx: tx.erasures.request(members["Zanele Dube"].id, members["lead"].id, tx.now))
     room.office.forget()
 
     assert "update_drafts" not in list_own("Zanele Dube")

@@ -81,7 +81,7 @@ class World:
 
     def forgetting(self) -> int:
         """Ben asks to erase Ana at the end of the next meeting."""
-        self.tx.keeping.request_erasure(self.ana.id, self.ben.id, self.meeting.starts_at)
+        self.tx.erasures.request(self.ana.id, self.ben.id, self.meeting.starts_at)
         return self.ana.id
 
     def remark(self, hidden: str = "") -> tuple[int, str]:

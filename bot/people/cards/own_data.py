@@ -113,7 +113,7 @@ def render_erasure_notice(tx: Transaction, prompt: Prompt, member: Member, speec
     """Tells somebody that they will be erased without having asked for it, unless they have said that they
     stay.
     """
-    asked = tx.keeping.get_erasure(member.id)
+    asked = tx.erasures.get(member.id)
     if asked is None or asked.done_at or asked.due_at != prompt.deadline:
         return None
     why = (

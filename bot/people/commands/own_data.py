@@ -73,7 +73,7 @@ def who_read(ctx: Context) -> Reply:
 def forget(ctx: Context) -> Reply:
     """Asks first, and leaves some days to change one's mind. The secretariat can do it for others."""
     person = _person(ctx)
-    asked = ctx.tx.keeping.get_erasure(person.id)
+    asked = ctx.tx.erasures.get(person.id)
     if asked and asked.done_at:
         raise Refusal("This person is forgotten already.")
     if asked is None and "yes" not in ctx.values:

@@ -1,0 +1,127 @@
+"""Merges two members who turn out to be the same person."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy import (
+    delete,
+    exists,
+    select,
+    update,
+)
+
+from bot.domain.elections.elections import Consent
+from bot.domain.people.people import Member, Rank, merge_profiles
+from bot.domain.spelling import fold_text
+from store.accounts import member_of, with_roles
+from store.quick_polls import drop_counts
+from store.schema.groups import memberships
+from store.schema.inventory import all_member_columns
+from store.schema.people import (
+    claims,
+    community_roles,
+    delegations,
+    feeds,
+    identities,
+    mailboxes,
+    members,
+)
+from store.schema.votes import candidates, quick_answers
+from store.statements.sql import Sql
+
+
+def merge_members(sql: Sql, gone: int, kept: int) -> None:
+    """Moves everything from `gone` to `kept`, without duplicates, and deletes `gone`."""
+    was, becomes = _read_member(sql, gone), _read_member(sql, kept)
+    listed = sql.execute(select(identities.c.id).where(identities.c.member_id == kept)).first() is None
+    _drop_doubles(sql, gone, kept)
+    _withdraw_doubles(sql, gone, kept)
+    for column in all_member_columns():
+        sql.execute(update(column.table).where(column == gone).values({column.name: kept}))
+    _end_lower_rank(sql, kept)
+    _inherit(sql, was, becomes, listed=listed)
+    sql.execute(delete(members).where(members.c.id == gone))
+
+
+def _drop_doubles(sql: Sql, gone: int, kept: int) -> None:
+    own_role = select(community_roles.c.role).where(community_roles.c.member_id == kept)
+    sql.execute(
+        delete(community_roles).where(
+            community_roles.c.member_id == gone, community_roles.c.role.in_(own_role)
+        )
+    )
+    if sql.execute(select(claims.c.id).where(claims.c.member_id == kept)).first():
+        sql.execute(delete(claims).where(claims.c.member_id == gone))
+    if sql.execute(select(mailboxes.c.member_id).where(mailboxes.c.member_id == kept)).first():
+        sql.execute(delete(mailboxes).where(mailboxes.c.member_id == gone))
+    if sql.execute(select(feeds.c.since).where(feeds.c.member_id == kept)).first():
+        sql.execute(delete(feeds).where(feeds.c.member_id == gone))
+    drop_counts(sql, gone)
+    answered = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == kept)
+    sql.execute(
+        delete(quick_answers).where(quick_answers.c.member_id == gone, quick_answers.c.poll_id.in_(answered))
+    )
+    same = memberships.alias("same")
+    held_by_both = exists().where(
+        same.c.member_id == kept,
+        same.c.group_id == memberships.c.group_id,
+        same.c.role == memberships.c.role,
+        same.c.until.is_(None),
+    )
+    sql.execute(
+        update(memberships)
+        .where(memberships.c.member_id == gone, memberships.c.until.is_(None), held_by_both)
+        .values(until=sql.now)
+    )
+
+
+def _withdraw_doubles(sql: Sql, gone: int, kept: int) -> None:
+    """Withdraws the second candidacy of a person in the same election."""
+    same = candidates.alias("same")
+    stands_twice = exists().where(same.c.member_id == kept, same.c.election_id == candidates.c.election_id)
+    sql.execute(
+        update(candidates)
+        .where(candidates.c.member_id == gone, stands_twice)
+        .values(consent=Consent.WITHDRAWN.value)
+    )
+
+
+def _end_lower_rank(sql: Sql, kept: int) -> None:
+    """Ends mandates as alternate where the member is also the delegate."""
+    higher = delegations.alias("higher")
+    is_delegate = exists().where(
+        higher.c.member_id == kept,
+        higher.c.rank == Rank.DELEGATE.value,
+        higher.c.organisation_id == delegations.c.organisation_id,
+        higher.c.group_id.is_not_distinct_from(delegations.c.group_id),
+        higher.c.until.is_(None),
+    )
+    sql.execute(
+        update(delegations)
+        .where(
+            delegations.c.member_id == kept,
+            delegations.c.rank == Rank.ALTERNATE.value,
+            delegations.c.until.is_(None),
+            is_delegate,
+        )
+        .values(until=sql.now)
+    )
+
+
+def _inherit(sql: Sql, gone: Member, kept: Member, *, listed: bool) -> None:
+    """Copies profile fields that only the deleted member had."""
+    values: dict[str, Any] = dict(merge_profiles(gone, kept, listed=listed))
+    if own := gone.own & values.keys():
+        values["own"] = ",".join(sorted(kept.own | own))
+    for field, searched in (("name", "folded"), ("mail", "folded_mail")):
+        if field in values:
+            values[searched] = fold_text(values[field])
+    if kept.organisation_id is None and gone.organisation_id is not None:
+        values["organisation_id"] = gone.organisation_id
+    if values:
+        sql.update(members, kept.id, **values)
+
+
+def _read_member(sql: Sql, member_id: int) -> Member:
+    return member_of(sql.execute(with_roles().where(members.c.id == member_id)).one())
