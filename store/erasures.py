@@ -30,13 +30,7 @@ from store.quick_polls import drop_counts
 from store.rules import replace_rule
 from store.schema import metadata
 from store.schema.inventory import HOLDINGS, member_columns
-from store.schema.people import (
-    conversations,
-    erasures,
-    identities,
-    mailboxes,
-    members,
-)
+from store.schema.people import conversations, erasures, identities, mailboxes, members
 from store.schema.record import codes, events, quotes, requests
 from store.schema.votes import votes
 from store.statements.queries import read_row

@@ -8,17 +8,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Table,
-    delete,
-    exists,
-    false,
-    func,
-    or_,
-    select,
-    tuple_,
-)
+from sqlalchemy import ColumnElement, Table, delete, exists, false, func, or_, select, tuple_
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import IN_CHARGE
@@ -32,14 +22,7 @@ from store.schema.groups import absences, memberships, report_drafts, seats, upd
 from store.schema.inventory import HOLDINGS, member_columns
 from store.schema.meetings import minute_versions
 from store.schema.outgoing import deliveries, enquiries, questions, timers
-from store.schema.people import (
-    community_roles,
-    conversations,
-    delegations,
-    identities,
-    members,
-    reads,
-)
+from store.schema.people import community_roles, conversations, delegations, identities, members, reads
 from store.schema.record import codes, events, requests
 from store.schema.votes import ballots, clicks, remarks, votes
 from store.statements.queries import read_row

@@ -4,12 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from sqlalchemy import (
-    delete,
-    exists,
-    select,
-    update,
-)
+from sqlalchemy import delete, exists, select, update
 
 from bot.domain.elections.elections import Consent
 from bot.domain.people.people import Member, Rank, merge_profiles
@@ -18,15 +13,7 @@ from store.accounts import member_of, with_roles
 from store.quick_polls import drop_counts
 from store.schema.groups import memberships
 from store.schema.inventory import all_member_columns
-from store.schema.people import (
-    claims,
-    community_roles,
-    delegations,
-    feeds,
-    identities,
-    mailboxes,
-    members,
-)
+from store.schema.people import claims, community_roles, delegations, feeds, identities, mailboxes, members
 from store.schema.votes import candidates, quick_answers
 from store.statements.sql import Sql
 

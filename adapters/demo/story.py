@@ -65,7 +65,7 @@ def register(tx: Transaction, organisations: Mapping[str, str], cast: Iterable[P
         if persona.platform is not Platform.WEB:
             tx.tenants.admit(persona.platform, persona.tenant, home, persona.organisation)
         if persona.rank:
-            tx.organisations.delegate(home, member.id, persona.rank, None)
+            tx.delegations.appoint(home, member.id, persona.rank, None)
         if persona.office:
             tx.people.grant(member.id, persona.office)
         tx.log.append("demonstration", Key.MEMBER.of(member.id), {"member": member.id})

@@ -61,9 +61,9 @@ def build_directory(tx: Transaction, visit: Visit, words: str, start: int) -> Co
 
 def _list_claims(tx: Transaction, visit: Visit) -> list[Claim]:
     """The claims that the reader can answer."""
-    mandates = tx.organisations.delegations_of(expect(visit.member).id)
+    mandates = tx.delegations.of_member(expect(visit.member).id)
     own = {held.organisation_id for held in mandates if held.rank is Rank.DELEGATE and held.group_id is None}
-    return [claim for claim in tx.organisations.claims() if visit.runs or claim.organisation_id in own]
+    return [claim for claim in tx.claims.list_open() if visit.runs or claim.organisation_id in own]
 
 
 def _describe_claim(tx: Transaction, claim: Claim, visit: Visit) -> Content:

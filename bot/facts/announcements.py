@@ -83,7 +83,7 @@ def _find_result_time(vote: Vote) -> datetime:
 
 def list_delegates(tx: Transaction, organisation_id: int, *ranks: Rank) -> list[int]:
     """The ids of the people who hold these ranks for an organisation at the global meeting."""
-    held = tx.organisations.delegations(organisation_id)
+    held = tx.delegations.of_organisation(organisation_id)
     return [mandate.member_id for mandate in held if mandate.group_id is None and mandate.rank in ranks]
 
 

@@ -254,7 +254,7 @@ class Missing:
 def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
     groups, organisations = list_reporting_groups(tx), tx.organisations.by_id()
     units = {unit_of(o.id, organisations) for o in organisations.values() if o.votes}
-    mandates, represented = tx.mandates.all_current(), tx.organisations.list_represented()
+    mandates, represented = tx.mandates.all_current(), tx.delegations.list_represented()
     return Missing(
         registrations=list_unregistered(tx, meeting),
         organisations=len(organisations),

@@ -33,12 +33,12 @@ FIRST_LOOK = timedelta(weeks=4)
 
 def find_claim(tx: Transaction, member: rules.Member) -> rules.Claim | None:
     """A member's claim to work for an organisation, while it waits to be confirmed."""
-    return next((claim for claim in tx.organisations.claims() if claim.member_id == member.id), None)
+    return next((claim for claim in tx.claims.list_open() if claim.member_id == member.id), None)
 
 
 def list_confirmers(tx: Transaction, organisation_id: int) -> list[rules.Member]:
     """Who is asked about a claim: the delegate, and the secretariat unless the delegate can answer now."""
-    mandates = tx.organisations.delegations(organisation_id)
+    mandates = tx.delegations.of_organisation(organisation_id)
     delegates = [tx.people.member(mandate.member_id) for mandate in mandates if mandate.is_plenary_delegate]
     if any(
         person.find_absence_end(tx.now) is None and tx.people.identities(person.id) for person in delegates
@@ -77,7 +77,7 @@ def list_classes(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
 
 def find_voted_for(tx: Transaction, member: rules.Member) -> rules.Organisation | None:
     """The organisation whose delegate or alternate somebody is, if it has a vote anywhere."""
-    mandated = (tx.organisations.get(d.organisation_id) for d in tx.organisations.delegations_of(member.id))
+    mandated = (tx.organisations.get(d.organisation_id) for d in tx.delegations.of_member(member.id))
     return next(filter(tx.community.has_group_vote, mandated), None)
 
 
@@ -111,7 +111,7 @@ def list_people_of(tx: Transaction, organisation: rules.Organisation) -> list[ru
 def find_unit_vacancy(tx: Transaction, organisation: rules.Organisation) -> Vacancy | None:
     """The vacancy of an organisation's voting unit, or None if it has a delegate."""
     unit, *others = list_related(tx, organisation)
-    return find_vacancy(unit, [d for o in (unit, *others) for d in tx.organisations.delegations(o.id)])
+    return find_vacancy(unit, [d for o in (unit, *others) for d in tx.delegations.of_organisation(o.id)])
 
 
 def has_a_vote(tx: Transaction, member: rules.Member, organisation: rules.Organisation) -> bool:
@@ -134,8 +134,8 @@ def list_mandate_partners(tx: Transaction, member_id: int) -> list[rules.Member]
 
 
 def _list_delegations_around(tx: Transaction, member_id: int) -> list[rules.Delegation]:
-    organisations = sorted({d.organisation_id for d in tx.organisations.delegations_of(member_id)})
-    return [d for o in organisations for d in tx.organisations.delegations(o)]
+    organisations = sorted({d.organisation_id for d in tx.delegations.of_member(member_id)})
+    return [d for o in organisations for d in tx.delegations.of_organisation(o)]
 
 
 def list_accounts_in(
@@ -214,7 +214,7 @@ def find_open_duties(tx: Transaction, member: rules.Member) -> OpenDuties:
     registers = meeting and home is not None and is_asked_for(tx, meeting, "registration")
     reports = meeting and is_asked_for(tx, meeting, "update")
     led = {m.group_id for m in tx.groups.of_member(member.id) if m.role in LEADING} if reports else ()
-    own = (d for d in tx.organisations.delegations_of(member.id) if d.is_plenary_delegate)
+    own = (d for d in tx.delegations.of_member(member.id) if d.is_plenary_delegate)
     is_asked = meeting and home and registers and not tx.meetings.registration(meeting.id, home)
     return OpenDuties(
         meeting if meeting and is_asked and not find_own_answer(tx, meeting, member) else None,
@@ -224,7 +224,7 @@ def find_open_duties(tx: Transaction, member: rules.Member) -> OpenDuties:
             if meeting and g.id in led and not tx.updates.find_report(g.id, meeting.id)
         ],
         list_own_actions(tx, member),
-        [claim for d in own for claim in tx.organisations.claims(d.organisation_id)],
+        [claim for d in own for claim in tx.claims.list_open(d.organisation_id)],
     )
 
 

@@ -119,7 +119,7 @@ def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
     memberships = [*tx.groups.memberships(group_id), *tx.groups.ended_memberships(group_id, since)]
     leads = {m.member_id for m in memberships if m.role in rules.LEADING and m.until is None}
     for last in (m for m in rules.unrepresented_since_last(memberships, since) if m.until == since):
-        delegates = {d.member_id for d in tx.organisations.delegations(last.organisation_id)}
+        delegates = {d.member_id for d in tx.delegations.of_organisation(last.organisation_id)}
         told, unit = leads | delegates, f"o{last.organisation_id}"
         tell(tx, join_key("left-group", last.id), NOT_REPRESENTED, group_id, told, unit)
         tx.log.append(

@@ -54,6 +54,6 @@ def search_entries(
 
 
 def find_delegate(tx: Transaction, organisation: Organisation) -> Member | None:
-    mandates = tx.organisations.delegations(organisation.id)
+    mandates = tx.delegations.of_organisation(organisation.id)
     held = next((mandate for mandate in mandates if mandate.is_plenary_delegate), None)
     return tx.people.member(held.member_id) if held else None

@@ -87,7 +87,7 @@ def end_waiting(tx: Transaction, member_id: int) -> Member:
 
 def end_claim(tx: Transaction, claim: Claim) -> None:
     """Deletes a claim, and takes the buttons off the messages that ask about it."""
-    tx.organisations.delete_claim(claim.id)
+    tx.claims.delete(claim.id)
     tx.organisations.delete_unclaimed()
     renew_requests(tx, CLAIM, claim.id)
 
@@ -118,7 +118,7 @@ def start_mandates(tx: Transaction, member_id: int) -> None:
     """Gives somebody who has come the mandates for which they were named, and tells their colleagues."""
     if not tx.people.identities(member_id):
         return
-    for held in tx.organisations.take_over(member_id):
+    for held in tx.delegations.take_over(member_id):
         details = {"member": member_id, "rank": held.rank.value}
         tx.log.append("delegate-arrived", Key.ORGANISATION.of(held.organisation_id), details, member_id)
         tell_about_delegate(tx, held, {member_id})

@@ -54,7 +54,7 @@ def leave_organisation(
     # First, because it may wait for an election, and everything else should end at one instant.
     leave_elections(tx, person.id, speeches)
     tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
-    tx.organisations.end_delegations(person.id)
+    tx.delegations.end_all(person.id)
     groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.groups.of_member(person.id)}
     missed = any(m.role in IN_CHARGE for m in tx.groups.of_member(person.id))
     for group in groups.values():
@@ -92,7 +92,7 @@ def end_organisation(tx: Transaction, organisation: Organisation, speeches: Spee
     for meeting in tx.meetings.upcoming():
         if meeting.starts_at > tx.now and tx.meetings.registration(meeting.id, organisation.id):
             tx.meetings.register(meeting.id, organisation.id, Attendance.NO, by)
-    for claim in tx.organisations.claims(organisation.id):
+    for claim in tx.claims.list_open(organisation.id):
         end_claim(tx, claim)
         tell(tx, join_key("refused", claim.id), REFUSED_CLAIM, claim.id, [claim.member_id])
     for person in tx.people.list_confirmed(organisation.id):
@@ -104,7 +104,7 @@ def end_organisation(tx: Transaction, organisation: Organisation, speeches: Spee
 
 def _list_told(tx: Transaction, person: Member, organisation: Organisation) -> set[int]:
     """The members to tell: the people of the organisation and of all others for which the person voted."""
-    mandated = {d.organisation_id for d in tx.organisations.delegations_of(person.id)}
+    mandated = {d.organisation_id for d in tx.delegations.of_member(person.id)}
     concerned = map(tx.organisations.get, sorted(mandated | {organisation.id}))
     return {member.id for organisation_id in concerned for member in list_people_of(tx, organisation_id)}
 

@@ -48,7 +48,7 @@ def _comes(tx: Transaction, number: int) -> Member:
     home = tx.organisations.add(f"{NAME}{number}", "ngo", votes=True)
     member = tx.people.add(f"{NAME}{number}", "en", "Europe/Rome")
     tx.people.set(member.id, organisation_id=home.id)
-    tx.organisations.delegate(home.id, member.id, Rank.DELEGATE, None)
+    tx.delegations.appoint(home.id, member.id, Rank.DELEGATE, None)
     for group in tx.groups.all():
         if group.slug in ("training", "preparedness"):
             tx.groups.join(group.id, member.id, home.id, Role.REPRESENTATIVE, founder=True)

@@ -124,7 +124,7 @@ def test_an_unconfirmed_person_has_a_page_without_votes(site: Website) -> None:
     def leave(tx: Transaction) -> None:
         wei = tx.people.find_by_name("Wei Lin Tan")[0].id
         tx.people.set(wei, organisation_id=None)
-        tx.organisations.end_delegations(wei)
+        tx.delegations.end_all(wei)
 
     wei = site.member("Wei Lin Tan")
     site.run(leave)

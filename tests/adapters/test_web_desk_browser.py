@@ -29,7 +29,7 @@ def _lists_forty(tx: Transaction) -> None:
         organisation = tx.organisations.add(name, "ngo", votes=True)
         delegate = tx.people.add(PEOPLE[number], ("en", "fr")[number % 2], "UTC")
         tx.people.set(delegate.id, organisation_id=organisation.id, mail=f"d{number}@example.org")
-        tx.organisations.delegate(organisation.id, delegate.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(organisation.id, delegate.id, Rank.DELEGATE, None)
 
 
 @pytest.fixture(scope="module")

@@ -23,7 +23,7 @@ def _arrange(tx: Transaction) -> None:
     tx.people.set(tx.people.find_by_name("Ana Reyes")[0].id, mail=ADDRESS)
     atlas = tx.organisations.add("Atlas <Aid>", "ngo", votes=False)
     tx.organisations.unlist(atlas.id, Unlisted.NAMED)
-    tx.organisations.claim(tx.people.add("Nadia Ferhat", "en", "UTC").id, atlas.id, "teams")
+    tx.claims.add(tx.people.add("Nadia Ferhat", "en", "UTC").id, atlas.id, "teams")
 
 
 def _secretary(site: Website) -> str:

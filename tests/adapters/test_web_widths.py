@@ -134,7 +134,7 @@ def _alone(tx: Transaction) -> None:
     home = tx.organisations.add("Mekong Bridge", "ngo", votes=True)
     member = tx.people.add("Nim Sok", "en", "Asia/Bangkok")
     tx.people.set(member.id, organisation_id=home.id)
-    tx.organisations.delegate(home.id, member.id, Rank.DELEGATE, None)
+    tx.delegations.appoint(home.id, member.id, Rank.DELEGATE, None)
 
 
 @pytest.mark.parametrize("state", ["empty", pytest.param("full", marks=pytest.mark.lab)], indirect=True)

@@ -161,7 +161,7 @@ def test_a_closed_poll_for_a_date_offers_the_call(timely: Timely) -> None:
 
 def test_a_straw_poll_of_the_organisations_offers_it_too(timely: Timely) -> None:
     ana = timely.do(lambda tx: tx.people.find_by_name("ana")[0])
-    timely.do(lambda tx: tx.organisations.delegate(timely.home(tx).id, ana.id, Rank.DELEGATE, None))
+    timely.do(lambda tx: tx.delegations.appoint(timely.home(tx).id, ana.id, Rank.DELEGATE, None))
     timely.later(days=15)
     for line in ("poll training When? 1 October 15:00, 2 October 10:00", "open 1", "vote 1 2"):
         timely.says("ana", line)

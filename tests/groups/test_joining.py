@@ -22,7 +22,7 @@ def town(timely: Timely) -> Timely:
     """“ana” is the delegate, and “lead” leads Training."""
     timely.member("clerk", "secretary")
     ana, _ = timely.member("ana"), timely.member("lead")
-    timely.do(lambda tx: tx.organisations.delegate(timely.home(tx).id, ana.id, Rank.DELEGATE, None))
+    timely.do(lambda tx: tx.delegations.appoint(timely.home(tx).id, ana.id, Rank.DELEGATE, None))
     timely.says("clerk", "role training lead as lead")
     key = IdentityKey(Platform.WEB, "web", "nadia")
     timely.do(lambda tx: tx.people.introduce(key, tx.people.add("Nadia", "en", "UTC").id, Hints()))

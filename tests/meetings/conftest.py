@@ -19,7 +19,7 @@ def meeting(office: Office) -> Meeting:
 
     def planned(tx: Transaction) -> Meeting:
         home = office.home(tx)
-        tx.organisations.delegate(home.id, delegate.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
         made = tx.meetings.add("Spring meeting", NOW + 30 * DAY, NOW + 30 * DAY + 4 * HOUR, ROME, "key")
         tx.meetings.register(made.id, home.id, Attendance.IN, delegate.id)
         return made

@@ -23,7 +23,7 @@ def town(timely: Timely) -> Timely:
     def arrange(tx: Transaction) -> None:
         tx.people.set(clerk.id, organisation_id=None)
         tx.people.set(ana.id, mail="secret@example.org")
-        tx.organisations.delegate(timely.home(tx).id, ana.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(timely.home(tx).id, ana.id, Rank.DELEGATE, None)
 
     timely.do(arrange)
     timely.says("ana", "join training")
@@ -96,7 +96,7 @@ def test_a_named_organisation_is_forgotten_with_its_last_claim_or_taken_from_a_l
 )
 def test_a_doubtful_name_reaches_nobody(town: Timely, fields: dict[str, str], answer: str) -> None:
     assert answer in town.fills("nadia", "organisation", fields)
-    assert town.do(lambda tx: (len(tx.organisations.by_id()), tx.organisations.claims())) == (1, [])
+    assert town.do(lambda tx: (len(tx.organisations.by_id()), tx.claims.list_open())) == (1, [])
 
 
 def test_old_results_keep_the_old_name_which_still_finds_the_organisation(town: Timely) -> None:

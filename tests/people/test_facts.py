@@ -17,13 +17,13 @@ def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(
         top = office.home(tx)
         first = tx.organisations.add("Blue Ridge Kenya", "ngo", True, top.id)
         second = tx.organisations.add("Blue Ridge Peru", "ngo", True, top.id)
-        tx.organisations.delegate(first.id, kenya.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(first.id, kenya.id, Rank.DELEGATE, None)
 
         assert [o.name for o in facts.list_related(tx, second)] == [HOME, first.name, second.name]
         vacancy = facts.find_unit_vacancy(tx, second)
         assert vacancy is not None
         assert (vacancy.unit, vacancy.namers) == (top, (kenya.id,))
-        tx.organisations.delegate(top.id, peru.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(top.id, peru.id, Rank.DELEGATE, None)
         assert facts.find_unit_vacancy(tx, second) is None
 
     office.do(found)
@@ -32,7 +32,7 @@ def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(
 def test_a_vote_waits_for_the_delegate_and_the_alternate_until_each_has_cast(room: Room) -> None:
     def named(tx: Transaction) -> None:
         for name, rank in (("ana", Rank.DELEGATE), ("bob", Rank.ALTERNATE)):
-            tx.organisations.delegate(room.office.home(tx).id, tx.people.find_by_name(name)[0].id, rank, None)
+            tx.delegations.appoint(room.office.home(tx).id, tx.people.find_by_name(name)[0].id, rank, None)
 
     def waiting() -> list[str]:
         def found(tx: Transaction) -> list[str]:

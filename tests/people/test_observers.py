@@ -33,8 +33,8 @@ def town(tmp_path: Path) -> Iterator[Timely]:
     def arrange(tx: Transaction) -> None:
         watch = tx.organisations.add("Watch", "observer", votes=False)
         tx.people.set(olga.id, organisation_id=watch.id)
-        tx.organisations.delegate(watch.id, olga.id, Rank.DELEGATE, None)
-        tx.organisations.delegate(town.home(tx).id, ana.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(watch.id, olga.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(town.home(tx).id, ana.id, Rank.DELEGATE, None)
 
     town.do(arrange)
     town.says("ana", "join docks")

@@ -42,7 +42,7 @@ def called(office: Office, name: str) -> list[Member]:
 
 
 def _find_voter(tx: Transaction, rank: Rank = Rank.DELEGATE) -> Member:
-    held = tx.organisations.delegations(expect(tx.organisations.find_by_name(HARBOUR)).id)
+    held = tx.delegations.of_organisation(expect(tx.organisations.find_by_name(HARBOUR)).id)
     return tx.people.member(next(d.member_id for d in held if d.rank is rank))
 
 
@@ -192,7 +192,7 @@ def test_whoever_is_invited_by_an_address_can_be_named_delegate_and_is_known_whe
 def test_somebody_who_has_left_keeps_their_entry_on_the_next_list(listed: Office) -> None:
     def move(tx: Transaction) -> None:
         before = _find_voter(tx).id
-        tx.organisations.end_delegations(before)
+        tx.delegations.end_all(before)
         tx.people.set(before, organisation_id=None)
         load_organisations(tx, [OrganisationRow("New Aid", "ngo", True, "", "Ana Reyes", "", ANA, "fr")])
 

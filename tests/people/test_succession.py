@@ -19,7 +19,7 @@ def voters(office: Office) -> list[str]:
     """The delegates and alternates of the organisation."""
 
     def named(tx: Transaction) -> list[str]:
-        held = tx.organisations.delegations(office.home(tx).id)
+        held = tx.delegations.of_organisation(office.home(tx).id)
         return [f"{tx.people.member(one.member_id).name}: {one.rank}" for one in held]
 
     return office.do(named)
@@ -39,7 +39,7 @@ def held(office: Office) -> Office:
     """The office of a clerk, with ana as delegate."""
     office.member("clerk", "secretary")
     ana = office.member("ana")
-    office.do(lambda tx: tx.organisations.delegate(office.home(tx).id, ana.id, Rank.DELEGATE, None))
+    office.do(lambda tx: tx.delegations.appoint(office.home(tx).id, ana.id, Rank.DELEGATE, None))
     return office
 
 
@@ -115,4 +115,4 @@ def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(held: Offi
     held.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].unit} yes")
 
     (ben,) = held.do(lambda tx: tx.people.find_by_address("ben@example.org"))
-    assert held.do(lambda tx: tx.organisations.delegations_of(ben.id))
+    assert held.do(lambda tx: tx.delegations.of_member(ben.id))

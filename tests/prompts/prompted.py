@@ -39,7 +39,7 @@ class Prompted(Office):
             tx.people.set(member.id, wants_fewer=self.wants_fewer)
             training = find_group(tx)
             if rank:
-                tx.organisations.delegate(own.id, member.id, Rank(rank), None)
+                tx.delegations.appoint(own.id, member.id, Rank(rank), None)
                 tx.groups.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
             for role in roles:
                 tx.people.grant(member.id, role) if role == "secretary" else tx.groups.join(

@@ -190,7 +190,7 @@ def test_the_button_beside_somebody_unreached_invites_them_for_their_organisatio
 
 def test_the_place_of_a_delegate_with_a_closed_account_is_to_be_filled(desk: Timely) -> None:
     def closed(tx: Transaction) -> None:
-        tx.organisations.delegate(desk.home(tx).id, _lead(tx).id, Rank.DELEGATE, None)
+        tx.delegations.appoint(desk.home(tx).id, _lead(tx).id, Rank.DELEGATE, None)
         tx.people.mark_unreachable(WEB, Unreachable.CLOSED)
 
     desk.do(closed)

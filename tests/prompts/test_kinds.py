@@ -236,7 +236,7 @@ class World:
 
     def claim(self) -> int:
         newcomer = self.tx.people.add("Newcomer", "en", "UTC")
-        return self.tx.organisations.claim(newcomer.id, self.home.id, "a hint").id
+        return self.tx.claims.add(newcomer.id, self.home.id, "a hint").id
 
     def ownerless(self) -> int:
         self.tx.people.set(self.ben.id, organisation_id=None)

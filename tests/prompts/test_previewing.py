@@ -118,7 +118,7 @@ def test_a_vote_in_which_somebody_has_voted_asks_before_it_is_cancelled(office: 
 
     def opened(tx: Transaction) -> int:
         home = office.home(tx)
-        tx.organisations.delegate(home.id, clerk.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(home.id, clerk.id, Rank.DELEGATE, None)
         return scene.open_vote(tx, scene.unit_of(home)).id
 
     number = office.do(opened)

@@ -76,7 +76,7 @@ class Town(Office):
             member = tx.people.add(f"Voter {number}", "en", "UTC")
             tx.people.set(member.id, organisation_id=own.id)
             tx.people.introduce(IdentityKey(*HERE, f"U{number}"), member.id, Hints())
-            tx.organisations.delegate(own.id, member.id, Rank.DELEGATE, None)
+            tx.delegations.appoint(own.id, member.id, Rank.DELEGATE, None)
             tx.groups.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
         channel = ConversationKey(*HERE, "C1", personal=False)
         tx.people.meet(IdentityKey(*HERE, "U0"), channel, Hints())

@@ -218,7 +218,7 @@ def test_a_delegate_with_two_mandates_has_the_rank_of_the_one_for_this_group(
     def name_for_the_group(tx: Transaction) -> None:
         delegate(tx, "Own", "Harbour", group=group_id(tx))
         ann = identity(tx, "Ann").member_id
-        tx.organisations.delegate(organisation(tx, "Harbour").id, ann, Rank.ALTERNATE, group_id(tx))
+        tx.delegations.appoint(organisation(tx, "Harbour").id, ann, Rank.ALTERNATE, group_id(tx))
 
     database.run(name_for_the_group)
 
@@ -240,8 +240,8 @@ def test_whoever_has_cast_for_one_unit_has_cast_elsewhere_for_the_next(
 ) -> None:
     ann = database.read(lambda tx: identity(tx, "Ann")).member_id
     database.run(lambda tx: cast(tx, vote.id, "Ann"))
-    database.run(lambda tx: tx.organisations.end_delegations(ann))
-    database.run(lambda tx: tx.organisations.delegate(organisation(tx, "Ridge").id, ann, Rank.DELEGATE, None))
+    database.run(lambda tx: tx.delegations.end_all(ann))
+    database.run(lambda tx: tx.delegations.appoint(organisation(tx, "Ridge").id, ann, Rank.DELEGATE, None))
     moved = facts(database, vote, "Ann")
     assert (moved.unit, moved.cast_elsewhere) == (
         database.read(lambda tx: unit_of(organisation(tx, "Ridge"))),

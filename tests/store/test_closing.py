@@ -178,7 +178,7 @@ def test_whoever_is_leaving_is_waited_for_and_casts_no_more(postgres: Database, 
 
     def leave(tx: Transaction) -> None:
         tx.people.set(leaver, organisation_id=None)
-        tx.organisations.end_delegations(leaver)
+        tx.delegations.end_all(leaver)
         has_left.set()
         assert may_go.wait(PATIENCE)
 
@@ -219,8 +219,8 @@ def test_a_person_cannot_cast_for_two_units_at_once(postgres: Database, vote: Vo
         assert may_go.wait(PATIENCE)
 
     def move(tx: Transaction) -> None:
-        tx.organisations.end_delegations(moved)
-        tx.organisations.delegate(organisation(tx, "Organisation 1").id, moved, Rank.DELEGATE, None)
+        tx.delegations.end_all(moved)
+        tx.delegations.appoint(organisation(tx, "Organisation 1").id, moved, Rank.DELEGATE, None)
 
     def second(tx: Transaction) -> bool:
         return facts_for(tx, vote.id, "Voter 0").cast_elsewhere

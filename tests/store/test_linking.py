@@ -47,9 +47,7 @@ def test_everything_of_the_one_becomes_the_others(database: Database) -> None:
         account("Kept"),
     }
     assert [m.role for m in database.read(lambda tx: tx.groups.of_member(kept.id))] == [Role.LEAD]
-    assert [d.rank for d in database.read(lambda tx: tx.organisations.delegations_of(kept.id))] == [
-        Rank.DELEGATE
-    ]
+    assert [d.rank for d in database.read(lambda tx: tx.delegations.of_member(kept.id))] == [Rank.DELEGATE]
     moved = database.read(lambda tx: tx.updates.get(update.id))
     assert moved is not None
     assert moved.member_id == kept.id
@@ -65,13 +63,13 @@ def test_what_both_had_the_one_has_once(database: Database) -> None:
     for member in (gone, kept):
         database.run(lambda tx, m=member: tx.people.grant(m.id, "secretary"))
         database.run(lambda tx, m=member: tx.groups.join(training, m.id, harbour.id, Role.REPRESENTATIVE))
-        database.run(lambda tx, m=member: tx.organisations.claim(m.id, harbour.id, ""))
+        database.run(lambda tx, m=member: tx.claims.add(m.id, harbour.id, ""))
 
     database.run(lambda tx: tx.people.merge_members(gone.id, kept.id))
 
     assert len(database.read(lambda tx: tx.groups.memberships(training))) == 1
-    assert [c.member_id for c in database.read(lambda tx: tx.organisations.claims())] == [kept.id]
-    (mandate,) = database.read(lambda tx: tx.organisations.delegations(harbour.id))
+    assert [c.member_id for c in database.read(lambda tx: tx.claims.list_open())] == [kept.id]
+    (mandate,) = database.read(lambda tx: tx.delegations.of_organisation(harbour.id))
     assert (mandate.member_id, mandate.rank) == (kept.id, Rank.DELEGATE)
 
 
@@ -84,9 +82,9 @@ def test_a_ballot_of_the_one_keeps_the_other_from_casting_elsewhere(database: Da
     )
     database.run(lambda tx: cast(tx, vote.id, "Gone"))
     database.run(lambda tx: tx.people.merge_members(gone.id, kept.id))
-    database.run(lambda tx: tx.organisations.end_delegations(kept.id))
+    database.run(lambda tx: tx.delegations.end_all(kept.id))
     database.run(
-        lambda tx: tx.organisations.delegate(organisation(tx, "Ridge").id, kept.id, Rank.DELEGATE, None)
+        lambda tx: tx.delegations.appoint(organisation(tx, "Ridge").id, kept.id, Rank.DELEGATE, None)
     )
 
     facts = database.run(lambda tx: facts_for(tx, vote.id, "Kept"))

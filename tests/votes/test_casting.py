@@ -29,7 +29,7 @@ def test_a_late_ballot_is_refused(office: Office, late: timedelta) -> None:
 
     def opened(tx: Transaction) -> int:
         home = office.home(tx)
-        tx.organisations.delegate(home.id, delegate.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
         return scene.open_vote(tx, scene.unit_of(home)).id
 
     number = office.do(opened)
@@ -48,7 +48,7 @@ def test_the_same_vote_again_keeps_its_receipt(office: Office) -> None:
 
     def opened(tx: Transaction) -> int:
         home = office.home(tx)
-        tx.organisations.delegate(home.id, delegate.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
         return scene.open_vote(tx, scene.unit_of(home)).id
 
     number = office.do(opened)
@@ -69,7 +69,7 @@ def test_secret_ballots_never_share_a_receipt(office: Office) -> None:
 
     def opened(tx: Transaction) -> int:
         home = office.home(tx)
-        tx.organisations.delegate(home.id, delegate.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
         rule = replace(scene.RULE, secrecy=Secrecy.CONFIDENTIAL)
         return scene.open_vote(tx, scene.unit_of(home), rule=rule).id
 
@@ -87,7 +87,7 @@ def test_the_next_vote_is_offered_while_one_waits(office: Office) -> None:
 
     def opened(tx: Transaction) -> list[int]:
         home = office.home(tx)
-        tx.organisations.delegate(home.id, delegate.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
         return [scene.open_vote(tx, scene.unit_of(home)).id for _ in range(2)]
 
     first, second = office.do(opened)
@@ -129,9 +129,9 @@ def test_nobody_votes_for_two_organisations(office: Office) -> None:
 
     def move(tx: Transaction) -> None:
         other = scene.organisation(tx, "Team ben")
-        tx.organisations.end_delegations(vote.mover_id)
+        tx.delegations.end_all(vote.mover_id)
         tx.people.set(vote.mover_id, organisation_id=other.id)
-        tx.organisations.delegate(other.id, vote.mover_id, Rank.DELEGATE, scene.group_id(tx))
+        tx.delegations.appoint(other.id, vote.mover_id, Rank.DELEGATE, scene.group_id(tx))
 
     office.do(move)
 

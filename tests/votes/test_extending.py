@@ -55,7 +55,7 @@ def test_without_a_number_the_only_open_vote_is_chosen_in_the_form(timely: Timel
 
 def test_everybody_else_on_the_roll_is_told_once_with_the_reason(timely: Timely, closes: datetime) -> None:
     ben = timely.member("ben")
-    timely.do(lambda tx: tx.organisations.delegate(timely.home(tx).id, ben.id, Rank.ALTERNATE, None))
+    timely.do(lambda tx: tx.delegations.appoint(timely.home(tx).id, ben.id, Rank.ALTERNATE, None))
     timely.told("ben")
 
     assert "Nothing is sent yet" in timely.says("ana", EXTENSION)
@@ -127,8 +127,8 @@ def test_a_form_shows_first_who_is_told_of_the_later_close(timely: Timely) -> No
     def others(tx: Transaction) -> None:
         other = tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True)
         tx.people.set(cara.id, organisation_id=other.id)
-        tx.organisations.delegate(other.id, cara.id, Rank.DELEGATE, None)
-        tx.organisations.delegate(timely.home(tx).id, ben.id, Rank.ALTERNATE, None)
+        tx.delegations.appoint(other.id, cara.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(timely.home(tx).id, ben.id, Rank.ALTERNATE, None)
         training = find_group(tx)
         tx.groups.join(training.id, cara.id, other.id, Role.REPRESENTATIVE, founder=True)
 

@@ -33,7 +33,7 @@ def hall(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Timely]:
 
     def founded(tx: Transaction) -> None:
         home = made.home(tx)
-        tx.organisations.delegate(home.id, ana.id, Rank.DELEGATE, None)
+        tx.delegations.appoint(home.id, ana.id, Rank.DELEGATE, None)
         meeting = tx.meetings.add(
             "Meeting", tx.now + timedelta(hours=1), tx.now + timedelta(days=1), "UTC", "key"
         )

@@ -56,7 +56,7 @@ class Scene(Office):
             own = tx.organisations.add(f"Organisation {number:02}", "member", votes=True)
             for rank in (Rank.DELEGATE, Rank.ALTERNATE):
                 member = add_person(tx, f"{rank.value}-{own.id}", own.id)
-                tx.organisations.delegate(own.id, member.id, rank, None)
+                tx.delegations.appoint(own.id, member.id, rank, None)
                 tx.groups.join(find_group(tx).id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
 
     def sends(self, who: str, command: str, *args: str) -> None:

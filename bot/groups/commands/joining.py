@@ -168,7 +168,7 @@ def leave(ctx: Context) -> Reply:
         return _ask_before_leaving(ctx, group, given)
     lapsed = leave_group(ctx.tx, group, ctx.member.id)
     for last in lapsed:
-        delegates = {d.member_id for d in ctx.tx.organisations.delegations(last.organisation_id)}
+        delegates = {d.member_id for d in ctx.tx.delegations.of_organisation(last.organisation_id)}
         key, unit = join_key("unrepresented", last.id), organisation_unit(last.organisation_id)
         tell(ctx.tx, key, NOT_REPRESENTED, group.id, delegates - {ctx.member.id}, unit)
     ctx.log("left", Key.GROUP.of(group.id), member=ctx.member.id)

@@ -51,7 +51,7 @@ def me(ctx: Context) -> Reply:
     accounts = ", ".join(name_account(ctx.tx, account.key) for account in ctx.tx.people.identities(member.id))
     votes_for = ", ".join(
         f"{unit.name} ({ctx.speech.name('rank', d.rank.value)})"
-        for d in ctx.tx.organisations.delegations_of(member.id)
+        for d in ctx.tx.delegations.of_member(member.id)
         if (unit := ctx.tx.organisations.get(d.organisation_id)).parent_id is None
         and ctx.tx.community.has_group_vote(unit)
     )

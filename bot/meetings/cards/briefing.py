@@ -62,7 +62,7 @@ def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Tex
 
 def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
     """For whom a member votes at a meeting, and what they present."""
-    for delegation in tx.organisations.delegations_of(member.id):
+    for delegation in tx.delegations.of_member(member.id):
         organisation = tx.organisations.get(delegation.organisation_id)
         if (
             delegation.is_plenary_delegate

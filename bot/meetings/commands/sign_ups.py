@@ -159,7 +159,7 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
 
 
 def _build_target(ctx: Context, organisation: Organisation) -> Target:
-    own = (d.member_id for d in ctx.tx.organisations.delegations(organisation.id) if d.group_id is None)
+    own = (d.member_id for d in ctx.tx.delegations.of_organisation(organisation.id) if d.group_id is None)
     return Target(voters=frozenset((*own, *_list_voters(ctx, organisation))))
 
 
@@ -265,7 +265,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
 def _list_voters(ctx: Context, organisation: Organisation) -> list[int]:
     """The people who vote for an organisation at the global meeting, the delegate first."""
     unit = list_related(ctx.tx, organisation)[0]
-    held = [d for d in ctx.tx.organisations.delegations(unit.id) if d.group_id is None]
+    held = [d for d in ctx.tx.delegations.of_organisation(unit.id) if d.group_id is None]
     return [d.member_id for d in sorted(held, key=lambda d: d.rank is not Rank.DELEGATE)]
 
 

@@ -42,7 +42,7 @@ def describe_person(tx: Transaction, member: Member, speech: Speech, *, with_add
     for membership in tx.groups.of_member(member.id):
         special = [speech.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
         roles.setdefault(tx.groups.get(membership.group_id), []).extend(special)
-    mandates = (held for held in tx.organisations.delegations_of(member.id) if held.group_id is None)
+    mandates = (held for held in tx.delegations.of_member(member.id) if held.group_id is None)
     facts = (
         *dict.fromkeys(speech.name("rank", held.rank.value) for held in mandates),
         *(speech.name("office", office) for office in sorted(member.community_roles)),

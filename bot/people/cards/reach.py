@@ -138,7 +138,7 @@ def _suggest_remedy(tx: Transaction, member: Member, why: Unreachable, speech: S
     if member.organisation_id is None:
         return None
     organisation = tx.organisations.get(member.organisation_id).name
-    if why is Unreachable.CLOSED and tx.organisations.delegations_of(member.id):
+    if why is Unreachable.CLOSED and tx.delegations.of_member(member.id):
         return speech.button("Replace {name}", "delegate", organisation, name=member.name)
     return speech.button("Invite {name}", "invite", organisation, f"#{member.id}", name=member.name)
 

@@ -34,7 +34,7 @@ def render_entry(tx: Transaction, member: Member, speech: Speech) -> Fields:
     )
     mandates = (
         f"{speech.name('rank', d.rank.value)}: {tx.organisations.get(d.organisation_id).name}"
-        for d in tx.organisations.delegations_of(member.id)
+        for d in tx.delegations.of_member(member.id)
     )
     pairs = (
         (speech.words("Name"), member.name),

@@ -90,7 +90,7 @@ def _list_short_votes(tx: Transaction, voting: Sequence[Vote], speech: Speech) -
 
 def _list_waiting(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
     """People and workspaces that only the secretariat can admit."""
-    waiting = tx.organisations.claims()
+    waiting = tx.claims.list_open()
     if waiting:
         line = speech.count_words(
             "{count} person waits to be let in", "{count} people wait to be let in", len(waiting)
