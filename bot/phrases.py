@@ -106,6 +106,11 @@ class Speech:
         """The same as a paragraph."""
         return views.Text(self.count(one, many, count, **values), self.language, style)
 
+    def count_more(self, count: int) -> list[views.Text]:
+        """The line after a list that is cut: how many more there are. Nothing if there are none."""
+        line = self.count_text("and {count} more", "and {count} more", count, views.Style.MUTED)
+        return [line] if count > 0 else []
+
     def name(self, context: str, message: str) -> str:
         """The name of something whose translation depends on its context, such as a role or a choice."""
         return self.names(context, message)[0]

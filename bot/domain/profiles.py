@@ -7,6 +7,8 @@ from datetime import timedelta
 from enum import StrEnum
 from fractions import Fraction
 
+from bot.domain.spelling import fold_text
+
 
 class Body(StrEnum):
     """Who votes."""
@@ -200,3 +202,6 @@ class Profile:
     recusal: bool = True
     election: ElectionRules | None = None
     """for elections of seats"""
+
+    def is_called(self, words: str) -> bool:
+        return fold_text(words) in map(fold_text, (self.slug, *dict(self.names).values()))

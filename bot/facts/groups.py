@@ -27,7 +27,7 @@ from bot.domain.groups.groups import (
 from bot.domain.groups.mandates import ends_at, is_outdated, version_at
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.delegations import represent_self
+from bot.domain.people.delegations import organisation_unit, represent_self
 from bot.domain.people.people import Member, Organisation
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.votes.rolls import unit_of
@@ -240,14 +240,14 @@ def _list_attendances(
     under_way = (coming,) if coming and coming.starts_at <= tx.now else ()
     for meeting in (*tx.meetings.list_ended(since), *under_way):
         for organisation in list_present(read_marks(meeting.id)):
-            yield rules.Act(f"o{organisation}", rules.Deed.ATTENDANCE, meeting.starts_at)
+            yield rules.Act(organisation_unit(organisation), rules.Deed.ATTENDANCE, meeting.starts_at)
 
 
 def _list_units(members: Sequence[Membership], organisations: Mapping[int, Organisation]) -> set[str]:
     """The units whose ballots count for an organisation: itself, its voting unit and its representatives."""
     own = members[0].organisation_id
     top = unit_of(own, organisations).id
-    return {f"o{own}", f"o{top}", *(represent_self(m.member_id).unit for m in members)}
+    return {*map(organisation_unit, (own, top)), *(represent_self(m.member_id).unit for m in members)}
 
 
 def _build_engagement(
@@ -258,7 +258,8 @@ def _build_engagement(
     absences: Sequence[rules.Absence],
 ) -> rules.Engagement:
     own = members[0].organisation_id
-    acts = (a for u in units for a in done.get(u, ()) if a.deed is rules.Deed.BALLOT or u == f"o{own}")
+    unit = organisation_unit(own)
+    acts = (a for u in units for a in done.get(u, ()) if a.deed is rules.Deed.BALLOT or u == unit)
     return rules.Engagement(
         own,
         min(m.since for m in members),

@@ -12,6 +12,7 @@ from bot.domain.community import GroupKind
 from bot.domain.groups import groups as rules
 from bot.domain.groups.group_life import ENDINGS
 from bot.domain.keys import Key, join_key
+from bot.domain.people.delegations import organisation_unit
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.texts import check_length
@@ -120,7 +121,7 @@ def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
     leads = {m.member_id for m in memberships if m.role in rules.LEADING and m.until is None}
     for last in (m for m in rules.unrepresented_since_last(memberships, since) if m.until == since):
         delegates = {d.member_id for d in tx.delegations.of_organisation(last.organisation_id)}
-        told, unit = leads | delegates, f"o{last.organisation_id}"
+        told, unit = leads | delegates, organisation_unit(last.organisation_id)
         tell(tx, join_key("left-group", last.id), NOT_REPRESENTED, group_id, told, unit)
         tx.log.append(
             "organisation-left-group", Key.GROUP.of(group_id), {"organisation": last.organisation_id}

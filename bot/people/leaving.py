@@ -10,6 +10,7 @@ from bot.commands.context import Steps
 from bot.domain.groups.groups import IN_CHARGE
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Attendance
+from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.people import Member, Organisation, Unlisted
 from bot.domain.people.register import COOLING, WARNING, Kept
 from bot.domain.refusal import Refusal, phrase
@@ -65,7 +66,7 @@ def leave_organisation(
     secretaries = set(list_secretary_ids(tx)) - {person.id}
     told |= secretaries if missed else set()
     key = join_key("left", person.id, organisation.id, tx.now)
-    tell(tx, key, LEFT, person.id, told - {by}, f"o{organisation.id}")
+    tell(tx, key, LEFT, person.id, told - {by}, organisation_unit(organisation.id))
     for action in actions:
         tell(tx, join_key(key, Key.ACTION.of(action.id)), ACTION_OWNERLESS, action.id, secretaries)
     for seat in vacated:

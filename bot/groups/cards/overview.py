@@ -229,10 +229,7 @@ def render_people(tx: Transaction, group: rules.Group, speech: Speech) -> list[E
     for held in sorted(tx.groups.memberships(group.id), key=lambda held: held.role not in rules.IN_CHARGE):
         people.setdefault(held.member_id, []).append(held)
     body: list[Element] = [_table(tx, list(people.values())[:MOST_PEOPLE], speech)] if people else []
-    if len(people) > MOST_PEOPLE:
-        body.append(
-            speech.count_text("and {count} more", "and {count} more", len(people) - MOST_PEOPLE, Style.MUTED)
-        )
+    body += speech.count_more(len(people) - MOST_PEOPLE)
     return [*body, *render_lapses(tx, list_last_representatives(tx, group), speech)]
 
 

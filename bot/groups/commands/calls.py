@@ -347,9 +347,7 @@ def list_calls(ctx: Context) -> Reply:
             cards.describe_call(call, ctx.speech),
             Actions((*cards.list_buttons(call, ctx.now, ctx.speech), *_list_changes(ctx, call))),
         ]
-    if ctx.in_chat and len(coming) > MOST_LISTED:
-        body.append(
-            ctx.speech.count_text("{count} more.", "{count} more.", len(coming) - MOST_LISTED, Style.MUTED)
-        )
+    if ctx.in_chat:
+        body += ctx.speech.count_more(len(coming) - MOST_LISTED)
     plan = ctx.button("Plan a call", "call", *([group.slug] if group else []), form=True)
     return ctx.done("Calls", *body, plan if (ctx.may_run(group.id) if group else _list_led(ctx)) else None)

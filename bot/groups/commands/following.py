@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from bot.commands.context import Context, Param, Takes
-from bot.commands.params import GROUP, find_language
+from bot.commands.params import GROUP, read_language
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
@@ -66,19 +66,8 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
     """The languages by codes or names, each once: “FR, en” or “French and English”."""
     vocabularies = [ctx.speeches(code).vocabulary for code in ctx.tx.community.languages]
     joining = frozenset().union(*(words.words("and", "or") for words in vocabularies))
-    languages: dict[str, None] = {}
-    for word in re.split(r"[\s,;/&+]+", ctx.text("languages")):
-        if not word or fold_text(word) in joining:
-            continue
-        code = find_language(ctx, word)
-        if code is None:
-            raise Refusal(
-                "I do not speak “{language}” yet.",
-                language=word,
-                remedy=phrase("Choose one of: {codes}.", codes=", ".join(ctx.tx.community.languages)),
-            )
-        languages[code] = None
-    return tuple(languages)
+    words = filter(None, re.split(r"[\s,;/&+]+", ctx.text("languages")))
+    return tuple(dict.fromkeys(read_language(ctx, word) for word in words if fold_text(word) not in joining))
 
 
 @router.command(

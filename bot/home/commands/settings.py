@@ -10,13 +10,13 @@ from operator import attrgetter
 
 from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.forms import show_form
-from bot.commands.params import find_language
+from bot.commands.params import read_language
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.people.people import Hours, check_name
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import FRIDAY, SATURDAY, SUNDAY, THURSDAY, weekend
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Refusal
 from bot.domain.when import instant, write_moment
 from bot.domain.zones import zone_called
 from bot.facts.people import name_account, name_voting_rights
@@ -118,14 +118,7 @@ LANGUAGE = Param("language", Takes.WORD, "Language", options=_languages, stored=
 )
 def language(ctx: Context) -> Reply:
     """Sets the reader's language, which the answer uses already."""
-    code = find_language(ctx, ctx.text("language"))
-    if code is None:
-        spoken = ", ".join(ctx.speeches(code).name("language", code) for code in ctx.tx.community.languages)
-        raise Refusal(
-            "I do not speak “{language}” yet.",
-            language=ctx.text("language"),
-            remedy=phrase("Choose one of: {names}.", names=spoken),
-        )
+    code = read_language(ctx, ctx.text("language"))
     ctx.tx.people.correct(ctx.member.id, language=code)
     ctx.speech = ctx.speeches(code)
     return ctx.done(

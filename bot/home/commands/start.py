@@ -6,9 +6,10 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.commands.context import Context, Effect, Param, Takes
-from bot.commands.params import EVERYTHING, find_language
+from bot.commands.params import EVERYTHING, read_language
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
@@ -142,10 +143,8 @@ def speak(ctx: Context) -> Reply:
     """Sets the one language in which the bot writes to everybody in this conversation."""
     if ctx.request.conversation.personal:
         return language(ctx)
-    code = find_language(ctx, ctx.text("language"))
-    conversation = ctx.tx.people.conversation(ctx.request.conversation)
-    if code is None or conversation is None:
-        raise Refusal("I do not speak “{language}” yet.", language=ctx.text("language"))
+    code = read_language(ctx, ctx.text("language"))
+    conversation = expect(ctx.tx.people.conversation(ctx.request.conversation))
     ctx.tx.people.follow(conversation.id, conversation.follows, (code,))
     return Reply(_greeting(ctx, ctx.speeches(code)), public=True, replaces=True)
 

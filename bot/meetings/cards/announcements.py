@@ -182,11 +182,10 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, speech: Sp
         speech.paragraph(Strong(speech.words("Agreed:")), " ", entry.text)
         for entry in decided[: MOST_OUTCOMES - len(lines)]
     ]
-    more = len(counted) + len(decided) - len(lines)
     return speech.card(
         speech.words("What {meeting} decided", meeting=tx.groups.plenary),
         *lines,
-        speech.text("And {count} more.", Style.MUTED, count=more) if more else None,
+        *speech.count_more(len(counted) + len(decided) - len(lines)),
         *_list_own_actions(tx, meeting, member, speech),
         speech.button("All decisions", "web", "decisions"),
     )

@@ -70,10 +70,7 @@ def render_people(
     for member in people[:MOST_PEOPLE]:
         about = describe_person(tx, member, speech, with_address=with_address)
         yield speech.paragraph(member.name, *((" · ", about) if about else ()))
-    if len(people) > MOST_PEOPLE:
-        yield speech.count_text(
-            "and {count} more", "and {count} more", len(people) - MOST_PEOPLE, Style.MUTED
-        )
+    yield from speech.count_more(len(people) - MOST_PEOPLE)
 
 
 def render_entry(tx: Transaction, entry: Entry, speech: Speech, *, with_address: bool) -> Iterator[Element]:

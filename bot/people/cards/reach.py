@@ -104,7 +104,7 @@ def list_remedies(tx: Transaction, lost: Lost, speech: Speech) -> Iterator[Eleme
         yield _render_line(tx, member, why, speech)
         if help_ := _suggest_remedy(tx, member, why, speech):
             yield Actions((help_,))
-    yield from count_more(len(in_trouble) - MOST, speech)
+    yield from speech.count_more(len(in_trouble) - MOST)
 
 
 def name_unreached(tx: Transaction, lost: Lost, speech: Speech) -> list[Text]:
@@ -123,7 +123,7 @@ def select_awaited(lost: Lost) -> list[Member]:
 
 
 def _count_rest(tx: Transaction, lost: Lost, speech: Speech) -> Iterator[Text]:
-    yield from count_more(len(select_troubled(lost)) - MOST, speech)
+    yield from speech.count_more(len(select_troubled(lost)) - MOST)
     if absent := select_awaited(lost):
         names = speech.join_some([describe_member(tx, member) for member in absent[:MOST]], len(absent))
         yield speech.text("Not here yet: {names}.", names=names)
@@ -148,13 +148,6 @@ def invite_next(tx: Transaction, lost: Lost, speech: Speech) -> Button:
     coming = (member for member, why in lost if why in (*AWAITED, Unreachable.ADDRESSLESS))
     buttons = (_suggest_remedy(tx, member, Unreachable.NEW, speech) for member in coming)
     return next(filter(None, buttons), speech.button("Invite a person", "invite"))
-
-
-def count_more(count: int, speech: Speech) -> list[Text]:
-    """How many more there are than those shown; nothing if these are all."""
-    if count <= 0:
-        return []
-    return [speech.count_text("And {count} more.", "And {count} more.", count, Style.MUTED)]
 
 
 def render_waiting_workspace(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:

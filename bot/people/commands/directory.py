@@ -71,8 +71,7 @@ def _list_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iter
             yield from cards.render_people(ctx.tx, matching, ctx.speech, with_address=is_secretary)
         else:
             yield cards.render_line(entry, ctx.speech)
-    if len(hits) > most:
-        yield ctx.speech.count_text("and {count} more", "and {count} more", len(hits) - most, Style.MUTED)
+    yield from ctx.speech.count_more(len(hits) - most)
     if ctx.in_chat and 0 < len(hits) <= MOST_IN_MENU:
         names = (entry.organisation.name for entry, _ in hits)
         buttons = tuple(Button(name, "people", (name,)) for name in names)
