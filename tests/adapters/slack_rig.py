@@ -7,7 +7,7 @@ import hashlib
 import hmac
 import json
 import time
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -47,9 +47,10 @@ def card(title: str = "Vote recorded", *body: Any) -> Card:
 
 @dataclass
 class Core:
-    """Replaces the core: stores each request and answers with the reply in `replies` for its command."""
+    """Replaces the core: stores each request and answers with its command's reply, or with `answer`."""
 
     replies: dict[str, Reply | Exception] = field(default_factory=dict)
+    answer: Callable[[Request], Reply] = lambda _: Reply(card())
     requests: list[Request] = field(default_factory=list)
     waits: bool = False
     """whether it is still busy with what it was asked"""
@@ -58,7 +59,7 @@ class Core:
         self.requests.append(request)
         while self.waits:  # noqa: ASYNC110 - another thread changes it
             await asyncio.sleep(0.01)
-        reply = self.replies.get(request.command, Reply(card()))
+        reply = self.replies.get(request.command) or self.answer(request)
         if isinstance(reply, Exception):
             raise reply
         return reply

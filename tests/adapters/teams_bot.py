@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import AbstractContextManager, asynccontextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, TypeVar
 
@@ -15,9 +15,9 @@ from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes
 from adapters.teams import TeamsConnection
 from adapters.teams.app import TeamsApp
-from bot.requests import Reply, Request
+from bot.requests import Reply
 from bot.views import Card, Text
-from tests.adapters.slack_rig import now, speeches
+from tests.adapters.slack_rig import Core, now, speeches
 from tests.rigs.background import in_background, run_on, serve_asgi
 from tests.standins.teams import App, FakeTeams
 
@@ -41,24 +41,6 @@ def connection(fake: FakeTeams, app: App | None = None, **changes: Any) -> Teams
 def said(text: str, **reply: Any) -> Reply:
     """A reply with one sentence."""
     return Reply(Card("Plenary", (Text((text,), "en"),), "en"), **reply)
-
-
-@dataclass(slots=True)
-class Core:
-    """Replaces the core: stores each request and gives a prepared answer."""
-
-    answer: Callable[[Request], Reply] = lambda request: said(
-        f"You asked for {request.command or 'the start'}."
-    )
-    requests: list[Request] = field(default_factory=list)
-    waits: bool = False
-    """whether it is still busy with what it was asked"""
-
-    async def dispatch(self, request: Request) -> Reply:
-        self.requests.append(request)
-        while self.waits:  # noqa: ASYNC110 - another thread changes it
-            await asyncio.sleep(0.01)
-        return self.answer(request)
 
 
 @dataclass(slots=True)
@@ -86,12 +68,12 @@ def teams_bot(
     @asynccontextmanager
     async def serve(core: Core) -> AsyncIterator[Bot]:
         async with aiohttp.ClientSession() as session:
-            app = TeamsApp(
-                connections, core.dispatch, now, speeches, session, limits or Limits(), changes=changes
-            )
+            app = TeamsApp(connections, core, now, speeches, session, limits or Limits(), changes=changes)
             await app.warm()
             async with serve_asgi(app.asgi) as url:
                 yield Bot(url, core, app, asyncio.get_running_loop())
             await app.close()
 
-    return in_background(serve(Core()))
+    return in_background(
+        serve(Core(answer=lambda request: said(f"You asked for {request.command or 'the start'}.")))
+    )

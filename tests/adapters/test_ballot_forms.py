@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
 
-from bot.requests import Reply, Request
+from bot.requests import Reply
 from bot.views import Form, Ranking, Several
-from tests.adapters.slack_rig import scene
+from tests.adapters.slack_rig import Core, Scene
 from tests.adapters.teams_bot import connection, teams_bot
 from tests.adapters.web_rig import website
 from tests.scenarios.people import Person
@@ -25,20 +25,16 @@ class Asked:
     """Somebody who gets the form after every command, and what they send."""
 
     form: Form
-    person: Person | None = None
-    requests: list[Request] = field(default_factory=list)
-
-    async def __call__(self, request: Request) -> Reply:
-        self.requests.append(request)
-        return Reply(self.form)
+    person: Person
+    core: Core
 
     def fills(self, **fields: str) -> dict[str, str]:
         """Fills in the form and returns the fields that arrive."""
-        assert self.person
+        self.core.answer = lambda _: Reply(self.form)
         self.person.says("vote 12")
         self.person.fills(**fields)
-        assert self.requests[-1].command == self.form.command
-        return dict(self.requests[-1].args.fields)
+        assert self.core.last.command == self.form.command
+        return dict(self.core.last.args.fields)
 
 
 def ballot(count: int, **more: object) -> Form:
@@ -59,16 +55,9 @@ def asking(request: pytest.FixtureRequest) -> Asking:
 
 
 @pytest.fixture
-def on_slack() -> Iterator[Asking]:
-    with scene() as here:
-
-        def ask(form: Form) -> Asked:
-            person = SlackPerson(here.slack, here.people, "T1", "UANN", "ann", "ann@example.org")
-            here.core.replies["vote"] = Reply(form)
-            return Asked(form, person, here.core.requests)
-
-        yield ask
-        assert here.slack.violations == []
+def on_slack(here: Scene) -> Asking:
+    person = SlackPerson(here.slack, here.people, "T1", "UANN", "ann", "ann@example.org")
+    return lambda form: Asked(form, person, here.core)
 
 
 @pytest.fixture
@@ -76,27 +65,17 @@ def on_teams() -> Iterator[Asking]:
     with FakeTeams() as fake, teams_bot(connection(fake)) as bot:
         ann = fake.add_user(fake.tenant, "Ann Otieno")
         fake.directory.install(fake.app, ann)
-
-        def ask(form: Form) -> Asked:
-            bot.core.answer = lambda _: Reply(form)
-            return Asked(form, TeamsPerson(fake, fake.client(bot.url), ann), bot.core.requests)
-
-        yield ask
+        yield lambda form: Asked(form, TeamsPerson(fake, fake.client(bot.url), ann), bot.core)
         assert fake.violations == []
 
 
 @pytest.fixture
 def on_web(story: Path) -> Iterator[Asking]:
-    asked = Asked(ballot(3))
-    with website(story, core=asked) as site:
+    core = Core()
+    with website(story, core=core) as site:
         ana = WebPerson(site.url, "Ana Reyes", "")
         ana.signs_in(site.code("Ana Reyes"))
-
-        def ask(form: Form) -> Asked:
-            asked.form, asked.person = form, ana
-            return asked
-
-        yield ask
+        yield lambda form: Asked(form, ana, core)
 
 
 @pytest.mark.parametrize("count", [5, 15, 25])

@@ -10,46 +10,37 @@ from hypothesis import strategies as st
 
 from adapters.chat.limits import Limiter, Limits
 from bot.sending.buckets import Rate
-
-
-class Hand:
-    """A clock that the test moves."""
-
-    def __init__(self) -> None:
-        self.at = 1000.0
-
-    def __call__(self) -> float:
-        return self.at
+from tests.rigs.hand import Hand
 
 
 def test_a_burst_passes_and_the_next_waits_for_its_token() -> None:
-    clock = Hand()
+    clock = Hand(1000.0)
     limiter = Limiter(Rate(burst=3, per_second=2), clock)
     assert [limiter.take("ann") for _ in range(4)] == [0, 0, 0, 0.5]
-    clock.at += 0.5
+    clock.now += 0.5
     assert limiter.take("ann") == 0
     assert limiter.take("ann") == 0.5
 
 
 def test_a_refused_request_takes_no_token() -> None:
-    clock = Hand()
+    clock = Hand(1000.0)
     limiter = Limiter(Rate(burst=1, per_second=1), clock)
     assert limiter.take("ann") == 0
     assert [limiter.take("ann") for _ in range(50)] == [1] * 50
-    clock.at += 1
+    clock.now += 1
     assert limiter.take("ann") == 0
 
 
 def test_no_more_than_the_burst_is_saved_up() -> None:
-    clock = Hand()
+    clock = Hand(1000.0)
     limiter = Limiter(Rate(burst=2, per_second=1), clock)
     limiter.take("ann")
-    clock.at += 3600
+    clock.now += 3600
     assert [bool(limiter.take("ann")) for _ in range(3)] == [False, False, True]
 
 
 def test_the_keys_used_longest_ago_are_forgotten() -> None:
-    limiter = Limiter(Rate(burst=1, per_second=0.001), Hand(), remembered=2)
+    limiter = Limiter(Rate(burst=1, per_second=0.001), Hand(1000.0), remembered=2)
     limiter.take("ann")
     limiter.take("bob")
     assert limiter.take("ann") > 0  # Ann was used again, so Bob is forgotten first
@@ -65,23 +56,23 @@ def test_the_keys_used_longest_ago_are_forgotten() -> None:
     gaps=st.lists(st.floats(0, 5), max_size=200),
 )
 def test_never_more_passes_than_the_rate_allows(burst: int, per_second: float, gaps: list[float]) -> None:
-    clock = Hand()
+    clock = Hand(1000.0)
     limiter = Limiter(Rate(burst, per_second), clock)
-    start, passed = clock.at, 0
+    start, passed = clock.now, 0
     for gap in gaps:
-        clock.at += gap
+        clock.now += gap
         passed += limiter.take("ann") == 0
-    assert passed <= burst + (clock.at - start) * per_second + 1e-6
+    assert passed <= burst + (clock.now - start) * per_second + 1e-6
 
 
 def test_everybody_in_a_large_workspace_may_press_at_the_same_moment() -> None:
-    usual = Limits(clock=Hand())
+    usual = Limits(clock=Hand(1000.0))
     assert [usual.take(f"voter {n}", "T1") for n in range(5000)] == [0] * 5000
 
 
 @pytest.fixture
 def limits() -> Callable[[], Limits]:
-    clock = Hand()
+    clock = Hand(1000.0)
     return lambda: Limits(Rate(2, 1), Rate(3, 1), clock)
 
 

@@ -20,6 +20,7 @@ from adapters.program.server import LATE, SILENT, Readiness, require_free
 from adapters.program.settings import SettingsErrors
 from bot.domain.people.people import Platform
 from bot.ports import Gone, Throttled, Uncertain
+from tests.rigs.hand import Hand
 from tests.rigs.migrated import migrated
 from tests.rigs.waiting import comes
 from tests.store.scene import START, Database, found
@@ -50,20 +51,12 @@ class Asked:
         return await self.database.store.read(work)
 
 
-@dataclass
-class Seconds:
-    now: float = 0
-
-    def __call__(self) -> float:
-        return self.now
-
-
 def sample(name: str, **labels: str) -> float:
     return REGISTRY.get_sample_value(name, labels) or 0
 
 
 def test_however_often_it_is_asked_the_database_is_asked_once_a_second(database: Database) -> None:
-    store, clock = Asked(database), Seconds()
+    store, clock = Asked(database), Hand()
 
     async def answers() -> list[str]:
         ready = Readiness(store, clock)  # type: ignore[arg-type]
@@ -80,7 +73,7 @@ def test_however_often_it_is_asked_the_database_is_asked_once_a_second(database:
 def test_a_database_that_hangs_is_said_to_and_asked_no_more_meanwhile(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    store, clock = Asked(database, hangs=True), Seconds()
+    store, clock = Asked(database, hangs=True), Hand()
     monkeypatch.setattr(server, "DATABASE_SECONDS", 0.05)
 
     async def answers() -> list[str]:
@@ -111,7 +104,7 @@ def test_a_store_that_has_stopped_is_not_ready(database: Database) -> None:
 def test_what_has_been_due_for_too_long_is_named_by_its_kind_only(database: Database) -> None:
     database.run(lambda tx: tx.timers.set("vote:42:close", "vote-close", 42, START))
 
-    clock = Seconds()
+    clock = Hand()
     ready = Readiness(database.store, clock)
     clock.now = LATE.total_seconds() + 1
 

@@ -18,6 +18,7 @@ from hypothesis import strategies as st
 from adapters.teams import TeamsConnection
 from adapters.teams.tokens import FETCH_TIMEOUT, Tokens, Unauthorised
 from tests.adapters.teams_bot import Bot, connection, teams_bot
+from tests.rigs.hand import Hand
 from tests.rigs.waiting import PATIENCE, comes
 from tests.standins.teams import ALWAYS, TOKEN_CASES, FakeTeams, TokenCase
 
@@ -59,18 +60,10 @@ def test_there_are_39_cases() -> None:
     assert len(TOKEN_CASES) == 39
 
 
-class Clock:
-    def __init__(self) -> None:
-        self.now = datetime.now(UTC)
-
-    def __call__(self) -> datetime:
-        return self.now
-
-
-def _check(fake: FakeTeams, work: Callable[[Tokens, Clock], Awaitable[None]]) -> None:
+def _check(fake: FakeTeams, work: Callable[[Tokens, Hand], Awaitable[None]]) -> None:
     async def run() -> None:
         fake.keys.jwks()
-        clock = Clock()
+        clock = Hand(datetime.now(UTC))
         async with aiohttp.ClientSession() as session:
             tokens = Tokens([connection(fake)], session, clock)
             await work(tokens, clock)
@@ -80,7 +73,7 @@ def _check(fake: FakeTeams, work: Callable[[Tokens, Clock], Awaitable[None]]) ->
 
 
 def test_a_rotated_key_is_found_at_once_and_asked_for_at_most_once_a_minute() -> None:
-    async def work(tokens: Tokens, clock: Clock) -> None:
+    async def work(tokens: Tokens, clock: Hand) -> None:
         await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url)}")
         clock.now += timedelta(seconds=61)
         fake.rotate_key()
@@ -104,7 +97,7 @@ def test_a_rotated_key_is_found_at_once_and_asked_for_at_most_once_a_minute() ->
 
 @pytest.mark.parametrize("kept", [True, False])
 def test_a_remembered_token_goes_with_the_key_that_signed_it(kept: bool) -> None:
-    async def work(tokens: Tokens, clock: Clock) -> None:
+    async def work(tokens: Tokens, clock: Hand) -> None:
         old = f"Bearer {fake.keys.mint(fake.app, fake.service_url)}"
         await tokens.check(old)
         clock.now += timedelta(seconds=61)
@@ -119,7 +112,7 @@ def test_a_remembered_token_goes_with_the_key_that_signed_it(kept: bool) -> None
 
 
 def test_many_requests_wait_for_one_fetch() -> None:
-    async def work(tokens: Tokens, clock: Clock) -> None:
+    async def work(tokens: Tokens, clock: Hand) -> None:
         headers = [f"Bearer {fake.keys.mint(fake.app, fake.service_url, jti=str(n))}" for n in range(20)]
         await asyncio.gather(*map(tokens.check, headers))
         assert fake.hits["openid"] == fake.hits["keys"] == 1
@@ -129,7 +122,7 @@ def test_many_requests_wait_for_one_fetch() -> None:
 
 
 def test_old_keys_stay_when_the_key_server_fails() -> None:
-    async def work(tokens: Tokens, clock: Clock) -> None:
+    async def work(tokens: Tokens, clock: Hand) -> None:
         first = f"Bearer {fake.keys.mint(fake.app, fake.service_url)}"
         await tokens.check(first)
         fake.fail(500, "openid", "keys", times=ALWAYS)
@@ -143,7 +136,7 @@ def test_old_keys_stay_when_the_key_server_fails() -> None:
 
 
 def test_a_slow_key_server_delays_nobody_else() -> None:
-    async def work(tokens: Tokens, clock: Clock) -> None:
+    async def work(tokens: Tokens, clock: Hand) -> None:
         good = f"Bearer {fake.keys.mint(fake.app, fake.service_url)}"
         await tokens.check(good)
         clock.now += timedelta(seconds=61)
@@ -162,7 +155,7 @@ def test_a_slow_key_server_delays_nobody_else() -> None:
 
 
 def test_a_slow_key_server_is_given_up_after_two_seconds(monkeypatch: pytest.MonkeyPatch) -> None:
-    async def work(tokens: Tokens, clock: Clock) -> None:
+    async def work(tokens: Tokens, clock: Hand) -> None:
         await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url)}")
         clock.now += timedelta(seconds=61)
         fake.fail(None, "openid", hang=3600)
@@ -177,7 +170,7 @@ def test_a_slow_key_server_is_given_up_after_two_seconds(monkeypatch: pytest.Mon
 
 
 def test_a_remembered_token_is_not_taken_after_its_end() -> None:
-    async def work(tokens: Tokens, clock: Clock) -> None:
+    async def work(tokens: Tokens, clock: Hand) -> None:
         header = f"Bearer {fake.keys.mint(fake.app, fake.service_url)}"
         await tokens.check(header)
         assert fake.app.password not in repr(tokens._verified)

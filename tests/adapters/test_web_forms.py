@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
 import zlib
 from base64 import urlsafe_b64encode
+from urllib.parse import urlencode
 
 import pytest
 
@@ -14,8 +14,6 @@ from tests.adapters.web_rig import Browser, Page, Website
 
 def sent(browser: Browser, path: str, fields: dict[str, str]) -> str:
     """Sends a form and returns the address of its answer."""
-    from urllib.parse import urlencode
-
     page = browser.request("POST", path, urlencode(fields).encode(), {}, follow=False)
     assert page.status == 303
     return str(page.headers["location"])
@@ -23,12 +21,7 @@ def sent(browser: Browser, path: str, fields: dict[str, str]) -> str:
 
 def beside(page: Page, name: str) -> tuple[str, str]:
     """The message next to an input, and the input's value."""
-    html = page.html
-    field = next(
-        part for part in re.split(r'<(?:p|fieldset) class="field', html) if f'name="field-{name}"' in part
-    )
-    said = re.search(r'class="error"[^>]*>([^<]*)<', field)
-    return (said[1] if said else ""), page.form(f"field-{name}").fields[f"field-{name}"]
+    return page.error_at(name), page.form(f"field-{name}").fields[f"field-{name}"]
 
 
 def test_an_answer_has_an_address_and_is_loaded_again_without_being_done_again(site: Website) -> None:

@@ -16,7 +16,7 @@ from bot.domain.meetings.meetings import Attendance
 from bot.meetings.notes import draft_note
 from bot.ports import Transaction
 from tests.adapters.story import CAST
-from tests.adapters.web_rig import WORDS, Form, Page, Website, website
+from tests.adapters.web_rig import WORDS, Page, Website, website
 
 AUTHOR = "Ana Reyes"
 
@@ -170,10 +170,6 @@ def test_earlier_versions_stay_readable_for_members(site: Website) -> None:
     assert second[:16] in ana.get(f"{address(site)}/1/downloads").text
 
 
-def find_box(page: Page, name: str) -> Form:
-    return page.form(f"field-{name}")
-
-
 def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None:
     noted(site)
     ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
@@ -184,11 +180,11 @@ def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None
     assert "Decided We meet in Nairobi. Agreed in the room" in page.text
     assert "Elections" not in page.text
     assert page.html.count('class="primary"') == 1
-    box = find_box(page, "text")
+    box = page.form("field-text")
     page = ingrid.post(box.action, box.fields | {"field-text": "Prices have doubled."})
 
     assert "<h1>Minutes</h1>" in page.html
-    assert find_box(page, "text").fields["field-text"].strip() == "Prices have doubled."
+    assert page.form("field-text").fields["field-text"].strip() == "Prices have doubled."
     assert "Prices have doubled." in ingrid.get(f"{address(site)}/members.en.md").body.decode()
     assert "<textarea" not in site.member(AUTHOR).get(address(site)).html
 
@@ -197,7 +193,7 @@ def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_ba
     noted(site)
     ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
     ingrid.says(f"decide {number} “We meet in Nairobi.”")
-    form = find_box(ingrid.press(ingrid.says(f"note {number}"), "Correct it"), "text-decisions")
+    form = ingrid.press(ingrid.says(f"note {number}"), "Correct it").form("field-text-decisions")
     assert "We meet in Nairobi." in form.fields["field-text-decisions"]
     ingrid.says(f"decide {number}.1 “We meet in Dakar.”")
 
@@ -213,10 +209,10 @@ def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_ba
 def test_a_box_on_the_page_keeps_what_was_refused(site: Website) -> None:
     noted(site)
     ingrid, long = site.member("Ingrid Solberg"), "Too long. " * 400
-    box = find_box(ingrid.get(address(site)), "text-attendance")
+    box = ingrid.get(address(site)).form("field-text-attendance")
 
     page = ingrid.post(box.action, box.fields | {"field-text-attendance": long})
 
     assert "The text is too long" in page.text
-    assert find_box(page, "text-attendance").fields["field-text-attendance"].strip() == long.strip()
+    assert page.form("field-text-attendance").fields["field-text-attendance"].strip() == long.strip()
     assert page.html.count(long.strip()) == 1

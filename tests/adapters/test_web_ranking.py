@@ -8,9 +8,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page
 
-from bot.requests import Reply, Request
+from bot.requests import Reply
 from bot.views import Form, Ranking, Several
 from tests.adapters.browser_rig import assert_accessible, context, signed_in
+from tests.adapters.slack_rig import Core
 from tests.adapters.web_rig import Website, website
 from tests.rigs.waiting import until
 
@@ -31,24 +32,13 @@ BALLOT = Form(
 )
 
 
-class Asking:
-    """Answers every request with the ballot, and stores the requests."""
-
-    def __init__(self) -> None:
-        self.requests: list[Request] = []
-
-    async def __call__(self, request: Request) -> Reply:
-        self.requests.append(request)
-        return Reply(BALLOT)
+@pytest.fixture
+def core() -> Core:
+    return Core(answer=lambda _: Reply(BALLOT))
 
 
 @pytest.fixture
-def core() -> Asking:
-    return Asking()
-
-
-@pytest.fixture
-def asked(story: Path, core: Asking) -> Iterator[Website]:
+def asked(story: Path, core: Core) -> Iterator[Website]:
     with website(story, core=core) as site:
         yield site
 
@@ -74,7 +64,7 @@ def ballot(asked: Website, chromium: Browser) -> Iterator[Opening]:
         each.close()
 
 
-def cast(page: Page, core: Asking) -> dict[str, str]:
+def cast(page: Page, core: Core) -> dict[str, str]:
     """Casts the ballot and returns the fields that arrive."""
     before = len(core.requests)
     page.get_by_role("button", name="Cast the ballot").click()
@@ -88,7 +78,7 @@ def places(page: Page) -> str:
 
 
 @pytest.mark.parametrize("script", [True, False])
-def test_a_ballot_is_ranked_by_keyboard(ballot: Opening, core: Asking, script: bool) -> None:
+def test_a_ballot_is_ranked_by_keyboard(ballot: Opening, core: Core, script: bool) -> None:
     page = ballot(java_script_enabled=script)
     for name, typed in ((NAMES[2], "1"), (NAMES[0], "2"), (NAMES[1], "no")):
         page.get_by_label(name, exact=True).focus()
@@ -100,7 +90,7 @@ def test_a_ballot_is_ranked_by_keyboard(ballot: Opening, core: Asking, script: b
     assert cast(page, core) == {"order": "c > a ? b", "days": "mon,tue"}
 
 
-def test_tapping_ranks_one_after_the_other_and_takes_out_again(ballot: Opening, core: Asking) -> None:
+def test_tapping_ranks_one_after_the_other_and_takes_out_again(ballot: Opening, core: Core) -> None:
     page = ballot(has_touch=True, viewport={"width": 360, "height": 640})
 
     def tap(at: int) -> str:

@@ -2,21 +2,16 @@
 
 from __future__ import annotations
 
-from tests.adapters.web_rig import Browser, Page, Website
+from tests.adapters.web_rig import Website
 
 GROUP, REPORT = "/groups/training", "/groups/training/report"
-
-
-def submit(browser: Browser, page: Page, **fields: str) -> Page:
-    form = page.form("field-text")
-    return browser.post(form.action, {**form.fields, **{f"field-{k}": v for k, v in fields.items()}})
 
 
 def test_an_update_is_posted_from_the_box_and_one_that_is_too_long_stays_in_it(site: Website) -> None:
     ana = site.member("Ana Reyes")
 
-    posted = submit(ana, ana.get(GROUP), text="The pilot is finished.\n- **24** people")
-    refused = submit(ana, posted, text="word " * 700)
+    posted = ana.fills(ana.get(GROUP), "text", text="The pilot is finished.\n- **24** people")
+    refused = ana.fills(posted, "text", text="word " * 700)
 
     assert "<li><strong>24</strong> people</li>" in posted.html
     assert "Too long" in refused.text
@@ -46,11 +41,11 @@ def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(s
     assert "- We can host a course. (Cordillera Relief)" in page.form("field-text").fields["field-text"]
     assert "field-state" not in page.form("field-text").fields
 
-    kept = submit(lead, page, text="Half of it.", keep="yes")
+    kept = lead.fills(page, "text", text="Half of it.", keep="yes")
     assert "Half of it." in lead.get(REPORT).text
-    refused = submit(lead, kept, state="stalled", text="All of it.", links="slides")
+    refused = lead.fills(kept, "text", state="stalled", text="All of it.", links="slides")
     assert "is not a link" in refused.text
-    submit(lead, refused, links="https://files.example.org/slides")
+    lead.fills(refused, "text", links="https://files.example.org/slides")
 
     shown = site.member("Ana Reyes").get(GROUP).text
     assert "Training’s report: stalled All of it." in shown
@@ -59,7 +54,7 @@ def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(s
 
 def test_only_those_who_write_a_report_see_its_draft(site: Website) -> None:
     lead = site.member("Aïssa Moussa")
-    submit(lead, lead.get(REPORT), text="Half of it.", keep="yes")
+    lead.fills(lead.get(REPORT), "text", text="Half of it.", keep="yes")
 
     page = site.member("Ana Reyes").get(REPORT)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 from datetime import timedelta
 from pathlib import Path
+from urllib.parse import urlencode
 
 import pytest
 
@@ -39,7 +40,7 @@ def test_a_code_signs_in_once(site: Website) -> None:
 def test_a_made_up_code_signs_nobody_in(site: Website, code: str) -> None:
     browser = site.visitor()
     form = browser.get("/sign-in").form("code").fields | {"code": code}
-    sent = browser.request("POST", "/sign-in", _encoded(form), {}, follow=False)
+    sent = browser.request("POST", "/sign-in", urlencode(form).encode(), {}, follow=False)
     page = browser.get(sent.headers["location"])
 
     assert sent.status == 303  # so that reloading the page does not send the form again
@@ -67,7 +68,7 @@ def test_an_invitation_signs_somebody_new_in(site: Website) -> None:
 def test_the_cookie_is_for_this_browser_and_this_site_only(site: Website) -> None:
     browser = site.visitor()
     form = browser.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
-    page = browser.request("POST", "/sign-in", _encoded(form.fields), {}, follow=False)
+    page = browser.request("POST", "/sign-in", urlencode(form.fields).encode(), {}, follow=False)
     cookie = page.headers["set-cookie"]
 
     assert cookie.startswith("plenary=")
@@ -201,9 +202,3 @@ def test_nobody_can_be_signed_in_by_another_site(site: Website) -> None:
 
     assert page.status == 403
     assert victim.get("/chat").form("code")
-
-
-def _encoded(fields: dict[str, str]) -> bytes:
-    from urllib.parse import urlencode
-
-    return urlencode(fields).encode()

@@ -14,7 +14,7 @@ from bot.domain.community import choose_name
 from bot.domain.votes.votes import Vote, VoteState
 from bot.ports import Transaction
 from tests.adapters.browser_rig import assert_accessible, context, signed_in
-from tests.adapters.web_rig import NAMES, Browser, Page, Website, website
+from tests.adapters.web_rig import NAMES, Browser, Website, website
 from tests.rigs.office import find_group
 
 LEAD, MEMBER, SECRETARY = "Aïssa Moussa", "Grace Wanjiru", "Ingrid Solberg"
@@ -26,12 +26,6 @@ def site(shared_story: Path) -> Iterator[Website]:
     with website(shared_story) as running:
         running.run(lambda tx: tx.people.set(tx.people.find_by_name(LEAD)[0].id, language="en"))
         yield running
-
-
-def sends(browser: Browser, page: Page, **fields: str) -> Page:
-    """Fills in the form of a page and sends it."""
-    form = page.form("field-question")
-    return browser.post(form.action, form.fields | {f"field-{name}": value for name, value in fields.items()})
 
 
 def asking(site: Website, question: str) -> list[Vote]:
@@ -46,13 +40,6 @@ def outsider(tx: Transaction) -> str:
     training = find_group(tx).id
     inside = {one.member_id for one in tx.groups.memberships(training)}
     return next(name for name in NAMES if tx.people.find_by_name(name)[0].id not in inside)
-
-
-def beside(page: Page, name: str) -> str:
-    """The message next to an input."""
-    field = next(part for part in re.split(r'<p class="field', page.html) if f'name="field-{name}"' in part)
-    said = re.search(r'class="error"[^>]*>([^<]*)<', field)
-    return said[1] if said else ""
 
 
 def test_only_those_who_may_start_a_vote_see_the_doors(site: Website) -> None:
@@ -84,7 +71,7 @@ def test_a_vote_is_started_and_previewed_as_it_will_be_seen(
     lead, question = site.member(LEAD), f"Started by {door}?"
 
     page = lead.get(f"/start/{door}?group=training")
-    preview = sends(lead, page, group="training", question=question, **said)
+    preview = lead.fills(page, "question", group="training", question=question, **said)
 
     (vote,) = asking(site, question)
     assert "Is this right?" in preview.text
@@ -120,14 +107,14 @@ def test_an_error_stands_beside_its_field_and_is_corrected_there(
     if door == "choose":
         whole["profile"] = "group-choice"
 
-    wrong = sends(lead, lead.get(f"/start/{door}"), **whole | {field: value})
+    wrong = lead.fills(lead.get(f"/start/{door}"), "question", **whole | {field: value})
 
-    assert said in beside(wrong, field)
+    assert said in wrong.error_at(field)
     stands = wrong.form("field-question").fields
     assert stands[f"field-{field}"].strip() == value.strip()
     assert 'value="training" selected' in wrong.html or field == "group"
     assert not asking(site, question)
-    mended = sends(lead, wrong, **whole | {field: whole.get(field, "")})
+    mended = lead.fills(wrong, "question", **whole | {field: whole.get(field, "")})
     assert "Is this right?" in mended.text
     assert len(asking(site, question)) == 1
 
@@ -136,7 +123,7 @@ def test_a_member_asks_a_group_at_once_and_everybody_answers_once(site: Website)
     asker, lead = site.member(MEMBER), site.member(LEAD)
 
     page = asker.get("/start/ask?group=training")
-    asked = sends(asker, page, group="training", question="Which day?", options="Mon\nFri")
+    asked = asker.fills(page, "question", group="training", question="Which day?", options="Mon\nFri")
     assert "Which day?" in asked.text
 
     for day in ("Mon", "Fri", "Fri"):
@@ -161,10 +148,10 @@ def test_an_error_in_a_quick_poll_is_corrected_in_its_form(
     member = site.member(MEMBER)
     whole = {"group": "training", "question": f"Mended {field}?", "options": "Dakar\nNairobi", "closes": ""}
 
-    wrong = sends(member, member.get("/start/ask"), **whole | {field: value})
+    wrong = member.fills(member.get("/start/ask"), "question", **whole | {field: value})
 
-    assert said in beside(wrong, field)
-    assert "Nairobi" in sends(member, wrong, **whole).form("press").buttons[1][0]
+    assert said in wrong.error_at(field)
+    assert "Nairobi" in member.fills(wrong, "question", **whole).form("press").buttons[1][0]
 
 
 def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(site: Website) -> None:
@@ -172,7 +159,9 @@ def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(site: Website) ->
     door = secretary.get("/start/decide?group=global-meeting")
     assert 'value="global-meeting" selected' in door.html
 
-    preview = sends(secretary, door, group="global-meeting", question=question, on="mandate:training:1")
+    preview = secretary.fills(
+        door, "question", group="global-meeting", question=question, on="mandate:training:1"
+    )
 
     (vote,) = asking(site, question)
     assert (vote.rule.profile, vote.rule.subject) == ("endorsement", "mandate:training:1")
@@ -196,28 +185,30 @@ def test_what_was_written_when_the_session_had_ended_comes_back(site: Website) -
     other = Browser(site.url, cookies=dict(lead.cookies))
     lead.press(lead.get("/chat"), "Sign out")
 
-    sends(other, page, group="training", question="Written too late?", options="Dakar\nNairobi")
+    other.fills(page, "question", group="training", question="Written too late?", options="Dakar\nNairobi")
     enter = other.get(f"/sign-in?code={site.code(LEAD)}").form("code")
     back = other.post(enter.action, enter.fields)
 
     assert "Your session had ended" in back.text
     assert back.form("field-options").fields["field-options"].split() == ["Dakar", "Nairobi"]
-    assert "Is this right?" in sends(other, back, group="training").text
+    assert "Is this right?" in other.fills(back, "question", group="training").text
     assert len(asking(site, "Written too late?")) == 1
 
 
 def test_a_draft_is_listed_changed_and_discarded(site: Website) -> None:
     lead = site.member(LEAD)
-    sends(lead, lead.get("/start/decide?group=training"), group="training", question="First words?")
+    lead.fills(
+        lead.get("/start/decide?group=training"), "question", group="training", question="First words?"
+    )
     (vote,) = asking(site, "First words?")
     assert "First words?" in lead.get("/start").text
     assert "First words?" not in site.member(SECRETARY).get("/start").text
 
     form = lead.get(f"/drafts/{vote.id}/change")
     assert form.form("field-question").fields["field-question"].strip() == "First words?"
-    wrong = sends(lead, form, closes="2026-09-16T10:00")
-    assert "too soon" in beside(wrong, "closes")
-    changed = sends(lead, wrong, question="Better words?", closes="2026-09-25T16:30")
+    wrong = lead.fills(form, "question", closes="2026-09-16T10:00")
+    assert "too soon" in wrong.error_at("closes")
+    changed = lead.fills(wrong, "question", question="Better words?", closes="2026-09-25T16:30")
     assert "Better words?" in changed.text
     assert "25 Sept, 16:30" in changed.text
     assert [found.id for found in asking(site, "Better words?")] == [vote.id]
@@ -248,7 +239,9 @@ def _looked_at(site: Website, tab: Tab, lead: str) -> list[str]:
     """Opens the pages, one of them with an error."""
     browser = site.member(lead)
     question = f"Is {'a very long word ' * 6} {'x' * 60} in the way?"
-    sends(browser, browser.get("/start/decide?group=training"), group="training", question=question)
+    browser.fills(
+        browser.get("/start/decide?group=training"), "question", group="training", question=question
+    )
     (vote, *_) = site.run(lambda tx: tx.votes.drafts_of(tx.people.find_by_name(lead)[0].id))
     tab.goto(f"{site.url}/start/choose?group=training")
     tab.locator("[name=field-question]").fill("Where?")

@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.community import GroupEntry, GroupKind
 from bot.domain.groups.groups import GroupState, GroupStep, Role
-from bot.domain.people.people import IdentityKey, Platform, Rank
+from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Transaction
 from bot.requests import Hints
 from bot.views import Actions, Form, Paragraph
@@ -21,8 +21,9 @@ from tests.rigs.timely import Timely
 def town(timely: Timely) -> Timely:
     """“ana” is the delegate, and “lead” leads Training."""
     timely.member("clerk", "secretary")
-    ana, _ = timely.member("ana"), timely.member("lead")
-    timely.do(lambda tx: tx.delegations.appoint(timely.home(tx).id, ana.id, Rank.DELEGATE, None))
+    timely.member("ana")
+    timely.member("lead")
+    timely.appoints("ana")
     timely.says("clerk", "role training lead as lead")
     key = IdentityKey(Platform.WEB, "web", "nadia")
     timely.do(lambda tx: tx.people.introduce(key, tx.people.add("Nadia", "en", "UTC").id, Hints()))

@@ -13,10 +13,6 @@ def missing(room: Room) -> Missing:
     return room.office.do(lambda tx: find_missing(tx, room.first))
 
 
-def named(room: Room, role: Role) -> None:
-    room.office.joins("bob", role)
-
-
 def test_whoever_answers_reports_and_names_a_delegate_is_missing_no_more(room: Room) -> None:
     before = missing(room)
     room.says("ana", "attend 1 in")
@@ -38,7 +34,7 @@ def test_a_role_is_wanted_until_somebody_holds_it_by_name(room: Room) -> None:
 
     assert vacant("procurement") == [Role.LEAD, Role.FOCAL_POINT]
     assert vacant("training") == [Role.FOCAL_POINT]
-    named(room, Role.FOCAL_POINT)
+    room.office.joins("bob", Role.FOCAL_POINT)
     assert vacant("training") == []
 
 

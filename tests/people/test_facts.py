@@ -30,10 +30,6 @@ def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(
 
 
 def test_a_vote_waits_for_the_delegate_and_the_alternate_until_each_has_cast(room: Room) -> None:
-    def named(tx: Transaction) -> None:
-        for name, rank in (("ana", Rank.DELEGATE), ("bob", Rank.ALTERNATE)):
-            tx.delegations.appoint(room.office.home(tx).id, tx.people.find_by_name(name)[0].id, rank, None)
-
     def waiting() -> list[str]:
         def found(tx: Transaction) -> list[str]:
             people = [tx.people.find_by_name(name)[0] for name in ("ana", "bob", "lead")]
@@ -41,7 +37,8 @@ def test_a_vote_waits_for_the_delegate_and_the_alternate_until_each_has_cast(roo
 
         return room.office.do(found)
 
-    room.office.do(named)
+    room.office.appoints("ana")
+    room.office.appoints("bob", Rank.ALTERNATE)
     room.says("ana", "attend 1 in")
     room.says("chair", "motion plenary “Adopt the plan?”")
     assert waiting() == []

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.community import OrganisationRow
-from bot.domain.people.people import Member, Rank
+from bot.domain.people.people import Member
 from bot.people.commands.accounts import sign_in
 from bot.people.founding import load_organisations
 from bot.people.prompts import SAME_PERSON
@@ -38,8 +38,8 @@ def enter(office: Office, code: str) -> None:
 def held(office: Office) -> Office:
     """The office of a clerk, with ana as delegate."""
     office.member("clerk", "secretary")
-    ana = office.member("ana")
-    office.do(lambda tx: tx.delegations.appoint(office.home(tx).id, ana.id, Rank.DELEGATE, None))
+    office.member("ana")
+    office.appoints("ana")
     return office
 
 

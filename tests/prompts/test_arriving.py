@@ -8,7 +8,6 @@ from unittest.mock import Mock
 
 import pytest
 
-from bot.domain.groups.groups import Role
 from bot.domain.people.people import Hours, IdentityKey, Member, Platform, Rank, Unreachable
 from bot.facts.prompts import tell
 from bot.people.prompts import MAIL_INVITATION
@@ -22,17 +21,6 @@ from tests.rigs.reading import reads
 from tests.rigs.timely import Timely
 
 WEB = IdentityKey(Platform.WEB, "web", "lead")
-
-
-@pytest.fixture
-def desk(timely: Timely) -> Timely:
-    """A secretary, a lead whose update is missing, and a meeting in two weeks."""
-    timely.member("clerk", "secretary")
-    timely.member("lead")
-    timely.joins("lead", Role.LEAD)
-    begins = timely.now + timedelta(days=14)
-    timely.do(lambda tx: tx.meetings.add("Spring meeting", begins, begins + timedelta(days=2), "UTC", "k"))
-    return timely
 
 
 def _lead(tx: Transaction) -> Member:

@@ -15,7 +15,7 @@ import pytest
 
 from bot.domain.people.people import Rank
 from bot.domain.votes.ballots import CastOutcome
-from bot.domain.votes.votes import Ballot, Result, Unit, Vote
+from bot.domain.votes.votes import Ballot, Result, Vote
 from bot.ports import Transaction
 from tests.rigs.databases import libpq_url
 from tests.rigs.waiting import PATIENCE, comes, until
@@ -26,11 +26,10 @@ from tests.store.scene import (
     delegate,
     facts_for,
     identity,
-    open_vote,
+    open_vote_of,
     organisation,
     person,
     together,
-    unit_of,
     waiting,
 )
 
@@ -39,18 +38,9 @@ VOTERS = 10
 
 @pytest.fixture
 def vote(postgres: Database) -> Vote:
-    """Ten organisations with a delegate each. Harbour also has an alternate. The clock runs."""
+    """The clock runs."""
     postgres.now = None
-
-    def found(tx: Transaction) -> Vote:
-        units: list[Unit] = []
-        for number in range(VOTERS):
-            delegate(tx, f"Voter {number}", f"Organisation {number}")
-            units.append(unit_of(organisation(tx, f"Organisation {number}")))
-        delegate(tx, "Alt", "Organisation 0", Rank.ALTERNATE)
-        return open_vote(tx, *units)
-
-    return postgres.run(found)
+    return postgres.run(lambda tx: open_vote_of(tx, VOTERS))
 
 
 def test_a_close_is_seen_to_wait_for_whoever_casts(postgres: Database, vote: Vote) -> None:
