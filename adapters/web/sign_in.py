@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Mapping
+from functools import cache
 from urllib.parse import parse_qsl, urlencode
 from zoneinfo import available_timezones
 
@@ -30,6 +31,9 @@ from bot.ports.messenger import BY_MAIL
 from bot.requests import Args, Hints
 
 _GROUP = "group-"
+
+_list_zones = cache(available_timezones)
+"""Each call would open some hundred files."""
 
 
 def welcome_routes(site: Site) -> list[Route]:
@@ -90,7 +94,7 @@ def routes(site: Site) -> list[Route]:
         form = await site.read_form(request, visit)
         code = form.get("code", "").strip()[:LONGEST_CODE]
         zone = form.get("zone", "")
-        hints = Hints(locale=visit.speech.language, zone=zone if zone in available_timezones() else "")
+        hints = Hints(locale=visit.speech.language, zone=zone if zone in _list_zones() else "")
         token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit.token)) if code else None
         press, to = form.get("press", ""), _find_destination(request, form)
         if token is None:
