@@ -15,7 +15,8 @@ demo: install
 
 # Python keeps its bytecode, otherwise each worker would compile everything in every run.
 PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest
-WORKERS ?= 3
+# Tests also wait, for servers and browsers, so it takes four processes to keep two cores busy.
+WORKERS ?= 4
 
 # One file or test: make test ARGS="tests/rigs -k digest"
 test: .venv/.development

@@ -6,7 +6,7 @@ import asyncio
 import fcntl
 import os
 import shutil
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -32,20 +32,28 @@ def patient_adapters() -> Iterator[None]:
         yield
 
 
+def _prepare_once(factory: pytest.TempPathFactory, name: str, fill: Callable[[Path], None]) -> Path:
+    """A folder whose database one process fills for all."""
+    base = factory.getbasetemp()
+    folder = (base.parent if "PYTEST_XDIST_WORKER" in os.environ else base) / name
+    with folder.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not folder.exists():
+            fresh = factory.mktemp(name)
+            fill(fresh / "plenary.sqlite")
+            fresh.rename(folder)
+    return folder
+
+
 @pytest.fixture(scope="session")
 def played(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """An SQLite file with the community of `story.py`. One process plays it for all."""
-    base = tmp_path_factory.getbasetemp()
-    shared = base.parent if "PYTEST_XDIST_WORKER" in os.environ else base
-    file = shared / "played.sqlite"
-    with (shared / "played.lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if not file.exists():
-            fresh = tmp_path_factory.mktemp("played") / "plenary.sqlite"
-            with ThreadPoolExecutor(1) as thread:  # Playwright may have a loop in this one
-                thread.submit(asyncio.run, play_story(fresh)).result()
-            fresh.replace(file)
-    return file
+    """An SQLite file with the community of `story.py`."""
+
+    def play(file: Path) -> None:
+        with ThreadPoolExecutor(1) as thread:  # Playwright may have a loop in this one
+            thread.submit(asyncio.run, play_story(file)).result()
+
+    return _prepare_once(tmp_path_factory, "played", play) / "plenary.sqlite"
 
 
 @pytest.fixture
@@ -93,9 +101,12 @@ def hall(story: Path) -> Iterator[Website]:
 @pytest.fixture(scope="session")
 def staged(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The folder of a demonstration that nobody has visited yet."""
-    folder = tmp_path_factory.mktemp("staged")
-    with website(folder / "plenary.sqlite", demo=True):
-        return folder
+
+    def stage(file: Path) -> None:
+        with website(file, demo=True):
+            pass
+
+    return _prepare_once(tmp_path_factory, "staged", stage)
 
 
 @pytest.fixture

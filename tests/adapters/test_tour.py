@@ -1,4 +1,4 @@
-"""The demonstration's tour in a real browser. Its pictures are in the test's temporary folder."""
+"""The demonstration's tour in a real browser. If it fails, its pictures stay in the test's folder."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def press(page: Page, button: Locator) -> None:
 @pytest.mark.parametrize(
     ("width", "language", "has_scripts", "news", "endorsed"),
     [
-        (1280, "en", True, "a course in Goma", "Endorsed"),
+        pytest.param(1280, "en", True, "a course in Goma", "Endorsed", marks=pytest.mark.lab),
         (360, "fr", True, "un cours à Goma", "Approuvé"),
         pytest.param(360, "es", False, "un curso en Goma", "Respaldado", marks=pytest.mark.lab),
     ],

@@ -181,7 +181,8 @@ def _preload() -> None:
         importlib.import_module(name)
     catalogues = importlib.import_module("adapters.text.catalogues")
     for language in catalogues.languages():
-        _ = catalogues.load_speeches()(language).vocabulary.slips  # for typed words
+        vocabulary = catalogues.load_speeches()(language).vocabulary
+        _ = vocabulary.slips, vocabulary.is_word("nonsense")  # for typed words
     templates = importlib.import_module("adapters.web.loading").make_environment()
     for name in templates.list_templates():
         templates.get_template(name)

@@ -5,8 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.company import told
-from tests.scenarios.people import counted, tidy
+from tests.scenarios.people import counted, tidy, told
 from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import Town
 from tests.standins.teams import Channel, Message, buttons, text_of

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import itertools
-import re
 import sys
 import urllib.request
 from collections.abc import Collection, Iterator
@@ -40,6 +39,7 @@ PLATFORMS = ("slack", "teams", "web")
 FIRST_DAY = datetime(2027, 1, 4, 9, tzinfo=UTC)
 """When every town starts: on a Monday morning, because prompts wait for decent hours."""
 FOUNDING_DAYS = 14
+LAST_ROUND = "plenary_last_round_timestamp_seconds"
 QUICK = 100
 """Calls per second that the platforms allow, because months pass within seconds."""
 METHODS = ("chat.postMessage", "chat.update", "conversations.history", "conversations.open", "users.info")
@@ -237,12 +237,10 @@ class Town:
         self.rests()
 
     def _last_round(self) -> str:
-        with urllib.request.urlopen(f"http://127.0.0.1:{self.server.metrics_port}/metrics") as page:
-            found = re.search(
-                r"^plenary_last_round_timestamp_seconds (.+)$", page.read().decode(), re.MULTILINE
-            )
-        assert found
-        return found[1]
+        with urllib.request.urlopen(
+            f"http://127.0.0.1:{self.server.metrics_port}/metrics?name[]={LAST_ROUND}"
+        ) as page:
+            return find_in(page.read().decode(), rf"\n{LAST_ROUND} (.+)")
 
     def _tables(self) -> dict[str, str]:
         return digests(self.server.database_url, {"codes"})  # this table contains answers for their readers
