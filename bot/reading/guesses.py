@@ -5,7 +5,6 @@ from __future__ import annotations
 from functools import cached_property
 
 from bot.commands.params import list_own_groups
-from bot.domain.examples import Examples, cache_examples
 from bot.domain.groups.groups import find_group
 from bot.domain.policy import can_be_allowed
 from bot.domain.refusal import Refusal, phrase
@@ -16,7 +15,7 @@ from bot.reading.particulars import Particulars
 from bot.reading.wishes import read_likely_wish
 from bot.requests import Args, Meant
 
-_POSSIBLE, _LIKELY, _SURE = 0.1, 0.3, 0.45
+_POSSIBLE, _LIKELY, _SURE = 0.02, 0.3, 0.45
 """The probability that a guess needs for a button, to count as the best, and for a button that acts."""
 _CERTAIN = 0.7
 """The same to end something, to act on a line that only asks, or to set aside a valid command."""
@@ -31,31 +30,21 @@ class Guess:
     def __init__(self, line: Line, said: str) -> None:
         self._line, self._ctx, self._said = line, line.ctx, said
 
-    @cached_property
-    def _examples(self) -> Examples:
-        """With the names and summaries of all commands, so that each can be found."""
-        own = (
-            (command.name, words)
-            for speech in map(self._ctx.speeches, self._ctx.tx.community.languages)
-            for command in self._ctx.commands.values()
-            for words in (speech.name("verb", command.name), speech.words(command.summary))
-            if not command.hidden
-        )
-        return cache_examples(self._line.vocabulary.examples, frozenset(own))
+    def _rank(self, particulars: Particulars) -> list[tuple[str, float]]:
+        return self._line.sense.registry.examples.rank(particulars.sentence)
 
     @cached_property
     def _particulars(self) -> Particulars:
         """Of the first words only, if they clearly introduce a text: “please post: …”, “tell them that …”."""
         whole, opening = (Particulars(self._line, self._said, tells=tells) for tells in (False, True))
-        (plain, least), (telling, chance) = (self._examples.rank(p.sentence)[0] for p in (whole, opening))
+        (plain, least), (telling, chance) = (self._rank(p)[0] for p in (whole, opening))
         is_told = telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", *TELLING) else least)
         return opening if is_told else whole
 
     @cached_property
     def _chances(self) -> dict[str, float]:
         """The possible intentions, the most likely first."""
-        ranked = self._examples.rank(self._particulars.sentence)
-        return {intention: chance for intention, chance in ranked if chance >= _POSSIBLE}
+        return {name: chance for name, chance in self._rank(self._particulars) if chance >= _POSSIBLE}
 
     @property
     def best(self) -> str:
@@ -64,6 +53,10 @@ class Guess:
     @property
     def sure(self) -> str:
         return next((name for name, chance in self._chances.items() if chance >= _SURE), "")
+
+    @property
+    def certain(self) -> str:
+        return next((name for name, chance in self._chances.items() if chance >= _CERTAIN), "")
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
         """Whether the line is an ordinary sentence that asks for more than its first word does."""
@@ -89,7 +82,7 @@ class Guess:
 
     def find_forbidden(self) -> Meant | None:
         """The guess itself if the reader may not do it, so that its refusal can say who may."""
-        offers = list_offers(self.sure, self._ctx.commands)
+        offers = list_offers(self.certain, self._ctx.commands)
         is_forbidden = offers and not any(map(self._is_allowed, offers))
         return (offers[-1].command, Args.from_button(*offers[-1].args.split())) if is_forbidden else None
 
@@ -113,7 +106,7 @@ class Guess:
 
     def ask(self) -> Refusal:
         """The question with up to three guesses, and a way to reach a person."""
-        least = _LIKELY if self.best in ("other", "contact") else max(self._chances.values(), default=0) / 3
+        least = max(self._chances.values(), default=0) / (4 if self.best in ("other", "contact") else 15)
         names = [name for name, chance in self._chances.items() if chance >= least]
         names += [] if self.sure in ("other", "contact") else ["news"]
         names[1:1] = ["group"] if self.best == "members" else []
@@ -129,7 +122,7 @@ class Guess:
     def _choose_offer(self, intention: str) -> Offer | None:
         """The first that the reader may use and that the sentence has the values for."""
         chance = self._chances.get(intention, 0)
-        if (intention in ENDING and chance < _CERTAIN) or (intention == "news" and not self.may_be_news):
+        if (intention in ENDING and intention != self.best) or (intention == "news" and not self.may_be_news):
             return None
         may_act = chance >= (_CERTAIN if self._line.is_unclear else _SURE) and intention == self.best
         for offer in list_offers(intention, self._ctx.commands):

@@ -106,7 +106,7 @@ def _read_uncertain(said: str, line: Line, guess: Guess) -> Meant:
         or guess.find_unknown_name()
     ):
         return meant
-    if guess.may_be_news and (guess.best == "news" or len(said) > LONGEST_READ):
+    if guess.may_be_news and (guess.certain == "news" or len(said) > LONGEST_READ):
         return "preview-update", Args.from_form({"text": said})
     if is_short and not (line.attempt or any(map(line.vocabulary.is_word, line.said))) and not guess.sure:
         return split_command(said)  # the answer offers similar commands

@@ -137,7 +137,10 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     # meetings
     "meeting": (_MEETING,),
     "who comes": (_MEETING,),
-    "move meeting": (_MEETING,),
+    "move meeting": (
+        Offer(marked("Change the date"), "meeting", "{meeting} date", action=Action.ADMINISTER),
+        _MEETING,
+    ),
     "plan meeting": (Offer(marked("Plan a meeting"), "meeting", "new", action=Action.ADMINISTER),),
     "sign up": (_SIGN_UP,),
     "in the room": (Offer(marked("I will be in the room"), "attend", "{meeting} in", acts=True), _SIGN_UP),
