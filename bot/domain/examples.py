@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from functools import lru_cache
 from itertools import chain, pairwise
 
@@ -17,20 +17,19 @@ Example = tuple[str, str]
 _WORD = re.compile(r"\{\w+\}|[^\W\d_]+|\?")
 _TRUST = 3.0
 """How much more an intention's own examples say about its words than all the others do."""
-_REPEATED, _FREQUENT = 0.75, 0.3
+_REPEATED, _FREQUENT = 0.8, 0.35
 """Exponents: the tenth use of a word, and the hundredth example, count less than the first."""
 _CAUTION = 2.0
 """The features of a sentence repeat each other, and would make every guess seem certain."""
 
 
-def _split(sentence: str) -> list[str]:
-    return _WORD.findall(fold_text(f"x {sentence} x"))[1:-1]
-
-
 @lru_cache(4096)
 def _list_parts(word: str) -> tuple[str, ...]:
     """The word and its beginnings, which survive another ending or a spelling mistake."""
-    return word, *(f"{word[:size]}-" for size in range(3, min(len(word), 6) + 1) if word.isalpha())
+    first = 3 + word.startswith("!")
+    return word, *(
+        f"{word[:size]}-" for size in range(first, first + 4) if size <= len(word) and word[0] != "{"
+    )
 
 
 def _list_features(words: Sequence[str]) -> set[str]:
@@ -46,25 +45,39 @@ def _weigh(feature: str) -> float:
 class Examples:
     """Naive Bayes: a feature speaks for the intentions whose examples have it more often than the others."""
 
-    def __init__(self, examples: Iterable[Example]) -> None:
+    def __init__(self, examples: Iterable[Example], negating: Collection[str]) -> None:
+        self._negating = negating
         self._uses: dict[str, Counter[str]] = defaultdict(Counter)
         self._taught: dict[str, str] = {}
         sizes = Counter[str]()
         for intention, sentence in sorted(examples):
-            words = _split(sentence)
+            words = self._split(sentence)
             self._uses[intention].update(_list_features(words))
             self._taught[" ".join(words)] = intention
             sizes[intention] += len(words)
         self._shares = {intention: size / sizes.total() for intention, size in sizes.items()}
 
+    def _split(self, sentence: str) -> list[str]:
+        """The words. The two after a negation are other words: “do not remove me” has no “remove”."""
+        words, negating = _WORD.findall(fold_text(f"x {sentence} x"))[1:-1], self._negating
+        for at in [at for at, word in enumerate(words) if word in negating]:
+            words[at + 1 : at + 3] = [
+                f"!{word}" if word.isalpha() and len(word) > 2 and word not in negating else word
+                for word in words[at + 1 : at + 3]
+            ]
+        return words
+
     def rank(self, sentence: str) -> list[tuple[str, float]]:
         """Intentions with their probability, the most likely first. An example itself is certain."""
-        words, scores = _split(sentence), dict.fromkeys(self._shares, 0.0)
+        words, scores = self._split(sentence), dict.fromkeys(self._shares, 0.0)
         for feature in sorted(_list_features(words)):
-            counts = {name: uses[feature] ** _REPEATED for name, uses in self._uses.items() if feature in uses}
+            counts = {
+                name: uses[feature] ** _REPEATED for name, uses in self._uses.items() if feature in uses
+            }
             total = sum(counts.values())
+            weight = _weigh(feature) * total / (total + 0.5)  # one example may have it by chance
             for name, count in counts.items():
-                scores[name] += _weigh(feature) * math.log1p(_TRUST * count / total / self._shares[name])
+                scores[name] += weight * math.log1p(_TRUST * count / total / self._shares[name])
         best, caution = max(scores.values()), _CAUTION * math.sqrt(len(words) + 1)
         odds = {
             name: math.exp((score - best) / caution) * self._shares[name] ** _FREQUENT

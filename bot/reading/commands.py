@@ -5,8 +5,6 @@ from __future__ import annotations
 from bot.commands.context import Takes
 from bot.commands.fitting import FREE, NUMBERED, Attempt
 from bot.commands.leftovers import split_leftovers
-from bot.domain.meetings.meetings import Attendance
-from bot.domain.spelling import fold_text
 from bot.reading.line import LONGEST_READ, OPENING, Line
 from bot.requests import Args, Meant, split_command
 
@@ -68,17 +66,6 @@ def read_invitation(line: Line) -> Meant | None:
     if not parts or (len(parts) > 1 and all(" " in part or "@" not in part for part in parts)):
         return None  # “Ana from Harbour Aid, her address is …”
     return "invite", Args.from_form({"organisation": organisation.value, "name": " ".join(parts)})
-
-
-def read_attendance(line: Line) -> Meant | None:
-    """“Attend online” without the number of the meeting, for which the form asks."""
-    attempt = line.sense.try_command(_strip_courtesy(line))
-    if attempt is None or attempt.command.name != "attend":
-        return None
-    words, ctx = fold_text(" ".join(attempt.args.tokens)), line.ctx
-    how = next((key for key in Attendance if words in ctx.list_spellings("attendance", key)), "")
-    is_answer = how or words in ctx.list_spellings("choice", "yes")
-    return ("attend", Args.from_form({"how": how})) if is_answer else None
 
 
 def read_wrong_value(line: Line) -> Meant | None:

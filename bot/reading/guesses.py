@@ -12,7 +12,6 @@ from bot.home.cards.guesses import ENDING, OFFERS, TELLING, Offer, list_offers
 from bot.people.cards.enquiries import offer_secretariat
 from bot.reading.line import Line
 from bot.reading.particulars import Particulars
-from bot.reading.wishes import read_likely_wish
 from bot.requests import Args, Meant
 
 _POSSIBLE, _LIKELY, _SURE = 0.02, 0.3, 0.45
@@ -27,36 +26,36 @@ _STATEMENT = 6
 class Guess:
     """Nothing is calculated before it is needed, because most lines are commands."""
 
-    def __init__(self, line: Line, said: str) -> None:
-        self._line, self._ctx, self._said = line, line.ctx, said
-
-    def _rank(self, particulars: Particulars) -> list[tuple[str, float]]:
-        return self._line.sense.registry.examples.rank(particulars.sentence)
+    def __init__(self, line: Line, typed: str) -> None:
+        self._line, self._ctx, self._typed = line, line.ctx, typed
 
     @cached_property
     def _particulars(self) -> Particulars:
         """Of the first words only, if they clearly introduce a text: “please post: …”, “tell them that …”."""
-        whole, opening = (Particulars(self._line, self._said, tells=tells) for tells in (False, True))
-        (plain, least), (telling, chance) = (self._rank(p)[0] for p in (whole, opening))
-        is_told = telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", *TELLING) else least)
+        whole, opening = (Particulars(self._line, self._typed, tells=tells) for tells in (False, True))
+        (plain, least), (telling, chance) = whole.ranked[0], opening.ranked[0]
+        is_told = telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", "tell") else least)
         return opening if is_told else whole
 
     @cached_property
     def _chances(self) -> dict[str, float]:
         """The possible intentions, the most likely first."""
-        return {name: chance for name, chance in self._rank(self._particulars) if chance >= _POSSIBLE}
+        return {name: chance for name, chance in self._particulars.ranked if chance >= _POSSIBLE}
+
+    def _find_first(self, least: float) -> str:
+        return next((name for name, chance in self._chances.items() if chance >= least), "")
 
     @property
     def best(self) -> str:
-        return next((name for name, chance in self._chances.items() if chance >= _LIKELY), "")
+        return self._find_first(_LIKELY)
 
     @property
     def sure(self) -> str:
-        return next((name for name, chance in self._chances.items() if chance >= _SURE), "")
+        return self._find_first(_SURE)
 
     @property
     def certain(self) -> str:
-        return next((name for name, chance in self._chances.items() if chance >= _CERTAIN), "")
+        return self._find_first(_CERTAIN)
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
         """Whether the line is an ordinary sentence that asks for more than its first word does."""
@@ -64,13 +63,16 @@ class Guess:
         odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
         is_named = "".join(self._line.text.split()[1:2]).istitle() and not self._line.has("personal")
         is_formal = is_named or "{number}" in words or self._line.has_quotes
-        is_weak = self.sure in ("", "other") or (fits and self._chances[self.sure] < _CERTAIN)
-        if len(odd) > 1 or is_formal or is_weak:
+        if len(odd) > 1 or is_formal or (self.certain if fits else self.sure) in ("", "other"):
             return False
         if self.sure != command or command in ("contact", "report"):  # “contact the secretariat” is no text
             return True
-        offer = self._choose_offer(command)
-        return not fits and offer is not None and bool(offer.args)
+        return not fits and any(offer.args for offer in self._choose_offers(command))
+
+    def contradicts(self, command: str) -> bool:
+        """Whether the line certainly asks for another command."""
+        offers = list_offers(self.certain, self._ctx.commands)
+        return bool(offers) and self.certain != command and offers[0].command != command
 
     @cached_property
     def may_be_news(self) -> bool:
@@ -83,14 +85,9 @@ class Guess:
     def find_forbidden(self) -> Meant | None:
         """The guess itself if the reader may not do it, so that its refusal can say who may."""
         offers = list_offers(self.certain, self._ctx.commands)
-        is_forbidden = offers and not any(map(self._is_allowed, offers))
+        has_other = any(self._choose_offers(name) for name, chance in self._chances.items() if chance > 0.1)
+        is_forbidden = offers and not has_other and not any(map(self._is_allowed, offers))
         return (offers[-1].command, Args.from_button(*offers[-1].args.split())) if is_forbidden else None
-
-    def find_shown(self) -> Meant | None:
-        """The guess itself, if it only shows something and the plain words ask for it too."""
-        offer = self._choose_offer(self.sure)
-        is_plain = offer and not offer.action and self.sure != "members"
-        return read_likely_wish(self._line, self._ctx.commands[offer.command]) if offer and is_plain else None
 
     def find_unknown_name(self) -> Meant | None:
         """The command with a group or a language that does not exist, so that its refusal can say so."""
@@ -106,34 +103,32 @@ class Guess:
 
     def ask(self) -> Refusal:
         """The question with up to three guesses, and a way to reach a person."""
-        least = max(self._chances.values(), default=0) / (4 if self.best in ("other", "contact") else 15)
+        least = 0.1 if self.best in ("", "other", "contact") else _POSSIBLE
         names = [name for name, chance in self._chances.items() if chance >= least]
         names += [] if self.sure in ("other", "contact") else ["news"]
-        names[1:1] = ["group"] if self.best == "members" else []
-        offers = [*filter(None, map(self._choose_offer, names))] or (
-            () if "contact" in self._chances else OFFERS["help"]
-        )
+        offers = [offer for name in names for offer in self._choose_offers(name)]
         question, shown = Refusal("What would you like to do?"), self._particulars.shown
-        for offer in [*dict.fromkeys(offers)][:_MOST_GUESSES]:
+        for offer in [*dict.fromkeys(offers or OFFERS["help"] * (self.best != "contact"))][:_MOST_GUESSES]:
             label = phrase("{name}", name=self._ctx.speech.words(offer.label, **shown))
-            question.offer(label, offer.command, *self._fill(offer))
-        return offer_secretariat(question, self._said)
+            args = [word.format_map(self._particulars.values) for word in offer.args.split()]
+            question.offer(label, offer.command, *args)
+        return offer_secretariat(question, self._typed)
 
-    def _choose_offer(self, intention: str) -> Offer | None:
-        """The first that the reader may use and that the sentence has the values for."""
-        chance = self._chances.get(intention, 0)
+    def _choose_offers(self, intention: str) -> list[Offer]:
+        """The first that the reader may use and that the sentence has the values for, and its companions."""
         if (intention in ENDING and intention != self.best) or (intention == "news" and not self.may_be_news):
-            return None
-        may_act = chance >= (_CERTAIN if self._line.is_unclear else _SURE) and intention == self.best
-        for offer in list_offers(intention, self._ctx.commands):
-            has_values = self._particulars.values.keys() >= offer.placeholders
-            if has_values and self._is_allowed(offer) and (may_act or not offer.acts):
-                return offer
-        return None
+            return []
+        values = self._particulars.values
+        may_act = intention == self.certain
+        is_about_other = "somebody" in values and not self._line.has("personal")  # “Ana is in Panama now”
+        fitting = [
+            offer
+            for offer in list_offers(intention, self._ctx.commands)
+            if values.keys() >= offer.placeholders and self._is_allowed(offer)
+            if not offer.acts or (may_act and (not is_about_other or "person" in offer.placeholders))
+        ]
+        return fitting[:1] + [offer for offer in fitting[1:] if offer.accompanies]
 
     def _is_allowed(self, offer: Offer) -> bool:
         actions = (offer.action,) if offer.action else self._ctx.commands[offer.command].actions
         return any(can_be_allowed(self._ctx.actor, action) for action in actions)
-
-    def _fill(self, offer: Offer) -> list[str]:
-        return [word.format_map(self._particulars.values) for word in offer.args.split()]

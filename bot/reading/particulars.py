@@ -38,9 +38,10 @@ class Particulars:
         self.shown: dict[str, str] = {}
         """the same in words for a button"""
         at, told = line.split_text()
+        is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
         if len(text := shape_words(self._ctx, said)) <= LONGEST_ARGUMENT:
             self.values["text"] = text
-            if tells and at <= _LONGEST_OPENING and len(told.split()) > 2:
+            if tells and at <= _LONGEST_OPENING and is_opened and len(told.split()) > 2:
                 self._words[at:] = line.said[at:]
                 self._take("told", range(at, len(line.words)), shape_words(self._ctx, told))
         self._take_names()
@@ -53,6 +54,7 @@ class Particulars:
         self._add_context()
         mark = "?" if "?" in said and "told" not in self.values else ""
         self.sentence = " ".join(filter(None, self._words)) + mark
+        self.ranked = line.sense.registry.examples.rank(self.sentence)
 
     def _take(self, name: str, places: Sequence[int], value: str, shown: str = "") -> None:
         """Replaces words with a placeholder, unless they are part of something else."""

@@ -49,6 +49,8 @@ def read_line(said: str, ctx: Context, registry: Registry) -> Meant:
 
 def _read_certain(said: str, line: Line, question: Question, guess: Guess) -> Meant | None:
     exact = commands.read_command(line)
+    if exact and _is_doubtful(exact, line, guess) and guess.contradicts(exact.command.name):
+        return wishes.read_text(line) or answers.read_text_answer(said, line, question)
     told = None if line.has_quotes and exact else wishes.read_text(line)
     if exact and exact.is_only_text and (told or _is_sentence(said, line, exact, question, guess)):
         return told or wishes.read_wish(line) or answers.read_text_answer(said, line, question)
@@ -58,16 +60,30 @@ def _read_certain(said: str, line: Line, question: Question, guess: Guess) -> Me
         return answer
     if exact and not _may_ask_plenary(line, exact):
         return told if told and told[0] == exact.command.name else exact.meant  # “poll in Training: …”
-    mistaken = commands.read_attendance(line) or commands.read_wrong_value(line) or wishes.read_question(line)
+    mistaken = commands.read_wrong_value(line) or wishes.read_question(line)
     if mistaken and not question.text:
         return mistaken
     # Spelling mistakes are corrected only if the words make no sense as they are.
     lines = (line, Line(line.text, line.sense, mended=True)) if len(said) <= LONGEST_READ else ()
     meant = next(filter(None, (read(words) for words in lines for read in _PLAIN_WORDS)), told)
-    if meant and meant[0] == "find" and guess.sure not in ("", "find"):
+    if meant and meant[0] == "find" and len(line.words) > 3 and guess.best != "find":
         return None  # “I am looking for the report of Training”
     meant = meant or answers.read_text_answer(said, line, question) or mistaken
     return meant or ballots.read_comment(said, line.ctx) or (exact.meant if exact else None)
+
+
+def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
+    """Whether a sentence may fit by chance: “action 2 is finished”, “vote 1 has a mistake, cancel it”."""
+    command, first = exact.command, "".join(exact.args.tokens[:1])
+    if line.has_quotes or len(exact.args.tokens) < 3:
+        return False
+    if command.casts:
+        return guess.certain in ("void", "close", "extend", "why") and not ballots.read_ballot(line)
+    if command.name == "update":
+        return first.isdecimal() and len(first) < 10 and line.ctx.tx.updates.get(int(first)) is not None
+    return command.name in ("find", "mail", "left") or not exact.values.keys() >= {
+        p.name for p in command.required
+    }
 
 
 def _may_ask_plenary(line: Line, exact: Attempt) -> bool:
@@ -99,8 +115,7 @@ def _read_uncertain(said: str, line: Line, guess: Guess) -> Meant:
     if meant := (
         (refusable if line.has_odd_number or line.has_quotes else None)
         or commands.read_wrong_word(line)
-        or ballots.guess_vote(line, guess.best, may_be_news=guess.may_be_news)
-        or guess.find_shown()
+        or ballots.guess_vote(line, guess.certain, may_be_news=guess.may_be_news)
         or (refusable if refusable and (is_short or not guess.outweighs(refusable[0])) else None)
         or guess.find_forbidden()
         or guess.find_unknown_name()

@@ -15,7 +15,6 @@ from bot.domain.when import is_by
 from bot.reading.line import Line, Named
 from bot.requests import Args, Meant
 
-_MOST_LEFT = 3
 _LONGEST_VALUE = 8
 """Most words in a date, in hours or in a time zone."""
 _PARSED = (Takes.MOMENT, Takes.ZONE, Takes.HOURS)
@@ -57,15 +56,6 @@ def read_wish(line: Line) -> Meant | None:
         if all(param.name in values for param in command.required) if shows else not line.is_unclear:
             asks = {ASK: "first"} if command.name == "delegate" else {}
             return command.name, Args.from_form(values | asks)
-    return None
-
-
-def read_likely_wish(line: Line, command: Command) -> Meant | None:
-    """A command that the examples suggest too, if it only shows something and few words are left."""
-    for places in find_wished(line, line.vocabulary.wants).get(command.name, ()):
-        values, left = _fill_params(line, command, places) if line.sense.only_shows(command) else ({}, None)
-        if left is not None and len(left) <= _MOST_LEFT and all(p.name in values for p in command.required):
-            return command.name, Args.from_form(values)
     return None
 
 

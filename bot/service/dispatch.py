@@ -130,7 +130,8 @@ class Dispatcher:
         command, args = self.registry.resolve(request.command or "home", request.args)
         if command is None:
             return bool(args.fields)
-        return not args.line or not args.tokens or (command.casts and args.tokens[0].isdecimal())
+        is_ballot = command.casts and 0 < len(args.tokens) <= 3 and args.tokens[0].isdecimal()
+        return not args.line or not args.tokens or is_ballot
 
     def _overhear(self, tx: Transaction, request: Request) -> Request:
         """The command in what people say to each other. Only somebody who casts a ballot gets an answer."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.commands.context import Command
 from bot.domain.policy import Action
@@ -22,10 +22,16 @@ class Offer:
     """whether a press changes something at once. Only the best guess may"""
     action: Action | None = None
     """what the reader must be allowed to do, if the command does several things"""
+    accompanies: bool = False
+    """whether it is shown next to an earlier offer, because people ask for both in the same words"""
 
     @property
     def placeholders(self) -> set[str]:
         return {word[1:-1] for word in self.args.split() if word[0] == "{"}
+
+
+def _also(*offers: Offer) -> tuple[Offer, ...]:
+    return tuple(replace(offer, accompanies=True) for offer in offers)
 
 
 _VOTES = Offer(marked("See votes"), "votes")
@@ -41,6 +47,11 @@ _UPDATES = (
 )
 _WRITE = Offer(marked("Write an update"), "update")
 _REPORT = Offer(marked("Report of {group}"), "report", "{group}")
+_OUTPUTS = Offer(marked("See outputs"), "outputs")
+_BRIEFING = Offer(marked("Read the briefing"), "briefing")
+_MINUTES = Offer(marked("Read the minutes"), "note")
+_ACTIONS = Offer(marked("See the actions"), "actions")
+_DELEGATES = Offer(marked("Who votes for {organisation}"), "delegates", "{organisation}")
 _FEWER = Offer(marked("Fewer messages"), "unsubscribe")
 
 # Of an intention's offers, the first that fits the sentence is shown.
@@ -49,8 +60,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "ballot": _VOTE,
     "vote": _VOTE,
     "votes": (_VOTES,),
-    "result": (Offer(marked("Result of vote {number}"), "result", "{vote}"), _VOTES),
-    "comment": (Offer(marked("Comment on vote {number}"), "comment", "{vote}"), _VOTES),
+    "result": (Offer(marked("Result of vote {number}"), "result", "{vote}"), *_also(_VOTE[0]), _VOTES),
+    "comment": (Offer(marked("Comment on vote {number}"), "comment", "{vote}"), *_also(_VOTE[0]), _VOTES),
     "motion": (
         Offer(marked("Prepare this vote in {group}"), "motion", "{group} {told}", acts=True),
         Offer(marked("Prepare a vote"), "motion"),
@@ -75,6 +86,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "group": (_GROUP, _GROUPS),
     "members": (
         Offer(marked("Who is in {group}"), "show", "{group} everything"),
+        *_also(_GROUP),
         Offer(marked("People"), "people"),
     ),
     "join": (
@@ -96,8 +108,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Make {person} {role} in {group}"), "role", "{group} {person} as {role}", acts=True),
         Offer(marked("Give a role"), "role"),
     ),
-    "outputs": (Offer(marked("See outputs"), "outputs"),),
-    "output": (Offer(marked("Publish an output"), "output"),),
+    "outputs": (_OUTPUTS,),
+    "output": (Offer(marked("Publish an output"), "output"), *_also(_OUTPUTS)),
     "links": (
         Offer(marked("Links: {group}"), "links", "{group}"),
         Offer(marked("Links of a group"), "links"),
@@ -121,7 +133,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         _REPORT,
         Offer(marked("The group’s report"), "report"),
     ),
-    "read report": (_REPORT, Offer(marked("Read the briefing"), "briefing")),
+    "read report": (_REPORT, _BRIEFING),
     "ask for news": (
         Offer(marked("Ask {group} for news"), "ask for news", "{group}"),
         Offer(marked("Ask for news"), "ask for news"),
@@ -138,8 +150,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "meeting": (_MEETING,),
     "who comes": (_MEETING,),
     "move meeting": (
-        Offer(marked("Change the date"), "meeting", "{meeting} date", action=Action.ADMINISTER),
         _MEETING,
+        *_also(Offer(marked("Change the date"), "meeting", "{meeting} date", action=Action.ADMINISTER)),
     ),
     "plan meeting": (Offer(marked("Plan a meeting"), "meeting", "new", action=Action.ADMINISTER),),
     "sign up": (_SIGN_UP,),
@@ -149,11 +161,14 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "agenda": (Offer(marked("See the agenda"), "agenda"),),
     "item": (Offer(marked("Propose an item"), "item"),),
     "paper": (Offer(marked("Hand in a paper"), "paper"),),
-    "briefing": (Offer(marked("Read the briefing"), "briefing"),),
+    "briefing": (_BRIEFING,),
+    "brief": (Offer(marked("Send the briefing"), "brief"), *_also(_BRIEFING)),
     "decisions": (Offer(marked("See the decisions"), "decisions"),),
     "decide": (Offer(marked("Record a decision"), "decide"),),
-    "minutes": (Offer(marked("Read the minutes"), "note"),),
-    "actions": (Offer(marked("See the actions"), "actions"),),
+    "minutes": (_MINUTES,),
+    "correct": (Offer(marked("Correct the minutes"), "correct"), *_also(_MINUTES)),
+    "actions": (_ACTIONS,),
+    "done": (Offer(marked("An action is done"), "done"), *_also(_ACTIONS)),
     "action": (Offer(marked("Give an action"), "action"),),
     "calendar": (Offer(marked("Add to my calendar"), "calendar"),),
     "find": (Offer(marked("Search"), "find"),),
@@ -167,8 +182,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("I work for {organisation}"), "organisation", "{organisation}", acts=True),
         Offer(marked("My organisation"), "organisation"),
     ),
-    "delegates": (Offer(marked("Who votes for {organisation}"), "delegates", "{organisation}"), _ME),
-    "delegate": (Offer(marked("Name a delegate"), "delegate"),),
+    "delegates": (_DELEGATES, _ME),
+    "delegate": (Offer(marked("Name a delegate"), "delegate"), *_also(_DELEGATES)),
     "alternate": (
         Offer(marked("Name an alternate: {person}"), "delegate", "{person} alternate", acts=True),
         Offer(marked("Name an alternate"), "delegate", "alternate"),
