@@ -86,10 +86,10 @@ def _press(buttons: Sequence[Button]) -> Meant | None:
     raise refusal
 
 
-def read_text_answer(said: str, line: Line, question: Question) -> Meant | None:
+def read_text_answer(typed: str, line: Line, question: Question) -> Meant | None:
     """Any statement, if the question asks for a text."""
     asked = question.text
     is_question = len(line.words) < 12 and line.text.endswith("?")
     if asked is None or is_question or len([*filter(None, line.plain)]) < 2:
         return None
-    return asked.command, Args.from_form({**dict(asked.args), asked.field: said})
+    return asked.command, Args.from_form({**dict(asked.args), asked.field: typed})

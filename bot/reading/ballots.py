@@ -2,26 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
-from bot.commands.context import Context
 from bot.commands.fitting import FREE
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
-from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.ballots import number_with_stamp, parse_vote_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.domain.words import cache_names
 from bot.facts.votes import find_open_vote
 from bot.reading.line import Line
 from bot.requests import Args, Meant
-from bot.views import plain
-from bot.votes.cards.ballots import choice_words
-from bot.votes.cards.votes import question_words
-from bot.votes.changing import ask_before_changing
+from bot.votes.changing import ask_in_which, cast_unless_changed
 from bot.votes.options import ballot_reader, guess_choice, motion_reader
-from bot.votes.remarks import find_discussed_vote
-from bot.votes.replies import find_answered_vote, read_lone_choice
+from bot.votes.replies import find_answered_vote, find_matching, read_lone_choice
 
 
 def read_ballot(line: Line) -> Meant | None:
@@ -53,7 +47,7 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None
     has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
     choices = _guess_choices(line, loosely=intention == "ballot" or has_options)
     if choices and not (line.is_unclear or line.has_odd_number):
-        raise _ask_in_which(choices, line.ctx)
+        raise ask_in_which(choices, line.ctx)
     is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
     is_choice = intention in ("ballot", "vote")
     if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
@@ -66,7 +60,7 @@ def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
     numbers, asked = {number.value for number in line.numbers}, _find_by_question(line)
     every = [asked] if asked and not numbers else _list_open(line)
     votes = [vote for vote in every if not numbers or str(vote.id) in numbers]
-    exact = [] if numbers else _find_matching(votes, line.ballot, line.ctx)
+    exact = [] if numbers else find_matching(votes, line.ballot, line.ctx)
     guesses = ((vote, guess_choice(line.ctx, vote.rule, line.ballot)) for vote in votes if loosely)
     return exact or [(vote, choice) for vote, choice in guesses if choice]
 
@@ -79,12 +73,6 @@ def find_likely_vote(line: Line) -> Vote | None:
 
 def _list_open(line: Line) -> Sequence[Vote]:
     return line.ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
-
-
-def read_comment(said: str, ctx: Context) -> Meant | None:
-    """A comment, if somebody writes something under a vote that is no command."""
-    vote = find_discussed_vote(ctx)
-    return ("comment", Args.from_button(number_with_stamp(vote), said)) if vote else None
 
 
 def _find_numbered(line: Line) -> Vote | None:
@@ -108,9 +96,9 @@ def _read_unnumbered(line: Line) -> Meant | None:
     likely = [vote for vote in mine if vote.rule.kind is Kind.MOTION or line.votes]
     is_named = answered or _find_by_question(line)
     words = line.answer if ctx.request.conversation.personal else line.ballot
-    choices = _find_matching(likely, words, ctx, plain=not is_named, mended=False)
+    choices = find_matching(likely, words, ctx, plain=not is_named, mended=False)
     if len(choices) == 1 and (is_named or line.votes or choices[0][1] == ABSTAIN):
-        return _cast_unless_changed(*choices[0], ctx)
+        return cast_unless_changed(*choices[0], ctx)
     return None
 
 
@@ -122,31 +110,4 @@ def read_asked_ballot(line: Line, asked: str) -> Meant | None:
     if line.numbers and (line.votes or vote.rule.kind is Kind.MOTION):
         return None
     choice = read_lone_choice(line.answer.strip(" ,"), vote, line.ctx)
-    return _cast_unless_changed(vote, choice, line.ctx) if choice else None
-
-
-def _cast_unless_changed(vote: Vote, choice: str, ctx: Context) -> Meant:
-    ask_before_changing(ctx, vote, choice)
-    return "vote", Args.from_button(number_with_stamp(vote), choice)
-
-
-def _find_matching(
-    votes: Iterable[Vote], words: str, ctx: Context, *, plain: bool = False, mended: bool = True
-) -> list[tuple[Vote, str]]:
-    """The votes in which the line is a choice, with that choice."""
-    readers = ((vote, ballot_reader(ctx, vote.rule)) for vote in votes)
-    read = ((vote, of.read(words, alone=False, plain=plain, mended=mended).choice) for vote, of in readers)
-    return [(vote, choice) for vote, choice in read if choice]
-
-
-def _ask_in_which(choices: Sequence[tuple[Vote, str]], ctx: Context) -> Refusal:
-    speech, remedy = ctx.speech, phrase("Then choose in which.") if len(choices) > 1 else None
-    refusal = Refusal("Is this your vote?", remedy=remedy)
-    for vote, choice in choices:
-        words, question = choice_words(vote.rule, choice, speech), plain(question_words(vote.rule, speech))
-        label = phrase("{name}", name=f"{words}{speech.words(': ')}{question}")
-        refusal.offer(label, "vote", number_with_stamp(vote), choice)
-        if len(choices) == 1:
-            ask_before_changing(ctx, vote, choice)
-            refusal.offer(phrase("Show vote {number}", number=vote.id), "vote", str(vote.id))
-    return refusal
+    return cast_unless_changed(vote, choice, line.ctx) if choice else None

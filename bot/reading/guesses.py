@@ -7,9 +7,8 @@ from functools import cached_property
 from bot.commands.params import list_own_groups
 from bot.domain.groups.groups import find_group
 from bot.domain.policy import can_be_allowed
-from bot.domain.refusal import Refusal, phrase
-from bot.home.cards.guesses import ENDING, OFFERS, TELLING, Offer, list_offers
-from bot.people.cards.enquiries import offer_secretariat
+from bot.domain.refusal import Refusal
+from bot.home.cards.guesses import ENDING, OFFERS, TELLING, Offer, ask_what_is_meant, list_offers
 from bot.reading.line import Line
 from bot.reading.particulars import Particulars
 from bot.requests import Args, Meant
@@ -18,7 +17,6 @@ _POSSIBLE, _LIKELY, _SURE = 0.02, 0.3, 0.45
 """The probability that a guess needs for a button, to count as the best, and for a button that acts."""
 _CERTAIN = 0.7
 """The same to end something, to act on a line that only asks, or to set aside a valid command."""
-_MOST_GUESSES = 3
 _STATEMENT = 6
 """From this many words on, a statement may be news."""
 
@@ -102,17 +100,15 @@ class Guess:
         return None if group else (name, Args.from_form({param: line.between(odd)}))
 
     def ask(self) -> Refusal:
-        """The question with up to three guesses, and a way to reach a person."""
+        """The question with the guesses. If none is good, only the less unlikely ones get a button."""
         least = 0.1 if self.best in ("", "other", "contact") else _POSSIBLE
         names = [name for name, chance in self._chances.items() if chance >= least]
         names += [] if self.sure in ("other", "contact") else ["news"]
         offers = [offer for name in names for offer in self._choose_offers(name)]
-        question, shown = Refusal("What would you like to do?"), self._particulars.shown
-        for offer in [*dict.fromkeys(offers or OFFERS["help"] * (self.best != "contact"))][:_MOST_GUESSES]:
-            label = phrase("{name}", name=self._ctx.speech.words(offer.label, **shown))
-            args = [word.format_map(self._particulars.values) for word in offer.args.split()]
-            question.offer(label, offer.command, *args)
-        return offer_secretariat(question, self._typed)
+        offers = offers or [*OFFERS["help"] * (self.best != "contact")]
+        return ask_what_is_meant(
+            offers, self._particulars.values, self._particulars.shown, self._typed, self._ctx.speech
+        )
 
     def _choose_offers(self, intention: str) -> list[Offer]:
         """The first that the reader may use and that the sentence has the values for, and its companions."""

@@ -22,29 +22,29 @@ _LONGEST_BALLOT, _LONGEST_CHOICE = 5, 2
 """In words. A longer line is for the other people."""
 
 
-def read_edit(said: str, ctx: Context, registry: Registry) -> Meant:
+def read_edit(typed: str, ctx: Context, registry: Registry) -> Meant:
     """The command that changes the message's update, preview, comment or ballot. Refuses all other edits.
 
     The ballot is refused later, unless this message has cast the one that counts.
     """
-    name, args = _try_to_read(said, ctx, registry)
+    name, args = _try_to_read(typed, ctx, registry)
     source = ctx.member.id, ctx.request.origin
     if ctx.tx.updates.find_by_origin(*source) or ctx.tx.drafts.find_by_origin(*source):
         is_update = name in ("update", "preview-update")
-        return (name, args) if is_update else ("preview-update", Args.from_form({"text": said}))
+        return (name, args) if is_update else ("preview-update", Args.from_form({"text": typed}))
     place = find_place(ctx)
     if name == "vote" or (name in ("comment", "unclear") and place and ctx.tx.remarks.find_by_message(place)):
         return name, args
     raise refuse_edit()
 
 
-def read_overheard(said: str, ctx: Context, registry: Registry) -> Meant | None:
+def read_overheard(typed: str, ctx: Context, registry: Registry) -> Meant | None:
     """An edit of a comment, a ballot or a comment. Other messages mean nothing to Plenary."""
-    place, line = find_place(ctx), Line(said, Sense(ctx, registry))
+    place, line = find_place(ctx), Line(typed, Sense(ctx, registry))
     if remark := ctx.tx.remarks.find_by_message(place) if place else None:
-        text = [shorten_comment(said)] if said.strip() else []
+        text = [shorten_comment(typed)] if typed.strip() else []
         return "reword" if text else "unsay", Args.from_button(str(remark.id), *text)
-    return (None if line.is_unclear else read_reply(said, ctx)) or _read_ballot(line) or _read_comment(line)
+    return (None if line.is_unclear else read_reply(typed, ctx)) or _read_ballot(line) or _read_comment(line)
 
 
 def _read_ballot(line: Line) -> Meant | None:
@@ -67,9 +67,9 @@ def _read_comment(line: Line) -> Meant | None:
     return "comment", Args.from_button(number_with_stamp(vote), shorten_comment(line.text))
 
 
-def _try_to_read(said: str, ctx: Context, registry: Registry) -> Meant:
+def _try_to_read(typed: str, ctx: Context, registry: Registry) -> Meant:
     """The name is "" if the words are no command."""
     with suppress(Refusal):
-        command, args = registry.resolve(*read_line(said, ctx, registry))
+        command, args = registry.resolve(*read_line(typed, ctx, registry))
         return command.name if command else "", args
     return "", Args()

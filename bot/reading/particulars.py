@@ -5,32 +5,35 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from contextlib import suppress
-from itertools import groupby
+from datetime import date, timedelta
+from typing import NamedTuple
 
 from bot.commands.params import list_own_groups
 from bot.commands.shaping import shape_words
-from bot.domain.dates import read_hours
+from bot.domain.expecting import expect
+from bot.domain.periods import Period, find_periods
 from bot.domain.refusal import Refusal
 from bot.domain.texts import LONGEST_ARGUMENT
 from bot.domain.when import instant, wall
 from bot.reading.ballots import find_likely_vote
 from bot.reading.line import Line
 
-_OF_DATES = ("months", "weekdays", "days", "units", "ends", "hours", "halves")
-_OF_SENTENCES = {"back", "no", "be", "again", "then", "mon"}
-"""Words that a date may have around it, but that say what a sentence is about."""
 _AFTER = {"after", "apres", "despues"}
 """These belong to a date, and also stay in the sentence: “no messages after 7pm” is no pause until then."""
-_RANGE = re.compile(r"\s(?:to|until|till|au|al|hasta|jusqu\S+|[-–])\s", re.IGNORECASE)
-_FIGURES = re.compile(r"\d[:/]\d")
 _LINK = re.compile(r"https?://\S+")
-_LATEST_UPDATES, _LONGEST_DATE, _LONGEST_OPENING = 50, 12, 9
+_LATEST_UPDATES, _LONGEST_OPENING = 50, 9
+
+
+class _Day(NamedTuple):
+    day: date
+    typed: str
+    """as a command accepts it"""
 
 
 class Particulars:
     """If it `tells` something, the words after a colon or “that” are taken out too."""
 
-    def __init__(self, line: Line, said: str, *, tells: bool) -> None:
+    def __init__(self, line: Line, typed: str, *, tells: bool) -> None:
         self._line, self._ctx = line, line.ctx
         self._words = [word or "" for word in line.vocabulary.blank_phrases("greeting", line.said)]
         self.values: dict[str, str] = {}
@@ -39,20 +42,25 @@ class Particulars:
         """the same in words for a button"""
         at, told = line.split_text()
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
-        if len(text := shape_words(self._ctx, said)) <= LONGEST_ARGUMENT:
+        if len(text := shape_words(self._ctx, typed)) <= LONGEST_ARGUMENT:
             self.values["text"] = text
             if tells and at <= _LONGEST_OPENING and is_opened and len(told.split()) > 2:
                 self._words[at:] = line.said[at:]
                 self._take("told", range(at, len(line.words)), shape_words(self._ctx, told))
         self._take_names()
-        self._take_times()
+        for period in [
+            *find_periods(
+                self._words, line.between, lambda words: bool(self._find_day(words)), line.vocabulary
+            )
+        ]:
+            self._take_period(period)
         for number in line.numbers:
             self._take("number", number.places, number.value)
         for at, word in enumerate(line.said):  # a long first word is more often a verb than a name
             if line.between([at]).istitle() and (at or len(word) < 7) and not line.vocabulary.is_word(word):
                 self._take("name" if at else "somebody", [at], word)
         self._add_context()
-        mark = "?" if "?" in said and "told" not in self.values else ""
+        mark = "?" if "?" in typed and "told" not in self.values else ""
         self.sentence = " ".join(filter(None, self._words)) + mark
         self.ranked = line.sense.registry.examples.rank(self.sentence)
 
@@ -99,44 +107,30 @@ class Particulars:
             if " " not in zone.value and len(last) > 3 and not line.vocabulary.is_known(last):
                 self._take("place", zone.places, zone.value, line.between(zone.places))
 
-    def _take_times(self) -> None:
-        """Takes the longest date from each run of words that may belong to one."""
-        line, values = self._line, self._line.vocabulary.values
-        core = {words[-1] for kind in _OF_DATES for words in values.get(kind, ())} - {"am", "d", "de"}
-        parts = {word for some in values.values() for words in some for word in words} - _OF_SENTENCES
-        is_part = [word in parts or word.isdecimal() or word in ("j", "my") for word in self._words]
-        for is_run, run in groupby(range(len(is_part)), key=is_part.__getitem__):
-            places = [*run][:_LONGEST_DATE]
-            has_core = any(line.said[at] in core for at in places) or _FIGURES.search(line.between(places))
-            sizes = range(len(places) if is_run and has_core else 0, 0, -1)
-            any(self._take_time(places[at : at + n]) for n in sizes for at in range(len(places) - n + 1))
-
-    def _take_time(self, places: list[int]) -> bool:
-        line, words = self._line, self._line.between(places)
-        if hours := read_hours(words, line.vocabulary):
-            self._take("hours", places, hours)
-            return True
-        first, _, last = _RANGE.sub("\n", words, count=1).partition("\n")
-        end = self._read_date(last)
-        # “From 3 to 10 May” has the month only once.
-        start = end and (self._read_date(first) or self._read_date(f"{first} {last.split(maxsplit=1)[-1]}"))
-        if start and end:
-            self.values["since"], self.shown["since"] = start
-        elif not (end := self._read_date(words)):
-            return False
+    def _take_period(self, period: Period) -> None:
+        line, places = self._line, period.places
+        if period.hours:
+            self._take("hours", places, period.hours)
+            return
+        first, last = self._find_day(period.first), expect(self._find_day(period.last))
+        if first and first.day > last.day:  # “from Monday to Friday”, on a Tuesday
+            last = _Day((later := last.day + timedelta(weeks=1)), later.isoformat())
+        if first and first.day <= last.day:
+            self.values["since"], self.shown["since"] = first.typed, self._write_day(first.day)
         around = line.said[max(places[0] - 1, 0) : places[-1] + 1]
-        is_end = not line.vocabulary.words("ending", "lasting").isdisjoint(around) or end[0].startswith("in ")
-        if (is_end or "since" in self.values) and "until" not in self.values:
-            self.values["until"], self.shown["until"] = end
-        self._take("date", places[line.said[places[0]] in _AFTER :], *end)
-        return True
+        is_end = not line.vocabulary.words("ending", "lasting").isdisjoint(around) or last.typed[:3] == "in "
+        if ("since" in self.values or (is_end and not first)) and "until" not in self.values:
+            self.values["until"], self.shown["until"] = last.typed, self._write_day(last.day)
+        self._take("date", places[line.said[places[0]] in _AFTER :], last.typed, self._write_day(last.day))
 
-    def _read_date(self, words: str) -> tuple[str, str] | None:
-        """The date for a command and for a button. None if there is none, or if it is past."""
+    def _find_day(self, words: str) -> _Day | None:
+        """None if the words are no date, or if it is past."""
         ctx = self._ctx
         with suppress(Refusal):
-            if meant := self._line.sense.find_dates(words):
-                day = wall(instant(meant[0], ctx.now, ctx.member.zone), ctx.member.zone)
-                month = ctx.speech.vocabulary.months[day.month - 1].removesuffix(" de")
-                return meant[0] if len(meant) == 1 else words, f"{day.day} {month}"
+            if meant := words and self._line.sense.find_dates(words):
+                day = wall(instant(meant[0], ctx.now, ctx.member.zone), ctx.member.zone).date()
+                return _Day(day, meant[0] if len(meant) == 1 else words)
         return None
+
+    def _write_day(self, day: date) -> str:
+        return f"{day.day} {self._ctx.speech.vocabulary.months[day.month - 1].removesuffix(' de')}"

@@ -16,7 +16,7 @@ from bot.reading.deadlines import put_deadline_last
 from bot.reading.guesses import Guess
 from bot.reading.line import LONGEST_READ, Line
 from bot.requests import Args, Meant, split_command
-from bot.votes.replies import read_reply
+from bot.votes.replies import read_comment, read_reply
 
 _LONGEST_WISH = 9
 """A line with more words after a command that takes a text is that text."""
@@ -30,30 +30,30 @@ _PLAIN_WORDS = (ballots.read_ballot, commands.read_invitation, wishes.read_text,
 """In this order, because a ballot is shorter than a text, and a text may contain any words."""
 
 
-def read_line(said: str, ctx: Context, registry: Registry) -> Meant:
+def read_line(typed: str, ctx: Context, registry: Registry) -> Meant:
     """The command and its arguments. Raises a refusal that asks if they are not certain."""
-    line = put_deadline_last(Line(_STRAW.sub("", said), Sense(ctx, registry)))
-    question, guess = answers.recall_question(ctx), Guess(line, said)
+    line = put_deadline_last(Line(_STRAW.sub("", typed), Sense(ctx, registry)))
+    question, guess = answers.recall_question(ctx), Guess(line, typed)
     if meant := answers.read_courtesy(line, question):
         return meant
-    if said.lstrip().startswith(">"):  # a quotation, as in mails
+    if typed.lstrip().startswith(">"):  # a quotation, as in mails
         raise guess.ask()
-    if ctx.request.answers and not line.is_unclear and (meant := read_reply(said, ctx)):
+    if ctx.request.answers and not line.is_unclear and (meant := read_reply(typed, ctx)):
         return meant
     for command, pattern in _PASTED.items():
-        if code := pattern.fullmatch(said):
+        if code := pattern.fullmatch(typed):
             return command, Args.from_button(re.sub(r"[–—]", "-", code[1]).upper())
     wishes.ask_to_move(line)
-    return _read_certain(said, line, question, guess) or _read_uncertain(said, line, guess)
+    return _read_certain(typed, line, question, guess) or _read_uncertain(typed, line, guess)
 
 
-def _read_certain(said: str, line: Line, question: Question, guess: Guess) -> Meant | None:
+def _read_certain(typed: str, line: Line, question: Question, guess: Guess) -> Meant | None:
     exact = commands.read_command(line)
     if exact and _is_doubtful(exact, line, guess) and guess.contradicts(exact.command.name):
-        return wishes.read_text(line) or answers.read_text_answer(said, line, question)
+        return wishes.read_text(line) or answers.read_text_answer(typed, line, question)
     told = None if line.has_quotes and exact else wishes.read_text(line)
-    if exact and exact.is_only_text and (told or _is_sentence(said, line, exact, question, guess)):
-        return told or wishes.read_wish(line) or answers.read_text_answer(said, line, question)
+    if exact and exact.is_only_text and (told or _is_sentence(typed, line, exact, question, guess)):
+        return told or wishes.read_wish(line) or answers.read_text_answer(typed, line, question)
     if not (exact and (exact.args.tokens or not exact.command.params)) and (
         answer := answers.read_answer(line, question) or ballots.read_asked_ballot(line, question.vote)
     ):
@@ -64,12 +64,12 @@ def _read_certain(said: str, line: Line, question: Question, guess: Guess) -> Me
     if mistaken and not question.text:
         return mistaken
     # Spelling mistakes are corrected only if the words make no sense as they are.
-    lines = (line, Line(line.text, line.sense, mended=True)) if len(said) <= LONGEST_READ else ()
+    lines = (line, Line(line.text, line.sense, mended=True)) if len(typed) <= LONGEST_READ else ()
     meant = next(filter(None, (read(words) for words in lines for read in _PLAIN_WORDS)), told)
     if meant and meant[0] == "find" and len(line.words) > 3 and guess.best != "find":
         return None  # “I am looking for the report of Training”
-    meant = meant or answers.read_text_answer(said, line, question) or mistaken
-    return meant or ballots.read_comment(said, line.ctx) or (exact.meant if exact else None)
+    meant = meant or answers.read_text_answer(typed, line, question) or mistaken
+    return meant or read_comment(typed, line.ctx) or (exact.meant if exact else None)
 
 
 def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
@@ -81,9 +81,7 @@ def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
         return guess.certain in ("void", "close", "extend", "why") and not ballots.read_ballot(line)
     if command.name == "update":
         return first.isdecimal() and len(first) < 10 and line.ctx.tx.updates.get(int(first)) is not None
-    return command.name in ("find", "mail", "left") or not exact.values.keys() >= {
-        p.name for p in command.required
-    }
+    return command.name in ("find", "mail", "left") or any(p not in exact.given for p in command.required)
 
 
 def _may_ask_plenary(line: Line, exact: Attempt) -> bool:
@@ -94,14 +92,14 @@ def _may_ask_plenary(line: Line, exact: Attempt) -> bool:
     return not is_numbered and not wishes.takes_question(exact.command)
 
 
-def _is_sentence(said: str, line: Line, exact: Attempt, question: Question, guess: Guess) -> bool:
+def _is_sentence(typed: str, line: Line, exact: Attempt, question: Question, guess: Guess) -> bool:
     """Whether a line only begins like a command: “update my address”, “Note that the course is full”."""
     name = exact.command.name
-    if name != "update" and question.text and said[0].isupper() and len(line.words) > 3:
+    if name != "update" and question.text and typed[0].isupper() and len(line.words) > 3:
         return True
     has_capital = any(word[:1].isupper() for word in exact.args.tokens[:2])
     is_own_setting = line.has("personal") and name != "contact"
-    is_set_off = (said[0].islower() and has_capital and not is_own_setting) or "\n" in said
+    is_set_off = (typed[0].islower() and has_capital and not is_own_setting) or "\n" in typed
     if not 1 + exact.command.reads < len(line.words) <= _LONGEST_WISH or line.is_separated(1) or is_set_off:
         return False
     return guess.outweighs(name, fits=True) and not (
@@ -109,20 +107,24 @@ def _is_sentence(said: str, line: Line, exact: Attempt, question: Question, gues
     )
 
 
-def _read_uncertain(said: str, line: Line, guess: Guess) -> Meant:
+def _read_uncertain(typed: str, line: Line, guess: Guess) -> Meant:
     """Raises the question of what is meant, unless the answer can show it or say what is wrong."""
     refusable, is_short = commands.read_refusable(line), len(line.words) < 3
+    is_numbered = refusable and refusable[0] != "vote" and "".join(line.said[1:2]).isdecimal()
     if meant := (
-        (refusable if line.has_odd_number or line.has_quotes else None)
-        or commands.read_wrong_word(line)
+        (refusable if line.has_odd_number or line.has_quotes or is_numbered else None)
         or ballots.guess_vote(line, guess.certain, may_be_news=guess.may_be_news)
-        or (refusable if refusable and (is_short or not guess.outweighs(refusable[0])) else None)
+        or (
+            refusable
+            if refusable and not (guess.contradicts if is_short else guess.outweighs)(refusable[0])
+            else None
+        )
         or guess.find_forbidden()
         or guess.find_unknown_name()
     ):
         return meant
-    if guess.may_be_news and (guess.certain == "news" or len(said) > LONGEST_READ):
-        return "preview-update", Args.from_form({"text": said})
+    if guess.may_be_news and (guess.certain == "news" or len(typed) > LONGEST_READ):
+        return "preview-update", Args.from_form({"text": typed})
     if is_short and not (line.attempt or any(map(line.vocabulary.is_word, line.said))) and not guess.sure:
-        return split_command(said)  # the answer offers similar commands
+        return split_command(typed)  # the answer offers similar commands
     raise guess.ask()

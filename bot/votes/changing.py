@@ -1,14 +1,36 @@
-"""Asks before words that name no vote replace a ballot."""
+"""Asks before words that name no vote cast or replace a ballot."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
 
 from bot.commands.context import Context
 from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.ballots import ballots_that_count, number_with_stamp
 from bot.domain.votes.votes import Vote
+from bot.requests import Args, Meant
+from bot.views import plain
 from bot.votes.cards.ballots import choice_words
-from bot.votes.cards.votes import question_title
+from bot.votes.cards.votes import question_title, question_words
+
+
+def cast_unless_changed(vote: Vote, choice: str, ctx: Context) -> Meant:
+    ask_before_changing(ctx, vote, choice)
+    return "vote", Args.from_button(number_with_stamp(vote), choice)
+
+
+def ask_in_which(choices: Sequence[tuple[Vote, str]], ctx: Context) -> Refusal:
+    speech, remedy = ctx.speech, phrase("Then choose in which.") if len(choices) > 1 else None
+    refusal = Refusal("Is this your vote?", remedy=remedy)
+    for vote, choice in choices:
+        words, question = choice_words(vote.rule, choice, speech), plain(question_words(vote.rule, speech))
+        label = phrase("{name}", name=f"{words}{speech.words(': ')}{question}")
+        refusal.offer(label, "vote", number_with_stamp(vote), choice)
+        if len(choices) == 1:
+            ask_before_changing(ctx, vote, choice)
+            refusal.offer(phrase("Show vote {number}", number=vote.id), "vote", str(vote.id))
+    return refusal
 
 
 def ask_before_changing(ctx: Context, vote: Vote, choice: str) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from bot.commands.context import Context
 from bot.domain.profiles import BallotForm, Kind
@@ -13,6 +13,7 @@ from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
 from bot.requests import Args, Meant
 from bot.votes.options import ballot_reader
+from bot.votes.remarks import find_discussed_vote
 
 _THUMBS = {"+1": "👍", "-1": "👎", ":+1:": "👍", ":-1:": "👎"}
 _MARKED = re.compile(r"\W*(\w{1,2})[.):]\s+(\S.*)", re.DOTALL)
@@ -49,6 +50,21 @@ def read_reply(typed: str, ctx: Context) -> Meant | None:
     vote = find_answered_vote(ctx)
     choice = read_lone_choice(words, vote, ctx) if vote and is_awaited(vote, ctx) else ""
     return ("vote", Args.from_button(number_with_stamp(vote), choice)) if vote and choice else None
+
+
+def read_comment(typed: str, ctx: Context) -> Meant | None:
+    """A comment, if somebody writes something under a vote that is no command."""
+    vote = find_discussed_vote(ctx)
+    return ("comment", Args.from_button(number_with_stamp(vote), typed)) if vote else None
+
+
+def find_matching(
+    votes: Iterable[Vote], words: str, ctx: Context, *, plain: bool = False, mended: bool = True
+) -> list[tuple[Vote, str]]:
+    """The votes in which the words are a choice, with that choice."""
+    readers = ((vote, ballot_reader(ctx, vote.rule)) for vote in votes)
+    read = ((vote, of.read(words, alone=False, plain=plain, mended=mended).choice) for vote, of in readers)
+    return [(vote, choice) for vote, choice in read if choice]
 
 
 def read_lone_choice(words: str, vote: Vote, ctx: Context) -> str:

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from bot.commands.context import Command
 from bot.domain.policy import Action
-from bot.phrases import marked
+from bot.domain.refusal import Refusal, phrase
+from bot.people.cards.enquiries import offer_secretariat
+from bot.phrases import Speech, marked
+
+_MOST_GUESSES = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -253,3 +257,14 @@ def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer,
         if is_harmless
         else Offer(label, "help", intention, action=command.actions[0]),
     )
+
+
+def ask_what_is_meant(
+    offers: Iterable[Offer], values: Mapping[str, str], shown: Mapping[str, str], typed: str, speech: Speech
+) -> Refusal:
+    """The first offers as buttons with the sentence's values, and a way to reach a person."""
+    question = Refusal("What would you like to do?")
+    for offer in [*dict.fromkeys(replace(offer, accompanies=False) for offer in offers)][:_MOST_GUESSES]:
+        label = phrase("{name}", name=speech.words(offer.label, **shown))
+        question.offer(label, offer.command, *(word.format_map(values) for word in offer.args.split()))
+    return offer_secretariat(question, typed)
