@@ -149,7 +149,8 @@ class Sense:
     def _is_person(self, words: str) -> bool:
         """Whether it can name somebody. “Keep vote 12 open” and “confirm my seat at the table” do not."""
         tokens, small = fold_text(words).split(), self.ctx.speech.vocabulary.words("small")
-        is_sentence = len(tokens) > 1 and tokens[0] in small and not self.ctx.tx.people.find_by_name(words)
+        is_prose = (len(tokens) > 1 and tokens[0] in small) or sum(map(str.islower, words.split())) > 3
+        is_sentence = is_prose and not self.ctx.tx.people.find_by_name(words)
         return not (is_sentence or any(map(str.isdecimal, tokens)))
 
     def _is_name(self, words: str, command: Command) -> bool:
@@ -158,7 +159,8 @@ class Sense:
         if command.name == "name" and not known.words("staff").isdisjoint(spoken):
             return False
         asks = all(map(known.is_known, spoken)) or spoken[0] in known.words("introducing", "single")
-        return not (asks and words[:1].islower())
+        is_prose = command.name == "name" and len(spoken) > 5 and spoken[0] in known.words("small")
+        return not ((asks or is_prose) and words[:1].islower())
 
     def is_date(self, words: str, *, moves: bool = False) -> bool:
         return is_exact(words) or bool(self.find_dates(words, moves=moves))

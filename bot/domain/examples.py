@@ -58,13 +58,13 @@ class Examples:
         self._shares = {intention: size / sizes.total() for intention, size in sizes.items()}
 
     def _split(self, sentence: str) -> list[str]:
-        """The words. The two after a negation are other words: “do not remove me” has no “remove”."""
-        words, negating = _WORD.findall(fold_text(f"x {sentence} x"))[1:-1], self._negating
-        for at in [at for at, word in enumerate(words) if word in negating]:
-            words[at + 1 : at + 3] = [
-                f"!{word}" if word.isalpha() and len(word) > 2 and word not in negating else word
-                for word in words[at + 1 : at + 3]
-            ]
+        """The words. Two longer ones after a negation are marked: “do not remove me” has no “remove”."""
+        words, left = _WORD.findall(fold_text(f"x {sentence} x"))[1:-1], 0
+        for at, word in enumerate(words):
+            if word in self._negating:
+                left = 2
+            elif left and len(word) > 2:
+                words[at], left = f"!{word}" if word.isalpha() else word, left - 1
         return words
 
     def rank(self, sentence: str) -> list[tuple[str, float]]:

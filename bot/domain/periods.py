@@ -13,9 +13,8 @@ from bot.domain.vocabulary import Vocabulary
 _OF_DATES = ("months", "weekdays", "days", "units", "ends", "hours", "halves")
 _OF_SENTENCES = {"back", "no", "be", "again", "then", "mon"}
 """Words that a date may have around it, but that say what a sentence is about."""
-_RANGE = re.compile(
-    r"\s(?:to|until|till|and|au|et|al|y|hasta|jusqu\S+|[-–])\s|(?<=\b\d)[-–]|(?<=\b\d\d)[-–]", re.IGNORECASE
-)
+_TO = r"to|until|till|and|for|au|et|pour|pendant|jusqu\S+|al|y|hasta|por|durante|[-–]"
+_RANGE = re.compile(rf"\s(?:{_TO})\s|[-–](?=\d\d? \D)", re.IGNORECASE)
 _FIGURES = re.compile(r"\d[:/]\d|\d(?:st|nd|rd|th)\b")
 _LONGEST_DATE = 12
 
@@ -33,7 +32,7 @@ class Period:
 def find_periods(
     words: Sequence[str],
     quote: Callable[[Sequence[int]], str],
-    is_date: Callable[[str], bool],
+    is_date: Callable[[str], object],
     vocabulary: Vocabulary,
 ) -> Iterator[Period]:
     """The longest period in each run of words that may belong to one. `quote` gives the text of places."""
@@ -44,16 +43,15 @@ def find_periods(
     for is_run, run in groupby(range(len(words)), key=is_part.__getitem__):
         places = [*run][:_LONGEST_DATE]
         if is_run and (any(words[at] in core for at in places) or _FIGURES.search(quote(places))):
-            spans = (
-                places[at : at + n] for n in range(len(places), 0, -1) for at in range(len(places) - n + 1)
-            )
+            sizes = range(len(places), 0, -1)
+            spans = (places[at : at + size] for size in sizes for at in range(len(places) - size + 1))
             periods = (_read_period(span, quote(span), is_date, vocabulary) for span in spans)
             if period := next(filter(None, periods), None):
                 yield period
 
 
 def _read_period(
-    places: Sequence[int], text: str, is_date: Callable[[str], bool], vocabulary: Vocabulary
+    places: Sequence[int], text: str, is_date: Callable[[str], object], vocabulary: Vocabulary
 ) -> Period | None:
     if hours := read_hours(text, vocabulary):
         return Period(places, hours=hours)

@@ -18,7 +18,10 @@ Wish = tuple[frozenset[str], ...]
 """Words that a line must all contain, in any order. Each is a set of alternatives."""
 
 
-_NEVER_MENDED = ("because", "acknowledging", "nothing", "moving", "earlier", "clock", "own clock", "no place")
+_NEVER_MENDED = frozenset({
+    "because", "acknowledging", "nothing", "moving", "earlier", "clock", "own clock", "no place", "hedging",
+    "negating",
+})  # fmt: skip
 
 
 @dataclass(frozen=True, eq=False)

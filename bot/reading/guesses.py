@@ -61,7 +61,8 @@ class Guess:
         odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
         is_named = "".join(self._line.text.split()[1:2]).istitle() and not self._line.has("personal")
         is_formal = is_named or "{number}" in words or self._line.has_quotes
-        if len(odd) > 1 or is_formal or (self.certain if fits else self.sure) in ("", "other"):
+        is_odd = len(odd) > max(1, len(words) // 3)
+        if is_odd or is_formal or (self.certain if fits else self.sure) in ("", "other"):
             return False
         if self.sure != command or command in ("contact", "report"):  # “contact the secretariat” is no text
             return True
@@ -76,7 +77,7 @@ class Guess:
     def may_be_news(self) -> bool:
         line = self._line
         is_long = len(line.words) >= _STATEMENT and not (line.has("personal") or line.is_unclear)
-        is_news = "news" in self._chances or (is_long and not self.best and "other" not in self._chances)
+        is_news = "news" in self._chances or (is_long and not self.certain)
         is_statement = len(line.words) > 3 and not line.text.endswith("?")
         return is_news and is_statement and bool(list_own_groups(self._ctx))
 
@@ -84,17 +85,19 @@ class Guess:
         """The guess itself if the reader may not do it, so that its refusal can say who may."""
         offers = list_offers(self.certain, self._ctx.commands)
         has_other = any(self._choose_offers(name) for name, chance in self._chances.items() if chance > 0.1)
-        is_forbidden = offers and not has_other and not any(map(self._is_allowed, offers))
+        is_forbidden = offers and not (
+            has_other or self._line.is_unclear or any(map(self._is_allowed, offers))
+        )
         return (offers[-1].command, Args.from_button(*offers[-1].args.split())) if is_forbidden else None
 
     def find_unknown_name(self) -> Meant | None:
         """The command with a group or a language that does not exist, so that its refusal can say so."""
-        line, known, name = self._line, self._line.vocabulary, next(iter(self._chances), "")
+        line, known, name = self._line, self._line.vocabulary, self.sure
         param = {"join": "group", "language": "language"}.get(name)
         before_kind = {at - 1 for at, word in enumerate(line.said) if word in known.words("group")}
         unknown = (at for at, word in enumerate(line.said) if word.isalpha() and not known.is_known(word))
         odd = [at for at in unknown if at in before_kind or not known.is_word(line.said[at])]
-        if not param or param in self._particulars.values or len(odd) != 1:
+        if not param or param in self._particulars.values or len(odd) != 1 or line.is_unclear:
             return None
         group = find_group([line.between(odd)], self._ctx.tx.groups.all()).group
         return None if group else (name, Args.from_form({param: line.between(odd)}))
@@ -103,20 +106,22 @@ class Guess:
         """The question with the guesses. If none is good, only the less unlikely ones get a button."""
         least = 0.1 if self.best in ("", "other", "contact") else _POSSIBLE
         names = [name for name, chance in self._chances.items() if chance >= least]
-        names += [] if self.sure in ("other", "contact") else ["news"]
         offers = [offer for name in names for offer in self._choose_offers(name)]
+        if self.sure not in ("other", "contact"):  # the last of three, unless it is a better guess
+            offers[2:2] = self._choose_offers("news")
         offers = offers or [*OFFERS["help"] * (self.best != "contact")]
-        return ask_what_is_meant(
-            offers, self._particulars.values, self._particulars.shown, self._typed, self._ctx.speech
-        )
+        values, shown = self._particulars.values, self._particulars.shown
+        return ask_what_is_meant(offers, values, shown, self._typed, self._ctx.speech)
 
     def _choose_offers(self, intention: str) -> list[Offer]:
         """The first that the reader may use and that the sentence has the values for, and its companions."""
-        if (intention in ENDING and intention != self.best) or (intention == "news" and not self.may_be_news):
+        values, line = self._particulars.values, self._line
+        is_about_other = "somebody" in values and not line.has("personal")  # “Ana is in Panama now”
+        is_hedged = None in line.vocabulary.blank_phrases("hedging", line.said)
+        may_end = intention == self.best and not is_hedged
+        if (intention in ENDING and not may_end) or (intention == "news" and not self.may_be_news):
             return []
-        values = self._particulars.values
-        may_act = intention == self.certain
-        is_about_other = "somebody" in values and not self._line.has("personal")  # “Ana is in Panama now”
+        may_act = may_end and intention == self.certain
         fitting = [
             offer
             for offer in list_offers(intention, self._ctx.commands)

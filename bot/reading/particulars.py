@@ -48,11 +48,7 @@ class Particulars:
                 self._words[at:] = line.said[at:]
                 self._take("told", range(at, len(line.words)), shape_words(self._ctx, told))
         self._take_names()
-        for period in [
-            *find_periods(
-                self._words, line.between, lambda words: bool(self._find_day(words)), line.vocabulary
-            )
-        ]:
+        for period in find_periods([*self._words], line.between, self._find_day, line.vocabulary):
             self._take_period(period)
         for number in line.numbers:
             self._take("number", number.places, number.value)
@@ -113,12 +109,15 @@ class Particulars:
             self._take("hours", places, period.hours)
             return
         first, last = self._find_day(period.first), expect(self._find_day(period.last))
-        if first and first.day > last.day:  # “from Monday to Friday”, on a Tuesday
-            last = _Day((later := last.day + timedelta(weeks=1)), later.isoformat())
+        is_length = last.typed.startswith("in ")
+        if first and (is_length or first.day > last.day):  # “from Monday to Friday”, on a Tuesday
+            today = wall(self._ctx.now, self._ctx.member.zone).date()
+            later = last.day + (first.day - today if is_length else timedelta(weeks=1))
+            last = _Day(later, later.isoformat())
         if first and first.day <= last.day:
             self.values["since"], self.shown["since"] = first.typed, self._write_day(first.day)
         around = line.said[max(places[0] - 1, 0) : places[-1] + 1]
-        is_end = not line.vocabulary.words("ending", "lasting").isdisjoint(around) or last.typed[:3] == "in "
+        is_end = not line.vocabulary.words("ending", "lasting").isdisjoint(around) or is_length
         if ("since" in self.values or (is_end and not first)) and "until" not in self.values:
             self.values["until"], self.shown["until"] = last.typed, self._write_day(last.day)
         self._take("date", places[line.said[places[0]] in _AFTER :], last.typed, self._write_day(last.day))

@@ -10,6 +10,7 @@ import re
 from bot.commands.context import Context
 from bot.commands.fitting import Attempt, Sense
 from bot.commands.registry import Registry
+from bot.domain.policy import can_be_allowed
 from bot.facts.questions import Question
 from bot.reading import answers, ballots, commands, wishes
 from bot.reading.deadlines import put_deadline_last
@@ -66,7 +67,7 @@ def _read_certain(typed: str, line: Line, question: Question, guess: Guess) -> M
     # Spelling mistakes are corrected only if the words make no sense as they are.
     lines = (line, Line(line.text, line.sense, mended=True)) if len(typed) <= LONGEST_READ else ()
     meant = next(filter(None, (read(words) for words in lines for read in _PLAIN_WORDS)), told)
-    if meant and meant[0] == "find" and len(line.words) > 3 and guess.best != "find":
+    if meant and meant[0] == "find" and sum(map(bool, line.plain)) > 3 and guess.best != "find":
         return None  # “I am looking for the report of Training”
     meant = meant or answers.read_text_answer(typed, line, question) or mistaken
     return meant or read_comment(typed, line.ctx) or (exact.meant if exact else None)
@@ -81,7 +82,8 @@ def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
         return guess.certain in ("void", "close", "extend", "why") and not ballots.read_ballot(line)
     if command.name == "update":
         return first.isdecimal() and len(first) < 10 and line.ctx.tx.updates.get(int(first)) is not None
-    return command.name in ("find", "mail", "left") or any(p not in exact.given for p in command.required)
+    is_forbidden = not any(can_be_allowed(line.ctx.actor, action) for action in command.actions)
+    return is_forbidden or command.name in ("find", "mail") or not set(command.required) <= set(exact.given)
 
 
 def _may_ask_plenary(line: Line, exact: Attempt) -> bool:
@@ -111,14 +113,11 @@ def _read_uncertain(typed: str, line: Line, guess: Guess) -> Meant:
     """Raises the question of what is meant, unless the answer can show it or say what is wrong."""
     refusable, is_short = commands.read_refusable(line), len(line.words) < 3
     is_numbered = refusable and refusable[0] != "vote" and "".join(line.said[1:2]).isdecimal()
+    is_overruled = guess.contradicts if is_short else guess.outweighs
     if meant := (
         (refusable if line.has_odd_number or line.has_quotes or is_numbered else None)
         or ballots.guess_vote(line, guess.certain, may_be_news=guess.may_be_news)
-        or (
-            refusable
-            if refusable and not (guess.contradicts if is_short else guess.outweighs)(refusable[0])
-            else None
-        )
+        or (refusable if refusable and not is_overruled(refusable[0]) else None)
         or guess.find_forbidden()
         or guess.find_unknown_name()
     ):

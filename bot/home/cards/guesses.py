@@ -51,6 +51,7 @@ _UPDATES = (
 )
 _WRITE = Offer(marked("Write an update"), "update")
 _REPORT = Offer(marked("Report of {group}"), "report", "{group}")
+_CALLS = Offer(marked("See the next calls"), "calls")
 _OUTPUTS = Offer(marked("See outputs"), "outputs")
 _BRIEFING = Offer(marked("Read the briefing"), "briefing")
 _MINUTES = Offer(marked("Read the minutes"), "note")
@@ -142,13 +143,11 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Ask {group} for news"), "ask for news", "{group}"),
         Offer(marked("Ask for news"), "ask for news"),
     ),
-    "calls": (
-        Offer(marked("Calls: {group}"), "calls", "{group}"),
-        Offer(marked("See the next calls"), "calls"),
-    ),
+    "calls": (Offer(marked("Calls: {group}"), "calls", "{group}"), _CALLS),
     "call": (
         Offer(marked("Plan a call: {group}"), "call", "{group}"),
         Offer(marked("Plan a call"), "call"),
+        *_also(_CALLS),
     ),
     # meetings
     "meeting": (_MEETING,),
