@@ -6,27 +6,13 @@ from datetime import datetime, time, timedelta
 from functools import cache
 from typing import Any
 
-from sqlalchemy import (
-    Insert,
-    Select,
-    Update,
-    and_,
-    bindparam,
-    delete,
-    func,
-    literal,
-    literal_column,
-    select,
-    update,
-)
+from sqlalchemy import Insert, Select, Update, and_, bindparam, func, literal_column, select, update
 
 from bot.domain.people.people import Hours, Member
 from bot.domain.spelling import fold_text
 from bot.ports.people import NotIntroduced
 from bot.requests import ConversationKey, Hints
-from store.schema.outgoing import slots
 from store.schema.people import community_roles, conversations, identities, members, tenants
-from store.schema.votes import remarks
 from store.statements.queries import insert_or
 from store.statements.sql import Sql
 
@@ -240,40 +226,3 @@ def known_person() -> Select[Any]:
         .outerjoin(conversations, here)
         .where(own)
     )
-
-
-def move_conversation(sql: Sql, key: ConversationKey, to: str) -> None:
-    """Changes a conversation's id, also in the references to its messages.
-
-    If the new id is already in use, both conversations are merged. Messages that the platform refused under
-    the old id are sent again.
-    """
-    before, now = (
-        sql.execute(
-            select(conversations).where(
-                conversations.c.platform == key.platform.value,
-                conversations.c.tenant == key.tenant,
-                conversations.c.external == external,
-            )
-        ).first()
-        for external in (key.id, to)
-    )
-    if before is None or key.id == to:
-        return
-    for table, message in ((slots, slots.c.reference), (remarks, remarks.c.message)):
-        here = (table.c.conversation_id == before.id, message.startswith(f"{key.id}:", autoescape=True))
-        renamed = literal(to).concat(func.substr(message, len(key.id) + 1))
-        sql.execute(update(table).where(*here).values({message.name: renamed}))
-    waiting = update(slots).where(slots.c.conversation_id == before.id)
-    sql.execute(waiting.values(parked="", lease_until=None))
-    kept = update(conversations).where(conversations.c.id == before.id)
-    if now is not None:
-        own = select(slots.c.key).where(slots.c.conversation_id == before.id)
-        sql.execute(delete(slots).where(slots.c.conversation_id == now.id, slots.c.key.in_(own)))
-        for table in (slots, remarks):
-            there = update(table).where(table.c.conversation_id == now.id)
-            sql.execute(there.values(conversation_id=before.id))
-        sql.execute(delete(conversations).where(conversations.c.id == now.id))
-        if now.follows is not None:
-            kept = kept.values(follows=now.follows, languages=now.languages)
-    sql.execute(kept.values(external=to, parked=""))

@@ -35,7 +35,7 @@ class Changes:
 
     async def move_channel(self, tenant: str, before: str, now: str) -> None:
         key = ConversationKey(self.platform, tenant, before, personal=False)
-        await self._run(lambda tx: tx.people.move_conversation(key, now))
+        await self._run(lambda tx: tx.conversations.move(key, now))
 
     async def list_people(self, tenant: str) -> Sequence[str]:
         return await self._run(lambda tx: tx.people.account_ids(self.platform, tenant))

@@ -58,7 +58,7 @@ JOIN = Task(
     NEWCOMER,
     ("join", GROUP),
     lambda _: f"join {GROUP}",
-    lambda tx, member: _find_group(tx) in {held.group_id for held in tx.groups.of_member(member.id)},
+    lambda tx, member: _find_group(tx) in {held.group_id for held in tx.memberships.of_member(member.id)},
 )
 POST = Task(
     NEWCOMER,
@@ -164,8 +164,8 @@ def _set_language(tx: Transaction, language: str) -> None:
     for persona, (_, channel) in CHATS.items():
         if member := find_member(tx, persona):
             tx.people.set(member.id, language=language)
-        if conversation := tx.people.conversation(channel.conversation):
-            tx.people.follow(conversation.id, conversation.follows, (language,))
+        if conversation := tx.conversations.get(channel.conversation):
+            tx.conversations.follow(conversation.id, conversation.follows, (language,))
     for key in tx.slots.list_keys():
         if split_key(key)[0] in (Key.UPDATE, Key.CALL):
             tx.slots.touch(key)

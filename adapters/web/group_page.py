@@ -51,7 +51,7 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
     if group is None:
         return None
     speech, mandate = visit.speech, tx.mandates.get_current(group.id)
-    people = tx.groups.memberships(group.id)
+    people = tx.memberships.of_group(group.id)
     purpose = find_purpose(tx, group, speech)
     objectives = mandate.charter.objectives[1:] if mandate else ()  # the first is the purpose
     subject = Subject.of_mandate(group, mandate.version) if mandate else None
@@ -79,7 +79,7 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
         "is_in": bool(roles),
         "runs": runs,
         "limit": LIMIT,
-        "channels": len(tx.people.followers(group.id)),
+        "channels": len(tx.conversations.followers(group.id)),
         "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
         **_list_news(tx, group, visit, before, runs=runs),
         "call": call,

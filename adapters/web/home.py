@@ -52,7 +52,7 @@ def list_messages(tx: Transaction, visit: Visit) -> list[Content]:
     """
     member, speech = expect(visit.member), visit.speech
     messages: dict[tuple[str, int, str], Content] = {}
-    for prompt, at in tx.deliveries.list_sent_to(member.id, MOST):
+    for prompt, at in tx.messages.list_sent_to(member.id, MOST):
         key = (prompt.kind, prompt.subject_id, prompt.unit)
         if key not in messages and prompt.kind != REWRITTEN.name:
             messages[key] = {
@@ -66,7 +66,7 @@ def list_messages(tx: Transaction, visit: Visit) -> list[Content]:
 
 def find_latest_time(tx: Transaction, member: Member) -> datetime | None:
     """The time of the latest message or quick poll."""
-    sent = (at for _, at in tx.deliveries.list_sent_to(member.id, 1))
+    sent = (at for _, at in tx.messages.list_sent_to(member.id, 1))
     asked = (poll.opened_at for poll in list_group_polls(tx, member)[:1])
     return max((*sent, *asked), default=None)
 

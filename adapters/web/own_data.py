@@ -138,7 +138,7 @@ def _write_times(values: Mapping[str, Any]) -> dict[str, Any]:
 def build_profile(tx: Transaction, visit: Visit) -> Content:
     """The member's profile without its heading, and the names of their groups by address."""
     member = expect(visit.member)
-    mine = {membership.group_id for membership in tx.groups.of_member(member.id)}
+    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
     groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
     return {
         "about": start.about(tx, member, visit.speech)[1:],

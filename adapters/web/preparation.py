@@ -94,7 +94,7 @@ def _build_row(tx: Transaction, group: Group, meeting: Meeting, visit: Visit) ->
         label = name_state(report.state, speech)
     else:
         label = speech.words("Handed in") if report.text else speech.words("Nothing to report")
-    leads = (held.member_id for held in tx.groups.memberships(group.id) if held.role is Role.LEAD)
+    leads = (held.member_id for held in tx.memberships.of_group(group.id) if held.role is Role.LEAD)
     return {
         "slug": group.slug,
         "name": group.name_in(speech.language),

@@ -81,7 +81,7 @@ def build_report_page(tx: Transaction, slug: str, visit: Visit) -> Content | Non
         return page
     draft, hint = report_drafts.find_draft(tx, group, meeting, speech)
     facts, previous = reports.collect_facts(tx, group, meeting), progress["previous"]
-    organisations = represented_organisations(tx.groups.memberships(group.id))
+    organisations = represented_organisations(tx.memberships.of_group(group.id))
     asked_at = report_drafts.find_last_request(tx, group)
     return page | {
         "meeting": meeting.id,

@@ -60,7 +60,7 @@ def welcome_routes(site: Site) -> list[Route]:
 
 def build_welcome(tx: Transaction, visit: Visit) -> Content:
     member = expect(visit.member)
-    mine = {membership.group_id for membership in tx.groups.of_member(member.id)}
+    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
     groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in mine)
     return {
         "about": explain_plenary(tx, visit.speech).spans,
@@ -166,7 +166,7 @@ def _find_first_page(tx: Transaction, token: str) -> str:
     if known is None:
         return ""
     member = tx.people.member(known.member_id)
-    if member.organisation_id is not None and not tx.groups.of_member(member.id):
+    if member.organisation_id is not None and not tx.memberships.of_member(member.id):
         return "" if list_waiting_votes(tx, member) else "/welcome"
     return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.all() else ""
 

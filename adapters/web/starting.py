@@ -141,8 +141,8 @@ def _who_may_start(tx: Transaction, visit: Visit) -> Spans:
 
 
 def _list_leads(tx: Transaction, member: Member, speech: Speech) -> Iterator[tuple[str, Spans]]:
-    for group_id in sorted({membership.group_id for membership in tx.groups.of_member(member.id)}):
-        leading = (held.member_id for held in tx.groups.memberships(group_id) if held.role in LEADING)
+    for group_id in sorted({membership.group_id for membership in tx.memberships.of_member(member.id)}):
+        leading = (held.member_id for held in tx.memberships.of_group(group_id) if held.role in LEADING)
         if names := [tx.people.member(lead).name for lead in dict.fromkeys(leading)]:
             yield tx.groups.get(group_id).name_in(speech.language), (", ".join(names),)
 

@@ -65,7 +65,9 @@ def list_presentations(
     tx: Transaction, meeting: Meeting, member: Member
 ) -> list[tuple[Group, datetime | None]]:
     """The groups whose report a member presents, and when."""
-    led = {Source(SourceKind.GROUP, m.group_id) for m in tx.groups.of_member(member.id) if m.role in LEADING}
+    led = {
+        Source(SourceKind.GROUP, m.group_id) for m in tx.memberships.of_member(member.id) if m.role in LEADING
+    }
     timetable = find_timetable(tx, meeting) if led else ()
     return [
         (tx.groups.get(item.source.id), at) for item, at in timetable if item.source and item.source in led

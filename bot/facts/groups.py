@@ -49,19 +49,19 @@ def list_reporting_groups(tx: Transaction) -> list[Group]:
 def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
     """The vacant roles of a group. Only communities with an advisory group have focal points."""
     advised = any(other.kind is GroupKind.ADVISORY for other in tx.groups.all())
-    vacant = vacant_roles(group, tx.groups.list_officers(group.id))
+    vacant = vacant_roles(group, tx.memberships.list_officers(group.id))
     return [role for role in vacant if advised or role is not Role.FOCAL_POINT]
 
 
 def list_roles(tx: Transaction, group: Group, member: Member) -> frozenset[str]:
     """The roles in which a member acts for a group, including that of a secretary."""
-    held = {m.role.value for m in tx.groups.of_member(member.id) if m.group_id == group.id}
+    held = {m.role.value for m in tx.memberships.of_member(member.id) if m.group_id == group.id}
     return frozenset((held & IN_CHARGE) | (member.community_roles & {"secretary"}))
 
 
 def list_groups_of(tx: Transaction, member: Member) -> list[Group]:
     """The groups to which somebody belongs. Everybody with an organisation belongs to the global meeting."""
-    own = {m.group_id for m in tx.groups.of_member(member.id)}
+    own = {m.group_id for m in tx.memberships.of_member(member.id)}
     own |= {seat.group_id for seat in tx.seats.of_member(member.id)}
     everywhere = member.organisation_id is not None
     return [g for g in tx.groups.all() if g.id in own or (everywhere and g.kind is GroupKind.PLENARY)]
@@ -69,7 +69,7 @@ def list_groups_of(tx: Transaction, member: Member) -> list[Group]:
 
 def list_without_channel(tx: Transaction, group_id: int, members: Collection[int]) -> set[int]:
     """The members who have no account in a workspace with a channel that follows the group."""
-    channels = (channel.key for channel in tx.people.followers(group_id) if not channel.key.personal)
+    channels = (channel.key for channel in tx.conversations.followers(group_id) if not channel.key.personal)
     workspaces = {(key.platform, key.tenant) for key in channels}
     tx.read_people(members)
     return {
@@ -83,8 +83,8 @@ def list_without_channel(tx: Transaction, group_id: int, members: Collection[int
 
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:
     """The last representative of each listed organisation that has none at the moment."""
-    recently = tx.groups.ended_memberships(group.id, tx.now - UNREPRESENTED)
-    last = unrepresented_since_last([*tx.groups.memberships(group.id), *recently], tx.now)
+    recently = tx.memberships.list_ended(group.id, tx.now - UNREPRESENTED)
+    last = unrepresented_since_last([*tx.memberships.of_group(group.id), *recently], tx.now)
     return tuple(
         membership for membership in last if not tx.organisations.get(membership.organisation_id).unlisted
     )
@@ -92,7 +92,7 @@ def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership
 
 def list_ended_memberships(tx: Transaction, member: Member, at: datetime) -> list[Membership]:
     """The memberships that ended at an instant, when somebody left their organisation."""
-    ended = (m for group in tx.groups.all() for m in tx.groups.ended_memberships(group.id, at))
+    ended = (m for group in tx.groups.all() for m in tx.memberships.list_ended(group.id, at))
     return [m for m in ended if m.member_id == member.id and m.until == at]
 
 
@@ -103,26 +103,28 @@ def list_groups_with(tx: Transaction, organisations: Container[int]) -> list[Gro
         for group in tx.groups.all()
         if any(
             m.organisation_id in organisations and m.role is Role.REPRESENTATIVE
-            for m in (*tx.groups.memberships(group.id), *list_last_representatives(tx, group))
+            for m in (*tx.memberships.of_group(group.id), *list_last_representatives(tx, group))
         )
     ]
 
 
 def list_people_in_charge(tx: Transaction, group: Group) -> list[Member]:
     """The people to ask about a group: its leads and focal point, then the secretariat."""
-    named = [m.member_id for m in tx.groups.memberships(group.id) if m.role in IN_CHARGE]
+    named = [m.member_id for m in tx.memberships.of_group(group.id) if m.role in IN_CHARGE]
     secretaries = list_secretary_ids(tx)
     return [tx.people.member(member) for member in dict.fromkeys([*named, *secretaries])]
 
 
 def list_lead_ids(tx: Transaction, group_id: int) -> set[int]:
     """The lead and the co-leads."""
-    return {officer.member_id for officer in tx.groups.list_officers(group_id) if officer.role in LEADING}
+    return {
+        officer.member_id for officer in tx.memberships.list_officers(group_id) if officer.role in LEADING
+    }
 
 
 def find_lead(tx: Transaction, group: Group) -> Member | None:
     """The lead of a group, or else a co-lead."""
-    held = {m.role: m.member_id for m in tx.groups.list_officers(group.id) if m.role in LEADING}
+    held = {m.role: m.member_id for m in tx.memberships.list_officers(group.id) if m.role in LEADING}
     lead_id = held.get(Role.LEAD) or held.get(Role.COLEAD)
     return tx.people.member(lead_id) if lead_id else None
 
@@ -158,7 +160,7 @@ def find_group_life(tx: Transaction, group: Group) -> GroupLife:
 
 def _list_attended(tx: Transaction, group: Group) -> list[datetime]:
     """The ends of recent meetings that an organisation of the group attended."""
-    belonging = {m.organisation_id for m in tx.groups.memberships(group.id)}
+    belonging = {m.organisation_id for m in tx.memberships.of_group(group.id)}
     meetings = tx.meetings.list_ended(tx.now - 2 * IDLE_FOR)
     return [m.ends_at for m in meetings if belonging & list_present(tx.meetings.attendance(m.id))]
 
@@ -166,7 +168,7 @@ def _list_attended(tx: Transaction, group: Group) -> list[datetime]:
 def _find_end_of_lead(tx: Transaction, group: Group) -> datetime | None:
     if list_lead_ids(tx, group.id):
         return None
-    ended = (m.until for m in tx.groups.ended_memberships(group.id, group.founded_at) if m.role in LEADING)
+    ended = (m.until for m in tx.memberships.list_ended(group.id, group.founded_at) if m.role in LEADING)
     return max((at for at in ended if at is not None), default=group.founded_at)
 
 
@@ -185,7 +187,7 @@ class Period:
 
 def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, rules.Engagement]:
     organisations = tx.organisations.by_id()
-    representatives = (m for m in tx.groups.memberships(group_id) if m.role is Role.REPRESENTATIVE)
+    representatives = (m for m in tx.memberships.of_group(group_id) if m.role is Role.REPRESENTATIVE)
     since = tx.now - LOOKED_BACK * tx.community.standing.within
     acts = (*tx.standing.list_acts(group_id, since), *_list_attendances(tx, since, tx.meetings.attendance))
     done = _group_by(acts, lambda act: act.unit)
@@ -201,7 +203,7 @@ def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, rules.En
 
 def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> rules.Engagement | None:
     """The same for one organisation, without reading the others. None if it is not represented."""
-    members = tx.groups.list_representatives(group_id, organisation_id)
+    members = tx.memberships.list_representatives(group_id, organisation_id)
     if not members:
         return None
     ancestors: dict[int, Organisation] = {}

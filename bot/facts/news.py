@@ -25,10 +25,8 @@ class Week:
 
 
 def collect_week(tx: Transaction, group_id: int, since: datetime, until: datetime) -> Week:
-    members = tx.groups.memberships(group_id)
-    before = [
-        held for held in (*members, *tx.groups.ended_memberships(group_id, since)) if held.since < since
-    ]
+    members = tx.memberships.of_group(group_id)
+    before = [held for held in (*members, *tx.memberships.list_ended(group_id, since)) if held.since < since]
     known = {held.member_id for held in before}
     over = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
     posted = tx.updates.since(since - datetime.resolution, [group_id])

@@ -116,7 +116,7 @@ def find_unit_vacancy(tx: Transaction, organisation: rules.Organisation) -> Vaca
 
 def has_a_vote(tx: Transaction, member: rules.Member, organisation: rules.Organisation) -> bool:
     """Whether a member's organisation votes at the global meeting, or the member represents it in a group."""
-    is_in_group = any(m.role is Role.REPRESENTATIVE for m in tx.groups.of_member(member.id))
+    is_in_group = any(m.role is Role.REPRESENTATIVE for m in tx.memberships.of_member(member.id))
     return organisation.votes or (is_in_group and tx.community.has_group_vote(organisation))
 
 
@@ -213,7 +213,7 @@ def find_open_duties(tx: Transaction, member: rules.Member) -> OpenDuties:
     meeting, home = tx.meetings.next(), member.organisation_id
     registers = meeting and home is not None and is_asked_for(tx, meeting, "registration")
     reports = meeting and is_asked_for(tx, meeting, "update")
-    led = {m.group_id for m in tx.groups.of_member(member.id) if m.role in LEADING} if reports else ()
+    led = {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEADING} if reports else ()
     own = (d for d in tx.delegations.of_member(member.id) if d.is_plenary_delegate)
     is_asked = meeting and home and registers and not tx.meetings.registration(meeting.id, home)
     return OpenDuties(
@@ -272,7 +272,7 @@ class News:
 
 
 def collect_news(tx: Transaction, member: rules.Member, at: datetime) -> News:
-    groups = {tx.groups.plenary.id, *(m.group_id for m in tx.groups.of_member(member.id))}
+    groups = {tx.groups.plenary.id, *(m.group_id for m in tx.memberships.of_member(member.id))}
     under_way = tx.votes.list_in_state(states=(VoteState.OPEN,))
     over = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
     return News(

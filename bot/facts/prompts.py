@@ -119,7 +119,7 @@ def list_mail_readers(tx: Transaction, group_id: int) -> list[int]:
     """The people of a group who have only mail, and therefore do not see its channels."""
     readers = tx.mailboxes.list_readers()
     if group_id != tx.groups.plenary.id:
-        return [*{membership.member_id for membership in tx.groups.memberships(group_id)} & {*readers}]
+        return [*{membership.member_id for membership in tx.memberships.of_group(group_id)} & {*readers}]
     tx.read_people(readers)
     return [reader for reader in readers if tx.people.member(reader).organisation_id is not None]
 
@@ -164,7 +164,7 @@ def renew_requests(
     tx: Transaction, kind: PromptKind, subject_id: int, readers: Collection[int] | None = None
 ) -> None:
     """Has messages that still ask something say what has become of it; `readers` are all by default."""
-    messages = tx.deliveries.messages_about(kind.names, subject_id, readers=readers)
+    messages = tx.messages.list_about(kind.names, subject_id, readers=readers)
     recent = (message for message in messages if message.prompts[0].deadline > tx.now - RECENT)
     tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now) for message in recent])
 
@@ -209,7 +209,7 @@ def _list_ways(tx: Transaction, member: Member, *, mails: bool) -> Iterator[Addr
     for identity in identities:
         if identity.unreachable:
             continue
-        if home := tx.people.private_conversation(identity):
+        if home := tx.conversations.get_private(identity):
             yield Address(home.key, home.reference, member.zone, identity.key)
         elif (
             identity.key.platform is not Platform.TEAMS

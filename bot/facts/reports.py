@@ -88,7 +88,7 @@ def collect_facts(tx: Transaction, group: Group, meeting: Meeting) -> GroupFacts
 def _list_represented(tx: Transaction, group: Group, at: datetime) -> set[int]:
     return {
         held.organisation_id
-        for held in (*tx.groups.memberships(group.id), *tx.groups.ended_memberships(group.id, at))
+        for held in (*tx.memberships.of_group(group.id), *tx.memberships.list_ended(group.id, at))
         if held.role is Role.REPRESENTATIVE and held.since <= at and held.until != at
     }
 
@@ -109,7 +109,7 @@ def _list_late(tx: Transaction, group: Group, at: datetime) -> Sequence[Delivera
 
 def list_silent(tx: Transaction, group: Group, since: datetime) -> list[Membership]:
     """The representatives whose organisation has not written since an instant, without those who lead."""
-    held = tx.groups.memberships(group.id)
+    held = tx.memberships.of_group(group.id)
     leads = {membership.member_id for membership in held if membership.role in LEADING}
     silent = {o for o in represented_organisations(held) if not tx.updates.has_written(group.id, o, since)}
     return [
@@ -123,7 +123,7 @@ def list_silent(tx: Transaction, group: Group, since: datetime) -> list[Membersh
 
 def is_silent(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:
     """The same for one member."""
-    held = {m.role: m.organisation_id for m in tx.groups.of_member(member.id) if m.group_id == group.id}
+    held = {m.role: m.organisation_id for m in tx.memberships.of_member(member.id) if m.group_id == group.id}
     home = held.get(Role.REPRESENTATIVE)
     return home is not None and LEADING.isdisjoint(held) and not tx.updates.has_written(group.id, home, since)
 

@@ -145,7 +145,7 @@ def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit |
     organisations = tx.organisations.by_id()
     represented = {
         organisation_unit(unit_of(m.organisation_id, organisations).id)
-        for m in tx.groups.of_member(member.id)
+        for m in tx.memberships.of_member(member.id)
         if m.group_id == vote.group_id and m.role is Role.REPRESENTATIVE
     }
     return next((unit for unit in tx.ballots.roll(vote.id) if unit.id in represented), None)
@@ -155,7 +155,7 @@ def list_people_on_roll(tx: Transaction, vote: Vote) -> list[Member]:
     """Everybody on the roll: the voters of its units, and the representatives who may object for them."""
     voters = (m for unit in tx.ballots.roll(vote.id) for m, _ in tx.ballots.voters(vote, unit.id))
     members = {m: tx.people.member(m) for m in voters}
-    for membership in tx.groups.memberships(vote.group_id):
+    for membership in tx.memberships.of_group(vote.group_id):
         member = tx.people.member(membership.member_id)
         if member.id not in members and find_represented_unit(tx, vote, member):
             members[member.id] = member
@@ -174,7 +174,7 @@ def find_who_may_withdraw(tx: Transaction, vote: Vote, objection: Step) -> Targe
 
 def list_possible_movers(tx: Transaction, vote: Vote) -> list[int]:
     """The opener of a consensus call and the group's leads."""
-    leads = (m.member_id for m in tx.groups.memberships(vote.group_id) if m.role in LEADING)
+    leads = (m.member_id for m in tx.memberships.of_group(vote.group_id) if m.role in LEADING)
     return [find_opener(tx, vote), *leads]
 
 

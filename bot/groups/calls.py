@@ -34,7 +34,7 @@ FOLLOWED_UP_WITHIN = timedelta(days=4)
 def announce_call(ctx: Context, call: Call, before: Call | None = None) -> None:
     """Shows a new or changed call in the group's channels, and tells its people."""
     tx, key = ctx.tx, Key.CALL.of(call.id)
-    for conversation in () if call.cancelled_at else tx.people.followers(call.group_id):
+    for conversation in () if call.cancelled_at else tx.conversations.followers(call.group_id):
         tx.slots.show(key, conversation.id)
     for step, at in (("live", call.starts_at - EARLY), ("over", call.ends_at)):
         tx.timers.set(join_key(key, call.revision, step), TimerKind.CALL_STEP, call.id, at)
@@ -52,7 +52,7 @@ def refresh_call(tx: Transaction, call_id: int) -> None:
 
 
 def _list_people(tx: Transaction, call: Call) -> set[int]:
-    return {membership.member_id for membership in tx.groups.memberships(call.group_id)}
+    return {membership.member_id for membership in tx.memberships.of_group(call.group_id)}
 
 
 def _list_told(tx: Transaction, call: Call) -> set[int]:

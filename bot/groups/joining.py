@@ -13,7 +13,7 @@ from bot.ports import Transaction
 
 def join_group(tx: Transaction, group: Group, member_id: int, organisation_id: int, role: Role) -> None:
     is_founder = tx.now - group.founded_at <= tx.community.founding_period
-    tx.groups.join(group.id, member_id, organisation_id, role, founder=is_founder)
+    tx.memberships.join(group.id, member_id, organisation_id, role, founder=is_founder)
     details = {"member": member_id, "organisation": organisation_id, "role": role.value}
     tx.log.append("joined", Key.GROUP.of(group.id), details, member_id)
     activate_if_ready(tx, group)
@@ -23,9 +23,9 @@ def grant_wishes(tx: Transaction, member: Member) -> bool:
     """Puts a confirmed member into the groups that they asked for. Returns whether there were any."""
     if member.organisation_id is None:
         return False
-    wishes = tx.groups.list_wishes(member.id)
+    wishes = tx.memberships.list_wishes(member.id)
     for group_id, role in wishes.items():
-        tx.groups.drop_wish(member.id, group_id)
+        tx.memberships.drop_wish(member.id, group_id)
         if can_be_joined(group := tx.groups.get(group_id)):
             join_group(tx, group, member.id, member.organisation_id, role)
         tell(tx, join_key("joined", group_id, tx.now), JOINED, group_id, [member.id])
@@ -36,14 +36,14 @@ def represent_leads(tx: Transaction, group: Group) -> None:
     """Makes a lead the representative of their organisation if it has none in the group."""
     if group.kind not in JOINABLE or group.state in ENDED_STATES:
         return
-    for lead in (officer for officer in tx.groups.list_officers(group.id) if officer.role in LEADING):
-        if not tx.groups.list_representatives(group.id, lead.organisation_id):
+    for lead in (officer for officer in tx.memberships.list_officers(group.id) if officer.role in LEADING):
+        if not tx.memberships.list_representatives(group.id, lead.organisation_id):
             join_group(tx, group, lead.member_id, lead.organisation_id, Role.REPRESENTATIVE)
 
 
 def leave_group(tx: Transaction, group: Group, member_id: int) -> tuple[Membership, ...]:
     """Ends all roles of a member. Returns their membership if nobody represents their organisation now."""
-    tx.groups.leave(group.id, member_id)
+    tx.memberships.leave(group.id, member_id)
     represent_leads(tx, group)
     lapsed = start_unrepresented_terms(tx, group)
     plan_next_step(tx, group)

@@ -38,7 +38,7 @@ def take_step(
     tx.groups.add_step(group_id, step)
     decision = tx.log.quote(step.decision, step.member_id) if step.member_id else ""
     tx.log.append(f"group-{step.state.value}", Key.GROUP.of(group_id), {"decision": decision}, step.member_id)
-    concerned = {m.member_id for m in tx.groups.memberships(group_id)}
+    concerned = {m.member_id for m in tx.memberships.of_group(group_id)}
     if before.state is rules.GroupState.PROPOSED:
         concerned |= {s.member_id for s in tx.groups.steps(group_id)[:1] if s.member_id}
     tell_members(tx, group_id, told or COME_TO[step.state], concerned - {step.member_id}, about)
@@ -65,7 +65,7 @@ def activate_if_ready(tx: Transaction, group: rules.Group) -> None:
     if group.state is not rules.GroupState.APPROVED:
         return
     mandate = tx.mandates.get_current(group.id)
-    if tx.groups.count_represented(group.id) >= (mandate.charter.minimum_units if mandate else 1):
+    if tx.memberships.count_represented(group.id) >= (mandate.charter.minimum_units if mandate else 1):
         take_step(tx, group.id, rules.GroupStep(rules.GroupState.ACTIVE, tx.now))
 
 
@@ -82,7 +82,7 @@ def advance_group(tx: Transaction, group_id: int) -> None:
         take_step(tx, group_id, rules.GroupStep(state, tx.now))
         group = tx.groups.get(group_id)
     if proposed := find_group_life(tx, group).rest_proposal(tx.now):
-        focal = {m.member_id for m in tx.groups.memberships(group_id) if m.role is rules.Role.FOCAL_POINT}
+        focal = {m.member_id for m in tx.memberships.of_group(group_id) if m.role is rules.Role.FOCAL_POINT}
         asked = focal | set(list_secretary_ids(tx))
         tell(tx, join_key("group-rest", group_id, proposed[1]), REST, group_id, asked)
     plan_next_step(tx, group)
@@ -117,7 +117,7 @@ def start_unrepresented_terms(tx: Transaction, group: rules.Group) -> tuple[rule
 def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
     """Removes organisations that had no representative until `at`, and tells them and the leads."""
     since = at - rules.UNREPRESENTED
-    memberships = [*tx.groups.memberships(group_id), *tx.groups.ended_memberships(group_id, since)]
+    memberships = [*tx.memberships.of_group(group_id), *tx.memberships.list_ended(group_id, since)]
     leads = {m.member_id for m in memberships if m.role in rules.LEADING and m.until is None}
     for last in (m for m in rules.unrepresented_since_last(memberships, since) if m.until == since):
         delegates = {d.member_id for d in tx.delegations.of_organisation(last.organisation_id)}

@@ -55,7 +55,7 @@ def _holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
     """Who holds a role in a group, or the secretariat, without those who are away."""
     if role == SECRETARY:
         return [asked.member for asked in list_secretaries(tx)]
-    among = tx.groups.memberships if role == Role.REPRESENTATIVE else tx.groups.list_officers
+    among = tx.memberships.of_group if role == Role.REPRESENTATIVE else tx.memberships.list_officers
     held = (tx.people.member(m.member_id) for m in among(group_id) if m.role == role)
     return [member for member in held if not member.find_absence_end(tx.now)]
 

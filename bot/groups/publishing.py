@@ -38,7 +38,7 @@ def add_update(
     update = tx.updates.add(
         group.id, ctx.member.id, home, text, meeting.id if meeting else None, objective, origin=origin
     )
-    colleagues = [held.member_id for held in tx.groups.list_representatives(group.id, home)]
+    colleagues = [held.member_id for held in tx.memberships.list_representatives(group.id, home)]
     renew_requests(tx, prompts.NEWS_ASKED, group.id, colleagues)
     for coming in list_coming_meetings(tx)[:1]:
         renew_requests(tx, prompts.NEWS_DUE, coming.id, colleagues)
@@ -87,11 +87,11 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
     renew_requests(tx, prompts.UPDATE, group.id)
     if before is None:
         renew_requests(
-            tx, prompts.NEWS_DUE, meeting.id, [held.member_id for held in tx.groups.memberships(group.id)]
+            tx, prompts.NEWS_DUE, meeting.id, [held.member_id for held in tx.memberships.of_group(group.id)]
         )
     renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
     if report.state in TROUBLED:
-        focal = {m.member_id for m in tx.groups.list_officers(group.id) if m.role is Role.FOCAL_POINT}
+        focal = {m.member_id for m in tx.memberships.list_officers(group.id) if m.role is Role.FOCAL_POINT}
         key = join_key("report", report.id, report.state)
         tell(tx, key, prompts.REPORT_TROUBLE, report.id, focal - {ctx.member.id})
     ctx.log("report-edited" if before else "report-sent", Key.UPDATE.of(report.id), group=group.slug)
@@ -101,7 +101,7 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
 def _find_reporting_organisation(ctx: Context, group: Group) -> int:
     """The organisation for which a secretary enters a report: the lead's, if the group has one."""
     lead = find_lead(ctx.tx, group)
-    members = (held.organisation_id for held in ctx.tx.groups.memberships(group.id))
+    members = (held.organisation_id for held in ctx.tx.memberships.of_group(group.id))
     home = (lead.organisation_id if lead else None) or ctx.member.organisation_id or next(members, None)
     if home is None:
         raise Refusal("Nobody is in {group} yet.", group=group)
@@ -109,7 +109,7 @@ def _find_reporting_organisation(ctx: Context, group: Group) -> int:
 
 
 def _show_in_channels(ctx: Context, update: Update) -> None:
-    for conversation in ctx.tx.people.followers(update.group_id):
+    for conversation in ctx.tx.conversations.followers(update.group_id):
         ctx.tx.slots.show(Key.UPDATE.of(update.id), conversation.id)
     wake_group(ctx.tx, update.group_id)
 
@@ -119,7 +119,7 @@ def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
     tx, roles = ctx.tx, list_roles(ctx.tx, group, ctx.member)
     for meeting in list_coming_meetings(tx)[:1] if roles else ():
         is_due = not IN_CHARGE.isdisjoint(roles) and is_asked_for(tx, meeting, prompts.UPDATE.name)
-        readers = tx.deliveries.sending_times(prompts.UPDATE.names, group.id, meeting.starts_at)
+        readers = tx.messages.sending_times(prompts.UPDATE.names, group.id, meeting.starts_at)
         if (is_due or ctx.member.id in readers) and group in list_groups_without_report(tx, meeting):
             return meeting
     return None

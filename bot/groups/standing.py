@@ -91,4 +91,4 @@ def _take(tx: Transaction, group: Group, step: StandingStep) -> None:
 
 
 def _representatives(tx: Transaction, group: Group, organisation_id: int) -> set[int]:
-    return {m.member_id for m in tx.groups.list_representatives(group.id, organisation_id)}
+    return {m.member_id for m in tx.memberships.list_representatives(group.id, organisation_id)}

@@ -113,7 +113,7 @@ def _build_briefing_key(tx: Transaction, matter: Matter) -> str:
 def _has_briefing(
     tx: Transaction, meeting: Meeting, member: Member, since: datetime, *kinds: PromptKind
 ) -> bool:
-    sent = tx.deliveries.list_sent_to(member.id, 3, [kind.name for kind in kinds])
+    sent = tx.messages.list_sent_to(member.id, 3, [kind.name for kind in kinds])
     return any(prompt.subject_id == meeting.id and at >= since for prompt, at in sent)
 
 

@@ -27,7 +27,7 @@ def list_entries(tx: Transaction, organisation: Organisation | None = None) -> l
     for member in sorted(members, key=lambda member: fold_text(member.name)):
         people[member.organisation_id].append(member)
     for group in tx.groups.all():
-        for organisation_id in {m.organisation_id for m in tx.groups.memberships(group.id)}:
+        for organisation_id in {m.organisation_id for m in tx.memberships.of_group(group.id)}:
             groups[organisation_id].append(group)
     listed = [organisation] if organisation else tx.organisations.all()
     return [Entry(entry, people[entry.id], groups[entry.id]) for entry in listed]

@@ -56,8 +56,8 @@ def leave_organisation(
     leave_elections(tx, person.id, speeches)
     tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
     tx.delegations.end_all(person.id)
-    groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.groups.of_member(person.id)}
-    missed = any(m.role in IN_CHARGE for m in tx.groups.of_member(person.id))
+    groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.memberships.of_member(person.id)}
+    missed = any(m.role in IN_CHARGE for m in tx.memberships.of_member(person.id))
     for group in groups.values():
         leave_group(tx, group, person.id)
     vacated = [seat for seat in tx.seats.vacate(person.id) if seat.holder_id == person.id]

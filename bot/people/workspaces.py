@@ -63,7 +63,7 @@ def leave_conversation(tx: Transaction, by: IdentityKey, here: ConversationKey) 
         tx.people.mark_unreachable(by, Unreachable.BLOCKED)
         replan_prompts(tx)  # so that their substitutes are asked immediately
     else:
-        tx.people.park_conversation(here, REMOVED)
+        tx.conversations.park(here, REMOVED)
 
 
 def tell_about_cuts(tx: Transaction) -> None:

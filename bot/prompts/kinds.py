@@ -109,7 +109,7 @@ _OF_FEW = QUESTIONS - {name for name, kind in PLANNED.items() if kind.whom in ("
 
 def list_rewritings(tx: Transaction, speeches: Speeches, url: str) -> Iterator[Prompt]:
     """Edits for the messages whose question has been settled, in whatever way."""
-    for message in tx.deliveries.list_messages(tx.now - RECENT, _OF_FEW):
+    for message in tx.messages.list_since(tx.now - RECENT, _OF_FEW):
         reader = tx.people.member(message.reader_id)
         for prompt in message.prompts:
             if render_prompt(tx, prompt, reader, speeches(reader.language), url) is None:
@@ -164,8 +164,8 @@ def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:
 
 def _list_sent(tx: Transaction, member: Member) -> Iterator[Prompt]:
     """Questions from the latest messages, and from messages that wait for the member's hours."""
-    sent = tx.deliveries
-    waiting = [posted.prompt for posted in sent.list_waiting_for(member.id)]
+    sent = tx.messages
+    waiting = [posted.prompt for posted in tx.deliveries.list_waiting_for(member.id)]
     every = (*sent.list_sent_to(member.id, LOOKED_AT), *sent.list_sent_to(member.id, LOOKED_AT, QUESTIONS))
     for prompt in (*(prompt for prompt, _ in reversed(every)), *waiting):
         if prompt.kind in QUESTIONS or prompt.unit == ASKED:

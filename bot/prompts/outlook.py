@@ -64,7 +64,7 @@ def _concerns(tx: Transaction, case: Case, meeting: Meeting) -> bool:
 def _forecast(tx: Transaction, case: Case) -> Iterator[Sending]:
     asked = case.kind.asked(tx, case.matter, case.rule, find_history(tx, case))
     readers = frozenset(recipient.member.id for recipient in asked)
-    channels = len(tx.people.followers(tx.groups.plenary.id)) if case.kind.notice else 0
+    channels = len(tx.conversations.followers(tx.groups.plenary.id)) if case.kind.notice else 0
     for occasion in case.occasions:
         if occasion.at > tx.now and (readers or case.kind.news):
             yield Sending(case.kind.name, occasion.at, occasion.at, readers, channels)

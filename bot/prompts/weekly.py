@@ -40,7 +40,7 @@ def _collect(tx: Transaction, group_id: int, deadline: datetime) -> Week:
 
 
 def _list_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    people = {m.member_id for m in tx.groups.memberships(matter.subject_id) if m.since < matter.begins}
+    people = {m.member_id for m in tx.memberships.of_group(matter.subject_id) if m.since < matter.begins}
     if not people:
         return
     week = _collect(tx, matter.subject_id, matter.deadline)

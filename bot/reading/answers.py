@@ -27,7 +27,7 @@ def recall_question(ctx: Context) -> Question:
     latest = load_question(ctx.unsaved_question.get(stored, stored))
     if not ctx.request.answers:
         return latest
-    message = ctx.tx.deliveries.find_message(ctx.request.answers, ctx.member.id)
+    message = ctx.tx.messages.find(ctx.request.answers, ctx.member.id)
     if message is None:
         return Question(latest.buttons, text=latest.text)
     cards = (render_prompt(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url) for prompt in message.prompts)

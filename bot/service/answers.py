@@ -189,5 +189,5 @@ def _find_only_group(ctx: Context, param: Param) -> str | None:
 
 
 def _find_followed_group(ctx: Context) -> str | None:
-    conversation = ctx.tx.people.conversation(ctx.request.conversation)
+    conversation = ctx.tx.conversations.get(ctx.request.conversation)
     return ctx.tx.groups.get(conversation.follows).slug if conversation and conversation.follows else None

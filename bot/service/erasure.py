@@ -114,7 +114,7 @@ async def forget_due(store: Store, words: Speeches, url: str) -> None:
 
 def _list_messages(tx: Transaction) -> list[Shown]:
     """The messages in channels, and the private ones that are still kept."""
-    return [*tx.slots.list_keys(), *tx.deliveries.list_messages(tx.now - tx.community.keep[Kept.MESSAGES])]
+    return [*tx.slots.list_keys(), *tx.messages.list_since(tx.now - tx.community.keep[Kept.MESSAGES])]
 
 
 def _forget_member(tx: Transaction, who: int, shown: Sequence[Shown], words: Speeches) -> None:

@@ -153,7 +153,7 @@ class MessageBuilder:
         self, tx: Transaction, claimed: Sequence[Delivery], member: Member, connection: Connection
     ) -> PreparedMessage:
         """Edits an earlier message in its place."""
-        message = tx.deliveries.get_message(claimed[0].prompt.subject_id, member.id)
+        message = tx.messages.get(claimed[0].prompt.subject_id, member.id)
         if message is None:
             return PreparedMessage(notes=(_skip(claimed, "the message is not kept any more"),))
         if message.connection != connection and message.connection in self.connections:

@@ -172,7 +172,7 @@ def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
         return
     cast = tx.ballots.list_changed(vote_id, since - OVERLAP) if vote.state is VoteState.OPEN else None
     rewritten = []
-    for message in tx.deliveries.messages_about(REQUESTS, vote_id, cast):
+    for message in tx.messages.list_about(REQUESTS, vote_id, cast):
         state = vote.state.value if cast is None else cast[message.prompts[0].unit]
         rewritten.append(build_rewriting(message, state, tx.now))
     tx.deliveries.plan(rewritten)  # at once, because there may be thousands after the close
@@ -241,7 +241,7 @@ def openers(tx: Transaction, vote: Vote) -> list[Member]:
         case Body.PLENARY:
             return [*tx.people.list_with_role("chair"), *tx.people.list_with_role("secretary")]
         case Body.GROUP | Body.PERSONS:
-            leads = (m for m in tx.groups.memberships(vote.group_id) if m.role in LEADING)
+            leads = (m for m in tx.memberships.of_group(vote.group_id) if m.role in LEADING)
             return [*(tx.people.member(m.member_id) for m in leads), *tx.people.list_with_role("secretary")]
 
 

@@ -25,7 +25,7 @@ def who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
     concerned = (
         everybody
         or member.id == vote.mover_id
-        or any(m.group_id == vote.group_id for m in tx.groups.of_member(member.id))
+        or any(m.group_id == vote.group_id for m in tx.memberships.of_member(member.id))
         or tx.ballots.find_unit_of(vote, member.id) is not None
     )
     return Target(voters=frozenset({member.id}) if concerned else frozenset())
@@ -42,7 +42,7 @@ def find_discussed_vote(ctx: Context) -> Vote | None:
 
 
 def find_place(ctx: Context) -> Place | None:
-    conversation = ctx.tx.people.conversation(ctx.request.conversation) if ctx.request.message else None
+    conversation = ctx.tx.conversations.get(ctx.request.conversation) if ctx.request.message else None
     return Place(conversation.id, ctx.request.message) if conversation else None
 
 

@@ -51,7 +51,7 @@ def _comes(tx: Transaction, number: int) -> Member:
     tx.delegations.appoint(home.id, member.id, Rank.DELEGATE, None)
     for group in tx.groups.all():
         if group.slug in ("training", "preparedness"):
-            tx.groups.join(group.id, member.id, home.id, Role.REPRESENTATIVE, founder=True)
+            tx.memberships.join(group.id, member.id, home.id, Role.REPRESENTATIVE, founder=True)
             tx.updates.add(group.id, member.id, home.id, f"{NAME * 3}{number}", None)
     return tx.people.member(member.id)
 

@@ -190,7 +190,7 @@ def test_the_clock_steps_to_the_next_message_the_close_and_the_meeting(demo: Web
     assert "If this passes and the result is final, the global meeting endorses this version." in page.text
 
     def list_days(member: int, *kinds: str) -> list[str]:
-        sent = demo.run(lambda tx: tx.deliveries.list_sent_to(member, 20, kinds))
+        sent = demo.run(lambda tx: tx.messages.list_sent_to(member, 20, kinds))
         return [f"{at:%d %b}" for at in sorted(at for _, at in sent if at > PRESENT)]
 
     assert list_days(3, "update") == ["22 Sep", "06 Oct", "13 Oct"]  # no reminder on the way is skipped

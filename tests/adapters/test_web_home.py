@@ -85,7 +85,7 @@ def test_somebody_new_chooses_their_groups_at_once(site: Website) -> None:
     groups = site.run(
         lambda tx: {
             tx.groups.get(m.group_id).slug
-            for m in tx.groups.of_member(tx.people.find_by_name("Nim Sok")[0].id)
+            for m in tx.memberships.of_member(tx.people.find_by_name("Nim Sok")[0].id)
         }
     )
     assert groups == {"training", "procurement"}

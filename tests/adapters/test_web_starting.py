@@ -38,7 +38,7 @@ def asking(site: Website, question: str) -> list[Vote]:
 def outsider(tx: Transaction) -> str:
     """Somebody who is not in Training."""
     training = find_group(tx).id
-    inside = {one.member_id for one in tx.groups.memberships(training)}
+    inside = {one.member_id for one in tx.memberships.of_group(training)}
     return next(name for name in NAMES if tx.people.find_by_name(name)[0].id not in inside)
 
 

@@ -31,13 +31,13 @@ def test_an_organisation_is_in_a_group_for_four_weeks_after_its_last_representat
 
 def test_news_about_a_group_does_not_read_all_its_people(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
     """It is written once for each of them."""
-    monkeypatch.delattr("store.groups.Groups.memberships")
+    monkeypatch.delattr("store.memberships.Memberships.of_group")
     training = room.office.do(lambda tx: find_group(tx, "training"))
 
     said = room.office.do(lambda tx: repr(render_last_step(tx, training, WORDS("en"))))
 
     assert said.count("It has ") == 1, "it has a lead, but no focal point"
-    assert room.office.do(lambda tx: tx.groups.count_represented(training.id)) == 1
+    assert room.office.do(lambda tx: tx.memberships.count_represented(training.id)) == 1
 
 
 def test_votes_do_not_wait_for_a_look_at_who_takes_part(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:

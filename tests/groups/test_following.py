@@ -24,7 +24,7 @@ def test_languages_are_known_by_codes_and_names_and_kept_once(office: Office) ->
     for number, words in enumerate(typed):
         key = IdentityKey(Platform.WEB, "web", "clerk")
         office.gets(Request(f"f{number}", key, HALL, *split_command(f"follow training {words}")))
-        shown = office.do(lambda tx: tx.people.conversation(HALL))
+        shown = office.do(lambda tx: tx.conversations.get(HALL))
         found[words] = shown.languages if shown else ()
 
     assert found == typed

@@ -31,7 +31,7 @@ def town(timely: Timely) -> Timely:
 
 
 def _roles(town: Timely, name: str) -> list[Role]:
-    return town.do(lambda tx: [m.role for m in tx.groups.of_member(tx.people.find_by_name(name)[0].id)])
+    return town.do(lambda tx: [m.role for m in tx.memberships.of_member(tx.people.find_by_name(name)[0].id)])
 
 
 def test_a_chat_shows_each_group_with_its_purpose_and_one_press_joins_it(town: Timely) -> None:

@@ -68,7 +68,7 @@ def add_eve(room: Room, roles: Mapping[str, Role]) -> None:
         other = tx.organisations.add("Blue River", home.kind, votes=True)
         tx.people.set(eve.id, organisation_id=other.id)
         for group in (group for group in tx.groups.all() if group.slug in roles):
-            tx.groups.join(group.id, eve.id, other.id, roles[group.slug])
+            tx.memberships.join(group.id, eve.id, other.id, roles[group.slug])
 
     room.office.do(join)
 

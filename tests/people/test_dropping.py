@@ -17,7 +17,7 @@ CHANNEL = ConversationKey(*HERE, "19:customs", personal=False)
 def test_what_a_channel_without_our_app_would_show_waits_until_somebody_writes_there(tmp_path: Path) -> None:
     office = Office(tmp_path)
     office.gets(Request("1", ANN, CHANNEL, "help", Args()))
-    channel = office.do(lambda tx: tx.people.conversation(CHANNEL))
+    channel = office.do(lambda tx: tx.conversations.get(CHANNEL))
     assert channel
     office.do(lambda tx: tx.slots.show("vote:1", channel.id))
 

@@ -60,7 +60,7 @@ def test_what_waits_for_their_hours_is_shown_to_whoever_looks_before(office: Off
     training = office.do(lambda tx: find_group(tx).id)
     morning = office.now + timedelta(hours=10)
     asked = Prompt("x", "mandate-expiring", training, morning, morning + timedelta(days=9), "", lead.id)
-    office.do(lambda tx: tx.groups.join(training, lead.id, office.home(tx).id, Role.LEAD))
+    office.do(lambda tx: tx.memberships.join(training, lead.id, office.home(tx).id, Role.LEAD))
     assert "mandate" not in office.says("lead", "home")
 
     office.do(lambda tx: tx.deliveries.plan([asked]))
@@ -73,7 +73,7 @@ def test_what_waits_fits_a_phone_with_the_first_deadline_first(office: Office) -
     def planned(tx: Transaction) -> None:
         working = [group for group in tx.groups.all() if group.kind is GroupKind.WORKING]
         for group in working:
-            tx.groups.join(group.id, lead.id, office.home(tx).id, Role.LEAD)
+            tx.memberships.join(group.id, lead.id, office.home(tx).id, Role.LEAD)
         begins = tx.now + timedelta(days=5)
         tx.meetings.add("Spring meeting", begins, begins + timedelta(days=2), "UTC", "k")
         ends = tx.now + timedelta(days=2)

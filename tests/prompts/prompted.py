@@ -40,9 +40,9 @@ class Prompted(Office):
             training = find_group(tx)
             if rank:
                 tx.delegations.appoint(own.id, member.id, Rank(rank), None)
-                tx.groups.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
+                tx.memberships.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
             for role in roles:
-                tx.people.grant(member.id, role) if role == "secretary" else tx.groups.join(
+                tx.people.grant(member.id, role) if role == "secretary" else tx.memberships.join(
                     training.id, member.id, own.id, Role(role)
                 )
             return member.id

@@ -44,9 +44,9 @@ class Coming(Prompted):
             plan_meeting(tx, meeting)
             channel = ConversationKey(Platform.WEB, "web", "general", personal=False)
             tx.people.meet(IdentityKey(Platform.WEB, "web", "clerk"), channel, Hints(reference="there"))
-            known = tx.people.conversation(channel)
+            known = tx.conversations.get(channel)
             assert known
-            tx.people.follow(known.id, tx.groups.plenary.id, ("en",))
+            tx.conversations.follow(known.id, tx.groups.plenary.id, ("en",))
 
         self.do(plan)
         self.says("ana", "attend 1 online")

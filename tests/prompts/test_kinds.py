@@ -191,7 +191,7 @@ class World:
         return self.tx.actions.add("Write it up", self.ana.id, None, self.tx.now, self.ben.id, None).id
 
     def step_down(self) -> int:
-        self.tx.groups.leave(self.group.id, self.ana.id, Role.LEAD)
+        self.tx.memberships.leave(self.group.id, self.ana.id, Role.LEAD)
         return self.group.id
 
     def report(self) -> int:
@@ -217,7 +217,7 @@ class World:
         return self.ben.id, f"o{self.home.id}"
 
     def unrepresented(self) -> tuple[int, str]:
-        self.tx.groups.leave(self.group.id, self.ana.id)
+        self.tx.memberships.leave(self.group.id, self.ana.id)
         return self.group.id, f"o{self.home.id}"
 
     def cut(self) -> tuple[int, str]:

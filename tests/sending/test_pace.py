@@ -77,12 +77,12 @@ class Town(Office):
             tx.people.set(member.id, organisation_id=own.id)
             tx.people.introduce(IdentityKey(*HERE, f"U{number}"), member.id, Hints())
             tx.delegations.appoint(own.id, member.id, Rank.DELEGATE, None)
-            tx.groups.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
+            tx.memberships.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
         channel = ConversationKey(*HERE, "C1", personal=False)
         tx.people.meet(IdentityKey(*HERE, "U0"), channel, Hints())
-        known = tx.people.conversation(channel)
+        known = tx.conversations.get(channel)
         assert known is not None
-        tx.people.follow(known.id, training.id, ("en",))
+        tx.conversations.follow(known.id, training.id, ("en",))
 
     def passes(self, seconds: float) -> None:
         """Lets time pass, and has everything done that is due."""

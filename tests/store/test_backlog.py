@@ -17,7 +17,7 @@ def shown(tx: Transaction) -> int:
     """A conversation with a message that shows something."""
     person(tx, "Ann")
     tx.people.meet(account("Ann"), private("Ann"), Hints(zone="UTC", reference="there"))
-    home = tx.people.conversation(private("Ann"))
+    home = tx.conversations.get(private("Ann"))
     assert home is not None
     tx.slots.show("vote:1", home.id)
     return home.id

@@ -105,26 +105,30 @@ def test_a_member_may_hold_several_roles_and_leave_one_of_them(database: Databas
     training = database.read(group_id)
     harbour = database.run(lambda tx: organisation(tx, "Harbour"))
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
-    database.run(lambda tx: tx.groups.join(training, ann.id, harbour.id, Role.REPRESENTATIVE, founder=True))
+    database.run(
+        lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.REPRESENTATIVE, founder=True)
+    )
     database.now = START + DAY
-    database.run(lambda tx: tx.groups.join(training, ann.id, harbour.id, Role.LEAD))
+    database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.LEAD))
 
-    held = database.read(lambda tx: tx.groups.memberships(training))
+    held = database.read(lambda tx: tx.memberships.of_group(training))
     assert [(m.role, m.founder, m.since) for m in held] == [
         (Role.REPRESENTATIVE, True, START),
         (Role.LEAD, False, START + DAY),
     ]
-    assert database.run(lambda tx: tx.groups.leave(training, ann.id, Role.LEAD)) == 1
-    assert [m.role for m in database.read(lambda tx: tx.groups.of_member(ann.id))] == [Role.REPRESENTATIVE]
+    assert database.run(lambda tx: tx.memberships.leave(training, ann.id, Role.LEAD)) == 1
+    assert [m.role for m in database.read(lambda tx: tx.memberships.of_member(ann.id))] == [
+        Role.REPRESENTATIVE
+    ]
 
 
 def test_joining_twice_in_one_role_is_joining_once(database: Database) -> None:
     training = database.read(group_id)
     harbour = database.run(lambda tx: organisation(tx, "Harbour"))
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
-    first = database.run(lambda tx: tx.groups.join(training, ann.id, harbour.id, Role.OBSERVER))
+    first = database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.OBSERVER))
 
-    assert database.run(lambda tx: tx.groups.join(training, ann.id, harbour.id, Role.OBSERVER)) == first
+    assert database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.OBSERVER)) == first
 
 
 def test_leaving_altogether_and_joining_again_begins_anew(database: Database) -> None:
@@ -132,13 +136,14 @@ def test_leaving_altogether_and_joining_again_begins_anew(database: Database) ->
     harbour = database.run(lambda tx: organisation(tx, "Harbour"))
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
     for role in (Role.LEAD, Role.REPRESENTATIVE):
-        database.run(lambda tx, r=role: tx.groups.join(training, ann.id, harbour.id, r))
+        database.run(lambda tx, r=role: tx.memberships.join(training, ann.id, harbour.id, r))
 
-    assert database.run(lambda tx: tx.groups.leave(training, ann.id)) == 2
-    assert database.run(lambda tx: tx.groups.leave(training, ann.id)) == 0
+    assert database.run(lambda tx: tx.memberships.leave(training, ann.id)) == 2
+    assert database.run(lambda tx: tx.memberships.leave(training, ann.id)) == 0
     database.now = START + DAY
     assert (
-        database.run(lambda tx: tx.groups.join(training, ann.id, harbour.id, Role.LEAD)).since == START + DAY
+        database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.LEAD)).since
+        == START + DAY
     )
 
 
@@ -148,15 +153,15 @@ def test_what_has_ended_is_told_from_an_instant_on(database: Database) -> None:
     people = [database.run(lambda tx, n=n: person(tx, n, harbour)) for n in ("Ann", "Bob", "Cleo")]
     for day, one in enumerate(people):
         database.now = START
-        database.run(lambda tx, m=one: tx.groups.join(training, m.id, harbour.id, Role.REPRESENTATIVE))
+        database.run(lambda tx, m=one: tx.memberships.join(training, m.id, harbour.id, Role.REPRESENTATIVE))
         database.now = START + day * DAY
         if one.name != "Cleo":
-            database.run(lambda tx, m=one: tx.groups.leave(training, m.id))
+            database.run(lambda tx, m=one: tx.memberships.leave(training, m.id))
 
     def ended(since: datetime) -> list[tuple[int, datetime | None]]:
         return [
             (m.member_id, m.until)
-            for m in database.read(lambda tx: tx.groups.ended_memberships(training, since))
+            for m in database.read(lambda tx: tx.memberships.list_ended(training, since))
         ]
 
     ann, bob = people[:2]

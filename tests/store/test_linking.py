@@ -30,7 +30,7 @@ def test_everything_of_the_one_becomes_the_others(database: Database) -> None:
     training = database.read(group_id)
     database.run(lambda tx: tx.people.set(gone.id, mail="gone@x.test"))
     database.run(lambda tx: tx.people.grant(gone.id, "chair"))
-    database.run(lambda tx: tx.groups.join(training, gone.id, harbour.id, Role.LEAD))
+    database.run(lambda tx: tx.memberships.join(training, gone.id, harbour.id, Role.LEAD))
     database.run(lambda tx: tx.seats.fill("ngo-1", gone.id))
     update = database.run(lambda tx: tx.updates.add(training, gone.id, harbour.id, "Done.", None))
 
@@ -46,7 +46,7 @@ def test_everything_of_the_one_becomes_the_others(database: Database) -> None:
         account("Gone"),
         account("Kept"),
     }
-    assert [m.role for m in database.read(lambda tx: tx.groups.of_member(kept.id))] == [Role.LEAD]
+    assert [m.role for m in database.read(lambda tx: tx.memberships.of_member(kept.id))] == [Role.LEAD]
     assert [d.rank for d in database.read(lambda tx: tx.delegations.of_member(kept.id))] == [Rank.DELEGATE]
     moved = database.read(lambda tx: tx.updates.get(update.id))
     assert moved is not None
@@ -62,12 +62,14 @@ def test_what_both_had_the_one_has_once(database: Database) -> None:
     training = database.read(group_id)
     for member in (gone, kept):
         database.run(lambda tx, m=member: tx.people.grant(m.id, "secretary"))
-        database.run(lambda tx, m=member: tx.groups.join(training, m.id, harbour.id, Role.REPRESENTATIVE))
+        database.run(
+            lambda tx, m=member: tx.memberships.join(training, m.id, harbour.id, Role.REPRESENTATIVE)
+        )
         database.run(lambda tx, m=member: tx.claims.add(m.id, harbour.id, ""))
 
     database.run(lambda tx: tx.people.merge_members(gone.id, kept.id))
 
-    assert len(database.read(lambda tx: tx.groups.memberships(training))) == 1
+    assert len(database.read(lambda tx: tx.memberships.of_group(training))) == 1
     assert [c.member_id for c in database.read(lambda tx: tx.claims.list_open())] == [kept.id]
     (mandate,) = database.read(lambda tx: tx.delegations.of_organisation(harbour.id))
     assert (mandate.member_id, mandate.rank) == (kept.id, Rank.DELEGATE)

@@ -21,7 +21,7 @@ NOW = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
 def _written_in(tx: Transaction, here: ConversationKey) -> int:
     """The id of a conversation in which Ann has written."""
     tx.people.meet(account("Ann"), here, Hints())
-    return expect(tx.people.conversation(here)).id
+    return expect(tx.conversations.get(here)).id
 
 
 def _shows(tx: Transaction, here: ConversationKey, key: str, reference: str) -> None:
@@ -38,17 +38,17 @@ def test_a_conversation_goes_on_under_its_new_id(database: Database, heard_late:
     database.run(lambda tx: person(tx, "Ann"))
     database.run(lambda tx: _shows(tx, BEFORE, "vote:1", "G1:17.5"))
     database.run(
-        lambda tx: tx.people.follow(_written_in(tx, BEFORE), group_id(tx), ("en",)),
+        lambda tx: tx.conversations.follow(_written_in(tx, BEFORE), group_id(tx), ("en",)),
     )
     if heard_late:
         database.run(lambda tx: _shows(tx, NOW, "vote:2", "C1:18.5"))
 
-    database.run(lambda tx: tx.people.move_conversation(BEFORE, "C1"))
+    database.run(lambda tx: tx.conversations.move(BEFORE, "C1"))
 
     def looked(tx: Transaction) -> None:
-        (following,) = tx.people.followers(group_id(tx))
+        (following,) = tx.conversations.followers(group_id(tx))
         assert (following.key, following.languages) == (NOW, ("en",))
-        assert tx.people.conversation(BEFORE) is None
+        assert tx.conversations.get(BEFORE) is None
         assert tx.slots.find_key(NOW, "C1:17.5") == "vote:1"
         assert tx.slots.find_key(NOW, "C1:18.5") == ("vote:2" if heard_late else "")
 
@@ -67,7 +67,7 @@ def test_a_change_that_was_refused_under_the_old_id_is_made_under_the_new_one(
 
     steps: list[Callable[[Transaction], None]] = [
         lambda tx: tx.slots.park(under_way, "channel_not_found"),
-        lambda tx: tx.people.move_conversation(BEFORE, "C1"),
+        lambda tx: tx.conversations.move(BEFORE, "C1"),
     ]
     for step in reversed(steps) if heard_first else steps:
         database.run(step)
@@ -81,9 +81,9 @@ def test_a_conversation_of_which_nothing_is_known_changes_nothing(database: Data
     database.run(lambda tx: person(tx, "Ann"))
     database.run(lambda tx: _written_in(tx, NOW))
 
-    database.run(lambda tx: tx.people.move_conversation(BEFORE, "C1"))
+    database.run(lambda tx: tx.conversations.move(BEFORE, "C1"))
 
-    assert database.read(lambda tx: tx.people.conversation(NOW)) is not None
+    assert database.read(lambda tx: tx.conversations.get(NOW)) is not None
 
 
 def test_people_are_who_they_were_under_either_id(database: Database) -> None:

@@ -72,7 +72,7 @@ def test_a_queue_says_how_much_waits_since_when_and_why(database: Database) -> N
     def shown(tx: Transaction) -> None:
         person(tx, "Ann")
         tx.people.meet(account("Ann"), private("Ann"), Hints(zone="UTC", reference="there"))
-        home = tx.people.conversation(private("Ann"))
+        home = tx.conversations.get(private("Ann"))
         assert home is not None
         tx.slots.show("vote:1", home.id)
         tx.deliveries.plan([Prompt(k, "vote", 1, START - MINUTE, START + DAY, "o1", None) for k in "ab"])

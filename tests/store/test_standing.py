@@ -69,7 +69,7 @@ def test_steps_of_standing_are_kept_in_their_order(database: Database) -> None:
 def test_an_absence_is_one_however_often_its_end_changes(database: Database) -> None:
     def joined(tx: Transaction) -> int:
         ann = person(tx, "ann")
-        tx.groups.join(group_id(tx), ann.id, organisation(tx, "A").id, Role.REPRESENTATIVE)
+        tx.memberships.join(group_id(tx), ann.id, organisation(tx, "A").id, Role.REPRESENTATIVE)
         tx.standing.set_absence(ann.id, START + 10 * DAY)
         return ann.id
 
@@ -95,7 +95,7 @@ def test_an_absence_is_one_however_often_its_end_changes(database: Database) -> 
 def test_only_the_absences_of_those_who_represent_somebody_there_count(database: Database) -> None:
     def observing(tx: Transaction) -> None:
         ann = person(tx, "ann")
-        tx.groups.join(group_id(tx), ann.id, organisation(tx, "A").id, Role.OBSERVER)
+        tx.memberships.join(group_id(tx), ann.id, organisation(tx, "A").id, Role.OBSERVER)
         tx.standing.set_absence(ann.id, START + DAY)
 
     database.run(observing)

@@ -114,7 +114,7 @@ def _add_people(tx: Transaction) -> None:
         ("lead", Role.REPRESENTATIVE),
         ("lead", Role.LEAD),
     ):
-        tx.groups.join(groups["training"], people[name], home.id, role, founder=True)
+        tx.memberships.join(groups["training"], people[name], home.id, role, founder=True)
     ana = tx.people.add("Ana Reyes", "en", "UTC")
     tx.people.set(ana.id, mail="ana@example.org", organisation_id=home.id)
     newcomer = tx.people.add("newcomer", "en", "UTC")

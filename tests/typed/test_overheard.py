@@ -28,7 +28,7 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
 
 def _shown(tx: Transaction) -> None:
     tx.people.meet(IdentityKey(Platform.WEB, "web", "delegate"), CHANNEL, Hints())
-    here = tx.people.conversation(CHANNEL)
+    here = tx.conversations.get(CHANNEL)
     assert here
     tx.slots.show("vote:1", here.id)
     (slot,) = tx.slots.claim((Platform.TEAMS, "T1"), 1, timedelta(minutes=1))

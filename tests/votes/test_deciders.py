@@ -28,7 +28,7 @@ def test_those_who_may_open_a_vote_are_asked_whether_it_goes_on_and_nobody_else(
     def asked(tx: Transaction) -> tuple[set[int], set[int]]:
         group, home = scene.group_id(tx, slug), office.home(tx).id
         for person, role in ((lead, Role.LEAD), (colead, Role.COLEAD), (other, Role.REPRESENTATIVE)):
-            tx.groups.join(group, person.id, home, role, founder=True)
+            tx.memberships.join(group, person.id, home, role, founder=True)
         tx.seats.fill("sag-chair", of_body.id)
         vote = scene.open_vote(tx, rule=replace(scene.RULE, body=body.value), group=slug)
         able = {

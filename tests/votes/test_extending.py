@@ -130,7 +130,7 @@ def test_a_form_shows_first_who_is_told_of_the_later_close(timely: Timely) -> No
         tx.delegations.appoint(other.id, cara.id, Rank.DELEGATE, None)
         tx.delegations.appoint(timely.home(tx).id, ben.id, Rank.ALTERNATE, None)
         training = find_group(tx)
-        tx.groups.join(training.id, cara.id, other.id, Role.REPRESENTATIVE, founder=True)
+        tx.memberships.join(training.id, cara.id, other.id, Role.REPRESENTATIVE, founder=True)
 
     timely.do(others)
     running.begin(timely)

@@ -68,7 +68,7 @@ def held(office: Office) -> Held:
         people = {rank.value: scene.delegate(tx, rank.value, home.name, rank) for rank in Rank}
         for role in (Role.REPRESENTATIVE, Role.OBSERVER, Role.LEAD):
             people[role.value] = scene.person(tx, role.value, home)
-            tx.groups.join(training, people[role.value].id, home.id, role, founder=True)
+            tx.memberships.join(training, people[role.value].id, home.id, role, founder=True)
         return scene.open_vote(tx, scene.unit_of(home), rule=CALL).id, people
 
     return Held(office, *office.do(founded))
@@ -111,7 +111,7 @@ def test_whoever_objected_withdraws_it_while_they_speak_for_the_organisation_and
     held.objects("representative")
 
     assert held.who_may_withdraw() == {"representative", "delegate"}
-    held.asks(lambda tx, vote: tx.groups.leave(vote.group_id, held.people["representative"].id))
+    held.asks(lambda tx, vote: tx.memberships.leave(vote.group_id, held.people["representative"].id))
     assert held.who_may_withdraw() == {"delegate"}
 
 

@@ -178,7 +178,7 @@ def test_a_lead_can_put_a_message_to_a_vote_of_the_group(office: Office, asks: A
     group = office.do(lambda tx: next(g for g in tx.groups.all() if g.kind is GroupKind.WORKING))
     home = office.do(office.home).id
     office.do(lambda tx: tx.people.set(ana.id, organisation_id=home))
-    office.do(lambda tx: tx.groups.join(group.id, ana.id, home, Role.LEAD))
+    office.do(lambda tx: tx.memberships.join(group.id, ana.id, home, Role.LEAD))
 
     form = asks("UANA", MESSAGE).view
     assert isinstance(form, Form)
@@ -205,7 +205,7 @@ def test_a_group_is_asked_again_only_by_people_who_may_ask_it(office: Office, as
     group = office.do(lambda tx: next(g for g in tx.groups.all() if g.kind is GroupKind.WORKING))
     home = office.do(office.home).id
     office.do(lambda tx: tx.people.set(ana.id, organisation_id=home))
-    office.do(lambda tx: tx.groups.join(group.id, ana.id, home, Role.REPRESENTATIVE))
+    office.do(lambda tx: tx.memberships.join(group.id, ana.id, home, Role.REPRESENTATIVE))
     asked = asks("UANA", f"askgroup {group.slug} Tea or coffee?")
     number = button(asked, "Tea").args[0]
 

@@ -207,7 +207,7 @@ def test_a_reply_waits_for_the_message_that_it_answers(opened: Timely) -> None:
     preparing = MessageBuilder(WORDS, "http://x.test", ())
 
     def shown(tx: Transaction) -> None:
-        here = tx.people.conversation(ConversationKey(Platform.WEB, "web", "ana", personal=True))
+        here = tx.conversations.get(ConversationKey(Platform.WEB, "web", "ana", personal=True))
         assert here
         tx.slots.show("vote:1", here.id)
 

@@ -57,7 +57,7 @@ class Scene(Office):
             for rank in (Rank.DELEGATE, Rank.ALTERNATE):
                 member = add_person(tx, f"{rank.value}-{own.id}", own.id)
                 tx.delegations.appoint(own.id, member.id, rank, None)
-                tx.groups.join(find_group(tx).id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
+                tx.memberships.join(find_group(tx).id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
 
     def sends(self, who: str, command: str, *args: str) -> None:
         """Sends somebody's command, one second after the previous one."""

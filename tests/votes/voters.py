@@ -29,7 +29,7 @@ def add_voters(office: Office) -> None:
     def join(tx: Transaction) -> None:
         for name in VOTERS:
             home, member = add_delegate(tx, name, f"Team {name}")
-            tx.groups.join(scene.group_id(tx), member, home, Role.REPRESENTATIVE, founder=True)
+            tx.memberships.join(scene.group_id(tx), member, home, Role.REPRESENTATIVE, founder=True)
 
     office.do(join)
 

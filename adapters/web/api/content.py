@@ -86,7 +86,7 @@ def describe_group(reader: Reader, group: Group) -> shapes.Group:
         kind=group.kind.value,
         state=group.state.value,
         name=reader.texts(group.names),
-        organisations=len(represented_organisations(reader.tx.groups.memberships(group.id))),
+        organisations=len(represented_organisations(reader.tx.memberships.of_group(group.id))),
         mandate=_describe_mandate(reader, group),
         url=f"{reader.url}/groups{page}",
     )

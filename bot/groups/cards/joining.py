@@ -79,7 +79,7 @@ def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech
 
 def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech) -> Spans:
     """For whom a member is in a group, and from when that organisation can vote there."""
-    held = (m for m in tx.groups.of_member(member.id) if m.group_id == group.id)
+    held = (m for m in tx.memberships.of_member(member.id) if m.group_id == group.id)
     own = next((m for m in held if m.role is Role.REPRESENTATIVE), None)
     if own is None:
         name = tx.organisations.get(expect(member.organisation_id)).name
@@ -90,7 +90,7 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
         return speech.say("You represent {organisation}.", organisation=organisation.name)
     if not tx.community.has_group_vote(organisation):
         return speech.say("You represent {organisation}, which has no vote.", organisation=organisation.name)
-    related = (m for other in unit for m in tx.groups.list_representatives(group.id, other))
+    related = (m for other in unit for m in tx.memberships.list_representatives(group.id, other))
     begins = min(m.since if m.founder else m.since + wait for m in related)
     if begins <= tx.now:
         return speech.say(
@@ -106,7 +106,7 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
 def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
     """The answer to a wish that was kept until the member was confirmed."""
     group = tx.groups.get(prompt.subject_id)
-    if any(m.group_id == group.id for m in tx.groups.of_member(member.id)):
+    if any(m.group_id == group.id for m in tx.memberships.of_member(member.id)):
         return render_welcome(tx, group, member, speech)
     if can_be_joined(group):
         return None
@@ -118,7 +118,7 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
     """What somebody waits for whose organisation is not confirmed, and who was asked."""
     organisation = tx.organisations.get(claim.organisation_id)
     wished = ", ".join(
-        tx.groups.get(g).name_in(speech.language) for g in tx.groups.list_wishes(claim.member_id)
+        tx.groups.get(g).name_in(speech.language) for g in tx.memberships.list_wishes(claim.member_id)
     )
     names = {"group": wished, "organisation": organisation.name}
     if organisation.unlisted and wished:

@@ -118,7 +118,7 @@ def _explain_escalation(
     tx: Transaction, prompt: Prompt, member: Member, held: frozenset[str], speech: Speech
 ) -> tuple[Text, ...]:
     """Explains why somebody is asked who does not lead the group."""
-    asked = tx.deliveries.sending_times((prompt.kind,), prompt.subject_id, prompt.deadline)
+    asked = tx.messages.sending_times((prompt.kind,), prompt.subject_id, prompt.deadline)
     others = (len(sent) for reader, sent in asked.items() if reader != member.id)
     if Role.LEAD in held or max(others, default=0) < MOST_UNANSWERED:
         return ()

@@ -61,7 +61,7 @@ def _mandate_gaps(tx: Transaction, life: GroupLife, speech: Speech) -> Iterator[
         yield speech.say("Its review is late, since {at}.", at=since)
     if late := len(deliverable_progress(life.mandate, tx.now, tx.community.zone).overdue):
         yield speech.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
-    units = tx.groups.count_represented(life.group.id)
+    units = tx.memberships.count_represented(life.group.id)
     if units < charter.minimum_units:
         yield speech.count(
             "{count} organisation is represented; its mandate asks for {least}.",
@@ -165,7 +165,7 @@ def kind_name(group: rules.Group, speech: Speech) -> str:
 
 
 def render_mandate(tx: Transaction, group: rules.Group, speech: Speech, url: str) -> list[Element]:
-    units = len(rules.represented_organisations(tx.groups.memberships(group.id)))
+    units = len(rules.represented_organisations(tx.memberships.of_group(group.id)))
     body: list[Element] = [
         speech.fields(
             (
@@ -202,7 +202,7 @@ def render_outputs(tx: Transaction, group: rules.Group, speech: Speech, url: str
 
 def render_summary(tx: Transaction, group: rules.Group, speech: Speech, *, names: bool) -> list[Element]:
     """The first objectives of a group, its size, and with `names` who is in charge."""
-    memberships, in_force = tx.groups.memberships(group.id), tx.mandates.get_current(group.id)
+    memberships, in_force = tx.memberships.of_group(group.id), tx.mandates.get_current(group.id)
     charge = ", ".join(
         f"{tx.people.member(entry.member_id).name} ({tx.organisations.get(entry.organisation_id).name}): "
         f"{speech.name('role', entry.role.value)}"
@@ -226,7 +226,7 @@ def render_summary(tx: Transaction, group: rules.Group, speech: Speech, *, names
 def render_people(tx: Transaction, group: rules.Group, speech: Speech) -> list[Element]:
     """One row per person, with all their roles. Those in charge come first."""
     people: dict[int, list[rules.Membership]] = {}
-    for held in sorted(tx.groups.memberships(group.id), key=lambda held: held.role not in rules.IN_CHARGE):
+    for held in sorted(tx.memberships.of_group(group.id), key=lambda held: held.role not in rules.IN_CHARGE):
         people.setdefault(held.member_id, []).append(held)
     body: list[Element] = [_table(tx, list(people.values())[:MOST_PEOPLE], speech)] if people else []
     body += speech.count_more(len(people) - MOST_PEOPLE)

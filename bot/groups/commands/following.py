@@ -38,7 +38,7 @@ router = Router()
 )
 def follow(ctx: Context) -> Reply:
     group = ctx.group()
-    conversation = expect(ctx.tx.people.conversation(ctx.request.conversation))
+    conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     if ctx.request.conversation.personal:
         raise Refusal(
             "This works only in a channel.",
@@ -48,7 +48,7 @@ def follow(ctx: Context) -> Reply:
             ),
         )
     languages = (_read_languages(ctx) or conversation.languages or (ctx.language,))[:2]
-    ctx.tx.people.follow(conversation.id, group.id, languages)
+    ctx.tx.conversations.follow(conversation.id, group.id, languages)
     ctx.log("followed", Key.GROUP.of(group.id), conversation=conversation.id)
     reply = ctx.done(
         "This channel now follows a group",
@@ -81,10 +81,10 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
 def unfollow(ctx: Context) -> Reply:
     """Stops showing new notices. Those already shown are still updated."""
     group = ctx.group()
-    conversation = expect(ctx.tx.people.conversation(ctx.request.conversation))
+    conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     if conversation.follows != group.id:
         raise Refusal("This channel does not show {group}.", group=group)
-    ctx.tx.people.follow(conversation.id, None, ())
+    ctx.tx.conversations.follow(conversation.id, None, ())
     return ctx.done(
         "No longer shown here",
         ctx.speech.text(

@@ -66,7 +66,7 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
             group.name_in(ctx.language),
             kind_name(group, speech),
             speech.name("group state", group.state.value),
-            str(len(represented_organisations(ctx.tx.groups.memberships(group.id)))),
+            str(len(represented_organisations(ctx.tx.memberships.of_group(group.id)))),
             speech.words("yes") if group.id in own else "",
         )
         for group in ctx.tx.groups.all()
@@ -112,7 +112,7 @@ def join(ctx: Context) -> Reply:
 
 
 def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
-    ctx.tx.groups.keep_wish(ctx.member.id, group.id, role)
+    ctx.tx.memberships.keep_wish(ctx.member.id, group.id, role)
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_waiting(ctx.tx, claim, ctx.speech))
     return ctx.show(
@@ -123,7 +123,7 @@ def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
 
 
 def _list_own_roles(ctx: Context, group: Group) -> list[Role]:
-    return [m.role for m in ctx.tx.groups.of_member(ctx.member.id) if m.group_id == group.id]
+    return [m.role for m in ctx.tx.memberships.of_member(ctx.member.id) if m.group_id == group.id]
 
 
 def _read_role(ctx: Context) -> Role:
@@ -158,7 +158,7 @@ def leave(ctx: Context) -> Reply:
     group = ctx.optional_group()
     if group is None:
         return ctx.commands["unsubscribe"].handler(ctx)
-    if ctx.tx.groups.drop_wish(ctx.member.id, group.id):
+    if ctx.tx.memberships.drop_wish(ctx.member.id, group.id):
         return ctx.show(ctx.speech.words("You will not join {group}", group=group))
     ctx.authorise(Action.TAKE_PART)
     held = _list_own_roles(ctx, group)

@@ -153,7 +153,7 @@ def list_postable(ctx: Context) -> list[Group]:
 
 def _find_usual_group(ctx: Context) -> Group | None:
     """The channel's group, the reader's only group, or the one that they were asked about."""
-    conversation, own = ctx.tx.people.conversation(ctx.request.conversation), list_postable(ctx)
+    conversation, own = ctx.tx.conversations.get(ctx.request.conversation), list_postable(ctx)
     if conversation and conversation.follows and conversation.follows != ctx.tx.groups.plenary.id:
         return ctx.tx.groups.get(conversation.follows)
     candidates = own if len(own) == 1 else [group for group in _list_asked_groups(ctx) if group in own]
@@ -163,7 +163,7 @@ def _find_usual_group(ctx: Context) -> Group | None:
 def _list_asked_groups(ctx: Context) -> Sequence[Group]:
     """The groups for which the latest request still waits for the reader's answer."""
     kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name, prompts.UPDATE.name)
-    for prompt, sent_at in ctx.tx.deliveries.list_sent_to(ctx.member.id, 1, kinds):
+    for prompt, sent_at in ctx.tx.messages.list_sent_to(ctx.member.id, 1, kinds):
         if sent_at < ctx.now - ANSWERED_WITHIN:
             break
         if prompt.kind == prompts.NEWS_DUE.name:

@@ -70,7 +70,7 @@ def _show_short(ctx: Context) -> Reply:
     if ctx.is_allowed(Action.ADMINISTER):
         see = ctx.button("See what is missing", "desk")
         return ctx.done("You run the secretariat", *_advise_secretariat(ctx.speech), see, everything)
-    groups = ctx.tx.groups.of_member(ctx.member.id)
+    groups = ctx.tx.memberships.of_member(ctx.member.id)
     if led := next((m.group_id for m in groups if m.role in LEADING), None):
         group = ctx.tx.groups.get(led)
         title = ctx.speech.words("You lead {group}", group=group)

@@ -45,7 +45,8 @@ def me(ctx: Context) -> Reply:
     own = ctx.own_organisation() if member.organisation_id is not None else None
     groups = ", ".join(
         dict.fromkeys(
-            ctx.tx.groups.get(m.group_id).name_in(ctx.language) for m in ctx.tx.groups.of_member(member.id)
+            ctx.tx.groups.get(m.group_id).name_in(ctx.language)
+            for m in ctx.tx.memberships.of_member(member.id)
         )
     )
     accounts = ", ".join(name_account(ctx.tx, account.key) for account in ctx.tx.people.identities(member.id))

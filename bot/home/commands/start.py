@@ -88,11 +88,11 @@ def welcome(ctx: Context) -> Reply:
     if ctx.request.conversation.personal:
         return _introduce(ctx)
     ctx.authorise(Action.HELP)
-    conversation = ctx.tx.people.conversation(ctx.request.conversation)
+    conversation = ctx.tx.conversations.get(ctx.request.conversation)
     if conversation and conversation.languages:
         return Reply(_greeting(ctx, ctx.speeches(conversation.languages[0])), public=True)
     if conversation:
-        ctx.tx.people.follow(conversation.id, conversation.follows, (ctx.language,))
+        ctx.tx.conversations.follow(conversation.id, conversation.follows, (ctx.language,))
     return Reply(_greeting(ctx, ctx.speech), public=True)
 
 
@@ -125,7 +125,7 @@ def _greeting(ctx: Context, speech: Speech) -> Card:
 
 def _name_spoken(ctx: Context) -> str:
     """The language of this conversation."""
-    conversation = ctx.tx.people.conversation(ctx.request.conversation)
+    conversation = ctx.tx.conversations.get(ctx.request.conversation)
     return conversation.languages[0] if conversation and conversation.languages else ctx.language
 
 
@@ -144,8 +144,8 @@ def speak(ctx: Context) -> Reply:
     if ctx.request.conversation.personal:
         return language(ctx)
     code = read_language(ctx, ctx.text("language"))
-    conversation = expect(ctx.tx.people.conversation(ctx.request.conversation))
-    ctx.tx.people.follow(conversation.id, conversation.follows, (code,))
+    conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
+    ctx.tx.conversations.follow(conversation.id, conversation.follows, (code,))
     return Reply(_greeting(ctx, ctx.speeches(code)), public=True, replaces=True)
 
 
@@ -178,7 +178,7 @@ def thanks(ctx: Context) -> Reply:
 )
 def unsubscribe(ctx: Context) -> Reply:
     """Asks whether somebody wants fewer messages or wants to leave, and says what a lead would lose."""
-    groups = [(ctx.tx.groups.get(m.group_id), m.role) for m in ctx.tx.groups.of_member(ctx.member.id)]
+    groups = [(ctx.tx.groups.get(m.group_id), m.role) for m in ctx.tx.memberships.of_member(ctx.member.id)]
     led = [group.name_in(ctx.language) for group, role in groups if role in LEADING]
     lost = ctx.speech.text(
         "You lead {groups}. If you leave, somebody else has to lead.", groups=", ".join(led)

@@ -84,7 +84,7 @@ def _about_messages(ctx: Context) -> Reply:
     waiting = ctx.tx.deliveries.list_waiting_for(ctx.member.id)
     sent = [
         PlannedPrompt(prompt, PromptState.SENT, at)
-        for prompt, at in ctx.tx.deliveries.list_sent_to(ctx.member.id, LOOKED_AT)
+        for prompt, at in ctx.tx.messages.list_sent_to(ctx.member.id, LOOKED_AT)
         if prompt.kind != REWRITTEN.name
     ]
     explained: dict[Element, None] = {}

@@ -39,7 +39,7 @@ def name_groups(groups: Iterable[Group], speech: Speech) -> str:
 def describe_person(tx: Transaction, member: Member, speech: Speech, *, with_address: bool) -> str:
     """A member's mandates, offices and groups."""
     roles: dict[Group, list[str]] = {}
-    for membership in tx.groups.of_member(member.id):
+    for membership in tx.memberships.of_member(member.id):
         special = [speech.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
         roles.setdefault(tx.groups.get(membership.group_id), []).extend(special)
     mandates = (held for held in tx.delegations.of_member(member.id) if held.group_id is None)

@@ -70,7 +70,7 @@ def _list_cards(tx: Transaction, pressed: Button, member: Member, speech: Speech
         speech.text("I then leave out the week’s news, results and minutes. You still get what needs you."),
         speech.button("Fewer mails", "fewer"),
     )
-    for prompt, _ in tx.deliveries.list_sent_to(member.id, LOOKED_AT):
+    for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT):
         for render in (kinds.render_prompt, kinds.render_answer):
             if card := render_part(partial(render, tx, prompt, member, speech, url), None):
                 yield card

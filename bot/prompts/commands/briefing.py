@@ -37,7 +37,7 @@ def brief(ctx: Context) -> Reply:
     if not is_switched_on(tx, BRIEFING):
         raise Refusal("The briefing is switched off.", remedy="The operator can change that.")
     if "yes" not in ctx.values:
-        channels = len(tx.people.followers(tx.groups.plenary.id))
+        channels = len(tx.conversations.followers(tx.groups.plenary.id))
         audience = count_audience(len(list_briefed(tx, meeting)), channels, ctx.speech)
         message = previewing.Message(render_briefing(tx, meeting, ctx.speech, ctx.url), ())
         intro = (

@@ -202,7 +202,7 @@ def _name_asked(tx: Transaction, poll: QuickPoll, asker: views.Person, speech: S
     if poll.group_id is None:
         return speech.say("{person} asks", person=asker)
     group = tx.groups.get(poll.group_id).name_in(speech.language)
-    if tx.people.followers(poll.group_id):
+    if tx.conversations.followers(poll.group_id):
         return speech.say("{person} asks {group}", person=asker, group=group)
     return speech.say("{person} asks {group}, on the web only", person=asker, group=group)
 

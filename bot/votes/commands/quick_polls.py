@@ -68,12 +68,12 @@ def _check_may_ask(ctx: Context, group: Group) -> None:
 
 
 def _find_conversation(ctx: Context) -> int:
-    conversation = expect(ctx.tx.people.conversation(ctx.request.conversation))
+    conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     return conversation.id
 
 
 def _open(ctx: Context, poll: QuickPoll) -> Reply:
-    channels = ctx.tx.people.followers(poll.group_id) if poll.group_id is not None else ()
+    channels = ctx.tx.conversations.followers(poll.group_id) if poll.group_id is not None else ()
     ctx.tx.timers.set(join_key("quick-poll", poll.id), TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
     for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
         ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
@@ -135,7 +135,7 @@ def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     request = ctx.request
     if request.conversation.personal or request.message or not request.args.pressed:
         return Reply(cards.card(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
-    conversation = ctx.tx.people.conversation(ctx.request.conversation)
+    conversation = ctx.tx.conversations.get(ctx.request.conversation)
     languages = conversation.languages if conversation else ()
     speech = ctx.speeches(languages[0]) if languages else ctx.speech
     return Reply(cards.card(ctx.tx, poll, speech), public=True, replaces=True)

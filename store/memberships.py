@@ -1,0 +1,117 @@
+"""Memberships: who belongs to which group and in which role, and who wishes to join."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from typing import Any
+
+from sqlalchemy import Select, bindparam, delete, func, select, update
+
+from bot.domain.groups.groups import Membership, Role
+from store.schema.groups import memberships, wishes
+from store.statements.queries import among, read_row
+from store.statements.subject import Subject
+
+_OFFICES = tuple(role.value for role in Role if role is not Role.REPRESENTATIVE)
+
+
+class Memberships(Subject):
+    def of_group(self, group_id: int) -> Sequence[Membership]:
+        """Memberships in force now, oldest first."""
+        return [_membership(row) for row in self._sql.rows(_members_of, group_id=group_id)]
+
+    def list_officers(self, group_id: int) -> Sequence[Membership]:
+        """The same without representatives, of whom there can be thousands."""
+        return [_membership(row) for row in self._sql.rows(_officers_of, group_id=group_id, roles=_OFFICES)]
+
+    def list_representatives(self, group_id: int, organisation_id: int) -> Sequence[Membership]:
+        """The current representatives of one organisation, oldest first."""
+        rows = self._sql.rows(_memberships_of, organisation_id=organisation_id)
+        return [_membership(r) for r in rows if (r.group_id, r.role) == (group_id, Role.REPRESENTATIVE)]
+
+    def count_represented(self, group_id: int) -> int:
+        """How many organisations have a representative now."""
+        count = select(func.count(memberships.c.organisation_id.distinct()))
+        held = count.filter_by(group_id=group_id, role=Role.REPRESENTATIVE, until=None)
+        return self._sql.execute(held).scalar() or 0
+
+    def list_ended(self, group_id: int, since: datetime) -> Sequence[Membership]:
+        """Memberships that ended at `since` or later, in the order of their end."""
+        ended = select(memberships).where(memberships.c.group_id == group_id, memberships.c.until >= since)
+        return self._list(_membership, ended.order_by(memberships.c.until, memberships.c.id))
+
+    def of_member(self, member_id: int) -> Sequence[Membership]:
+        """A member's memberships in force now, oldest first."""
+        return [_membership(row) for row in self._sql.rows(_groups_of, member_id=member_id)]
+
+    def join(
+        self, group_id: int, member_id: int, organisation_id: int, role: Role, *, founder: bool = False
+    ) -> Membership:
+        """Adds a membership from now on, or returns the current one in this role. A member may have several
+        roles.
+        """
+        for held in self.of_member(member_id):
+            if (held.group_id, held.role) == (group_id, role):
+                return held
+        row = self._sql.add(
+            memberships,
+            group_id=group_id,
+            member_id=member_id,
+            organisation_id=organisation_id,
+            role=role,
+            founder=founder,
+            since=self._sql.now,
+        )
+        return _membership(row)
+
+    def leave(self, group_id: int, member_id: int, role: Role | None = None) -> int:
+        """Ends memberships (all, or one role); returns how many."""
+        held = update(memberships).where(
+            memberships.c.group_id == group_id,
+            memberships.c.member_id == member_id,
+            memberships.c.until.is_(None),
+        )
+        if role is not None:
+            held = held.where(memberships.c.role == role)
+        return self._sql.change(held.values(until=self._sql.now))
+
+    def keep_wish(self, member_id: int, group_id: int, role: Role) -> None:
+        """Keeps a wish to join until the member is confirmed."""
+        self.drop_wish(member_id, group_id)
+        self._sql.insert(wishes, member_id=member_id, group_id=group_id, role=role)
+
+    def list_wishes(self, member_id: int) -> Mapping[int, Role]:
+        """The roles that a member wishes to have, by group, oldest first."""
+        query = select(wishes).where(wishes.c.member_id == member_id).order_by(wishes.c.id)
+        return {row.group_id: row.role for row in self._sql.execute(query)}
+
+    def drop_wish(self, member_id: int, group_id: int) -> bool:
+        """Returns whether there was such a wish."""
+        own = delete(wishes).where(wishes.c.member_id == member_id, wishes.c.group_id == group_id)
+        return self._sql.change(own) > 0
+
+
+_membership = partial(read_row, Membership)
+
+
+def _members_of() -> Select[Any]:
+    return _current_memberships().where(memberships.c.group_id == bindparam("group_id"))
+
+
+def _officers_of() -> Select[Any]:
+    return _members_of().where(among(memberships.c.role, "roles"))
+
+
+def _memberships_of() -> Select[Any]:
+    return _current_memberships().where(memberships.c.organisation_id == bindparam("organisation_id"))
+
+
+def _groups_of() -> Select[Any]:
+    return _current_memberships().where(memberships.c.member_id == bindparam("member_id"))
+
+
+def _current_memberships() -> Select[Any]:
+    held = select(memberships).where(memberships.c.until.is_(None))
+    return held.order_by(memberships.c.since, memberships.c.id)

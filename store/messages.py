@@ -1,0 +1,133 @@
+"""The private messages that were sent. Each contains one or more prompts."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime
+from itertools import groupby
+from typing import Any
+
+from sqlalchemy import ColumnElement, Integer, Select, bindparam, func, select
+
+from bot.domain.people.people import Platform
+from bot.domain.prompts.prompts import Prompt
+from bot.ports.outgoing import Message
+from store.deliveries import read_prompt
+from store.schema.outgoing import deliveries
+from store.statements.queries import among
+from store.statements.subject import Subject
+
+_NUMBER: ColumnElement[int] = func.coalesce(deliveries.c.message, deliveries.c.id)
+"""The number of the message that contains a prompt."""
+
+
+class Messages(Subject):
+    def list_since(self, since: datetime, kinds: Collection[str] = ()) -> Sequence[Message]:
+        """The messages since an instant; with `kinds`, only their prompts of these kinds."""
+        of_kinds = (deliveries.c.kind.in_(kinds),) if kinds else ()
+        return self._messages(deliveries.c.sent_at >= since, deliveries.c.sent_to.is_not(None), *of_kinds)
+
+    def list_about(
+        self,
+        kinds: Collection[str],
+        subject_id: int,
+        units: Collection[str] | None = None,
+        readers: Collection[int] | None = None,
+    ) -> Sequence[Message]:
+        """Private messages of these kinds about a subject; only for certain units or readers, if given."""
+        if readers is None:
+            about = deliveries.c.kind.in_(kinds), deliveries.c.subject_id == subject_id
+            of_units = () if units is None else (deliveries.c.unit.in_(units),)
+            return self._messages(*about, *of_units, deliveries.c.sent_to.is_not(None))
+        rows = self._sql.rows(_messages_to, readers=tuple(readers), subject=subject_id)
+        return _group([row for row in rows if row.kind in kinds and (units is None or row.unit in units)])
+
+    def get(self, number: int, reader_id: int) -> Message | None:
+        return next(iter(_group(self._sql.rows(_message_to, message_number=number, reader=reader_id))), None)
+
+    def find(self, reference: str, reader_id: int) -> Message | None:
+        """The private message with this reference of its platform."""
+        messages = self._messages(deliveries.c.sent_to == reader_id, deliveries.c.reference == reference)
+        return next(iter(messages), None)
+
+    def sending_times(
+        self, kinds: Collection[str], subject_id: int, deadline: datetime
+    ) -> Mapping[int, Sequence[datetime]]:
+        """When each member got prompts of these kinds about a subject and its deadline, oldest first."""
+        about = {"subject": subject_id, "deadline": deadline}
+        sent = [row for kind in kinds for row in self._sql.rows(_sent_deliveries, kind=kind, **about)]
+        asked: dict[int, list[datetime]] = {}
+        for row in sorted(sent, key=lambda row: row.sent_at):
+            asked.setdefault(row.sent_to, []).append(row.sent_at)
+        return asked
+
+    def list_sent_to(
+        self, member_id: int, limit: int, kinds: Collection[str] = ()
+    ) -> Sequence[tuple[Prompt, datetime]]:
+        """Prompts sent to a member and when, newest first; only of `kinds`, if given."""
+        chosen = {"reader": member_id, "limit": limit}
+        rows = (
+            self._sql.rows(_sent_of_kinds, kinds=tuple(kinds), **chosen)
+            if kinds
+            else self._sql.rows(_sent_to, **chosen)
+        )
+        return [(read_prompt(row), row.sent_at) for row in rows]
+
+    def _messages(self, *which: ColumnElement[bool]) -> Sequence[Message]:
+        return _group(self._sql.execute(_select_messages(*which)).all())
+
+
+def _sent_to() -> Select[Any]:
+    """The latest prompts to a member, the newest first."""
+    return (
+        select(deliveries)
+        .where(deliveries.c.sent_to == bindparam("reader"))
+        .order_by(deliveries.c.sent_at.desc(), deliveries.c.id.desc())
+        .limit(bindparam("limit", type_=Integer))
+    )
+
+
+def _sent_of_kinds() -> Select[Any]:
+    return _sent_to().where(among(deliveries.c.kind, "kinds"))
+
+
+def _select_messages(*which: ColumnElement[bool]) -> Select[Any]:
+    """Sent prompts with the number of their message."""
+    sent = (
+        deliveries.c.state == "sent",
+        deliveries.c.reference != "",
+        deliveries.c.platform.is_not(None),
+    )
+    number = _NUMBER.label("number")
+    return select(deliveries, number).where(*sent, *which).order_by(number, deliveries.c.id)
+
+
+def _message_to() -> Select[Any]:
+    return _select_messages(
+        bindparam("message_number") == _NUMBER, deliveries.c.sent_to == bindparam("reader")
+    )
+
+
+def _messages_to() -> Select[Any]:
+    """Without the kinds, for which SQLite would walk through the messages to everybody."""
+    return _select_messages(
+        among(deliveries.c.sent_to, "readers"), deliveries.c.subject_id == bindparam("subject")
+    )
+
+
+def _group(rows: Sequence[Any]) -> Sequence[Message]:
+    messages = []
+    for number, together in groupby(rows, key=lambda row: row.number):
+        first, *others = together
+        connection, prompts = (Platform(first.platform), first.tenant), map(read_prompt, (first, *others))
+        messages.append(Message(number, first.sent_to, first.reference, connection, tuple(prompts)))
+    return messages
+
+
+def _sent_deliveries() -> Select[Any]:
+    return select(deliveries.c.sent_to, deliveries.c.sent_at).where(
+        deliveries.c.kind == bindparam("kind"),
+        deliveries.c.subject_id == bindparam("subject"),
+        deliveries.c.deadline == bindparam("deadline"),
+        deliveries.c.sent_to.is_not(None),
+    )
