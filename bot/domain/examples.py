@@ -68,7 +68,7 @@ class Examples:
         return words
 
     def rank(self, sentence: str) -> list[tuple[str, float]]:
-        """Intentions with their probability, the most likely first. An example itself is certain."""
+        """Intentions with their probability, the most likely first. An example has at least 90 %."""
         words, scores = self._split(sentence), dict.fromkeys(self._shares, 0.0)
         for feature in sorted(_list_features(words)):
             counts = {
@@ -83,8 +83,7 @@ class Examples:
             name: math.exp((score - best) / caution) * self._shares[name] ** _FREQUENT
             for name, score in scores.items()
         }
-        total = sum(odds.values())
-        chances = {name: odd / total for name, odd in odds.items()}
         if taught := self._taught.get(" ".join(words)):
-            chances[taught] = 1.0
-        return sorted(chances.items(), key=lambda pair: -pair[1])
+            odds[taught] += 9 * sum(odds.values())
+        total = sum(odds.values())
+        return sorted(((name, odd / total) for name, odd in odds.items()), key=lambda pair: -pair[1])

@@ -81,6 +81,23 @@ def read_wrong_value(line: Line) -> Meant | None:
     return attempt.meant if is_named or is_dated else None
 
 
+def read_wrong_word(line: Line) -> Meant | None:
+    """A command that changes something, with one wrong word next to a number or name: “tiebreak 2 abstain”.
+
+    Its texts must be quoted or begin with a capital, because “cancel two of the sessions” is a sentence.
+    """
+    attempt = line.attempt
+    if attempt is None or attempt.left or attempt.command.reads or attempt.command.casts or not attempt.given:
+        return None
+    has_number = "".join(line.vocabulary.write_digits(line.said)[1:2]).isdecimal()
+    is_numbered = has_number and attempt.given[0].takes in (Takes.NUMBER, Takes.MEETING, Takes.WORD)
+    texts = (attempt.values[param.name] for param in attempt.given if param.takes in FREE)
+    is_set_off = line.has_quotes or all(text[:1].isupper() for text in texts)
+    is_wrong = [param.takes for param in attempt.wrong] in ([Takes.NUMBER], [Takes.WORD])
+    is_step = len(attempt.args.tokens) == len(attempt.given) == 2
+    return attempt.meant if is_wrong and is_set_off and (is_numbered or is_step) else None
+
+
 def read_refusable(line: Line) -> Meant | None:
     """A command as in the help with a wrong value or words too many, so that its answer can explain that."""
     attempt = line.attempt

@@ -76,7 +76,7 @@ def _read_certain(typed: str, line: Line, question: Question, guess: Guess) -> M
 def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
     """Whether a sentence may fit by chance: “action 2 is finished”, “vote 1 has a mistake, cancel it”."""
     command, first = exact.command, "".join(exact.args.tokens[:1])
-    if line.has_quotes or len(exact.args.tokens) < 3:
+    if line.has_quotes or len(exact.args.tokens) < 3 or any(param.after for param in exact.given):
         return False
     if command.casts:
         return guess.certain in ("void", "close", "extend", "why") and not ballots.read_ballot(line)
@@ -112,10 +112,10 @@ def _is_sentence(typed: str, line: Line, exact: Attempt, question: Question, gue
 def _read_uncertain(typed: str, line: Line, guess: Guess) -> Meant:
     """Raises the question of what is meant, unless the answer can show it or say what is wrong."""
     refusable, is_short = commands.read_refusable(line), len(line.words) < 3
-    is_numbered = refusable and refusable[0] != "vote" and "".join(line.said[1:2]).isdecimal()
     is_overruled = guess.contradicts if is_short else guess.outweighs
     if meant := (
-        (refusable if line.has_odd_number or line.has_quotes or is_numbered else None)
+        (refusable if line.has_odd_number or line.has_quotes else None)
+        or commands.read_wrong_word(line)
         or ballots.guess_vote(line, guess.certain, may_be_news=guess.may_be_news)
         or (refusable if refusable and not is_overruled(refusable[0]) else None)
         or guess.find_forbidden()
