@@ -124,7 +124,8 @@ class Vocabulary:
 
     @cached_property
     def _in_examples(self) -> frozenset[str]:
-        return frozenset(word.text for word in split_words(" ".join(line for _, line in self.examples)))
+        written = dict.fromkeys(word for _, line in self.examples for word in line.split())
+        return frozenset(word.text for word in split_words(" ".join(written)))
 
     @cached_property
     def slips(self) -> Slips:
