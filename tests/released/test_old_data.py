@@ -12,17 +12,15 @@ import pytest
 from tests.released.mailed import Mailed, words_of
 from tests.released.opening import BACKUP, Opened, Serve, opened
 from tests.rigs.databases import PostgresServer
-from tests.rigs.nursery import NursedServer
 from tests.rigs.server import Server
 from tests.rigs.waiting import until
 from tests.scenarios.town import CHANNEL, TEAM
 from tests.standins.teams import text_of
 
+RESTORED = [pytest.param(kind, marks=pytest.mark.lab) for kind in ("backup", "postgres")]
 
-# Restoring works the same for both databases, so `make test` does it once.
-@pytest.fixture(
-    scope="module", params=["database", pytest.param("backup", marks=pytest.mark.lab), "postgres"]
-)
+
+@pytest.fixture(scope="module", params=["database", *RESTORED])
 def left(
     request: pytest.FixtureRequest, version: Path, tmp_path_factory: pytest.TempPathFactory, serve: Serve
 ) -> Iterator[Opened]:
@@ -41,10 +39,7 @@ def left(
     def restored(folder: Path, settings: dict[str, str]) -> Server:
         server = serve(folder, settings)
         server.database_url = url
-        assert isinstance(server, NursedServer)
-        restoring = [*server.program, "restore", BACKUP]
-        code, words = server.nursery.run(restoring, folder, server._environment(), folder / "cli.log")
-        assert code == 0, words
+        server.cli("restore", BACKUP)
         return server
 
     with opened(version, folder, restored) as community:
