@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from bot.ports import Address, Uncertain
-from bot.views import Actions, Button, Card, Text, plain
+from bot.views import Button, Card, Text, plain
 
 
 @dataclass(frozen=True)
@@ -28,7 +28,7 @@ class Sent:
 
     @property
     def buttons(self) -> list[Button]:
-        return [b for element in self.card.body if isinstance(element, Actions) for b in element.buttons]
+        return self.card.buttons
 
 
 @dataclass

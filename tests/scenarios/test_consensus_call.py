@@ -7,7 +7,7 @@ import re
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, told
+from tests.scenarios.people import Person, await_result, counted, told
 from tests.scenarios.town import CHANNEL, Town
 
 pytestmark = pytest.mark.lab
@@ -53,7 +53,7 @@ def test_an_objection_stops_the_clock_until_it_is_withdrawn(stage: Town, platfor
     stage.later(days=9)
     assert "has no result yet" in lead.says(f"result {number}")
     stage.later(days=1, hours=1)
-    result = until(lambda: _ended(lead.says(f"result {number}")))
+    result = await_result(lead, number, "Closed")
     assert "Agreed: nobody objects." in result
     assert "not endorsed" in result
     assert "Trop tard" in delegate.says(f"objecter {number} Mais")
@@ -90,7 +90,7 @@ def test_an_objection_of_the_last_hour_leaves_two_days_once_it_is_withdrawn(stag
     assert "agreed" in other.says(f"vote {number}")
     assert "has no result yet" in other.says(f"result {number}")
     stage.later(hours=2)
-    assert "Agreed" in until(lambda: _ended(lead.says(f"result {number}")))
+    assert "Agreed" in await_result(lead, number, "Closed")
 
 
 def test_an_objection_that_stands_for_a_week_ends_the_call(stage: Town) -> None:
@@ -106,7 +106,7 @@ def test_an_objection_that_stands_for_a_week_ends_the_call(stage: Town) -> None:
     assert "not agreed" in one.says(f"vote {number}")
 
     stage.later(days=1, hours=1)
-    result = until(lambda: _ended(lead.says(f"result {number}")))
+    result = await_result(lead, number, "Closed")
 
     assert "Not agreed: somebody objects." in result
     standing = result.partition("The life of this vote")[0]
@@ -138,7 +138,3 @@ def test_a_motion_is_drafted_from_a_call_that_is_objected_to(stage: Town, platfo
 
 def _notice(stage: Town, question: str) -> str:
     return next((text for text in stage.read_channel() if question in text), "")
-
-
-def _ended(answer: str) -> str:
-    return answer if "Closed" in answer else ""

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from tests.rigs.server import ROOT
-from tests.rigs.waiting import until
 from tests.scenarios.names import ORGANISATIONS
+from tests.scenarios.people import await_result
 from tests.scenarios.town import Town
 
 COMMUNITY = str(ROOT / "tests" / "fixtures" / "communities" / "council.yaml")
@@ -32,13 +32,9 @@ def test_one_motion_of_a_council_is_voted_by_its_seats_on_all_platforms(stage: T
     assert "voting seat" in speaker.says(f"vote {number} yes")
 
     stage.later(days=3, hours=1)
-    result = until(lambda: _closed(councillors[0].says(f"result {number}")))
+    result = await_result(councillors[0], number, "voted.")
     assert "Passed. 3 for, 1 against, 0 abstained." in result
     assert "4 of 7 voted. Quorum reached (4)." in result
-
-
-def _closed(answer: str) -> str:
-    return answer if "voted." in answer else ""
 
 
 def test_only_the_secretariat_fills_seats_and_only_seats_there_are(stage: Town) -> None:

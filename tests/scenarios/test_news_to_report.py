@@ -8,7 +8,7 @@ from datetime import timedelta
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, sure, told
 from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.town import CHANNEL, TEAM, Town
+from tests.scenarios.town import CHANNEL, Town
 from tests.scenarios.web_person import WebPerson
 
 
@@ -61,17 +61,14 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
     presses["report"] += 2  # the state, and “Send the report”
     assert "report sent" in lead.fills(state="on-track")
 
-    def read_channel() -> list[str]:
-        return [stage.slack.text_of(message) for message in stage.slack.messages(TEAM, CHANNEL)]
-
-    report = until(lambda: next((text for text in read_channel() if "report: on track" in text), ""))
+    report = stage.await_in_channel("report: on track")
     for news in (
         "We can host a course in Goma.",
         "The French module is ready.",
         "The pilot in Dakar is finished.",
     ):
         assert news in report
-        assert any(f"Training: {news}" in text for text in read_channel())
+        stage.await_in_channel(f"Training: {news}")
     assert "Training’s report: on track" in web.opens("/groups/training").whole.text
     until(lambda: not any("report is due" in message for message in lead.reads()))
     assert presses == {"join": 2, "update on the web": 1, "update as an answer": 1, "report": 3}

@@ -15,7 +15,6 @@ from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Reply, Request
 from bot.views import Card
 from tests.rigs.office import Office
-from tests.rigs.room import buttons
 from tests.store import scene
 from tests.votes.voters import PLACES, add_voters, list_choices, start_vote
 
@@ -196,7 +195,7 @@ def test_a_question_is_no_ballot_but_its_answer_offers_the_choices(office: Offic
     assert isinstance(asked, Card)
     assert list_choices(office) == []
 
-    office.chats("ana", next(button for button in buttons(asked.body) if button.label == "No"))
+    office.chats("ana", next(button for button in asked.buttons if button.label == "No"))
     assert list_choices(office) == ["no"]
 
 

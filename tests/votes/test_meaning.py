@@ -16,7 +16,7 @@ from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Button, Card, Form
 from tests.rigs.office import Office
-from tests.rigs.room import buttons, words
+from tests.rigs.room import words
 from tests.votes.voters import list_choices
 
 OTHER = "00000000"
@@ -46,9 +46,7 @@ def opened(office: Office, motion: str) -> int:
 def shown(reply: Reply) -> tuple[str, dict[str, Button]]:
     """The text of a card, and its buttons by label."""
     assert isinstance(reply.view, Card), reply
-    return " ".join((reply.view.title, *words(reply.view.body))), {
-        b.label: b for b in buttons(reply.view.body)
-    }
+    return " ".join((reply.view.title, *words(reply.view.body))), {b.label: b for b in reply.view.buttons}
 
 
 def pressed(office: Office, button: Button) -> Reply:
