@@ -91,6 +91,18 @@ class Sense:
         wrong = tuple(param for param in given if not self.accepts(command, param, values[param.name]))
         return Attempt(command, args, values, left, given, wrong)
 
+    def place_text(self, name: str, text: str) -> dict[str, str]:
+        """A command's values in a text: a question with its options, or the text itself."""
+        command, keywords = self.registry.commands[name], self.registry.keywords
+        if not command.takes_question:
+            return {"text": text}
+        question, mark, rest = text.rpartition("?")  # “until” in “do we stay until Friday?” is no keyword
+        values, _ = place_words(command, Args.from_text(text), keywords, self.names, here=True)
+        if "question" in values and rest.strip():
+            return values
+        settings, _ = place_words(command, Args.from_text(rest * bool(mark)), keywords, self.names, here=True)
+        return {**settings, "question": f"{question}{mark}" or text}
+
     def accepts(self, command: Command, param: Param, words: str) -> bool:
         """Whether `words` fit the parameter, for example as a group or a date."""
         has_rest = split_leftovers(self.ctx, command, {param.name: words}, ())[1]

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 
 from bot.commands.context import Command, Context, Param, Takes
+from bot.commands.parsing import write_tokens
 from bot.commands.values import replace_mentions
+from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes import ballots
 from bot.phrases import Speech
 from bot.requests import Reply
@@ -98,3 +100,12 @@ def _list_options(ctx: Context, param: Param) -> tuple[tuple[str, str], ...]:
     if param.takes is Takes.FLAG:
         return ((param.after, ctx.speech.words("yes")),)
     return ()
+
+
+def ask_for_one_group(ctx: Context, command: Command, slugs: Collection[str]) -> Refusal:
+    refusal, speech = Refusal("I can do this for one at a time.", remedy="Which do you mean?"), ctx.speech
+    for group in (group for group in ctx.tx.groups.all() if group.slug in slugs):
+        label = f"{speech.name('verb', command.name).capitalize()} {group.name_in(speech.language)}"
+        args = write_tokens(command, {"group": group.slug})
+        refusal.offer(phrase("{name}", name=label), command.name, *args)
+    return refusal

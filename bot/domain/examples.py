@@ -26,10 +26,9 @@ _CAUTION = 2.0
 @lru_cache(4096)
 def _list_parts(word: str) -> tuple[str, ...]:
     """The word and its beginnings, which survive another ending or a spelling mistake."""
-    first = 3 + word.startswith("!")
-    return word, *(
-        f"{word[:size]}-" for size in range(first, first + 4) if size <= len(word) and word[0] != "{"
-    )
+    shortest = 3 + word.startswith("!")
+    sizes = range(shortest, min(shortest + 3, len(word)) + 1) if word[0] != "{" else ()
+    return word, *(f"{word[:size]}-" for size in sizes)
 
 
 def _list_features(words: Sequence[str]) -> set[str]:
@@ -71,9 +70,8 @@ class Examples:
         """Intentions with their probability, the most likely first. An example has at least 90 %."""
         words, scores = self._split(sentence), dict.fromkeys(self._shares, 0.0)
         for feature in sorted(_list_features(words)):
-            counts = {
-                name: uses[feature] ** _REPEATED for name, uses in self._uses.items() if feature in uses
-            }
+            users = ((name, uses[feature]) for name, uses in self._uses.items() if feature in uses)
+            counts = {name: count**_REPEATED for name, count in users}
             total = sum(counts.values())
             weight = _weigh(feature) * total / (total + 0.5)  # one example may have it by chance
             for name, count in counts.items():

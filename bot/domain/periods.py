@@ -1,14 +1,19 @@
-"""Finds the words in a sentence that name a date, two dates, or two hours of the day."""
+"""Finds the words in a sentence that name a day, two days, or two hours of the day."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from datetime import date, datetime, timedelta
 from itertools import groupby
 
-from bot.domain.dates import read_hours
+from bot.domain.dates import find_dates, read_hours
+from bot.domain.refusal import Refusal
 from bot.domain.vocabulary import Vocabulary
+from bot.domain.when import instant, wall
+from bot.domain.zones import ZonesOf
 
 _OF_DATES = ("months", "weekdays", "days", "units", "ends", "hours", "halves")
 _OF_SENTENCES = {"back", "no", "be", "again", "then", "mon"}
@@ -20,44 +25,76 @@ _LONGEST_DATE = 12
 
 
 @dataclass(frozen=True, slots=True)
+class Day:
+    day: date
+    typed: str
+    """as a command accepts it"""
+
+    @property
+    def is_length(self) -> bool:
+        return self.typed.startswith("in ")
+
+    def write(self, vocabulary: Vocabulary) -> str:
+        return f"{self.day.day} {vocabulary.months[self.day.month - 1].removesuffix(' de')}"
+
+
+@dataclass(frozen=True, slots=True)
 class Period:
-    """It has either hours, or a last day and perhaps a first one, both as they were typed."""
+    """It has either hours, or a last day and perhaps a first one."""
 
     places: Sequence[int]
     hours: str = ""
-    first: str = ""
-    last: str = ""
+    first: Day | None = None
+    last: Day | None = None
 
 
-def find_periods(
-    words: Sequence[str],
-    quote: Callable[[Sequence[int]], str],
-    is_date: Callable[[str], object],
-    vocabulary: Vocabulary,
-) -> Iterator[Period]:
-    """The longest period in each run of words that may belong to one. `quote` gives the text of places."""
-    values = vocabulary.values
-    core = {phrase[-1] for kind in _OF_DATES for phrase in values.get(kind, ())} - {"am", "d", "de"}
-    parts = {word for some in values.values() for phrase in some for word in phrase} - _OF_SENTENCES
-    is_part = [word in parts or word.isdecimal() or word in ("j", "my") for word in words]
-    for is_run, run in groupby(range(len(words)), key=is_part.__getitem__):
-        places = [*run][:_LONGEST_DATE]
-        if is_run and (any(words[at] in core for at in places) or _FIGURES.search(quote(places))):
-            sizes = range(len(places), 0, -1)
-            spans = (places[at : at + size] for size in sizes for at in range(len(places) - size + 1))
-            periods = (_read_period(span, quote(span), is_date, vocabulary) for span in spans)
-            if period := next(filter(None, periods), None):
-                yield period
+@dataclass(frozen=True, slots=True)
+class PeriodReader:
+    """Reads periods for somebody in `zone`."""
 
+    now: datetime
+    zone: str
+    vocabulary: Vocabulary
+    zones_of: ZonesOf
 
-def _read_period(
-    places: Sequence[int], text: str, is_date: Callable[[str], object], vocabulary: Vocabulary
-) -> Period | None:
-    if hours := read_hours(text, vocabulary):
-        return Period(places, hours=hours)
-    first, _, last = _RANGE.sub("\n", text, count=1).partition("\n")
-    if last and is_date(last):
-        for start in (first, f"{first} {last.split(maxsplit=1)[-1]}"):  # “from 3 to 10 May”
-            if is_date(start):
-                return Period(places, first=start, last=last)
-    return Period(places, last=text) if is_date(text) else None
+    def find(self, words: Sequence[str], quote: Callable[[Sequence[int]], str]) -> Iterator[Period]:
+        """The longest in each run of words that may belong to one. `quote` gives the text of places."""
+        values = self.vocabulary.values
+        core = {phrase[-1] for kind in _OF_DATES for phrase in values.get(kind, ())} - {"am", "d", "de"}
+        parts = {word for some in values.values() for phrase in some for word in phrase} - _OF_SENTENCES
+        is_part = [word in parts or word.isdecimal() or word in ("j", "my") for word in words]
+        for is_run, run in groupby(range(len(words)), key=is_part.__getitem__):
+            places = [*run][:_LONGEST_DATE]
+            if is_run and (any(words[at] in core for at in places) or _FIGURES.search(quote(places))):
+                sizes = range(len(places), 0, -1)
+                spans = (places[at : at + size] for size in sizes for at in range(len(places) - size + 1))
+                if period := next(filter(None, (self._read(span, quote(span)) for span in spans)), None):
+                    yield period
+
+    def _read(self, places: Sequence[int], text: str) -> Period | None:
+        if hours := read_hours(text, self.vocabulary):
+            return Period(places, hours=hours)
+        start, _, end = _RANGE.sub("\n", text, count=1).partition("\n")
+        last = self._read_day(end) if end else None
+        # “From 3 to 10 May” has the month only once.
+        first = last and (self._read_day(start) or self._read_day(f"{start} {end.split(maxsplit=1)[-1]}"))
+        if first and last:
+            last = self._count_from(first, last)
+            return Period(places, first=first, last=last) if first.day <= last.day else Period(places)
+        day = self._read_day(text)
+        return day and Period(places, last=day)
+
+    def _count_from(self, first: Day, last: Day) -> Day:
+        """A length counts from the first day. On a Tuesday, “Monday to Friday” ends in the next week."""
+        if not last.is_length and first.day <= last.day:
+            return last
+        shift = first.day - wall(self.now, self.zone).date() if last.is_length else timedelta(weeks=1)
+        return Day(last.day + shift, (last.day + shift).isoformat())
+
+    def _read_day(self, words: str) -> Day | None:
+        """None if the words are no date, or if it is past."""
+        with suppress(Refusal):
+            if meant := find_dates(words, self.now, self.zone, self.vocabulary, self.zones_of):
+                day = wall(instant(meant[0], self.now, self.zone), self.zone).date()
+                return Day(day, meant[0] if len(meant) == 1 else words)
+        return None

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from typing import Any
 
-from bot.requests import Reply
+from bot.domain.refusal import Refusal, phrase
+from bot.requests import Args, Meant, Reply
 from bot.views import Actions, Asks, Button, Card, Divider, Form, Style, Text, TextAnswer, plain
 
 _CASTING = frozenset({"vote", "fill", "change"})
@@ -52,6 +54,19 @@ def _load_buttons(rows: list[Any]) -> tuple[Button, ...]:
 
 def _load_form(row: list[Any] | None) -> TextAnswer | None:
     return TextAnswer(row[0], row[1], tuple(map(tuple, row[2]))) if row else None
+
+
+def press_one(buttons: Sequence[Button]) -> Meant | None:
+    """The command of the button that an answer means. If it may mean several, this raises the question."""
+    if len(buttons) < 2:
+        return (buttons[0].command, Args.from_button(*buttons[0].args)) if buttons else None
+    if len(buttons) == 2:
+        refusal = Refusal("{one} or {other}?", one=buttons[0].label, other=buttons[1].label.lower())
+    else:
+        refusal = Refusal("Which do you mean?")
+    for button in buttons:
+        refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
+    raise refusal
 
 
 def find_question(reply: Reply) -> Question:

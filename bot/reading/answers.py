@@ -3,36 +3,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 
 from bot.commands.context import Context
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Refusal
 from bot.domain.words import split_texts
-from bot.facts.questions import Question, find_question, load_question
-from bot.prompts.kinds import render_prompt
+from bot.facts.questions import Question, press_one
 from bot.reading.line import Line
-from bot.requests import Args, Meant, Reply
+from bot.requests import Args, Meant
 from bot.views import Button
 from bot.votes.options import motion_reader
 
 _SAYS_SOMETHING = re.compile(r"\w|[\U0001f000-\U0001ffff]")
 """A word or a picture, not only signs."""
-
-
-def recall_question(ctx: Context) -> Question:
-    """What the words may answer. A reply to an unknown message can only be a text, which is shown first."""
-    if not ctx.request.conversation.personal:
-        return Question()
-    stored = ctx.tx.questions.get(ctx.identity)
-    latest = load_question(ctx.unsaved_question.get(stored, stored))
-    if not ctx.request.answers:
-        return latest
-    message = ctx.tx.messages.find(ctx.request.answers, ctx.member.id)
-    if message is None:
-        return Question(latest.buttons, text=latest.text)
-    cards = (render_prompt(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url) for prompt in message.prompts)
-    asked = {find_question(Reply(card)) for card in cards if card}
-    return asked.pop() if len(asked) == 1 else Question()
 
 
 def read_courtesy(line: Line, question: Question) -> Meant | None:
@@ -54,10 +36,10 @@ def read_answer(line: Line, question: Question) -> Meant | None:
         return None
     spellings = {words, split_texts(line.text)}
     if ctx.speech.vocabulary.is_phrase("nothing", words) and question.text and len(question.no) == 1:
-        return _press(question.no)
+        return press_one(question.no)
     named = [button for button in question.buttons if not spellings.isdisjoint(_list_names(button, ctx))]
     if len({(button.command, button.args) for button in named}) == 1:
-        return _press(named[:1])
+        return press_one(named[:1])
     choice = "" if line.votes else motion_reader(ctx).read(line.answer, plain=True, mended=False).choice
     if question.vote or line.numbers or choice not in ("yes", "no"):
         return None
@@ -65,25 +47,13 @@ def read_answer(line: Line, question: Question) -> Meant | None:
         raise Refusal("All right. Nothing changed.")
     if choice == "yes" and question.form:
         return question.form.command, Args.from_form(dict(question.form.args))
-    return _press(question.yes if choice == "yes" else question.no)
+    return press_one(question.yes if choice == "yes" else question.no)
 
 
 def _list_names(button: Button, ctx: Context) -> set[tuple[str, ...]]:
     """Its label, and for a way to attend also “remote” or “in person”."""
     ways = ctx.list_spellings("attendance", "".join(button.args[1:2])) if button.command == "attend" else ()
     return {split_texts(name) for name in (button.label, *ways)} - {("no",), ("in",)}
-
-
-def _press(buttons: Sequence[Button]) -> Meant | None:
-    if len(buttons) < 2:
-        return (buttons[0].command, Args.from_button(*buttons[0].args)) if buttons else None
-    if len(buttons) == 2:
-        refusal = Refusal("{one} or {other}?", one=buttons[0].label, other=buttons[1].label.lower())
-    else:
-        refusal = Refusal("Which do you mean?")
-    for button in buttons:
-        refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
-    raise refusal
 
 
 def read_text_answer(typed: str, line: Line, question: Question) -> Meant | None:

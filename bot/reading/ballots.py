@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from bot.commands.fitting import FREE
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
 from bot.domain.votes.ballots import number_with_stamp, parse_vote_number
-from bot.domain.votes.votes import Vote, VoteState
+from bot.domain.votes.votes import Vote
 from bot.domain.words import cache_names
-from bot.facts.votes import find_open_vote
+from bot.facts.votes import find_open_vote, list_open_votes
 from bot.reading.line import Line
 from bot.requests import Args, Meant
 from bot.votes.changing import ask_in_which, cast_unless_changed
@@ -58,7 +56,7 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None
 def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
     """The open votes in which the line is a choice. `loosely`, it may say more than that."""
     numbers, asked = {number.value for number in line.numbers}, _find_by_question(line)
-    every = [asked] if asked and not numbers else _list_open(line)
+    every = [asked] if asked and not numbers else list_open_votes(line.ctx.tx)
     votes = [vote for vote in every if not numbers or str(vote.id) in numbers]
     exact = [] if numbers else find_matching(votes, line.ballot, line.ctx)
     guesses = ((vote, guess_choice(line.ctx, vote.rule, line.ballot)) for vote in votes if loosely)
@@ -67,12 +65,8 @@ def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
 
 def find_likely_vote(line: Line) -> Vote | None:
     """The vote that the line names, or without a number the only open one."""
-    votes = () if line.numbers else _list_open(line)
+    votes = () if line.numbers else list_open_votes(line.ctx.tx)
     return _find_numbered(line) or _find_by_question(line) or (votes[0] if len(votes) == 1 else None)
-
-
-def _list_open(line: Line) -> Sequence[Vote]:
-    return line.ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
 
 
 def _find_numbered(line: Line) -> Vote | None:
@@ -82,7 +76,7 @@ def _find_numbered(line: Line) -> Vote | None:
 
 def _find_by_question(line: Line) -> Vote | None:
     """The open vote whose question has words of the line: “where do I vote on the pilot module”."""
-    votes = {str(vote.id): vote for vote in _list_open(line)}
+    votes = {str(vote.id): vote for vote in list_open_votes(line.ctx.tx)}
     questions = {key: [text for _, text in vote.rule.question] for key, vote in votes.items()}
     named = {vote.value for vote in line.find_named(cache_names(questions, line.vocabulary.known))}
     return votes[named.pop()] if len(named) == 1 else None
@@ -91,7 +85,7 @@ def _find_by_question(line: Line) -> Vote | None:
 def _read_unnumbered(line: Line) -> Meant | None:
     """The only open vote with this choice, if the line says that it votes or replies to that vote."""
     ctx, answered = line.ctx, find_answered_vote(line.ctx)
-    every = [answered] if answered else _list_open(line)
+    every = [answered] if answered else list_open_votes(line.ctx.tx)
     mine = [vote for vote in every if ctx.tx.ballots.find_unit_of(vote, ctx.member.id)] or every
     likely = [vote for vote in mine if vote.rule.kind is Kind.MOTION or line.votes]
     is_named = answered or _find_by_question(line)

@@ -52,17 +52,11 @@ def read_invitation(line: Line) -> Meant | None:
     if attempt is None or attempt.command.name != "invite" or len(line.organisations) != 1:
         return None
     organisation, small = line.organisations[0], line.vocabulary.words("small")
-    verb, parts = next(at for at, word in enumerate(line.plain) if word), []
-    for places in (
-        range(verb + 1, organisation.places.start),
-        range(organisation.places.stop, len(line.words)),
-    ):
-        name = [
-            at
-            for at in places
-            if line.plain[at] and (line.said[at] not in small or line.before(at)[-1] == ".")
-        ]
-        parts += [line.between(name)] if name else []
+    verb, named = next(at for at, word in enumerate(line.plain) if word), organisation.places
+    words = ((at, word) for at, word in enumerate(line.plain) if word)
+    in_name = [at for at, word in words if word not in small or line.before(at).endswith(".")]
+    sides = ([at for at in in_name if verb < at < named.start], [at for at in in_name if at >= named.stop])
+    parts = [line.between(side) for side in sides if side]
     if not parts or (len(parts) > 1 and all(" " in part or "@" not in part for part in parts)):
         return None  # “Ana from Harbour Aid, her address is …”
     return "invite", Args.from_form({"organisation": organisation.value, "name": " ".join(parts)})

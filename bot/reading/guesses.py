@@ -11,12 +11,11 @@ from bot.domain.refusal import Refusal
 from bot.home.cards.guesses import ENDING, OFFERS, TELLING, Offer, ask_what_is_meant, list_offers
 from bot.reading.line import Line
 from bot.reading.particulars import Particulars
+from bot.reading.wishes import read_wish
 from bot.requests import Args, Meant
 
-_POSSIBLE, _LIKELY, _SURE = 0.02, 0.3, 0.45
-"""The probability that a guess needs for a button, to count as the best, and for a button that acts."""
-_CERTAIN = 0.7
-"""The same to end something, to act on a line that only asks, or to set aside a valid command."""
+_POSSIBLE, _LIKELY, _SURE, _CERTAIN = 0.02, 0.3, 0.45, 0.7
+"""The probability for a button, for one that ends something, to explain a mistake, and for one that acts."""
 _STATEMENT = 6
 """From this many words on, a statement may be news."""
 
@@ -85,10 +84,14 @@ class Guess:
         """The guess itself if the reader may not do it, so that its refusal can say who may."""
         offers = list_offers(self.certain, self._ctx.commands)
         has_other = any(self._choose_offers(name) for name, chance in self._chances.items() if chance > 0.1)
-        is_forbidden = offers and not (
-            has_other or self._line.is_unclear or any(map(self._is_allowed, offers))
-        )
-        return (offers[-1].command, Args.from_button(*offers[-1].args.split())) if is_forbidden else None
+        if not offers or has_other or self._line.is_unclear or any(map(self._is_allowed, offers)):
+            return None
+        return offers[-1].command, Args.from_button(*offers[-1].args.split())
+
+    def find_shown(self) -> Meant | None:
+        """The guess itself, if it only shows something and the plain words ask for it too."""
+        offers = () if self.sure in ("members", "move meeting") else self._choose_offers(self.sure)
+        return read_wish(self._line, offers[0].command) if offers and not offers[0].action else None
 
     def find_unknown_name(self) -> Meant | None:
         """The command with a group or a language that does not exist, so that its refusal can say so."""

@@ -4,17 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from contextlib import suppress
-from datetime import date, timedelta
-from typing import NamedTuple
 
 from bot.commands.params import list_own_groups
 from bot.commands.shaping import shape_words
-from bot.domain.expecting import expect
-from bot.domain.periods import Period, find_periods
-from bot.domain.refusal import Refusal
+from bot.domain.periods import Period, PeriodReader
 from bot.domain.texts import LONGEST_ARGUMENT
-from bot.domain.when import instant, wall
 from bot.reading.ballots import find_likely_vote
 from bot.reading.line import Line
 
@@ -24,17 +18,11 @@ _LINK = re.compile(r"https?://\S+")
 _LATEST_UPDATES, _LONGEST_OPENING = 50, 9
 
 
-class _Day(NamedTuple):
-    day: date
-    typed: str
-    """as a command accepts it"""
-
-
 class Particulars:
     """If it `tells` something, the words after a colon or “that” are taken out too."""
 
     def __init__(self, line: Line, typed: str, *, tells: bool) -> None:
-        self._line, self._ctx = line, line.ctx
+        self._line, ctx = line, line.ctx
         self._words = [word or "" for word in line.vocabulary.blank_phrases("greeting", line.said)]
         self.values: dict[str, str] = {}
         """by placeholder, what the sentence names or leaves no doubt about"""
@@ -42,13 +30,14 @@ class Particulars:
         """the same in words for a button"""
         at, told = line.split_text()
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
-        if len(text := shape_words(self._ctx, typed)) <= LONGEST_ARGUMENT:
+        if len(text := shape_words(ctx, typed)) <= LONGEST_ARGUMENT:
             self.values["text"] = text
             if tells and at <= _LONGEST_OPENING and is_opened and len(told.split()) > 2:
                 self._words[at:] = line.said[at:]
-                self._take("told", range(at, len(line.words)), shape_words(self._ctx, told))
+                self._take("told", range(at, len(line.words)), shape_words(ctx, told))
         self._take_names()
-        for period in find_periods([*self._words], line.between, self._find_day, line.vocabulary):
+        periods = PeriodReader(ctx.now, ctx.member.zone, line.vocabulary, ctx.speech.zones_of)
+        for period in periods.find([*self._words], line.between):
             self._take_period(period)
         for number in line.numbers:
             self._take("number", number.places, number.value)
@@ -68,7 +57,7 @@ class Particulars:
             self._words[places[0] : places[-1] + 1] = [f"{{{name}}}", *[""] * (len(places) - 1)]
 
     def _add_context(self) -> None:
-        ctx, values = self._ctx, self.values
+        ctx, values = self._line.ctx, self.values
         if "group" in values:
             own = {ctx.tx.groups.get(group_id).slug for group_id in list_own_groups(ctx)}
             values["own" if values["group"] in own else "other"] = values["group"]
@@ -83,13 +72,13 @@ class Particulars:
             values["update"] = str(updates[0].id)
 
     def _take_names(self) -> None:
-        line, speech = self._line, self._ctx.speech
+        line, speech = self._line, self._line.ctx.speech
         for link in _LINK.finditer(line.text):
             self._take("link", line.locate(*link.span()), link.group())
         for kind, every in (("person", line.people), ("organisation", line.organisations)):
             for named in every:
                 self._take(kind, named.places, named.value)
-        titles = {group.slug: group.name_in(speech.language) for group in self._ctx.tx.groups.all()}
+        titles = {group.slug: group.name_in(speech.language) for group in self._line.ctx.tx.groups.all()}
         may_be_misspelt = not line.groups and len(line.words) < _LONGEST_OPENING
         for group in Line(line.text, line.sense, mended=True).groups if may_be_misspelt else line.groups:
             self._take("group", group.places, group.value, titles[group.value])
@@ -104,32 +93,13 @@ class Particulars:
                 self._take("place", zone.places, zone.value, line.between(zone.places))
 
     def _take_period(self, period: Period) -> None:
-        line, places = self._line, period.places
+        line, known, places, last = self._line, self._line.vocabulary, period.places, period.last
         if period.hours:
             self._take("hours", places, period.hours)
-            return
-        first, last = self._find_day(period.first), expect(self._find_day(period.last))
-        is_length = last.typed.startswith("in ")
-        if first and (is_length or first.day > last.day):  # “from Monday to Friday”, on a Tuesday
-            today = wall(self._ctx.now, self._ctx.member.zone).date()
-            later = last.day + (first.day - today if is_length else timedelta(weeks=1))
-            last = _Day(later, later.isoformat())
-        if first and first.day <= last.day:
-            self.values["since"], self.shown["since"] = first.typed, self._write_day(first.day)
-        around = line.said[max(places[0] - 1, 0) : places[-1] + 1]
-        is_end = not line.vocabulary.words("ending", "lasting").isdisjoint(around) or is_length
-        if ("since" in self.values or (is_end and not first)) and "until" not in self.values:
-            self.values["until"], self.shown["until"] = last.typed, self._write_day(last.day)
-        self._take("date", places[line.said[places[0]] in _AFTER :], last.typed, self._write_day(last.day))
-
-    def _find_day(self, words: str) -> _Day | None:
-        """None if the words are no date, or if it is past."""
-        ctx = self._ctx
-        with suppress(Refusal):
-            if meant := words and self._line.sense.find_dates(words):
-                day = wall(instant(meant[0], ctx.now, ctx.member.zone), ctx.member.zone).date()
-                return _Day(day, meant[0] if len(meant) == 1 else words)
-        return None
-
-    def _write_day(self, day: date) -> str:
-        return f"{day.day} {self._ctx.speech.vocabulary.months[day.month - 1].removesuffix(' de')}"
+        elif last:
+            around = line.said[max(places[0] - 1, 0) : places[-1] + 1]
+            is_end = period.first or last.is_length or not known.words("ending", "lasting").isdisjoint(around)
+            for name, day in (("since", period.first), ("until", last if is_end else None)):
+                if day and name not in self.values:
+                    self.values[name], self.shown[name] = day.typed, day.write(known)
+            self._take("date", places[line.said[places[0]] in _AFTER :], last.typed, last.write(known))

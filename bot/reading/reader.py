@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 
 from bot.commands.context import Context
-from bot.commands.fitting import Attempt, Sense
+from bot.commands.fitting import FREE, Attempt, Sense
 from bot.commands.registry import Registry
 from bot.domain.policy import can_be_allowed
 from bot.facts.questions import Question
@@ -34,7 +34,7 @@ _PLAIN_WORDS = (ballots.read_ballot, commands.read_invitation, wishes.read_text,
 def read_line(typed: str, ctx: Context, registry: Registry) -> Meant:
     """The command and its arguments. Raises a refusal that asks if they are not certain."""
     line = put_deadline_last(Line(_STRAW.sub("", typed), Sense(ctx, registry)))
-    question, guess = answers.recall_question(ctx), Guess(line, typed)
+    question, guess = ctx.question, Guess(line, typed)
     if meant := answers.read_courtesy(line, question):
         return meant
     if typed.lstrip().startswith(">"):  # a quotation, as in mails
@@ -82,6 +82,8 @@ def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
         return guess.certain in ("void", "close", "extend", "why") and not ballots.read_ballot(line)
     if command.name == "update":
         return first.isdecimal() and len(first) < 10 and line.ctx.tx.updates.get(int(first)) is not None
+    if first.isdecimal() and exact.given[0].takes not in FREE:
+        return False
     is_forbidden = not any(can_be_allowed(line.ctx.actor, action) for action in command.actions)
     return is_forbidden or command.name in ("find", "mail") or not set(command.required) <= set(exact.given)
 
@@ -91,7 +93,7 @@ def _may_ask_plenary(line: Line, exact: Attempt) -> bool:
     if not line.is_unclear or exact.command.reads or not exact.takes_text or line.has_quotes:
         return False
     is_numbered = "".join(exact.args.tokens[:1]).isdecimal()  # “comment 1 …”, though French asks “Comment ?”
-    return not is_numbered and not wishes.takes_question(exact.command)
+    return not is_numbered and not exact.command.takes_question
 
 
 def _is_sentence(typed: str, line: Line, exact: Attempt, question: Question, guess: Guess) -> bool:
@@ -117,6 +119,7 @@ def _read_uncertain(typed: str, line: Line, guess: Guess) -> Meant:
         (refusable if line.has_odd_number or line.has_quotes else None)
         or commands.read_wrong_word(line)
         or ballots.guess_vote(line, guess.certain, may_be_news=guess.may_be_news)
+        or guess.find_shown()
         or (refusable if refusable and not is_overruled(refusable[0]) else None)
         or guess.find_forbidden()
         or guess.find_unknown_name()
@@ -124,6 +127,7 @@ def _read_uncertain(typed: str, line: Line, guess: Guess) -> Meant:
         return meant
     if guess.may_be_news and (guess.certain == "news" or len(typed) > LONGEST_READ):
         return "preview-update", Args.from_form({"text": typed})
-    if is_short and not (line.attempt or any(map(line.vocabulary.is_word, line.said))) and not guess.sure:
+    is_known = line.attempt or line.people or any(map(line.vocabulary.is_word, line.said))
+    if is_short and not is_known and not guess.sure:
         return split_command(typed)  # the answer offers similar commands
     raise guess.ask()

@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 
 from bot.commands.context import Command, Param, Takes
-from bot.commands.fitting import Sense
-from bot.commands.forms import ASK
-from bot.commands.parsing import place_words, write_tokens
+from bot.commands.forms import ASK, ask_for_one_group
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.vocabulary import Wish
@@ -15,8 +13,8 @@ from bot.domain.when import is_by
 from bot.reading.line import Line, Named
 from bot.requests import Args, Meant
 
-_LONGEST_VALUE = 8
-"""Most words in a date, in hours or in a time zone."""
+_LONGEST_VALUE, _MOST_LEFT = 8, 3
+"""Most words in a date, in hours or in a time zone, and most words without a meaning."""
 _PARSED = (Takes.MOMENT, Takes.ZONE, Takes.HOURS)
 _SIGNS: Mapping[str, Callable[[Line], object]] = {
     "{group}": lambda line: line.groups,
@@ -44,15 +42,19 @@ def find_wished(line: Line, commands: Sequence[tuple[str, Sequence[Wish]]]) -> d
     return wished
 
 
-def read_wish(line: Line) -> Meant | None:
-    """The command in which every word has a meaning. A question changes nothing."""
-    wished = find_wished(line, line.vocabulary.wants).items()
+def read_wish(line: Line, likely: str = "") -> Meant | None:
+    """The command in which every word has a meaning. A question changes nothing.
+
+    If the examples say that a command is `likely`, and it only shows something, a few words may be left.
+    """
+    wished = find_wished(line, [pair for pair in line.vocabulary.wants if likely in ("", pair[0])]).items()
     wishes = ((line.ctx.commands[name], places) for name, several in wished for places in several)
     for command, places in sorted(wishes, key=lambda wish: -len(wish[1])):
         values, left = _fill_params(line, command, places)
-        if left or (command.reads and not any(map(line.ctx.is_allowed, command.actions))):
-            continue
         shows = line.sense.only_shows(command) and command.name != "find"  # “where do I find …”
+        is_hidden = command.reads and not any(map(line.ctx.is_allowed, command.actions))
+        if is_hidden or len(left) > (_MOST_LEFT if likely and shows else 0):
+            continue
         if all(param.name in values for param in command.required) if shows else not line.is_unclear:
             asks = {ASK: "first"} if command.name == "delegate" else {}
             return command.name, Args.from_form(values | asks)
@@ -91,7 +93,7 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
         names = _list_named(line, param)
         different = {named.value for named in names}
         if len(different) > 1 and param.takes is Takes.GROUP and not command.reads:
-            raise _ask_for_one(line, command, different)
+            raise ask_for_one_group(line.ctx, command, different)
         if len(different) == 1:
             values[param.name] = names[0].value
             taken |= {at for named in names for at in named.places}
@@ -156,19 +158,6 @@ def _list_named(line: Line, param: Param) -> Sequence[Named]:
             return ()
 
 
-def _ask_for_one(line: Line, command: Command, slugs: set[str]) -> Refusal:
-    refusal, speech = (
-        Refusal("I can do this for one at a time.", remedy="Which do you mean?"),
-        line.ctx.speech,
-    )
-    for group in (group for group in line.ctx.tx.groups.all() if group.slug in slugs):
-        label = f"{speech.name('verb', command.name).capitalize()} {group.name_in(speech.language)}"
-        refusal.offer(
-            phrase("{name}", name=label), command.name, *write_tokens(command, {"group": group.slug})
-        )
-    return refusal
-
-
 def read_text(line: Line) -> Meant | None:
     """A command with a text for others, which follows a colon, a dash, a quotation mark or “that”."""
     at, told = line.split_text()
@@ -177,31 +166,13 @@ def read_text(line: Line) -> Meant | None:
     for name, several in find_wished(opening, line.vocabulary.tells).items() if told else ():
         taken = set(group.places).union(*several)
         if all(not word or at in taken or word in small for at, word in enumerate(opening.plain)):
-            return name, Args.from_form({"group": group.value, **_place_text(name, told, line.sense)})
+            return name, Args.from_form({"group": group.value, **line.sense.place_text(name, told)})
     return None
-
-
-def takes_question(command: Command) -> bool:
-    return any(param.name == "question" for param in command.params)
 
 
 def read_question(line: Line) -> Meant | None:
     """A question to a group that the line does not name: “motion Adopt the list?”."""
-    if not line.attempt or not takes_question(line.attempt.command) or line.groups or len(line.words) < 2:
+    if not line.attempt or not line.attempt.command.takes_question or line.groups or len(line.words) < 2:
         return None
     name = line.attempt.command.name
-    return name, Args.from_form(_place_text(name, line.text[line.words[1].start :], line.sense))
-
-
-def _place_text(name: str, told: str, sense: Sense) -> dict[str, str]:
-    """The values in a text: a question with its options, or the text itself."""
-    command = sense.registry.commands[name]
-    if not takes_question(command):
-        return {"text": told}
-    question, mark, rest = told.rpartition("?")  # “until” in “do we stay until Friday?” is no keyword
-    names, keywords = sense.names, sense.registry.keywords
-    values, _ = place_words(command, Args.from_text(told), keywords, names, here=True)
-    if "question" in values and rest.strip():
-        return values
-    settings, _ = place_words(command, Args.from_text(rest if mark else ""), keywords, names, here=True)
-    return {**settings, "question": f"{question}{mark}" or told}
+    return name, Args.from_form(line.sense.place_text(name, line.text[line.words[1].start :]))

@@ -147,7 +147,7 @@ class Dispatcher:
         ctx = self._build_context(tx, request)
         if request.args.line and not request.is_edit and (answer := tx.requests.get_answer(ctx.request_key)):
             raise Unchanged(decode_reply(answer))  # sent again, the same words would answer the next question
-        ctx.unsaved_question = self._questions.get_unsaved(request)
+        ctx.question = self._questions.recall(ctx)
         line = request.args.line or " ".join((request.command, *request.args.tokens))
         try:
             with answer_refusals(ctx):

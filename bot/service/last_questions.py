@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Mapping
 
+from bot.commands.context import Context
 from bot.domain.people.people import IdentityKey, Platform
-from bot.facts.questions import find_question
+from bot.facts.questions import Question, find_question, load_question
 from bot.ports import Store, Transaction
+from bot.prompts.kinds import render_prompt
 from bot.requests import Reply, Request
 
 LONGEST_DELAY = 1.0
@@ -29,6 +30,7 @@ class LastQuestions:
     def __init__(self, store: Store) -> None:
         self._store = store
         self._unsaved: dict[IdentityKey, dict[str, str]] = {}
+        """by person, the question that is not stored yet, by the stored one that it replaces"""
 
     async def note(self, request: Request, reply: Reply) -> None:
         """Stores the question of a reply. It is kept in memory until that has succeeded."""
@@ -59,9 +61,20 @@ class LastQuestions:
         except Exception:  # the reader gets the answer anyway
             log.warning("the last question was not stored", exc_info=True)
 
-    def get_unsaved(self, request: Request) -> Mapping[str, str]:
-        """This person's unsaved question, by the stored one that it replaces."""
-        return self._unsaved.get(request.identity, {})
+    def recall(self, ctx: Context) -> Question:
+        """What typed words may answer. A reply to an unknown message can only be a text."""
+        if not ctx.request.conversation.personal:
+            return Question()
+        stored = ctx.tx.questions.get(ctx.identity)
+        latest = load_question(self._unsaved.get(ctx.request.identity, {}).get(stored, stored))
+        if not ctx.request.answers:
+            return latest
+        message = ctx.tx.messages.find(ctx.request.answers, ctx.member.id)
+        if message is None:
+            return Question(latest.buttons, text=latest.text)
+        cards = (render_prompt(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url) for prompt in message.prompts)
+        asked = {find_question(Reply(card)) for card in cards if card}
+        return asked.pop() if len(asked) == 1 else Question()
 
     def drop(self, request: Request) -> None:
         """Forgets an unsaved question, because the one of this request's answer is stored."""

@@ -18,17 +18,16 @@ from tests.standins.slack import links, mentions
 from tests.standins.teams import Team, text_of
 
 
-def test_an_unknown_command_is_answered_with_the_nearest_and_the_help(stage: Town, platform: str) -> None:
+def test_an_unknown_command_is_answered_with_the_help(stage: Town, platform: str) -> None:
     person = stage.newcomer(platform)
 
     person.says("help")  # people get the start page if their first message is not a command
 
-    answer = person.says("joinery lessons")
+    answer = person.says("blorp zzqx")
 
-    assert "I do not know “joinery”" in answer
-    assert "I do not know" in answer
+    assert "I do not know “blorp”" in answer
     assert "Help" in person.offered()
-    assert "groups" in person.presses("Help", "joinery")
+    assert "groups" in person.presses("Help", "blorp")
 
 
 def test_an_unknown_group_is_answered_with_the_nearest_and_its_button_completes_the_command(

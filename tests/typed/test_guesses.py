@@ -12,8 +12,8 @@ from tests.typed.stage import Stage
 SECRETARIAT = "Write to the secretariat"
 
 
-def ask(stage: Stage, line: str) -> Card:
-    answer = stage.types("delegate", line)
+def ask(stage: Stage, line: str, who: str = "delegate") -> Card:
+    answer = stage.types(who, line)
     assert not answer.changed
     assert isinstance(answer.reply.view, Card)
     return answer.reply.view
@@ -36,6 +36,9 @@ def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirm
         ("I'd rather not be in training any longer", ["Leave Training"]),
         ("heading to the field until 15 March", ["Away until 15 March"]),
         ("absente du 3 au 10 septembre", ["Away from 3 September until 10 September"]),
+        ("away from Monday to Friday", ["Away from 7 September until 11 September"]),
+        ("away 1-10 February", ["Away from 1 February until 10 February"]),
+        ("away from 5 September for 2 weeks", ["Away from 5 September until 19 September"]),
         ("update my email address", ["My mail address"]),
         ("no objection", ["Help"]),
         ("is there money for my flight?", []),
@@ -61,7 +64,11 @@ def test_a_sentence_with_a_no_is_no_ballot(stage: Stage, line: str) -> None:
     [
         ("I no longer wish to be part of procurement", "leave"),  # they are not in it
         ("nous avons quitté la salle de formation avant midi", "leave"),
+        ("don't take me off training, I am staying", "leave"),
+        ("no me saques de Formación eh", "leave"),
         ("Bintou is on leave until Friday", "away"),
+        ("I was on leave from 3 to 14 August", "away"),
+        ("si je viens, ce sera sans doute en ligne", "attend"),
         ("could somebody chase the late groups or maybe not", "nudge"),  # only the secretariat may
     ],
 )
@@ -80,6 +87,22 @@ def test_no_button_does_what_somebody_cannot_mean(stage: Stage, line: str, comma
 )
 def test_a_sentence_that_begins_like_a_command_gets_guesses(stage: Stage, line: str, label: str) -> None:
     assert ask(stage, line).buttons[0].label == label
+
+
+@pytest.mark.parametrize(
+    ("line", "label"),
+    [
+        ("vote 1 was opened by accident, annul it", "Cancel vote 1"),
+        ("action 2 is finished", "An action is done"),
+        ("I want to find out which of three dates suits most people", "Make a poll"),
+    ],
+)
+def test_a_sentence_that_fits_a_command_by_chance_gets_guesses(stage: Stage, line: str, label: str) -> None:
+    assert ask(stage, line, "secretary").buttons[0].label == label
+
+
+def test_a_sentence_that_begins_with_name_is_no_name(stage: Stage) -> None:
+    assert not stage.types("delegate", "Name of the new warehouse manager is Ali Hassan").changed
 
 
 def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> None:

@@ -19,6 +19,7 @@ BETWEEN_CODES = timedelta(minutes=2)
 """Time between two codes that one member requests, because the address may belong to somebody else."""
 CODE = timedelta(hours=1)
 SIGN_IN = timedelta(minutes=10)
+"""How long a link to sign in is valid, from a mail or from a chat."""
 
 
 def is_address(text: str) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import secrets
 from dataclasses import replace
-from datetime import datetime, time, timedelta
+from datetime import datetime, time
 from operator import attrgetter
 
 from bot.commands.context import Context, Effect, Param, Takes
@@ -13,6 +13,7 @@ from bot.commands.forms import show_form
 from bot.commands.params import read_language
 from bot.commands.registry import Router
 from bot.domain.keys import Key
+from bot.domain.people.mail import SIGN_IN
 from bot.domain.people.people import Hours, check_name
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import FRIDAY, SATURDAY, SUNDAY, THURSDAY, weekend
@@ -33,8 +34,6 @@ PAGES = re.compile(
     r"my-data|(calendar|calls|decisions|groups|meetings|notes|votes)(/[a-z0-9-]+){0,2}(\.ics)?"
 )
 """Pages that a private link can open, besides the start page."""
-WEB_LINK = timedelta(minutes=10)
-"""How long a private link is valid."""
 
 
 @router.command(
@@ -168,7 +167,7 @@ def timezone(ctx: Context) -> Reply:
 def web(ctx: Context) -> Reply:
     ctx.secret = True
     code = secrets.token_urlsafe(24)
-    ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + WEB_LINK)
+    ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN)
     to = f"&to=/{page}" if PAGES.fullmatch(page := ctx.text("page")) else ""
     return ctx.done(
         "Your private link",
