@@ -97,7 +97,7 @@ def test_an_extension_that_races_the_close_holds_or_is_refused(racing: Racing) -
 
 @pytest.mark.parametrize("database_url", ["postgres"], indirect=True)
 def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
-    racing: Racing, database_url: str, monkeypatch: pytest.MonkeyPatch
+    racing: Racing, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The timer has locked its own row and wants the vote's. The extension does the opposite."""
     _, closes = racing.vote(1)
@@ -106,7 +106,7 @@ def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
     def slowly(*arguments: object) -> None:
         refuse(*arguments)  # type: ignore[arg-type]
         racing.now = closes
-        while not waited.is_set() and not waiting(database_url):
+        while not waited.is_set() and not waiting(racing):
             time.sleep(0.01)
         waited.set()
 
