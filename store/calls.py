@@ -67,8 +67,8 @@ class Calls(Subject):
 
     def list_held(self, group_id: int, since: datetime) -> Sequence[Call]:
         """The calls of a group that have taken place since an instant, the earliest first."""
-        ended = calls.c.ends_at > since, calls.c.ends_at <= self._sql.now
-        return self._read(calls.c.group_id == group_id, *ended, _TAKES_PLACE)
+        rows = self._sql.rows(_held, group=group_id, since=since, now=self._sql.now)
+        return [read_row(Call, row) for row in rows]
 
     def list_recent(self, group_ids: Collection[int], since: datetime) -> Sequence[Call]:
         """The calls of these groups that end after an instant, also cancelled ones."""
@@ -96,3 +96,9 @@ def _presence() -> Select[Any]:
     return select(call_presences.c.id).filter_by(
         call_id=bindparam("call_id"), member_id=bindparam("member_id")
     )
+
+
+def _held() -> Select[Any]:
+    ended = calls.c.ends_at > bindparam("since"), calls.c.ends_at <= bindparam("now")
+    query = select(calls).where(calls.c.group_id == bindparam("group"), *ended, _TAKES_PLACE)
+    return query.order_by(calls.c.starts_at, calls.c.id)
