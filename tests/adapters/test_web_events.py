@@ -36,7 +36,7 @@ def test_the_end_of_the_server_lets_open_pages_go(site: Website) -> None:
     listening = threading.Thread(target=lambda: events(ana, 99))
     listening.start()
     _open_pages(site, 1)
-    site.app.close()
+    site._loop.call_soon_threadsafe(site.app.close)
 
     _open_pages(site, 0)
     listening.join(PATIENCE)
