@@ -176,6 +176,7 @@ def test_every_conversation_can_be_drawn_as_in_both_programs(demo: Website) -> N
     assert browser.get("/demo?program=web&chat=x").status == 404
 
 
+@pytest.mark.lab
 def test_the_clock_steps_to_the_next_message_the_close_and_the_meeting(demo: Website) -> None:
     browser, _ = become(demo, 4)
     step(browser, "prompt")

@@ -83,6 +83,7 @@ def test_an_open_page_shows_what_somebody_else_does(demo: Website, chromium: Bro
         expect(page.locator("#teams .say [name=text]")).to_have_value("half a sentence")
 
 
+@pytest.mark.lab
 def test_a_visitor_who_skips_to_the_end_sees_the_result(demo: Website) -> None:
     browser = demo.visitor()
 

@@ -255,9 +255,8 @@ def _looked_at(site: Website, tab: Tab, lead: str) -> list[str]:
     ]
 
 
-@pytest.mark.parametrize(
-    ("language", "scheme"), [("en", "dark"), pytest.param("fr", "light", marks=pytest.mark.lab)]
-)
+@pytest.mark.lab
+@pytest.mark.parametrize(("language", "scheme"), [("en", "dark"), ("fr", "light")])
 def test_the_pages_are_accessible_and_fit_every_screen(
     site: Website, chromium: Chromium, language: str, scheme: str
 ) -> None:

@@ -14,9 +14,7 @@ from tests.simulation.society import society
 from tests.simulation.stage import Stage
 
 
-@pytest.mark.parametrize(
-    "database_url", ["sqlite", pytest.param("postgres", marks=pytest.mark.lab)], indirect=True
-)
+@pytest.mark.lab
 def test_two_weeks_with_a_day_without_a_bot_and_two_changes_of_clocks(
     database_url: str, tmp_path: Path
 ) -> None:

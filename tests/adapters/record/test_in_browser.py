@@ -15,6 +15,8 @@ from tests.adapters.record.changes import CHANGES, told_again
 from tests.adapters.record.years import SIGNER
 from tests.rigs.server import ROOT
 
+pytestmark = pytest.mark.lab
+
 SCRIPT = ROOT / "adapters" / "web" / "static" / "check.js"
 Exports = dict[int, dict[str, bytes]]
 KINDS = ("plurality", "approval", "irv", "schulze", "stv", "stv-scottish")
