@@ -155,7 +155,7 @@ class Sense:
         if self.names[Takes.GROUP].measure(words.split()):
             return True
         match = find_group(words.split(), self.ctx.tx.groups.all())
-        short = " " not in words and fold_text(words) not in self.ctx.speech.vocabulary.words("small")
+        short = " " not in words and not self.ctx.speech.vocabulary.is_slight(fold_text(words))
         return short and bool(match.group or match.several)
 
     def _is_person(self, words: str) -> bool:

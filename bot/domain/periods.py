@@ -82,7 +82,7 @@ class PeriodReader:
             last = self._count_from(first, last)
             return Period(places, first=first, last=last) if first.day <= last.day else Period(places)
         day = self._read_day(text)
-        return day and Period(places, last=day)
+        return Period(places, last=day) if day else None
 
     def _count_from(self, first: Day, last: Day) -> Day:
         """A length counts from the first day. On a Tuesday, “Monday to Friday” ends in the next week."""

@@ -43,7 +43,8 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None
     """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
     named = _find_numbered(line) or _find_by_question(line)
     has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
-    choices = _guess_choices(line, loosely=intention == "ballot" or has_options)
+    is_own = len(line.organisations) == len(line.own)  # not “Harbour Aid says yes”
+    choices = _guess_choices(line, loosely=is_own and (intention == "ballot" or has_options))
     if choices and not (line.is_unclear or line.has_odd_number):
         raise ask_in_which(choices, line.ctx)
     is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt

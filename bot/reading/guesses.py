@@ -15,7 +15,7 @@ from bot.reading.wishes import read_wish
 from bot.requests import Args, Meant
 
 _POSSIBLE, _LIKELY, _SURE, _CERTAIN = 0.02, 0.3, 0.45, 0.7
-"""The probability for a button, for one that ends something, to explain a mistake, and for one that acts."""
+"""The probability for a button, for the best guess, to offer an ending, and to offer an act."""
 _STATEMENT = 6
 """From this many words on, a statement may be news."""
 
@@ -76,7 +76,7 @@ class Guess:
     def may_be_news(self) -> bool:
         line = self._line
         is_long = len(line.words) >= _STATEMENT and not (line.has("personal") or line.is_unclear)
-        is_news = "news" in self._chances or (is_long and not self.certain)
+        is_news = "news" in self._chances or (is_long and not self.sure)
         is_statement = len(line.words) > 3 and not line.text.endswith("?")
         return is_news and is_statement and bool(list_own_groups(self._ctx))
 
@@ -121,7 +121,8 @@ class Guess:
         values, line = self._particulars.values, self._line
         is_about_other = "somebody" in values and not line.has("personal")  # “Ana is in Panama now”
         is_hedged = None in line.vocabulary.blank_phrases("hedging", line.said)
-        may_end = intention == self.best and not is_hedged
+        is_quoting = line.has_quotes and intention not in TELLING
+        may_end = intention == self.sure and not (is_hedged or is_quoting)
         if (intention in ENDING and not may_end) or (intention == "news" and not self.may_be_news):
             return []
         may_act = may_end and intention == self.certain

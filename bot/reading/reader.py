@@ -81,7 +81,7 @@ def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
     if command.casts:
         return guess.certain in ("void", "close", "extend", "why") and not ballots.read_ballot(line)
     if command.name == "update":
-        return first.isdecimal() and len(first) < 10 and line.ctx.tx.updates.get(int(first)) is not None
+        return first.isdecimal() and guess.certain in ("edit", "withdraw", "hide update")
     if first.isdecimal() and exact.given[0].takes not in FREE:
         return False
     is_forbidden = not any(can_be_allowed(line.ctx.actor, action) for action in command.actions)

@@ -21,7 +21,7 @@ def ask(stage: Stage, line: str, who: str = "delegate") -> Card:
 
 def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirms() -> None:
     taught = {intention for intention, _ in WORDS("en").vocabulary.examples}
-    assert OFFERS.keys() <= taught
+    assert OFFERS.keys() <= taught | REGISTRY.commands.keys()
     assert taught | ENDING | TELLING <= OFFERS.keys() | REGISTRY.commands.keys()
     for offer in (offer for offers in OFFERS.values() for offer in offers):
         assert offer.command in REGISTRY.commands
@@ -93,6 +93,7 @@ def test_a_sentence_that_begins_like_a_command_gets_guesses(stage: Stage, line: 
     ("line", "label"),
     [
         ("vote 1 was opened by accident, annul it", "Cancel vote 1"),
+        ("update 7 has a phone number in it, others should not see that", "Hide an update"),
         ("action 2 is finished", "An action is done"),
         ("I want to find out which of three dates suits most people", "Make a poll"),
     ],
@@ -111,11 +112,14 @@ def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> No
     assert ask(stage, f"pls pass this on to everyone: {text}").buttons[0].args == (text,)
 
 
-def test_a_group_that_may_be_the_first_word_of_an_update_is_not_cut_off(stage: Stage) -> None:
-    answer = stage.types("delegate", "update training materials are ready")
+@pytest.mark.parametrize(
+    "text", ["training materials are ready", "train services resume today", "se pospone el taller de Lima"]
+)
+def test_a_group_that_may_be_the_first_word_of_an_update_is_not_cut_off(stage: Stage, text: str) -> None:
+    answer = stage.types("delegate", f"update {text}")
 
-    assert not answer.changed
-    assert "training materials are ready" in answer.text
+    assert answer.changed == text.startswith("se ")
+    assert text in answer.text
 
 
 def test_a_statement_is_shown_as_an_update(stage: Stage) -> None:

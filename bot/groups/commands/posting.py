@@ -95,7 +95,7 @@ def _split_group(ctx: Context) -> tuple[Group | None, str, str]:
     if group := ctx.optional_group():
         return group, ctx.said["group"] if is_typed else "", text
     word, *rest = text.split(maxsplit=1) or [""]
-    if not is_typed or ctx.text("objective") or fold_text(word) in ctx.speech.vocabulary.words("small"):
+    if not is_typed or ctx.text("objective") or ctx.speech.vocabulary.is_slight(fold_text(word)):
         return None, "", text
     group = find_group([word], ctx.tx.groups.all()).group
     return (group, word, "".join(rest)) if group else (None, "", text)
@@ -113,10 +113,10 @@ def _may_begin_text(ctx: Context, name: str, text: str) -> bool:
         return first.isalnum() and not begins_sentence
     following, known = ctx.list_spellings("update", "of"), ctx.speech.vocabulary
     verbs = following - (known.words("small") - known.words("yes or no"))  # “training materials are ready”
-    is_subject = word not in ctx.list_spellings("update", "we") and not verbs.isdisjoint(
-        split_texts(text)[:2]
-    )
-    return first.islower() and (word in following or word.endswith("ed") or is_subject)
+    is_ordinary = not ctx.optional_group() and known.is_word(fold_text(name))  # “train services resume”
+    is_subject = is_ordinary or not verbs.isdisjoint(split_texts(text)[:2])
+    goes_on = is_subject and word not in ctx.list_spellings("update", "we")
+    return first.islower() and (word in following or word.endswith("ed") or goes_on)
 
 
 def _may_be_a_wish(ctx: Context, text: str) -> bool:

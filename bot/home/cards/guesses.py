@@ -23,7 +23,7 @@ class Offer:
     args: str = ""
     """separated by blanks. It is only offered if the sentence has a value for each placeholder"""
     acts: bool = False
-    """whether a press changes something at once. Only the best guess may"""
+    """whether a press changes something at once, or offers to remove the reader. It needs a certain guess"""
     action: Action | None = None
     """what the reader must be allowed to do, if the command does several things"""
     accompanies: bool = False
@@ -57,12 +57,13 @@ _BRIEFING = Offer(marked("Read the briefing"), "briefing")
 _MINUTES = Offer(marked("Read the minutes"), "note")
 _ACTIONS = Offer(marked("See the actions"), "actions")
 _DELEGATES = Offer(marked("Who votes for {organisation}"), "delegates", "{organisation}")
+_MY_DATA = Offer(marked("See my data"), "my data")
 _FEWER = Offer(marked("Fewer messages"), "unsubscribe")
 
 # Of an intention's offers, the first that fits the sentence is shown.
 OFFERS: Mapping[str, tuple[Offer, ...]] = {
     # votes
-    "ballot": _VOTE,
+    "ballot": (*_VOTE, *_also(Offer(marked("Record a vote"), "ballot", "{vote} {organisation}"))),
     "vote": _VOTE,
     "votes": (_VOTES,),
     "result": (Offer(marked("Result of vote {number}"), "result", "{vote}"), *_also(_VOTE[0]), _VOTES),
@@ -121,6 +122,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     # updates, reports and calls
     "news": (Offer(marked("Post this as an update"), "preview-update", "{text}"), _WRITE),
+    "update": (_WRITE,),
     "tell": (
         Offer(marked("Post this to {group}"), "update", "{own} {told}", acts=True),
         Offer(marked("Post this as an update"), "preview-update", "{told}"),
@@ -192,8 +194,10 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Name an alternate"), "delegate", "alternate"),
     ),
     "invite": (Offer(marked("Invite a person"), "invite"),),
+    "invitations": (Offer(marked("Invite them all"), "invitations"),),
+    "handover": (Offer(marked("Hand-over sheet"), "handover"),),
     "claims": (Offer(marked("People to confirm"), "claims"),),
-    "left": (Offer(marked("I left my job"), "left", "me"),),
+    "left": (Offer(marked("I left my job"), "left", "me", acts=True), _FEWER),
     "somebody left": (
         Offer(marked("{person} has left"), "left", "{person}"),
         Offer(marked("Somebody has left"), "left"),
@@ -226,12 +230,15 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "back": (Offer(marked("I am back"), "back", acts=True),),
     "snooze": (Offer(marked("No reminders until {date}"), "snooze", "{date}", acts=True), _FEWER),
+    "fewer": (_FEWER,),
     "quiet": (
         Offer(marked("No messages {hours}"), "quiet", "{hours}", acts=True),
         Offer(marked("Quiet hours"), "quiet"),
     ),
-    "my data": (Offer(marked("See my data"), "my data"),),
-    "forget": (Offer(marked("Forget me"), "forget"),),
+    "my data": (_MY_DATA,),
+    "why": (Offer(marked("Why?"), "why", "{vote}"), Offer(marked("Why?"), "why")),
+    "forget": (Offer(marked("Forget me"), "forget", acts=True), _MY_DATA),
+    "tools": (Offer(marked("Other tools"), "tools"),),
     "contact": (),
     "other": (),
 }
