@@ -32,7 +32,6 @@ def killed_after(url: str, acknowledgements: int) -> list[str]:
     return re.findall(r"acknowledged (\S+)", said)
 
 
-@pytest.mark.lab
 def test_no_acknowledged_write_is_lost_when_the_process_is_killed(database: Database) -> None:
     database.close()
     acknowledged: list[str] = []
