@@ -23,6 +23,7 @@ test: .venv/.development
 	$(PYTEST) -n $(WORKERS) --dist loadscope --no-loadscope-reorder $(ARGS)
 
 # What takes long: vote storms, power cuts, crashes, PostgreSQL clusters, each row of the bench once.
+lab: WORKERS = 3
 lab: .venv/.development
 	$(PYTEST) -n $(WORKERS) --dist loadscope --no-loadscope-reorder -m lab $(ARGS)
 

@@ -15,6 +15,9 @@ from bot.votes.changing import ask_in_which, cast_unless_changed
 from bot.votes.options import ballot_reader, guess_choice, motion_reader
 from bot.votes.replies import find_answered_vote, find_matching, read_lone_choice
 
+_LONGEST_CHOICE = 10
+"""In words. A longer sentence may turn its choice round, and gets the vote with all its buttons."""
+
 
 def read_ballot(line: Line) -> Meant | None:
     """A ballot, if its vote is clear and every other word belongs to one choice."""
@@ -41,14 +44,15 @@ def _begins_a_text(line: Line) -> bool:
 
 def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None:
     """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
-    named = _find_numbered(line) or _find_by_question(line)
+    named = find_likely_vote(line, may_be_only=intention == "ballot")
     has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
     is_own = len(line.organisations) == len(line.own)  # not “Harbour Aid says yes”
-    choices = _guess_choices(line, loosely=is_own and (intention == "ballot" or has_options))
+    is_plain = len(line.text.partition(". ")[0].split()) <= _LONGEST_CHOICE or line.has("because")
+    choices = _guess_choices(line, loosely=is_own and (has_options or (intention == "ballot" and is_plain)))
     if choices and not (line.is_unclear or line.has_odd_number):
         raise ask_in_which(choices, line.ctx)
     is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
-    is_choice = intention in ("ballot", "vote")
+    is_choice = intention == "vote" or (intention == "ballot" and is_own)
     if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
         return "vote", Args.from_button(number_with_stamp(named))
     return ("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
@@ -64,9 +68,9 @@ def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
     return exact or [(vote, choice) for vote, choice in guesses if choice]
 
 
-def find_likely_vote(line: Line) -> Vote | None:
+def find_likely_vote(line: Line, *, may_be_only: bool = True) -> Vote | None:
     """The vote that the line names, or without a number the only open one."""
-    votes = () if line.numbers else list_open_votes(line.ctx.tx)
+    votes = () if line.numbers or not may_be_only else list_open_votes(line.ctx.tx)
     return _find_numbered(line) or _find_by_question(line) or (votes[0] if len(votes) == 1 else None)
 
 

@@ -60,8 +60,8 @@ class Guess:
         odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
         is_named = "".join(self._line.text.split()[1:2]).istitle() and not self._line.has("personal")
         is_formal = is_named or "{number}" in words or self._line.has_quotes
-        is_odd = len(odd) > max(1, len(words) // 3)
-        if is_odd or is_formal or (self.certain if fits else self.sure) in ("", "other"):
+        is_weak = (self.certain if fits else self.sure) in ("", "other")
+        if is_formal or is_weak or len(odd) > max(1, len(words) // 3):
             return False
         if self.sure != command or command in ("contact", "report"):  # “contact the secretariat” is no text
             return True
@@ -119,18 +119,19 @@ class Guess:
     def _choose_offers(self, intention: str) -> list[Offer]:
         """The first that the reader may use and that the sentence has the values for, and its companions."""
         values, line = self._particulars.values, self._line
-        is_about_other = "somebody" in values and not line.has("personal")  # “Ana is in Panama now”
+        needed = {"person"} if "somebody" in values and not line.has("personal") else set()  # “Ana is away”
+        needed |= {"organisation"} if len(line.organisations) > len(line.own) else set()
         is_hedged = None in line.vocabulary.blank_phrases("hedging", line.said)
         is_quoting = line.has_quotes and intention not in TELLING
         may_end = intention == self.sure and not (is_hedged or is_quoting)
         if (intention in ENDING and not may_end) or (intention == "news" and not self.may_be_news):
             return []
-        may_act = may_end and intention == self.certain
+        may_act = may_end and intention == self.certain and not self._particulars.is_ambiguous
         fitting = [
             offer
             for offer in list_offers(intention, self._ctx.commands)
             if values.keys() >= offer.placeholders and self._is_allowed(offer)
-            if not offer.acts or (may_act and (not is_about_other or "person" in offer.placeholders))
+            if not offer.acts or (may_act and ("told" in offer.placeholders or needed <= offer.placeholders))
         ]
         return fitting[:1] + [offer for offer in fitting[1:] if offer.accompanies]
 

@@ -28,6 +28,8 @@ class Particulars:
         """by placeholder, what the sentence names or leaves no doubt about"""
         self.shown: dict[str, str] = {}
         """the same in words for a button"""
+        self.is_ambiguous = False
+        """whether a value may be the wrong one: “from Geneva to Nairobi”, “I speak no French”"""
         at, told = line.split_text()
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
         if len(text := shape_words(ctx, typed)) <= LONGEST_ARGUMENT:
@@ -52,7 +54,8 @@ class Particulars:
     def _take(self, name: str, places: Sequence[int], value: str, shown: str = "") -> None:
         """Replaces words with a placeholder, unless they are part of something else."""
         if places and all(self._words[at] == self._line.said[at] for at in places):
-            self.values.setdefault(name, value)
+            is_second = self.values.setdefault(name, value) != value
+            self.is_ambiguous |= is_second and name in ("group", "language", "place", "person")
             self.shown.setdefault(name, shown or value)
             self._words[places[0] : places[-1] + 1] = [f"{{{name}}}", *[""] * (len(places) - 1)]
 
@@ -79,12 +82,12 @@ class Particulars:
             for named in every:
                 self._take(kind, named.places, named.value)
         titles = {group.slug: group.name_in(speech.language) for group in self._line.ctx.tx.groups.all()}
-        may_be_misspelt = not line.groups and len(line.words) < _LONGEST_OPENING
-        for group in Line(line.text, line.sense, mended=True).groups if may_be_misspelt else line.groups:
+        for group in line.groups or Line(line.text, line.sense, mended=True).groups:
             self._take("group", group.places, group.value, titles[group.value])
         for named in line.languages:
             if len(line.between(named.places)) > 2:  # “en” is also French
                 self._take("language", named.places, named.value, speech.name("language", named.value))
+                self.is_ambiguous |= line.has("negating")
         for role in line.roles[:1]:
             self.values["role"], self.shown["role"] = role.value, speech.name("role", role.value)
         for zone in line.zones:

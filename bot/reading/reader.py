@@ -82,10 +82,9 @@ def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
         return guess.certain in ("void", "close", "extend", "why") and not ballots.read_ballot(line)
     if command.name == "update":
         return first.isdecimal() and guess.certain in ("edit", "withdraw", "hide update")
-    if first.isdecimal() and exact.given[0].takes not in FREE:
-        return False
     is_forbidden = not any(can_be_allowed(line.ctx.actor, action) for action in command.actions)
-    return is_forbidden or command.name in ("find", "mail") or not set(command.required) <= set(exact.given)
+    is_loose = is_forbidden or command.name in ("find", "mail") or set(command.required) - set(exact.given)
+    return bool(is_loose) and (not first.isdecimal() or exact.given[0].takes in FREE)
 
 
 def _may_ask_plenary(line: Line, exact: Attempt) -> bool:

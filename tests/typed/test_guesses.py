@@ -53,9 +53,14 @@ def test_guesses_name_the_group_and_the_date(stage: Stage, line: str, labels: li
 
 
 @pytest.mark.parametrize(
-    "line", ["no entiendo", "no me opongo", "no objection to 1", "no pings for 3 days", "we have no trucks"]
+    "line",
+    [
+        *("no entiendo", "no me opongo", "no objection to 1", "no pings for 3 days", "we have no trucks"),
+        "we cannot support the charter",
+        "wish I could say yes to the new charter, but I can't",
+    ],
 )
-def test_a_sentence_with_a_no_is_no_ballot(stage: Stage, line: str) -> None:
+def test_a_sentence_that_only_contains_a_choice_is_no_ballot(stage: Stage, line: str) -> None:
     assert ask(stage, line).title != "Is this your vote?"
 
 
@@ -67,6 +72,8 @@ def test_a_sentence_with_a_no_is_no_ballot(stage: Stage, line: str) -> None:
         ("don't take me off training, I am staying", "leave"),
         ("no me saques de Formación eh", "leave"),
         ("Bintou is on leave until Friday", "away"),
+        ("I don't speak French", "language"),
+        ("I have moved from Geneva to Nairobi", "timezone"),
         ("I was on leave from 3 to 14 August", "away"),
         ("si je viens, ce sera sans doute en ligne", "attend"),
         ("could somebody chase the late groups or maybe not", "nudge"),  # only the secretariat may

@@ -151,6 +151,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Plan a call"), "call"),
         *_also(_CALLS),
     ),
+    "move call": (Offer(marked("Change the call"), "move call"), *_also(_CALLS)),
+    "cancel call": (Offer(marked("Cancel the call"), "cancel call"), *_also(_CALLS)),
     # meetings
     "meeting": (_MEETING,),
     "who comes": (_MEETING,),
@@ -190,6 +192,9 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "delegates": (_DELEGATES, _ME),
     "delegate": (Offer(marked("Name a delegate"), "delegate"), *_also(_DELEGATES)),
     "alternate": (
+        Offer(
+            marked("Name an alternate: {person}"), "delegate", "{organisation} {person} alternate", acts=True
+        ),
         Offer(marked("Name an alternate: {person}"), "delegate", "{person} alternate", acts=True),
         Offer(marked("Name an alternate"), "delegate", "alternate"),
     ),
@@ -270,7 +275,10 @@ def ask_what_is_meant(
 ) -> Refusal:
     """The first offers as buttons with the sentence's values, and a way to reach a person."""
     question = Refusal("What would you like to do?")
-    for offer in [*dict.fromkeys(replace(offer, accompanies=False) for offer in offers)][:_MOST_GUESSES]:
-        label = phrase("{name}", name=speech.words(offer.label, **shown))
-        question.offer(label, offer.command, *(word.format_map(values) for word in offer.args.split()))
+    labelled: dict[str, Offer] = {}
+    for offer in offers:
+        labelled.setdefault(speech.words(offer.label, **shown), offer)
+    for label, offer in [*labelled.items()][:_MOST_GUESSES]:
+        args = (word.format_map(values) for word in offer.args.split())
+        question.offer(phrase("{name}", name=label), offer.command, *args)
     return offer_secretariat(question, typed)
