@@ -12,7 +12,7 @@ from itertools import chain, pairwise
 from bot.domain.spelling import fold_text
 
 Example = tuple[str, str]
-"""An intention, and a sentence that has it."""
+"""An intention, and sentences that have it, one per line."""
 
 _WORD = re.compile(r"\{\w+\}|[^\W\d_]+|\?")
 _TRUST = 3.0
@@ -21,6 +21,11 @@ _REPEATED, _FREQUENT = 0.8, 0.35
 """Exponents: the tenth use of a word, and the hundredth example, count less than the first."""
 _CAUTION = 2.0
 """The features of a sentence repeat each other, and would make every guess seem certain."""
+
+
+@lru_cache(4096)
+def _fold_words(written: str) -> list[str]:
+    return _WORD.findall(fold_text(f"x {written} x"))[1:-1]
 
 
 @lru_cache(4096)
@@ -49,16 +54,16 @@ class Examples:
         self._uses: dict[str, Counter[str]] = defaultdict(Counter)
         self._taught: dict[str, str] = {}
         sizes = Counter[str]()
-        for intention, sentence in sorted(examples):
-            words = self._split(sentence)
-            self._uses[intention].update(_list_features(words))
-            self._taught[" ".join(words)] = intention
-            sizes[intention] += len(words)
+        for intention, lines in sorted(examples):
+            for words in map(self._split, lines.splitlines()):
+                self._uses[intention].update(_list_features(words))
+                self._taught[" ".join(words)] = intention
+                sizes[intention] += len(words)
         self._shares = {intention: size / sizes.total() for intention, size in sizes.items()}
 
     def _split(self, sentence: str) -> list[str]:
         """The words. Two longer ones after a negation are marked: “do not remove me” has no “remove”."""
-        words, left = _WORD.findall(fold_text(f"x {sentence} x"))[1:-1], 0
+        words, left = [*chain.from_iterable(map(_fold_words, sentence.split()))], 0
         for at, word in enumerate(words):
             if word in self._negating:
                 left = 2

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, lru_cache
 from itertools import chain, product
 
 from bot.domain.words import Slips, Word, split_texts, split_words
@@ -40,7 +40,7 @@ class Vocabulary:
     own: frozenset[str] = frozenset()
     """the words of the first language, if there are several"""
     examples: frozenset[tuple[str, str]] = frozenset()
-    """intentions with sentences that have them"""
+    """intentions with sentences that have them, one per line"""
 
     def split_line(self, line: str) -> tuple[Word, ...]:
         """The words of a line. “im” and “jai” are split, as if they had their apostrophe."""
@@ -128,8 +128,7 @@ class Vocabulary:
 
     @cached_property
     def _in_examples(self) -> frozenset[str]:
-        written = dict.fromkeys(word for _, line in self.examples for word in line.split())
-        return frozenset(word.text for word in split_words(" ".join(written)))
+        return _collect_words(self.examples)
 
     @cached_property
     def slips(self) -> Slips:
@@ -137,6 +136,13 @@ class Vocabulary:
 
 
 NO_WORDS = Vocabulary()
+
+
+@lru_cache(1)
+def _collect_words(examples: frozenset[tuple[str, str]]) -> frozenset[str]:
+    """Once for all languages, because each understands the words of the others."""
+    written = {word for _, lines in examples for word in lines.split()}
+    return frozenset(word.text for word in split_words(" ".join(written)))
 
 
 def read_vocabulary(
@@ -159,9 +165,7 @@ def read_vocabulary(
         ),
         _list_first_names(source, "months")[1:],
         _list_first_names(source, "weekdays"),
-        examples=frozenset(
-            (name, line) for name, text in (examples or {}).items() for line in text.splitlines()
-        ),
+        examples=frozenset((examples or {}).items()),
     )
 
 
