@@ -16,7 +16,7 @@ from bot.domain.when import instant, wall
 from bot.domain.zones import ZonesOf
 
 _OF_DATES = ("months", "weekdays", "days", "units", "ends", "hours", "halves")
-_OF_SENTENCES = {"back", "no", "be", "again", "then", "mon"}
+_OF_SENTENCES = {"back", "no", "be", "again", "then", "mon", "retour", "vuelvo", "volvemos", "regreso"}
 """Words that a date may have around it, but that say what a sentence is about."""
 _TO = r"to|until|till|and|for|au|et|pour|pendant|jusqu\S+|al|y|hasta|por|durante|[-–]"
 _RANGE = re.compile(rf"\s(?:{_TO})\s|[-–](?=\d\d? \D)", re.IGNORECASE)

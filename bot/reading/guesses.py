@@ -43,10 +43,6 @@ class Guess:
         return next((name for name, chance in self._chances.items() if chance >= least), "")
 
     @property
-    def best(self) -> str:
-        return self._find_first(_LIKELY)
-
-    @property
     def sure(self) -> str:
         return self._find_first(_SURE)
 
@@ -107,12 +103,13 @@ class Guess:
 
     def ask(self) -> Refusal:
         """The question with the guesses. If none is good, only the less unlikely ones get a button."""
-        least = 0.1 if self.best in ("", "other", "contact") else _POSSIBLE
+        best = self._find_first(_LIKELY)
+        least = 0.1 if best in ("", "other", "contact") else _POSSIBLE
         names = [name for name, chance in self._chances.items() if chance >= least]
         offers = [offer for name in names for offer in self._choose_offers(name)]
         if self.sure not in ("other", "contact"):  # the last of three, unless it is a better guess
             offers[2:2] = self._choose_offers("news")
-        offers = offers or [*OFFERS["help"] * (self.best != "contact")]
+        offers = offers or [*OFFERS["help"] * (best != "contact")]
         values, shown = self._particulars.values, self._particulars.shown
         return ask_what_is_meant(offers, values, shown, self._typed, self._ctx.speech)
 

@@ -43,6 +43,7 @@ class Particulars:
             self._take_period(period)
         for number in line.numbers:
             self._take("number", number.places, number.value)
+        self.is_ambiguous |= self.values.keys() >= {"number", "date"}  # “off tomorrow, back on 21”
         for at, word in enumerate(line.said):  # a long first word is more often a verb than a name
             if line.between([at]).istitle() and (at or len(word) < 7) and not line.vocabulary.is_word(word):
                 self._take("name" if at else "somebody", [at], word)

@@ -11,6 +11,7 @@ from bot.commands.context import Context
 from bot.commands.fitting import FREE, Attempt, Sense
 from bot.commands.registry import Registry
 from bot.domain.policy import can_be_allowed
+from bot.domain.words import split_texts
 from bot.facts.questions import Question
 from bot.reading import answers, ballots, commands, wishes
 from bot.reading.deadlines import put_deadline_last
@@ -67,7 +68,7 @@ def _read_certain(typed: str, line: Line, question: Question, guess: Guess) -> M
     # Spelling mistakes are corrected only if the words make no sense as they are.
     lines = (line, Line(line.text, line.sense, mended=True)) if len(typed) <= LONGEST_READ else ()
     meant = next(filter(None, (read(words) for words in lines for read in _PLAIN_WORDS)), told)
-    if meant and meant[0] == "find" and sum(map(bool, line.plain)) > 3 and guess.best != "find":
+    if meant and meant[0] == "find" and sum(map(bool, line.plain)) > 3 and guess.sure != "find":
         return None  # “I am looking for the report of Training”
     meant = meant or answers.read_text_answer(typed, line, question) or mistaken
     return meant or read_comment(typed, line.ctx) or (exact.meant if exact else None)
@@ -101,13 +102,14 @@ def _is_sentence(typed: str, line: Line, exact: Attempt, question: Question, gue
     if name != "update" and question.text and typed[0].isupper() and len(line.words) > 3:
         return True
     has_capital = any(word[:1].isupper() for word in exact.args.tokens[:2])
-    is_own_setting = line.has("personal") and name != "contact"
-    is_set_off = (typed[0].islower() and has_capital and not is_own_setting) or "\n" in typed
-    if not 1 + exact.command.reads < len(line.words) <= _LONGEST_WISH or line.is_separated(1) or is_set_off:
+    is_set_off = typed[0].islower() and has_capital and (name == "contact" or not line.has("personal"))
+    if len(line.words) <= 1 + exact.command.reads or line.is_separated(1) or is_set_off or "\n" in typed:
         return False
-    return guess.outweighs(name, fits=True) and not (
-        name in ("update", "contact", "decide") and guess.sure == "news"
-    )
+    is_foreign = {*line.said}.isdisjoint(split_texts(" ".join((name, *line.ctx.speech.names("verb", name)))))
+    if is_foreign and len(line.vocabulary.own & {*line.said}) > 3 and name not in ("update", guess.certain):
+        return True  # “would you point me to …” has the French word for an item
+    is_outweighed = len(line.words) <= _LONGEST_WISH and guess.outweighs(name, fits=True)
+    return is_outweighed and not (name in ("update", "contact", "decide") and guess.sure == "news")
 
 
 def _read_uncertain(typed: str, line: Line, guess: Guess) -> Meant:

@@ -74,6 +74,7 @@ def test_a_sentence_that_only_contains_a_choice_is_no_ballot(stage: Stage, line:
         ("Bintou is on leave until Friday", "away"),
         ("I don't speak French", "language"),
         ("I have moved from Geneva to Nairobi", "timezone"),
+        ("salgo a vacaciones mañana y vuelvo el 21", "away"),
         ("I was on leave from 3 to 14 August", "away"),
         ("si je viens, ce sera sans doute en ligne", "attend"),
         ("could somebody chase the late groups or maybe not", "nudge"),  # only the secretariat may
@@ -109,8 +110,16 @@ def test_a_sentence_that_fits_a_command_by_chance_gets_guesses(stage: Stage, lin
     assert ask(stage, line, "secretary").buttons[0].label == label
 
 
-def test_a_sentence_that_begins_with_name_is_no_name(stage: Stage) -> None:
-    assert not stage.types("delegate", "Name of the new warehouse manager is Ali Hassan").changed
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Name of the new warehouse manager is Ali Hassan",
+        "Would you point me to whoever chairs Partnerships these days?",
+        "Point taken, we will bring the figures along next time",
+    ],
+)
+def test_a_sentence_does_not_become_the_text_of_its_first_word(stage: Stage, line: str) -> None:
+    assert not stage.types("delegate", line).changed
 
 
 def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> None:
