@@ -112,7 +112,7 @@ class Sense:
         ctx = self.ctx
         match param.takes:
             case Takes.GROUP:
-                return self._is_group(words)
+                return self._is_group(words, command)
             case Takes.ORGANISATION:
                 return ctx.tx.organisations.find_by_name(words) is not None
             case _ if param.takes in (Takes.NUMBER, Takes.MEETING) or param.name in NUMBERED:
@@ -150,13 +150,14 @@ class Sense:
         texts, known = split_texts(words), self.ctx.speech.vocabulary
         return not known.words("beginning").isdisjoint(texts) and known.words("ending").isdisjoint(texts)
 
-    def _is_group(self, words: str) -> bool:
+    def _is_group(self, words: str, command: Command) -> bool:
         """Whether it is a full name, or one word at the beginning of a name."""
         if self.names[Takes.GROUP].measure(words.split()):
             return True
         match = find_group(words.split(), self.ctx.tx.groups.all())
-        short = " " not in words and not self.ctx.speech.vocabulary.is_slight(fold_text(words))
-        return short and bool(match.group or match.several)
+        has_text = any(param.takes in FREE for param in command.params)
+        is_slight = self.ctx.speech.vocabulary.is_slight(fold_text(words), in_text=has_text)
+        return " " not in words and not is_slight and bool(match.group or match.several)
 
     def _is_person(self, words: str) -> bool:
         """Whether it can name somebody. “Keep vote 12 open” and “confirm my seat at the table” do not."""

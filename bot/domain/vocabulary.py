@@ -73,9 +73,9 @@ class Vocabulary:
         """Whether it is known or appears in an example, and is therefore no spelling mistake and no name."""
         return word in self._in_examples or self.is_known(word)
 
-    def is_slight(self, word: str) -> bool:
-        """Whether it is too common to stand for a name that begins with it: “se”, “for”."""
-        return word in self.words("small") or (len(word) < 4 and self.is_word(word))
+    def is_slight(self, word: str, *, in_text: bool) -> bool:
+        """Whether it is too common to stand for a name that begins with it: “for”, and in a text “se”."""
+        return word in self.words("small") or (in_text and len(word) < 4 and self.is_word(word))
 
     def words(self, *names: str) -> frozenset[str]:
         """The single words of these classes."""

@@ -80,7 +80,7 @@ def _is_doubtful(exact: Attempt, line: Line, guess: Guess) -> bool:
     if line.has_quotes or len(exact.args.tokens) < 3 or any(param.after for param in exact.given):
         return False
     if command.casts:
-        return guess.certain in ("void", "close", "extend", "why") and not ballots.read_ballot(line)
+        return guess.certain == "void" and not (guess.find_forbidden() or ballots.read_ballot(line))
     if command.name == "update":
         return first.isdecimal() and guess.certain in ("edit", "withdraw", "hide update")
     is_forbidden = not any(can_be_allowed(line.ctx.actor, action) for action in command.actions)

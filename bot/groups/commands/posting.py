@@ -95,7 +95,8 @@ def _split_group(ctx: Context) -> tuple[Group | None, str, str]:
     if group := ctx.optional_group():
         return group, ctx.said["group"] if is_typed else "", text
     word, *rest = text.split(maxsplit=1) or [""]
-    if not is_typed or ctx.text("objective") or ctx.speech.vocabulary.is_slight(fold_text(word)):
+    is_slight = ctx.speech.vocabulary.is_slight(fold_text(word), in_text="".join(rest)[:1].islower())
+    if not is_typed or ctx.text("objective") or is_slight:
         return None, "", text
     group = find_group([word], ctx.tx.groups.all()).group
     return (group, word, "".join(rest)) if group else (None, "", text)
