@@ -142,6 +142,16 @@ def test_a_membership_on_which_others_depend_is_not_ended(town: Timely) -> None:
     assert _listed(town) == [HOME]
 
 
+def test_somebody_who_waits_to_be_confirmed_can_get_an_action(town: Timely) -> None:
+    newcomer = town.member("bo")
+    town.do(lambda tx: tx.people.set(newcomer.id, organisation_id=None))
+    town.says("bo", f"organisation {HOME}")
+
+    town.says("clerk", "action “Call the port” bo in 5d")
+
+    assert "Call the port" in town.reads("clerk", "actions")
+
+
 def test_an_action_whose_owner_has_left_goes_to_the_secretariat(town: Timely) -> None:
     town.member("bo")
     town.says("clerk", f"action “Share the list” ana {(town.now + timedelta(days=20)).date()}")
