@@ -6,7 +6,7 @@ import pytest
 
 from bot.home.cards.guesses import ENDING, OFFERS, TELLING
 from bot.views import Card
-from tests.rigs.office import REGISTRY, WORDS
+from tests.rigs.office import REGISTRY, WORDS, Office
 from tests.typed.stage import Stage
 
 SECRETARIAT = "Write to the secretariat"
@@ -75,6 +75,8 @@ def test_a_sentence_that_only_contains_a_choice_is_no_ballot(stage: Stage, line:
         ("I don't speak French", "language"),
         ("I have moved from Geneva to Nairobi", "timezone"),
         ("salgo a vacaciones mañana y vuelvo el 21", "away"),
+        ("the form says “I will attend online”", "attend"),
+        ("Bintou is based in Panama now", "timezone"),
         ("I was on leave from 3 to 14 August", "away"),
         ("si je viens, ce sera sans doute en ligne", "attend"),
         ("could somebody chase the late groups or maybe not", "nudge"),  # only the secretariat may
@@ -120,6 +122,15 @@ def test_a_sentence_that_fits_a_command_by_chance_gets_guesses(stage: Stage, lin
 )
 def test_a_sentence_does_not_become_the_text_of_its_first_word(stage: Stage, line: str) -> None:
     assert not stage.types("delegate", line).changed
+
+
+def test_a_sentence_about_another_organisation_does_not_answer_for_the_reader(office: Office) -> None:
+    office.member("sol", "secretary")
+    office.says("sol", "meeting new “Global meeting” date 2026-10-05")
+    office.do(lambda tx: tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True))
+
+    assert "I will join online" in office.says("sol", "we will attend the meeting online")
+    assert "I will join online" not in office.says("sol", "Harbour Aid will attend the meeting online")
 
 
 def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> None:
