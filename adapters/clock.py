@@ -8,8 +8,8 @@ from datetime import UTC, datetime, timedelta
 from dateutil.rrule import rrulestr
 
 from bot.domain.community import CalendarRule, Community, choose_name
+from bot.domain.instants import at_wall
 from bot.domain.meetings.sessions import PLANNED, Occurrence, Sitting
-from bot.domain.when import at_wall
 
 
 class Clock:

@@ -16,12 +16,12 @@ from typing import Protocol
 from bot import views
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
+from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import Lines, read_plain
 from bot.domain.refusal import Phrase, ToType
 from bot.domain.spelling import replace_ids
 from bot.domain.vocabulary import NO_WORDS, Vocabulary
-from bot.domain.when import wall
 from bot.domain.zones import ZonesOf
 
 Value = views.Span | views.Spans | Phrase | ToType | Group | Meeting | int | datetime | date | timedelta

@@ -14,9 +14,9 @@ from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.votes import Ballot, Unit, Vote, VoteState
 from bot.ports.votes import CastingFacts, Turnout
 from store import casting, voters
-from store.rules import Rules
 from store.schema.votes import ballots, counted, recusals, rolls, superseded, votes
 from store.statements.sql import Sql
+from store.vote_rules import Rules
 
 EARLIER = 32
 """The most superseded ballots to read; nobody changes their mind more often within minutes."""

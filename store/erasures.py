@@ -27,7 +27,6 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.rule import Rule, read_rule
 from bot.ports.people import Erasure, Mention
 from store.quick_polls import drop_counts
-from store.rules import replace_rule
 from store.schema import metadata
 from store.schema.inventory import HOLDINGS, member_columns
 from store.schema.people import conversations, erasures, identities, mailboxes, members
@@ -36,6 +35,7 @@ from store.schema.votes import votes
 from store.statements.queries import read_row
 from store.statements.sql import Sql
 from store.statements.subject import Subject
+from store.vote_rules import replace_rule
 
 FOLDED = frozenset({"folded", "folded_mail", "words"})
 """Columns with text in lower case and without accents."""

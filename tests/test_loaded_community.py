@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from adapters import community
-from adapters.program.serving import load_named_community
+from adapters.program.maintenance import find_replaced_setting
 from adapters.program.settings import Settings
-from adapters.program.upkeep import find_replaced_setting
+from adapters.program.startup import load_named_community
 from bot.domain.people.people import Member
 from bot.facts.prompts import tell
 from bot.groups.prompts import UPDATE
@@ -60,7 +60,7 @@ def test_a_broken_part_takes_no_page_with_it(
     def fail(*_: object) -> None:
         raise RuntimeError(clerk.name)
 
-    monkeypatch.setattr("bot.prompts.cards.needs._list_late_actions", fail)
+    monkeypatch.setattr("bot.prompts.cards.desk_tasks._list_late_actions", fail)
     monkeypatch.setattr("bot.home.cards.start.about", fail)
 
     for page in ("home", "home everything", "desk"):

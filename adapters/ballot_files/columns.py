@@ -11,7 +11,7 @@ from operator import add, eq
 from adapters.ballot_files.ranks import parse_rank
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import DASH, Row, clean_cell
-from bot.domain.words import split_texts
+from bot.domain.typed_words import split_texts
 
 MOST = 20
 """Number of errors that are shown for a file."""

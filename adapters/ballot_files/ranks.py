@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from bot.domain.spelling import fold_text, read_number
 from bot.domain.tables import DASH
-from bot.domain.words import split_texts
+from bot.domain.typed_words import split_texts
 
 NO_OPINION = frozenset({
     "", "no opinion", "sans opinion", "sans avis", "sin opinion", "none", "aucun", "aucune", "ninguno",

@@ -12,7 +12,7 @@ from aiohttp import ClientSession, ClientTimeout, DummyCookieJar, TraceConfig
 
 from adapters.chat.asgi import App
 from adapters.chat.installing import Installer
-from adapters.chat.limits import Limits
+from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import identities, workspaces

@@ -11,8 +11,8 @@ from adapters import files
 from adapters.community.build import build_community, fill_in_defaults, find_languages
 from adapters.community.checks import check_entries
 from adapters.community.document import LARGEST, CommunityErrors, parse_document
-from adapters.community.explain import explain
-from adapters.community.shape import CommunityShape
+from adapters.community.errors import explain
+from adapters.community.schema import CommunityShape
 from adapters.community.writing import write_community
 from adapters.files import Problem
 from adapters.text import catalogues

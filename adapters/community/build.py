@@ -9,9 +9,10 @@ from importlib.resources import files
 from itertools import chain, count
 from typing import Any
 
-from adapters.community import words
+from adapters.community import values as words
 from adapters.community.document import Document, parse_document
-from adapters.community.shape import (
+from adapters.community.profile_schema import CALLED_FOR, ProfileShape, QuorumShape
+from adapters.community.schema import (
     CalendarShape,
     CommunityShape,
     GroupShape,
@@ -21,7 +22,6 @@ from adapters.community.shape import (
     SourceShape,
     number_seats,
 )
-from adapters.community.voting import CALLED_FOR, ProfileShape, QuorumShape
 from adapters.files import Problem
 from bot.domain.community import (
     CalendarRule,
@@ -40,7 +40,7 @@ from bot.domain.community import (
     Source,
     StandingRule,
 )
-from bot.domain.people.register import PERIODS
+from bot.domain.people.retention import PERIODS
 from bot.domain.profiles import Body, ElectionRules, Kind, Profile, Quorum, QuorumOf, Threshold
 from bot.domain.spelling import LANGUAGE
 from bot.prompts.kinds import PLANNED

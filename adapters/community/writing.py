@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 from adapters.community.build import list_later_prompts
-from adapters.community.words import write_duration, write_limit, write_share
+from adapters.community.values import write_duration, write_limit, write_share
 from bot.domain.community import (
     CalendarRule,
     Charter,

@@ -10,15 +10,15 @@ from typing import Any
 import orjson
 
 from adapters.chat.asgi import Refused
-from adapters.chat.limits import Limits
+from adapters.chat.rate_limits import Limits
 from adapters.demo.cast import ChatPerson, Persona
 from adapters.slack import COMMAND, SlackConnection, rich_text
 from adapters.slack.channels import Channels
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
 from adapters.slack.people import People
+from adapters.slack.plain_text import Place
 from adapters.slack.render import render_message
-from adapters.slack.summary import Place
 from adapters.slack.workspace import Workspace
 from adapters.text.prose import read_markdown
 from bot.domain.prose import write_markdown

@@ -11,15 +11,15 @@ from typing import Any, cast
 import orjson
 
 from adapters.chat.asgi import Refused
-from adapters.chat.limits import Profiles
+from adapters.chat.rate_limits import Profiles
 from adapters.demo.cast import ChatPerson
 from adapters.teams import NAME, TeamsConnection
 from adapters.teams.activity import Arrival, read_activity
-from adapters.teams.answering import Answering, answer
+from adapters.teams.handlers import Answering, answer
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.reference import CHANNEL, PERSONAL, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view
-from adapters.teams.writing import Reader
+from adapters.teams.spans import Reader
 from adapters.text.prose import parse_runs
 from bot.domain.prose import Run
 from bot.phrases import Speeches

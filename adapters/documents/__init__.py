@@ -9,7 +9,7 @@ from datetime import datetime
 from functools import lru_cache
 from types import MappingProxyType
 
-from adapters.text.moments import format_moment
+from adapters.text.times import format_moment
 from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Style, Text, plain
 
 # Characters that XML forbids or that no page can show.

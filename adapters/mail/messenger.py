@@ -19,10 +19,10 @@ from urllib.parse import urlsplit
 import aiosmtplib
 from aiosmtplib import SMTPException, SMTPResponseException
 
+from adapters.encryption import Signer
 from adapters.mail import MailServer
 from adapters.mail.render import Writer
 from adapters.microsoft import Login
-from adapters.seals import Signer
 from adapters.text.wording import mark_repeated
 from bot.domain.people.people import Unreachable
 from bot.phrases import Speeches
@@ -135,7 +135,7 @@ class MailMessenger:
         message.set_content(letter.text, cte="base64")
         message.add_alternative(letter.html, subtype="html", cte="base64")
         if envelope.events:
-            from adapters.feeds import write_calendar  # noqa: PLC0415
+            from adapters.calendar_files import write_calendar  # noqa: PLC0415
 
             calendar = write_calendar(envelope.community, envelope.events)
             method = {"method": "PUBLISH", "charset": "utf-8"}

@@ -14,8 +14,8 @@ from urllib.parse import quote
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
-from adapters.text.moments import format_moment
 from adapters.text.prose import nest_blocks, write_html, write_plain
+from adapters.text.times import format_moment
 from adapters.text.wording import cut_text, isolate_names, prepare_paragraph
 from bot import views
 from bot.phrases import Speeches

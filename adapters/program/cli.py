@@ -17,9 +17,9 @@ from bot.domain.counting.methods import Method
 from manifest import verify
 
 if TYPE_CHECKING:
-    from adapters.program import serving
+    from adapters.program import startup
 
-    Root = serving.Operation
+    Root = startup.Operation
 
 
 class What(StrEnum):

@@ -10,12 +10,12 @@ from pathlib import Path
 
 from adapters import community
 from adapters.clock import Clock
+from adapters.encryption import KeyFolder, KeysFolderUnusable
 from adapters.program import mark_files
 from adapters.program.client_secrets import find_expiring_secrets
 from adapters.program.connection_checks import check_connections
 from adapters.program.settings import Settings
-from adapters.seals import KeyFolder, KeysFolderUnusable
-from bot.domain.people.register import HighWater, is_older
+from bot.domain.people.retention import HighWater, is_older
 from bot.ports import Store, Transaction
 from bot.service.diagnosis import Diagnosis, Problem, find_problems
 from store import (

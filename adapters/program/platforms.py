@@ -9,14 +9,14 @@ from datetime import datetime
 
 from adapters.chat.asgi import App
 from adapters.chat.installing import Installing
-from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes, ChatApp, Connections, real_now
+from adapters.chat.rate_limits import Limits
+from adapters.encryption import KeyFolder, Vault
 from adapters.mail.messenger import MailMessenger
 from adapters.microsoft import Login
 from adapters.program.chat_platforms import PLATFORMS
 from adapters.program.settings import Settings
-from adapters.seals import KeyFolder, Vault
-from adapters.web.events import WebMessenger
+from adapters.web.live_updates import WebMessenger
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
 from bot.ports import Store

@@ -7,9 +7,9 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
+from adapters.encryption import Signer
 from adapters.record import votes
 from adapters.record.votes import VoteRecord, list_covering_subtrees
-from adapters.seals import Signer
 from bot.domain import tables
 from bot.domain.keys import Key
 from bot.domain.spelling import canonical_json

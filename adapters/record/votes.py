@@ -13,8 +13,8 @@ from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Rank
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.votes.ballots import receipt_code
+from bot.domain.votes.history import awaits_lot
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.steps import awaits_lot
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
 from bot.ports import Transaction

@@ -17,8 +17,8 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from adapters.chat.asgi import ACKNOWLEDGED, Answer, App, Refused, internal_error
 from adapters.chat.installing import Installer
-from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes, new_session
+from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
 from adapters.slack import SlackClient, SlackConnection
 from adapters.slack.api import get_quiet_logger, make_client

@@ -12,12 +12,12 @@ from typing import Any
 
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.limits import MOST, AnswerCache
+from adapters.chat.rate_limits import MOST, AnswerCache
 from adapters.slack.api import call_slack
 from adapters.slack.fields import escape_text, value_at
 from bot.ports import Gone
 from bot.requests import Request
-from bot.sending.latest import Latest
+from bot.sending.bounded_dict import Latest
 
 DIRECT = "D"
 """The start of the id of a direct message, with us or between two people."""

@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
-from adapters.chat.errands import Errands, finish, is_late
+from adapters.chat.background import Errands, finish, is_late
 from adapters.chat.platform import Changes
 from adapters.slack.acts import Command, Mention, Press, Submission
 from adapters.slack.fields import insert_names
@@ -20,8 +20,8 @@ from adapters.slack.rich_text import add_names
 from adapters.slack.workspace import Workspace
 from bot.ports import Undelivered
 from bot.requests import Reply, Request, split_command
-from bot.service.answers import answer_busy, ask_to_wait
 from bot.service.dispatch import Busy, Dispatch, NotForUs
+from bot.service.refusals import answer_busy, ask_to_wait
 from bot.views import Card, Form
 
 log = logging.getLogger("plenary.slack")

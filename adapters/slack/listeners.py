@@ -12,7 +12,7 @@ from slack_bolt.authorization import AuthorizeResult
 from slack_sdk.web.async_client import AsyncWebClient
 
 from adapters.chat.asgi import JSON_HEADERS, Answer, Refused, is_deeper_than
-from adapters.chat.limits import Limits
+from adapters.chat.rate_limits import Limits
 from adapters.slack import SlackConnection, payloads
 from adapters.slack.acts import ACTION, Act
 from adapters.slack.api import get_quiet_logger

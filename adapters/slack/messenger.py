@@ -10,8 +10,8 @@ from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
 from adapters.slack import SlackConnection
 from adapters.slack.api import UNABLE, call_slack
+from adapters.slack.plain_text import Place
 from adapters.slack.render import Json, render_message
-from adapters.slack.summary import Place
 from adapters.text.wording import mark_repeated
 from bot.domain.people.people import Unreachable
 from bot.phrases import Speeches

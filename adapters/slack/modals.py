@@ -9,11 +9,11 @@ from typing import assert_never
 
 from adapters.chat import ranking
 from adapters.slack.acts import ACTION, FormNote, write_note
-from adapters.slack.fit import LONGEST_LABEL, VIEW, Room
 from adapters.slack.pickers import build_typed_line, pickers, word_missing
+from adapters.slack.plain_text import NOTHING, Place
 from adapters.slack.render import LONGEST_OPTION_VALUE, Json, bold, context, plain_text, render_blocks
 from adapters.slack.rich_text import write_input
-from adapters.slack.summary import NOTHING, Place
+from adapters.slack.shortening import LONGEST_LABEL, VIEW, Room
 from adapters.text.wording import add_limit, cut_text
 from bot.phrases import Speech
 from bot.views import (

@@ -13,7 +13,7 @@ from aiohttp import BytesPayload, ClientError, ClientSession
 from slack_sdk.web.async_client import AsyncWebClient
 from yarl import URL
 
-from adapters.chat.errands import send
+from adapters.chat.background import send
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
 from adapters.slack.api import call_slack, make_client, retry_after
@@ -21,13 +21,13 @@ from adapters.slack.channels import DIRECT, Channels
 from adapters.slack.messenger import SlackMessenger
 from adapters.slack.modals import build_opener_card, render_home, render_modal
 from adapters.slack.people import People
+from adapters.slack.plain_text import Place
 from adapters.slack.render import Json, render_message
-from adapters.slack.summary import Place
 from bot.domain.refusal import to_type
 from bot.phrases import Speech, Speeches
 from bot.ports import Undelivered
 from bot.requests import Reply, Request
-from bot.sending.latest import Latest
+from bot.sending.bounded_dict import Latest
 from bot.views import Card, Code, Form, Language, View
 
 log = logging.getLogger("plenary.slack")

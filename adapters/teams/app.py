@@ -11,12 +11,12 @@ from datetime import datetime
 import aiohttp
 from aiohttp import ClientSession
 
-from adapters.chat.limits import Limits, Profiles
 from adapters.chat.platform import Changes, ChatPlatform, new_session, real_now
+from adapters.chat.rate_limits import Limits, Profiles
 from adapters.microsoft import Login
 from adapters.teams import TeamsConnection
-from adapters.teams.answering import Answering
 from adapters.teams.gate import Gate, Turns
+from adapters.teams.handlers import Answering
 from adapters.teams.messenger import Bots, TeamsMessenger
 from adapters.teams.tokens import Tokens
 from bot.domain.people.people import Platform

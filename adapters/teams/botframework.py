@@ -13,9 +13,9 @@ from botbuilder.core import ActivityHandler, BotAdapter, TurnContext
 from botbuilder.schema import Activity, ActivityTypes, ConversationReference, ResourceResponse
 
 from adapters.chat.asgi import Answer
-from adapters.chat.errands import PASSING
+from adapters.chat.background import PASSING
 from adapters.teams.activity import Arrival, as_text
-from adapters.teams.answering import Answering
+from adapters.teams.handlers import Answering
 from adapters.teams.reference import Reference
 from adapters.teams.replies import Replies
 from bot.ports import Undelivered

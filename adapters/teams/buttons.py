@@ -9,7 +9,7 @@ from os.path import commonprefix
 
 from adapters.teams.activity import MENU, ONCE, REFRESHED, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
-from adapters.teams.writing import Block, Reader
+from adapters.teams.spans import Block, Reader
 from adapters.text.wording import cut_text, isolate_names
 from bot.phrases import Speech
 from bot.views import Actions, Button, Element, Fields, Form, Own, Style, plain

@@ -6,11 +6,11 @@ from typing import Any
 
 from adapters.chat.asgi import Answer, Refused
 from adapters.teams.activity import LONGEST_ID, Arrival, Json, as_list, as_object, as_text
-from adapters.teams.answering import Answering, answer_dialog, write_dialog
+from adapters.teams.handlers import Answering, answer_dialog, write_dialog
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
 from adapters.teams.rich_text import read_chosen_message
-from adapters.teams.writing import Block
+from adapters.teams.spans import Block
 from bot.phrases import Speech
 from bot.ports import Gone, Undelivered
 from bot.views import Card, Form

@@ -17,10 +17,10 @@ from adapters.chat.asgi import (
     read_body,
     send_answer,
 )
-from adapters.chat.limits import Limits
+from adapters.chat.rate_limits import Limits
 from adapters.teams import activity, extension
 from adapters.teams.activity import Arrival
-from adapters.teams.answering import Answering, answer
+from adapters.teams.handlers import Answering, answer
 from adapters.teams.tokens import Tokens, Unauthorised, Verified
 from bot.service.dispatch import Busy
 

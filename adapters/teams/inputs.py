@@ -8,7 +8,7 @@ from typing import assert_never
 
 from adapters.chat import ranking
 from adapters.teams.activity import INPUT
-from adapters.teams.writing import Block, Writing, escape_line
+from adapters.teams.spans import Block, Writing, escape_line
 from adapters.text.wording import add_limit
 from bot.phrases import Speech
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field

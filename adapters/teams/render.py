@@ -18,7 +18,7 @@ from adapters.chat import ranking
 from adapters.teams import buttons
 from adapters.teams.inputs import render_inputs
 from adapters.teams.shortening import shorten_view
-from adapters.teams.writing import Block, Reader, Writing, is_followable, write_prose, write_table
+from adapters.teams.spans import Block, Reader, Writing, is_followable, write_prose, write_table
 from adapters.text.wording import cut_text, isolate_names
 from bot.phrases import Speech, Speeches
 from bot.views import (
@@ -39,7 +39,7 @@ from bot.views import (
     View,
     plain,
 )
-from bot.votes.cards.filling import LOOK, name_look
+from bot.votes.cards.ballot_forms import LOOK, name_look
 
 CONTENT_TYPE = "application/vnd.microsoft.card.adaptive"
 LARGEST_CARD = 28 * 1024  # bytes of JSON

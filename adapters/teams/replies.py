@@ -10,16 +10,16 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from adapters.chat.errands import PASSING, Errands, send
+from adapters.chat.background import PASSING, Errands, send
 from adapters.teams.activity import Arrival
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.reference import Reference
 from adapters.teams.render import render_view
-from adapters.teams.writing import Block, Reader
+from adapters.teams.spans import Block, Reader
 from bot.phrases import Speeches, marked
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply
-from bot.sending.latest import Latest
+from bot.sending.bounded_dict import Latest
 from bot.views import Card, View
 
 MOST = 10_000  # answers that wait to be sent, and answers whose id we remember

@@ -20,7 +20,7 @@ from jwt.types import Options
 from adapters.chat.asgi import Refused
 from adapters.teams import TeamsConnection
 from adapters.teams.reference import CLOUDS
-from bot.sending.latest import Latest
+from bot.sending.bounded_dict import Latest
 
 ISSUERS = frozenset(cloud.issuer for cloud in CLOUDS.values())
 ALGORITHM = "RS256"

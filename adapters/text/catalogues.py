@@ -12,9 +12,9 @@ from importlib.resources.abc import Traversable
 from babel.messages.catalog import Catalog
 from babel.messages.pofile import read_po
 
-from adapters.text import moments
-from adapters.text.moments import format_day, format_length
+from adapters.text import times
 from adapters.text.prose import read_markdown
+from adapters.text.times import format_day, format_length
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
 from bot.phrases import Speech, Speeches
 from bot.views import Language
@@ -44,10 +44,10 @@ def load_speeches() -> Speeches:
             _read_catalogue(file),
             join_vocabularies(own[language], *(own[other] for other in own if other != language)),
             partial(format_day, language=language),
-            partial(moments.format_month, language=language),
-            partial(moments.list_zones, languages=tuple(files)),
+            partial(times.format_month, language=language),
+            partial(times.list_zones, languages=tuple(files)),
             partial(format_length, language=language),
-            partial(moments.format_near_day, language=language),
+            partial(times.format_near_day, language=language),
             read_markdown,
         )
         for language, file in files.items()

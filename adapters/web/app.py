@@ -19,30 +19,30 @@ from starlette.routing import BaseRoute, Route
 
 from adapters.chat.asgi import App, Disconnected, Refused
 from adapters.chat.installing import Installing
-from adapters.chat.limits import Limits
-from adapters.seals import Signer
+from adapters.chat.rate_limits import Limits
+from adapters.encryption import Signer
 from adapters.web import (
     briefing,
     calendars,
-    chat,
     decisions,
     desk,
-    events,
     groups,
     home,
     installing,
+    live_updates,
     meetings,
     minutes,
+    new_vote,
     own_data,
     people,
     record,
+    replies,
     screen,
     sign_in,
-    starting,
     votes,
 )
-from adapters.web.api import serving
-from adapters.web.events import Hub
+from adapters.web.api import routes as serving
+from adapters.web.live_updates import Hub
 from adapters.web.retrying import RetryingStore, retry_requests
 from adapters.web.session import DONE, Compressed, Guard
 from adapters.web.site import VISITOR, BoardFor, Demo, NoSuchPage, Site
@@ -129,10 +129,10 @@ async def _show_error(site: Site, request: HttpRequest, status: int, reference: 
 
 
 PAGES: tuple[Callable[[Site], Sequence[BaseRoute]], ...] = (
-    serving.routes, chat.routes, decisions.routes, desk.routes, groups.routes,
+    serving.routes, replies.routes, decisions.routes, desk.routes, groups.routes,
     home.routes, installing.privacy_routes, meetings.routes, calendars.routes,
     minutes.routes, own_data.routes, people.routes, record.routes, sign_in.letters_routes,
-    sign_in.routes, sign_in.welcome_routes, starting.routes, votes.routes,
+    sign_in.routes, sign_in.welcome_routes, new_vote.routes, votes.routes,
     briefing.routes, screen.routes,
 )  # fmt: skip
 FOR_EVER = "public, max-age=31536000, immutable"
@@ -173,7 +173,7 @@ class WebApp:
         )
         pages = (route for routes_of in PAGES for route in routes_of(site))
         own = (
-            *events.routes(site, self._hub),
+            *live_updates.routes(site, self._hub),
             _route_assets(site),
             *(installing.routes(site, installs) if installs else ()),
         )

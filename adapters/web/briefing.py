@@ -9,7 +9,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.documents import MEDIA, Document, write_document
-from adapters.text.moments import format_weekday
+from adapters.text.times import format_weekday
 from adapters.web.meetings import build_own_part
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit

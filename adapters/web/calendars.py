@@ -14,12 +14,12 @@ from adapters.web.session import TOKEN
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.commands.access import find_actor
-from bot.domain.calendar import Event
+from bot.domain.calendar_events import Event
 from bot.domain.community import choose_name
 from bot.domain.people.people import IdentityKey, Member
 from bot.domain.policy import Action, is_allowed
 from bot.groups.cards import calls
-from bot.meetings.cards import feeds
+from bot.meetings.cards import calendar_feeds
 from bot.ports import Transaction
 
 _FRESH = 900
@@ -67,7 +67,7 @@ def routes(site: Site) -> list[Route]:
 def _build_public(tx: Transaction, site: Site, visit: Visit) -> Feed:
     """Uses the community's first language, so that everybody gets the same file."""
     speech = site.speeches(tx.community.languages[0])
-    return choose_name(tx.community.names, speech.language), feeds.list_public(tx, speech, visit.url)
+    return choose_name(tx.community.names, speech.language), calendar_feeds.list_public(tx, speech, visit.url)
 
 
 def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
@@ -79,7 +79,7 @@ def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
     sees = any(_sees(tx, member, identity.key) for identity in tx.people.identities(member.id))
     speech = site.speeches(member.language)
     name = choose_name(tx.community.names, speech.language)
-    return f"{name}, {member.name}", feeds.list_own(tx, member, speech, site.url, sees=sees)
+    return f"{name}, {member.name}", calendar_feeds.list_own(tx, member, speech, site.url, sees=sees)
 
 
 def _sees(tx: Transaction, member: Member, key: IdentityKey) -> bool:
@@ -91,7 +91,7 @@ def _build_meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    events = feeds.list_events(tx, meeting, visit.speech, visit.url, link=visit.sees)
+    events = calendar_feeds.list_events(tx, meeting, visit.speech, visit.url, link=visit.sees)
     return visit.speech.title(meeting), events
 
 
@@ -107,14 +107,14 @@ def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(session.meeting_id) if session else None
     if session is None or meeting is None:
         return None
-    events = feeds.list_events(tx, meeting, visit.speech, visit.url, link=visit.sees)
+    events = calendar_feeds.list_events(tx, meeting, visit.speech, visit.url, link=visit.sees)
     return visit.speech.title(meeting), [event for event in events if event.uid == session.uid]
 
 
 def _send_feed(request: HttpRequest, feed: Feed, scope: str) -> Response:
     """Returns the file, or status 304 if the client already has it."""
     # Importing this library takes long, and most processes never need it.
-    from adapters.feeds import TYPE, write_calendar  # noqa: PLC0415
+    from adapters.calendar_files import TYPE, write_calendar  # noqa: PLC0415
 
     content = write_calendar(*feed)
     tag = f'"{hashlib.sha256(content).hexdigest()[:32]}"'

@@ -13,7 +13,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.moments import format_day_of, format_near
+from adapters.text.times import format_day_of, format_near
 from adapters.web.ballots import list_panels
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
@@ -23,10 +23,10 @@ from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Wan
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.endorsements import SubjectKind
 from bot.domain.votes.votes import LIVE_STATES
-from bot.facts.parts import render_part
+from bot.facts.page_parts import render_part
 from bot.facts.people import find_last_visit
 from bot.facts.votes import find_endorsement, list_endorsed_versions
-from bot.meetings.cards import archive, notes
+from bot.meetings.cards import archive, minutes
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Transaction
 from bot.prompts.cards import news
@@ -123,7 +123,7 @@ def find_decisions(tx: Transaction, asked: Asked, visit: Visit, speeches: Speech
         "kinds": [(kind.value, speech.words(_KINDS[kind])) for kind in _KINDS],
         "groups": [(group.slug, group.title_in(speech.language)) for group in tx.groups.all()],
         "times": _list_periods(tx, speech),
-        "records": notes.link_published(tx, speech, HERE) if asked == Asked() else (),
+        "records": minutes.link_published(tx, speech, HERE) if asked == Asked() else (),
         "older": asked.at(asked.page + 1) if has_more else "",
         "wider": Asked(asked.q).at(1),
     }

@@ -7,10 +7,10 @@ from datetime import datetime, time, timedelta
 from itertools import islice
 from zoneinfo import ZoneInfo
 
-from adapters.text.moments import format_day, format_day_of, format_distance
+from adapters.text.times import format_day, format_day_of, format_distance
 from adapters.web.ballots import build_panel
+from adapters.web.new_vote import list_doors
 from adapters.web.reports import TONES, describe_progress, find_working_group
-from adapters.web.starting import list_doors
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.groups.groups import (
     ACTIVE_STATES,
@@ -23,7 +23,7 @@ from bot.domain.groups.groups import (
 )
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, deliverable_progress, ends_at
 from bot.domain.groups.publications import Output, Update
-from bot.domain.texts import LIMIT
+from bot.domain.text_limits import LIMIT
 from bot.domain.votes.drafts import Door
 from bot.domain.votes.endorsements import Subject
 from bot.facts.votes import list_open_votes

@@ -7,10 +7,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from adapters.text.moments import format_length
+from adapters.text.times import format_length
 from adapters.web.ballots import build_panel
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
+from bot.domain.instants import wall
 from bot.domain.meetings.agenda import (
     EntryKind,
     Item,
@@ -23,7 +24,6 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, is_allowed
 from bot.domain.votes.rolls import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
-from bot.domain.when import wall
 from bot.facts import votes as facts
 from bot.facts.hall import is_complete, is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_agenda_items, list_votes_held, number_sessions

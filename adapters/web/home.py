@@ -11,14 +11,14 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.moments import format_distance
+from adapters.text.times import format_distance
 from adapters.web.ballots import fingerprint_home, list_panels
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES
-from bot.facts.parts import render_part
+from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
 from bot.facts.prompts import REWRITTEN
 from bot.facts.reports import DECISIVE

@@ -16,12 +16,13 @@ from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.publications import ReportState
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.notes import Edition, Note, NoteState, NoteStep, Part, Version, can_take
+from bot.domain.meetings.minutes import Edition, Note, NoteState, NoteStep, Part, Version, can_take
 from bot.facts.meetings import find_current_note_state
 from bot.groups.cards.reports import name_state
-from bot.meetings.cards import content, notes, outcomes
-from bot.meetings.cards.corrections import digest_text, write_part
-from bot.meetings.cards.record import MinutedItem, list_minuted_items
+from bot.meetings.cards import minutes as notes
+from bot.meetings.cards import minutes_summary, minutes_versions
+from bot.meetings.cards.minutes_corrections import digest_text, write_part
+from bot.meetings.cards.minutes_parts import MinutedItem, list_minuted_items
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Code, Element, Link, Moment, Spans, Style, Table, Text, plain
@@ -53,10 +54,12 @@ class Minutes:
     def address(self) -> str:
         return f"/notes/{self.meeting.id}" + (f"/{self.version.number}" if self.version else "")
 
-    def read_content(self, tx: Transaction, speech: Speech) -> content.Content:
+    def read_content(self, tx: Transaction, speech: Speech) -> minutes_versions.Content:
         if self.version:
-            return content.read_content(self.version.content)
-        return content.draft_content(tx, self.meeting, self.note if self.note.versions else None, (speech,))
+            return minutes_versions.read_content(self.version.content)
+        return minutes_versions.draft_content(
+            tx, self.meeting, self.note if self.note.versions else None, (speech,)
+        )
 
 
 def routes(site: Site) -> list[Route]:
@@ -168,8 +171,8 @@ def _list_tones(speech: Speech) -> Mapping[str, str]:
         name_state(state, speech): "good" if state is ReportState.ON_TRACK else "soon"
         for state in ReportState
     }
-    settled = {speech.words(word): "good" for word in outcomes.SETTLED}
-    return states | settled | {speech.words(word): "soon" for word in outcomes.PENDING}
+    settled = {speech.words(word): "good" for word in minutes_summary.SETTLED}
+    return states | settled | {speech.words(word): "soon" for word in minutes_summary.PENDING}
 
 
 def _split_part(part: Part, card: Card, body: tuple[Element, ...]) -> Iterator[Section]:

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from adapters.text.moments import format_days, format_weekday
+from adapters.text.times import format_days, format_weekday
 from adapters.web.visits import Content, Visit
 from bot.domain.groups.groups import Group, Role
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.meetings.notes import NoteState
+from bot.domain.meetings.minutes import NoteState
 from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import find_current_note_state, find_phases, is_next_meeting, list_votes_held
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards.preparation import list_tasks
 from bot.ports import Transaction
-from bot.prompts.outlook import Sending, count_audience, list_sendings
+from bot.prompts.upcoming import Sending, count_audience, list_sendings
 
 Stage = tuple[str, str, str]
 """A stage of a meeting: its name, its days, and whether it is "done" or "now"."""

@@ -16,7 +16,7 @@ from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.register import EVERYTHING
+from bot.domain.people.retention import EVERYTHING
 from bot.domain.votes.ballots import receipt_code
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.ports import Transaction

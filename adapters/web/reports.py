@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from adapters.text.moments import format_weekday
+from adapters.text.times import format_weekday
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group, represented_organisations
 from bot.domain.groups.publications import ReportState, Update
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST
+from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.when import wall
 from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import find_phases, list_coming_meetings

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import TypeVar
 
-from adapters.chat.errands import finish
+from adapters.chat.background import finish
 from bot.ports import Store, Transaction
 from bot.requests import Reply, Request
 from bot.service.dispatch import Dispatch

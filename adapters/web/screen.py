@@ -11,16 +11,16 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.moments import format_distance
+from adapters.text.times import format_distance
 from adapters.web.hall import build_hall, fingerprint_hall
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
+from bot.domain.instants import wall
 from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import Result, Vote
-from bot.domain.when import wall
 from bot.facts.briefing import read_background
 from bot.facts.votes import find_shown_figures
 from bot.meetings.briefing import Topic, build_report

@@ -13,7 +13,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.web import answers, chat, forms, session
+from adapters.web import form_answers, forms, replies, session
 from adapters.web.session import Session
 from adapters.web.site import Site
 from adapters.web.visits import LANGUAGE_COOKIE, Content, Visit, own_path
@@ -52,7 +52,7 @@ def welcome_routes(site: Site) -> list[Route]:
             once = f"{forms.request_id(form)}:{slug}"
             reply = await site.dispatch(visit.request(once, "join", Args.from_button(slug)))
             if reply.refused:
-                return await chat.show_reply(site, visit, reply)
+                return await replies.show_reply(site, visit, reply)
         return site.redirect("/chat")
 
     return [Route("/welcome", welcome), Route("/welcome", joined, methods=["POST"])]
@@ -86,7 +86,7 @@ def routes(site: Site) -> list[Route]:
         return await site.page(
             visit, "sign_in.html", site.renderer(visit, forms=True), code=code[:LONGEST_CODE], press=press,
             to=own_path(to), failed="failed" in answered, mailed=answered.get("mailed", "") if mails else "",
-            odd=answered.get("odd"), mails=mails, kept=bool(answers.read_kept_form(request)),
+            odd=answered.get("odd"), mails=mails, kept=bool(form_answers.read_kept_form(request)),
         )  # fmt: skip
 
     async def enter(request: HttpRequest) -> Response:
@@ -101,7 +101,7 @@ def routes(site: Site) -> list[Route]:
             return answer(site, code=code, press=press, to=to, failed="yes")
         if press and not to:
             to = f"/chat?{urlencode({'press': press})}"
-        if not to and not answers.read_kept_form(request):
+        if not to and not form_answers.read_kept_form(request):
             to = await site.store.read(lambda tx: _find_first_page(tx, token))
         response = site.redirect(to or "/chat")
         site.cookie.give(response, token)
@@ -141,7 +141,7 @@ def answer(site: Site, **result: str) -> Response:
 
 def _find_destination(request: HttpRequest, form: Mapping[str, str]) -> str:
     """The page to which the sign-in leads. A mailed link does not know it, but the browser does."""
-    if form.get("to") or form.get("press") or answers.read_kept_form(request):
+    if form.get("to") or form.get("press") or form_answers.read_kept_form(request):
         return own_path(form.get("to", ""))
     return own_path(_read_answers(request).get("to", ""))
 

@@ -11,7 +11,7 @@ from typing import Any
 from babel import negotiate_locale
 from starlette.requests import Request as HttpRequest
 
-from adapters.web.answers import Answer
+from adapters.web.form_answers import Answer
 from adapters.web.render import Reader
 from adapters.web.session import Session
 from bot.commands.access import Asker, find_actor

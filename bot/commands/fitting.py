@@ -10,15 +10,15 @@ from functools import cached_property
 from itertools import chain
 
 from bot.commands.context import Command, Context, Param, Takes
-from bot.commands.leftovers import split_leftovers
 from bot.commands.parsing import Longest, place_words
 from bot.commands.registry import Registry
+from bot.commands.unused_words import split_leftovers
 from bot.commands.values import measure_names
 from bot.domain.dates import find_dates, read_hours
 from bot.domain.groups.groups import find_group
+from bot.domain.instants import is_exact
 from bot.domain.spelling import fold_text
-from bot.domain.when import is_exact
-from bot.domain.words import split_texts
+from bot.domain.typed_words import split_texts
 from bot.domain.zones import zones_called
 from bot.requests import Args, Meant, split_command
 

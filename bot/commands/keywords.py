@@ -8,9 +8,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.commands.context import Command, Param, Takes
+from bot.domain.instants import begins
 from bot.domain.item_lists import announces_items, drop_marks
 from bot.domain.spelling import fold_text
-from bot.domain.when import begins
 from bot.requests import Args
 
 

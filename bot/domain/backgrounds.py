@@ -9,7 +9,7 @@ from urllib.parse import unquote, urlsplit
 
 from bot.domain.groups.publications import checked_link
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.texts import check_length
+from bot.domain.text_limits import check_length
 
 LONGEST_BACKGROUND, LONGEST_TITLE = 1500, 200
 """In code points."""

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from datetime import UTC, date, datetime
 from itertools import chain, pairwise
 
-from bot.domain.date_reading import HOUR, ISO_DATE, UNIT_LETTERS, DateReading, to_24_hours
+from bot.domain.date_grammar import HOUR, ISO_DATE, UNIT_LETTERS, DateReading, to_24_hours
+from bot.domain.instants import instant, wall
+from bot.domain.typed_words import Word, split_texts, split_words
 from bot.domain.vocabulary import Vocabulary
-from bot.domain.when import instant, wall
-from bot.domain.words import Word, split_texts, split_words
 from bot.domain.zones import OFFSET, ZonesOf, clocks, is_known, offset, zones_abbreviated, zones_beside
 
 _ZONE = re.compile(

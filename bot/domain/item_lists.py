@@ -9,7 +9,7 @@ from itertools import count, islice
 from string import ascii_lowercase
 
 from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.words import split_texts
+from bot.domain.typed_words import split_texts
 
 _BULLET = re.compile(
     r"([-–—−*+·•‣⁃∙◦○●▪▫■□◆◇►▸▶→>✓✔☐☑o\ue000-\uf8ff]|->|\[[ xX]?\])(?:\s+(?=\S)|(?<=[-–•])(?=[^\W\d]))"

@@ -10,9 +10,9 @@ from datetime import date, datetime, timedelta
 from itertools import groupby
 
 from bot.domain.dates import find_dates, read_hours
+from bot.domain.instants import instant, wall
 from bot.domain.refusal import Refusal
 from bot.domain.vocabulary import Vocabulary
-from bot.domain.when import instant, wall
 from bot.domain.zones import ZonesOf
 
 _OF_DATES = ("months", "weekdays", "days", "units", "ends", "hours", "halves")

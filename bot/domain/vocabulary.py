@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from itertools import chain, product
 
-from bot.domain.words import Slips, Word, split_texts, split_words
+from bot.domain.typed_words import Slips, Word, split_texts, split_words
 
 Phrase = tuple[str, ...]
 Wish = tuple[frozenset[str], ...]

@@ -9,7 +9,7 @@ from bot.domain.meetings.agenda import OVERRUN, Entry, EntryKind
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.people.people import Rank
 from bot.domain.profiles import Body
-from bot.domain.votes.steps import chair_decides_until
+from bot.domain.votes.history import chair_decides_until
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.meetings import find_phases
 from bot.facts.minutes import find_note_of

@@ -11,7 +11,6 @@ from typing import TypeVar
 from bot.domain.community import GroupKind, Objective
 from bot.domain.expecting import expect
 from bot.domain.groups import standing as rules
-from bot.domain.groups.group_life import IDLE_FOR, GroupLife
 from bot.domain.groups.groups import (
     ACTIVE_STATES,
     ENDED_STATES,
@@ -24,6 +23,7 @@ from bot.domain.groups.groups import (
     unrepresented_since_last,
     vacant_roles,
 )
+from bot.domain.groups.lifecycle import IDLE_FOR, GroupLife
 from bot.domain.groups.mandates import ends_at, is_outdated, version_at
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting

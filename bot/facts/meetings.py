@@ -14,14 +14,14 @@ from bot.domain.groups.mandates import ends_at
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, Source, SourceKind, is_under_way
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase, schedule_phases
-from bot.domain.meetings.notes import Note, NoteState
+from bot.domain.meetings.minutes import Note, NoteState
 from bot.domain.meetings.sessions import Room, Session, list_rooms
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member, Organisation
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.prompts.prompts import EVER, Matter
+from bot.domain.votes.history import StepKind, is_final
 from bot.domain.votes.rolls import find_note_state, unit_of
-from bot.domain.votes.steps import StepKind, is_final
 from bot.domain.votes.votes import UNOPENED_STATES, Ballot, Result, Vote, VoteState
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
 from bot.facts.reports import list_groups_without_report

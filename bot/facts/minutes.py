@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.notes import Note
+from bot.domain.meetings.minutes import Note
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.facts.meetings import list_votes_held, read_meeting
 from bot.ports import Transaction

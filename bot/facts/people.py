@@ -14,7 +14,7 @@ from bot.domain.meetings.agenda import ActionPoint, Entry, sort_own_first
 from bot.domain.meetings.meetings import Meeting, Move
 from bot.domain.people import people as rules
 from bot.domain.people.delegations import Place, Vacancy, find_places, find_vacancy
-from bot.domain.people.register import Kept
+from bot.domain.people.retention import Kept
 from bot.domain.profiles import Body, Kind, Secrecy
 from bot.domain.spelling import fold_text
 from bot.domain.votes.rolls import unit_of

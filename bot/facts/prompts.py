@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.domain.calendar import Event
+from bot.domain.calendar_events import Event
 from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
 from bot.domain.people.people import IdentityKey, Member, Platform

@@ -21,10 +21,10 @@ from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.prompts.prompts import LAST_DAY
 from bot.domain.votes.ballots import ballots_that_count
 from bot.domain.votes.endorsements import Endorsement, Subject, current_endorsement
+from bot.domain.votes.history import ConsensusCall, Step, StepKind, awaits_lot, replay_call
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.rolls import Gathering, as_unit, ballots_missing, plenary_roll, quorum_needed, unit_of
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.steps import ConsensusCall, Step, StepKind, awaits_lot, replay_call
 from bot.domain.votes.votes import Ballot, Disclosure, Unit, Vote, VoteState, disclosure
 from bot.facts.groups import list_groups_of
 from bot.facts.meetings import list_voters_in_hall, read_meeting

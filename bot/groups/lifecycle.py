@@ -10,13 +10,13 @@ from datetime import datetime, timedelta
 from bot.commands.context import Context, Param, Steps, Takes
 from bot.domain.community import GroupKind
 from bot.domain.groups import groups as rules
-from bot.domain.groups.group_life import ENDINGS
+from bot.domain.groups.lifecycle import ENDINGS
 from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.texts import check_length
-from bot.domain.votes.steps import is_final
+from bot.domain.text_limits import check_length
+from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Result, Vote
 from bot.facts.groups import find_group_life, list_last_representatives
 from bot.facts.prompts import PromptKind, list_secretary_ids, tell

@@ -7,8 +7,8 @@ from datetime import timedelta
 from functools import partial
 
 from bot.domain.community import PromptRule
-from bot.domain.groups.group_life import review_due
 from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
+from bot.domain.groups.lifecycle import review_due
 from bot.domain.groups.mandates import ends_at
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import AHEAD, EVER, MOST_UNANSWERED, Matter, Prompt, list_occasions
@@ -24,7 +24,7 @@ from bot.facts.prompts import (
     list_available,
     list_secretaries,
 )
-from bot.groups.cards import joining, mandates, news_requests, overview, standing, upkeep
+from bot.groups.cards import joining, mandates, news_requests, overview, reviews, standing
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Text
@@ -154,7 +154,7 @@ def _explain_mandate(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
 
 REVIEW_DUE = Planned(
     "review-due",
-    upkeep.render_review_request,
+    reviews.render_review_request,
     matters=_reviews,
     asked=_ask_in_turn,
     whom="leads",
@@ -162,7 +162,7 @@ REVIEW_DUE = Planned(
 )
 MANDATE_EXPIRING = Planned(
     "mandate-expiring",
-    upkeep.render_renewal_request,
+    reviews.render_renewal_request,
     matters=_renewals,
     asked=_ask_in_turn,
     whom="leads",
@@ -179,7 +179,7 @@ def _vacancies(tx: Transaction) -> Iterator[Matter]:
 
 ROLE_VACANT = Planned(
     "role-vacant",
-    upkeep.render_vacancy,
+    reviews.render_vacancy,
     matters=_vacancies,
     asked=list_secretaries,
     whom="secretary",
@@ -191,17 +191,17 @@ COME_TO: Mapping[GroupState, PromptKind] = {
     for state in GroupState
 }
 """the notice to a group's people for each new state"""
-REST = PromptKind("group-rest", upkeep.render_rest_proposal, waits=True)
+REST = PromptKind("group-rest", reviews.render_rest_proposal, waits=True)
 MANDATE_ADOPTED = PromptKind("mandate-adopted", mandates.render_adopted, waits=True)
 
 STANDING_RISK = PromptKind("standing-risk", standing.render_warning, waits=True)
 STANDING_INACTIVE = PromptKind("standing-inactive", standing.render_inactive, waits=True)
 STANDING_SAID = PromptKind("standing-said", standing.render_change)
 JOINED = PromptKind("joined", joining.render_joined)
-NOT_REPRESENTED = PromptKind("unrepresented", upkeep.render_unrepresented)
+NOT_REPRESENTED = PromptKind("unrepresented", reviews.render_unrepresented)
 HANDOVER_GROUP = PromptKind(
     "handover-group",
-    upkeep.render_handover,
+    reviews.render_handover,
     topic=lambda tx, prompt, speech: speech.words(
         "To start with: {name}", name=tx.groups.get(prompt.subject_id)
     ),

@@ -8,9 +8,9 @@ from datetime import datetime
 from bot.domain.groups.groups import Group, Membership
 from bot.domain.groups.publications import Statement, Update
 from bot.domain.groups.reports import LONGEST_REPORT, MOST_UPDATES
+from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import BULLET, DEEPEST, Run, write_markdown
-from bot.domain.when import wall
 from bot.facts.reports import find_period_start, list_silent
 from bot.groups.prompts import NEWS_ASKED
 from bot.phrases import Speech

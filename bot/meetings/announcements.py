@@ -35,7 +35,7 @@ from bot.facts.prompts import (
 )
 from bot.meetings.cards import announcements as cards
 from bot.meetings.cards import meetings
-from bot.meetings.cards.changes import list_meeting_events
+from bot.meetings.cards.rescheduling import list_meeting_events
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState

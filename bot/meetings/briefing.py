@@ -11,12 +11,12 @@ from bot.domain.community import choose_name
 from bot.domain.elections.elections import Election
 from bot.domain.groups.groups import Group
 from bot.domain.groups.publications import ReportState, Update, UpdateKind
+from bot.domain.instants import wall
 from bot.domain.meetings.agenda import ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
 from bot.domain.votes.endorsements import Subject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.domain.when import wall
 from bot.facts import briefing as facts
 from bot.facts.reports import collect_facts, list_groups_without_report, list_reports
 from bot.groups.cards.reports import describe_facts, name_state

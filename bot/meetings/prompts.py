@@ -8,7 +8,7 @@ from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.facts import meetings as facts
 from bot.facts.people import has_owner
 from bot.facts.prompts import Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
-from bot.meetings.cards import changes, decisions, meetings, missing, notes
+from bot.meetings.cards import decisions, meetings, minutes, missing, rescheduling
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -69,22 +69,25 @@ ACTION_DUE = Planned(
 )
 
 MEETING_MOVED = PromptKind(
-    "meeting-moved", meetings.render_moved, waits=True, calendar=changes.list_moved_events
+    "meeting-moved", meetings.render_moved, waits=True, calendar=rescheduling.list_moved_events
 )
 MEETING_DROPPED = PromptKind(
-    "meeting-dropped", meetings.render_dropped, waits=True, calendar=changes.list_meeting_events
+    "meeting-dropped", meetings.render_dropped, waits=True, calendar=rescheduling.list_meeting_events
 )
 SIGNED_OFF = PromptKind("signed-off", meetings.render_signed_off)
 SESSION_CHANGED = PromptKind(
-    "session-changed", changes.render_session_change, waits=True, calendar=changes.list_session_events
+    "session-changed",
+    rescheduling.render_session_change,
+    waits=True,
+    calendar=rescheduling.list_session_events,
 )
 LINK_CHANGED = PromptKind(
-    "link-changed", changes.render_new_link, waits=True, calendar=changes.list_meeting_events
+    "link-changed", rescheduling.render_new_link, waits=True, calendar=rescheduling.list_meeting_events
 )
 OPEN_AT_MOVE = PromptKind("open-at-move", meetings.render_open_at_move)
 
-NOTE = PromptKind("note", notes.render_next_step)
-NOTE_CORRECTED = PromptKind("note-corrected", linked=notes.render_corrected)
+NOTE = PromptKind("note", minutes.render_next_step)
+NOTE_CORRECTED = PromptKind("note-corrected", linked=minutes.render_corrected)
 
 KINDS: tuple[PromptKind, ...] = (
     REGISTRATION, MISSING, ACTION_GIVEN, ACTION_DUE, MEETING_MOVED, MEETING_DROPPED, OPEN_AT_MOVE, NOTE,

@@ -12,10 +12,10 @@ from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.people import Member, Organisation, Unlisted
-from bot.domain.people.register import COOLING, WARNING, Kept
+from bot.domain.people.retention import COOLING, WARNING, Kept
 from bot.domain.refusal import Refusal, phrase
-from bot.elections.electing import leave_elections
 from bot.elections.prompts import SEAT_VACANT
+from bot.elections.stages import leave_elections
 from bot.facts.people import list_own_actions, list_people_of
 from bot.facts.prompts import list_secretary_ids, tell
 from bot.groups.joining import leave_group

@@ -3,7 +3,17 @@
 from __future__ import annotations
 
 from bot.facts.prompts import REWRITTEN, PromptKind
-from bot.people.cards import claims, delegates, enquiries, handover, leaving, mail, own_data, reach, register
+from bot.people.cards import (
+    claims,
+    code_mails,
+    corrections,
+    delegates,
+    enquiries,
+    handover,
+    leaving,
+    own_data,
+    unreachable,
+)
 
 CLAIM = PromptKind("claim", claims.render_request, answered=claims.render_outcome)
 CONFIRMED = PromptKind("confirmed", claims.render_confirmed)
@@ -11,11 +21,11 @@ REFUSED_CLAIM = PromptKind("refused-claim", claims.render_refused)
 
 SAME_PERSON = PromptKind(
     "same-person",
-    register.render_same_person,
+    corrections.render_same_person,
     topic=lambda _, __, speech: speech.words("Is this one person?"),
 )
-LINK = PromptKind("link", register.render_link_request)
-OFFICE = PromptKind("office", register.render_offices)
+LINK = PromptKind("link", corrections.render_link_request)
+OFFICE = PromptKind("office", corrections.render_offices)
 MAIL_CODE = PromptKind(
     "mail-code",
     topic=lambda _, __, speech: speech.words("A code for your mail address"),
@@ -37,7 +47,7 @@ MAIL_SIGN_IN = PromptKind(
 MAIL_INVITATION = PromptKind(
     "mail-invitation",
     topic=lambda _, __, speech: speech.words("Your invitation"),
-    why=mail.explain_invitation,
+    why=code_mails.explain_invitation,
     letter=True,
 )
 MAIL_WELCOME = PromptKind(
@@ -57,9 +67,9 @@ HANDOVER_ORGANISATION = PromptKind(
     ),
 )
 
-CONNECTION_CUT = PromptKind("connection-cut", reach.render_cut)
-SECRET_EXPIRES = PromptKind("secret-expires", reach.render_expiring_secret)
-WORKSPACE_WAITS = PromptKind("workspace-waits", reach.render_waiting_workspace)
+CONNECTION_CUT = PromptKind("connection-cut", unreachable.render_cut)
+SECRET_EXPIRES = PromptKind("secret-expires", unreachable.render_expiring_secret)
+WORKSPACE_WAITS = PromptKind("workspace-waits", unreachable.render_waiting_workspace)
 
 LEFT = PromptKind("left", leaving.render_left)
 ACTION_OWNERLESS = PromptKind(

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from typing import Any, Protocol
 
 from bot.domain.people.people import Identity, Member, Platform
-from bot.domain.people.register import Kept
+from bot.domain.people.retention import Kept
 from bot.domain.tools.webhooks import Webhook
 from bot.ports.messenger import Connection
 from bot.requests import ConversationKey, Hints

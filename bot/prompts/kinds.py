@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.elections import prompts as elections
 from bot.facts.announcements import list_delegates
 from bot.facts.meetings import is_asked_for
-from bot.facts.parts import render_part
+from bot.facts.page_parts import render_part
 from bot.facts.people import find_open_duties
 from bot.facts.prompts import RECENT, Planned, PromptKind, build_rewriting
 from bot.groups import calls
@@ -23,15 +23,15 @@ from bot.meetings import prompts as meetings
 from bot.people import prompts as people
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
-from bot.prompts import weekly
-from bot.prompts.cards.endings import ENDINGS
+from bot.prompts import weekly_news
 from bot.prompts.cards.reminders import gather_cards
+from bot.prompts.cards.request_outcomes import ENDINGS
 from bot.views import Card
 from bot.votes import prompts as votes
 
 KINDS: Mapping[str, PromptKind] = {
     kind.name: kind
-    for subject in (votes, groups, calls, meetings, announcements, elections, people, weekly)
+    for subject in (votes, groups, calls, meetings, announcements, elections, people, weekly_news)
     for kind in subject.KINDS
 }
 """All kinds, by their names in the database."""

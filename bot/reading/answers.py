@@ -6,7 +6,7 @@ import re
 
 from bot.commands.context import Context
 from bot.domain.refusal import Refusal
-from bot.domain.words import split_texts
+from bot.domain.typed_words import split_texts
 from bot.facts.questions import Question, press_one
 from bot.reading.line import Line
 from bot.requests import Args, Meant

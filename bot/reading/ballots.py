@@ -5,13 +5,13 @@ from __future__ import annotations
 from bot.commands.fitting import FREE
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
+from bot.domain.typed_words import cache_names
 from bot.domain.votes.ballots import number_with_stamp, parse_vote_number
 from bot.domain.votes.votes import Vote
-from bot.domain.words import cache_names
 from bot.facts.votes import find_open_vote, list_open_votes
 from bot.reading.line import Line
 from bot.requests import Args, Meant
-from bot.votes.changing import ask_in_which, cast_unless_changed
+from bot.votes.ballot_confirmation import ask_in_which, cast_unless_changed
 from bot.votes.options import ballot_reader, guess_choice, motion_reader
 from bot.votes.replies import find_answered_vote, find_matching, read_lone_choice
 

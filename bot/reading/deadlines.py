@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from bot.domain.dates import shorten_units
-from bot.domain.when import is_exact
+from bot.domain.instants import is_exact
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.wishes import find_wished
 

@@ -11,7 +11,7 @@ from bot.commands.fitting import Attempt, Sense
 from bot.commands.values import name_meetings
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
-from bot.domain.words import Names, begins_a_word, cache_names, split_texts
+from bot.domain.typed_words import Names, begins_a_word, cache_names, split_texts
 from bot.domain.zones import zones_called
 
 LONGEST_READ = 500

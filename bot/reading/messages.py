@@ -7,7 +7,7 @@ from contextlib import suppress
 from bot.commands.context import Context
 from bot.commands.fitting import Sense
 from bot.commands.registry import Registry
-from bot.commands.shaping import refuse_edit
+from bot.commands.rich_text import refuse_edit
 from bot.domain.refusal import Refusal
 from bot.domain.votes.ballots import number_with_stamp
 from bot.domain.votes.remarks import is_discussed, shorten_comment

@@ -6,9 +6,9 @@ import re
 from collections.abc import Sequence
 
 from bot.commands.params import list_own_groups
-from bot.commands.shaping import shape_words
+from bot.commands.rich_text import shape_words
 from bot.domain.periods import Period, PeriodReader
-from bot.domain.texts import LONGEST_ARGUMENT
+from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.reading.ballots import find_likely_vote
 from bot.reading.line import Line
 

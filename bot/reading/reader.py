@@ -11,7 +11,7 @@ from bot.commands.context import Context
 from bot.commands.fitting import FREE, Attempt, Sense
 from bot.commands.registry import Registry
 from bot.domain.policy import can_be_allowed
-from bot.domain.words import split_texts
+from bot.domain.typed_words import split_texts
 from bot.facts.questions import Question
 from bot.reading import answers, ballots, commands, wishes
 from bot.reading.deadlines import put_deadline_last

@@ -6,10 +6,10 @@ from collections.abc import Callable, Mapping, Sequence
 
 from bot.commands.context import Command, Param, Takes
 from bot.commands.forms import ASK, ask_for_one_group
+from bot.domain.instants import is_by
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.vocabulary import Wish
-from bot.domain.when import is_by
 from bot.reading.line import Line, Named
 from bot.requests import Args, Meant
 

@@ -16,7 +16,7 @@ from bot.domain.people.people import IdentityKey
 from bot.ports.messenger import Call, Connection
 from bot.ports.outgoing import TimerKind
 from bot.requests import ConversationKey
-from bot.sending.budgets import Budgets
+from bot.sending.rate_limits import Budgets
 from bot.views import Card
 
 PAUSES = (0.2, 0.5, 1.0, 2.0, 4.0)

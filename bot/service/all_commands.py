@@ -7,17 +7,17 @@ from collections.abc import Iterable
 from bot.commands.registry import Registry
 from bot.elections.commands import candidacies, elections, nominations, seats
 from bot.groups.commands import (
-    amending,
     calls,
-    following,
-    group_life,
+    channels,
     groups,
     joining,
+    lifecycle,
     links,
+    mandate_drafts,
     mandates,
+    new_update,
     outputs,
-    posting,
-    proposing,
+    proposals,
     reports,
     standing,
     updates,
@@ -26,45 +26,45 @@ from bot.home.commands import help as help_commands
 from bot.home.commands import settings, start, why
 from bot.meetings.commands import (
     agenda,
+    agenda_items,
     attendance,
     backgrounds,
-    corrections,
+    calendar_feeds,
     decisions,
-    feeds,
-    items,
     meetings,
-    notes,
+    minutes,
+    minutes_corrections,
     sessions,
     sign_ups,
 )
 from bot.people.commands import (
     accounts,
+    admission,
     claims,
     delegates,
     directory,
     enquiries,
     leaving,
     mail,
-    organisations,
     own_data,
-    register,
 )
+from bot.people.commands import corrections as register
 from bot.phrases import Speech
 from bot.prompts.commands import briefing, desk
 from bot.tools.commands import tools
 from bot.votes.commands import (
+    ballot_forms,
     ballots,
+    closing,
     consensus,
     drafts,
-    ending,
-    filling,
+    message_menu,
     motions,
     quick_polls,
     recusing,
     remarks,
     restoring,
     results,
-    shortcuts,
     votes,
 )
 
@@ -72,16 +72,12 @@ from bot.votes.commands import (
 def all_commands(speeches: Iterable[Speech]) -> Registry:
     """All commands with their names in these languages. Two commands with the same name are an error."""
     subjects = (
-        start, help_commands, ballots, filling, votes, remarks, updates, agenda, outputs, groups, mandates,
-        amending, proposing, group_life, standing, following, meetings, sessions, attendance, items,
-        decisions, feeds, notes, corrections,
-        motions, quick_polls, shortcuts, drafts, consensus, elections, nominations, candidacies,
-        ending, restoring, results, recusing, settings, register, desk, briefing, leaving, mail, accounts,
-        delegates, organisations, own_data, tools, seats, why, sign_ups,
-        joining, links, claims, directory,
-        backgrounds,
-        calls,
-        enquiries,
-        posting, reports,
+        start, help_commands, ballots, ballot_forms, votes, remarks, updates, agenda, outputs, groups,
+        mandates, mandate_drafts, proposals, lifecycle, standing, channels, meetings, sessions, attendance,
+        agenda_items, decisions, calendar_feeds, minutes, minutes_corrections, motions, quick_polls,
+        message_menu, drafts, consensus, elections, nominations, candidacies, closing, restoring, results,
+        recusing, settings, register, desk, briefing, leaving, mail, accounts, delegates, admission, own_data,
+        tools, seats, why, sign_ups, joining, links, claims, directory, backgrounds, calls, enquiries,
+        new_update, reports,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -19,7 +19,7 @@ from bot.prompts.kinds import LETTERS, WAITING
 from bot.prompts.planning import TOGETHER
 from bot.sending import BEGINS, LEASE, Job, PatientStore, Sender
 from bot.sending.courier import CONCURRENT
-from bot.service.messages import MessageBuilder, TooLate, find_urgency
+from bot.service.message_builder import MessageBuilder, TooLate, find_urgency
 
 OWNED = BEGINS
 """How long a connection belongs to a sender after its last claim. All its messages have started by then."""

@@ -14,7 +14,7 @@ from bot.domain.profiles import Secrecy
 from bot.domain.tools.webhooks import SHOWN
 from bot.domain.votes.votes import VoteState
 from bot.facts.groups import list_outdated_groups
-from bot.people.cards.reach import WHY
+from bot.people.cards.unreachable import WHY
 from bot.people.workspaces import select_unreached
 from bot.ports import Transaction
 from bot.ports.outgoing import Queue

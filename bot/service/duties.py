@@ -12,12 +12,12 @@ from bot.domain.keys import Key, split_key
 from bot.domain.prompts.prompts import EVER
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.elections.electing import ELECTION_TIMERS
 from bot.elections.seating import apply_result, handle_no_result, keep_winners
+from bot.elections.stages import ELECTION_TIMERS
 from bot.groups.lifecycle import GROUP_TIMERS, close_if_over
 from bot.meetings.announcements import renew_outcome
 from bot.meetings.calendar import MEETING_TIMERS, plan_agenda
-from bot.meetings.notes import ask_next_step
+from bot.meetings.minutes import ask_next_step
 from bot.people.leaving import PEOPLE_TIMERS
 from bot.phrases import Speeches
 from bot.ports import Store, Transaction
@@ -28,7 +28,7 @@ from bot.prompts import planning
 from bot.prompts.kinds import list_rewritings
 from bot.sending import Couriers, PatientStore, Sender, log_failure
 from bot.service.delivery import Deliverer
-from bot.service.messages import MessageBuilder
+from bot.service.message_builder import MessageBuilder
 from bot.tools.webhook_calls import WebhookCaller
 from bot.votes.closing import VOTE_TIMERS
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from functools import partial
 
 from bot.domain.people.people import Member
-from bot.domain.people.register import Kept
+from bot.domain.people.retention import Kept
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.prompts import build_rewriting
@@ -18,7 +18,7 @@ from bot.ports.outgoing import Message
 from bot.ports.people import Mention
 from bot.prompts import kinds
 from bot.requests import Reply, encode_reply
-from bot.service.notices import render_notice
+from bot.service.live_cards import render_notice
 from bot.views import Card
 
 Shown = str | Message

@@ -9,14 +9,14 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from bot.commands.context import Command, Context, Effect
-from bot.commands.shaping import note_files
+from bot.commands.rich_text import note_files
 from bot.domain.refusal import Refusal
 from bot.facts.questions import Question, find_question
 from bot.home.commands.start import add_introduction
-from bot.prompts.previewing import ask_before_telling
+from bot.prompts.previews import ask_before_telling
 from bot.requests import Reply, decode_reply, encode_reply
-from bot.service.answers import ask_about_unused, fill_values, refusal_reply
 from bot.service.last_questions import is_private_message
+from bot.service.refusals import ask_about_unused, fill_values, refusal_reply
 
 
 class Unchanged(Exception):

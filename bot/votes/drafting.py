@@ -9,16 +9,16 @@ from datetime import datetime
 from bot.commands.context import AGAIN, Context
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import ACTIVE_STATES, Group
+from bot.domain.instants import instant, wall, write_moment
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.domain.profiles import Body, Profile
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.votes import drafts as rules
+from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.steps import StepKind
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
-from bot.domain.when import instant, wall, write_moment
 from bot.facts.groups import list_groups_of
 from bot.facts.meetings import suggest_items, was_on_agenda
 from bot.phrases import Speech

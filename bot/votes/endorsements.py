@@ -11,6 +11,7 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.parsing import write_tokens
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
+from bot.domain.instants import end_of
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action
 from bot.domain.profiles import Profile
@@ -19,7 +20,6 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.endorsements import Subject, SubjectKind, is_under_way
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
-from bot.domain.when import end_of
 from bot.facts.votes import find_endorsement, find_mandates_in_force, list_endorsed_versions
 from bot.phrases import Speech, marked
 from bot.ports import Transaction

@@ -11,7 +11,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import ASKED, EVER, Matter, Prompt
-from bot.domain.votes.steps import is_final
+from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.prompts import (
@@ -26,7 +26,7 @@ from bot.facts.prompts import (
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import TimerKind
-from bot.votes.cards import asking, commenting, letters
+from bot.votes.cards import mails, remark_forms, reminders
 from bot.votes.cards import officers as officer_cards
 
 MOST = 1000
@@ -60,17 +60,17 @@ def _voters(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
 
 OPENING = PromptKind(
     "opening",
-    linked=asking.render_reminder,
-    answered=asking.render_answer,
+    linked=reminders.render_reminder,
+    answered=reminders.render_answer,
     topic=_number,
     waits=True,
-    by_mail=letters.adapt_request,
-    why=letters.explain_request,
+    by_mail=mails.adapt_request,
+    why=mails.explain_request,
 )
 VOTE = Planned(
     "vote",
-    linked=asking.render_reminder,
-    answered=asking.render_answer,
+    linked=reminders.render_reminder,
+    answered=reminders.render_answer,
     topic=_number,
     matters=lambda tx: (matter for vote, matter in _open_matters(tx) if vote.rule.kind is not Kind.CONSENSUS),
     asked=_voters,
@@ -81,7 +81,7 @@ VOTE = Planned(
     ),
     begins=True,
     opening=OPENING,
-    by_mail=letters.adapt_request,
+    by_mail=mails.adapt_request,
     nudged=lambda _, __: True,
 )
 
@@ -93,7 +93,7 @@ def _opener(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
 
 FORECAST = Planned(
     "forecast",
-    asking.render_forecast,
+    reminders.render_forecast,
     matters=lambda tx: (
         matter for vote, matter in _open_matters(tx) if facts.count_missing_ballots(tx, vote)
     ),
@@ -105,29 +105,31 @@ FORECAST = Planned(
     begins=True,
 )
 
-EXTENDED = PromptKind("extended", linked=asking.render_extension, topic=_number, waits=True)
-MISSED = PromptKind("missed-close", asking.render_missed_close, topic=_number, waits=True)
+EXTENDED = PromptKind("extended", linked=reminders.render_extension, topic=_number, waits=True)
+MISSED = PromptKind("missed-close", reminders.render_missed_close, topic=_number, waits=True)
 RESULT = PromptKind(
-    "result", letters.render_result, topic=_number, why=letters.explain_result, waits=True, optional=True
+    "result", mails.render_result, topic=_number, why=mails.explain_result, waits=True, optional=True
 )
-RESERVE = PromptKind("reserve", linked=asking.render_reserve, topic=_number)
+RESERVE = PromptKind("reserve", linked=reminders.render_reserve, topic=_number)
 RECORDED = PromptKind("recorded", officer_cards.render_recorded, topic=_number)
 
-SUGGESTED = PromptKind("suggested", asking.render_suggestion, answered=asking.render_over, topic=_number)
-CALLED = PromptKind("called", linked=asking.render_call, topic=_number, waits=True)
-OBJECTED = PromptKind("objected", linked=asking.render_objection, topic=_number)
-RETRACTED = PromptKind("retracted", linked=asking.render_retraction, topic=_number)
+SUGGESTED = PromptKind(
+    "suggested", reminders.render_suggestion, answered=reminders.render_over, topic=_number
+)
+CALLED = PromptKind("called", linked=reminders.render_call, topic=_number, waits=True)
+OBJECTED = PromptKind("objected", linked=reminders.render_objection, topic=_number)
+RETRACTED = PromptKind("retracted", linked=reminders.render_retraction, topic=_number)
 
-UNCLEAR = PromptKind("unclear", commenting.render_doubt, topic=_number)
-HIDDEN = PromptKind("hidden", commenting.render_hidden, topic=_number)
+UNCLEAR = PromptKind("unclear", remark_forms.render_doubt, topic=_number)
+HIDDEN = PromptKind("hidden", remark_forms.render_hidden, topic=_number)
 
 TIE = PromptKind("tie", officer_cards.render_tie, topic=_number)
 LOT = PromptKind("lot", officer_cards.render_lot, topic=_number)
 NO_RESULT = PromptKind(
-    "no-result", officer_cards.render_no_result, answered=asking.render_over, topic=_number
+    "no-result", officer_cards.render_no_result, answered=reminders.render_over, topic=_number
 )
-KEY_LOST = PromptKind("key-lost", asking.render_key_lost, topic=_number)
-CERTIFY = PromptKind("certify", officer_cards.render_certify, answered=asking.render_over, topic=_number)
+KEY_LOST = PromptKind("key-lost", reminders.render_key_lost, topic=_number)
+CERTIFY = PromptKind("certify", officer_cards.render_certify, answered=reminders.render_over, topic=_number)
 CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_number)
 RULED = PromptKind("ruled", officer_cards.render_ruling, topic=_number)
 VOIDED = PromptKind("voided", officer_cards.render_voided, topic=_number)

@@ -11,7 +11,7 @@ from typing import Any
 
 from sqlalchemy import Column, Table
 
-from bot.domain.people.register import Kept
+from bot.domain.people.retention import Kept
 from store.schema import metadata
 from store.schema.people import members
 from store.schema.votes import ballots, superseded

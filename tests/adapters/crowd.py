@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from adapters.seals import KeyFolder
+from adapters.encryption import KeyFolder
 from bot.domain.counting.choices import option_key
 from bot.domain.counting.motion import CHOICES
 from bot.domain.groups.groups import Role
@@ -16,7 +16,7 @@ from bot.domain.profiles import Body
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.rule import Option, draft_rule
 from bot.domain.votes.votes import Ballot, Vote
-from bot.meetings.notes import draft_note
+from bot.meetings.minutes import draft_note
 from bot.ports import Transaction
 from bot.service.duties import AFTER_VOTE
 from bot.votes.closing import close_vote

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from adapters.text.catalogues import load_speeches
-from adapters.web.loading import make_environment
 from adapters.web.render import Keys, Reader, Renderer
+from adapters.web.templating import make_environment
 from bot.views import (
     Card,
     Element,

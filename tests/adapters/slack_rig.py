@@ -17,7 +17,7 @@ from urllib.parse import urlencode
 
 import pytest
 
-from adapters.chat.limits import Limits
+from adapters.chat.rate_limits import Limits
 from adapters.slack import COMMAND, SlackConnection
 from adapters.slack.app import SlackApp
 from adapters.slack.gate import Gate

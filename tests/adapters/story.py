@@ -17,8 +17,8 @@ from bot.domain.counting.motion import CHOICES
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, draft_rule
-from bot.domain.votes.steps import StepKind
 from bot.facts.meetings import put_on_agenda
 from bot.ports import Store, Transaction
 from bot.requests import ConversationKey, Request, split_command

@@ -11,8 +11,8 @@ from typing import Any, TypeVar
 
 import aiohttp
 
-from adapters.chat.limits import Limits
 from adapters.chat.platform import Changes
+from adapters.chat.rate_limits import Limits
 from adapters.teams import TeamsConnection
 from adapters.teams.app import TeamsApp
 from bot.requests import Reply

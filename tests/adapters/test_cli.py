@@ -33,6 +33,6 @@ def test_a_small_command_imports_only_the_command_line(word: str, says: str) -> 
     said, loaded = load(word)
 
     assert says in " ".join(said.split())
-    assert "adapters.program.serving" not in loaded
+    assert "adapters.program.startup" not in loaded
     packages = {name.partition(".")[0] for name in loaded if not name.startswith("_")}
     assert packages - set(sys.stdlib_module_names) - LIGHT == set()

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from adapters.community import find, read_community
-from adapters.community.explain import list_known_keys
+from adapters.community.errors import list_known_keys
 from manifest import list_communities
 
 ROOT = Path(__file__).parents[2]

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pydantic_core import PydanticCustomError
 
-from adapters.community import words
+from adapters.community import values
 from bot.domain.profiles import Share
 
 WEEKDAYS = st.sampled_from(["MO", "3TU", "-1SU", "+5FR", "+SA", "0TH", "9WE", "XX"])
@@ -35,7 +35,7 @@ FREQUENCIES = st.sampled_from(["FREQ=YEARLY", "FREQ=MONTHLY", "FREQ=WEEKLY"])
     ],
 )
 def test_a_share_is_exact(text: str, share: Share) -> None:
-    assert words.parse_share(text) == share
+    assert values.parse_share(text) == share
 
 
 @pytest.mark.parametrize(
@@ -52,28 +52,28 @@ def test_a_share_is_exact(text: str, share: Share) -> None:
     ],
 )
 def test_a_duration_says_its_unit(text: str, duration: timedelta) -> None:
-    assert words.parse_duration(text) == duration
+    assert values.parse_duration(text) == duration
 
 
 @given(st.integers(0, 20 * 365 * 24 * 60))
 def test_every_duration_of_whole_minutes_is_written_as_it_is_read(minutes: int) -> None:
     duration = timedelta(minutes=minutes)
 
-    assert words.parse_duration(words.write_duration(duration)) == duration
+    assert values.parse_duration(values.write_duration(duration)) == duration
 
 
 @given(st.fractions(0, 1, max_denominator=9999).filter(lambda part: 0 < part < 1), st.booleans())
 def test_every_share_is_written_as_it_is_read(part: Fraction, at_least: bool) -> None:
     share = Share(part, at_least)
 
-    assert words.parse_share(words.write_share(share)) == share
-    assert words.parse_limit(words.write_limit(share)).of == part
+    assert values.parse_share(values.write_share(share)) == share
+    assert values.parse_limit(values.write_limit(share)).of == part
 
 
 @pytest.mark.parametrize("text", ["0.5", "50 %", "more than 0,5", "at least 66.67 %", "1/2", "1"])
 def test_no_decimal_is_ever_a_share(text: str) -> None:
     with pytest.raises(PydanticCustomError) as caught:
-        words.parse_share(text)
+        values.parse_share(text)
 
     (fault,) = (caught.value.context or {})["faults"]
     assert "/" in fault.remedy
@@ -83,16 +83,16 @@ def test_no_decimal_is_ever_a_share(text: str) -> None:
 @given(FREQUENCIES, st.lists(PARTS, max_size=3), st.sampled_from([date(9990, 1, 1), date(9999, 12, 31)]))
 def test_a_rule_that_is_read_can_be_followed(frequency: str, parts: list[str], since: date) -> None:
     try:
-        rule = words.parse_rule(";".join([frequency, *parts]))
+        rule = values.parse_rule(";".join([frequency, *parts]))
     except PydanticCustomError:
         return
 
-    found = words.find_first_day(rule, since)
+    found = values.find_first_day(rule, since)
 
     assert found is None or found >= since
 
 
 def test_the_third_tuesdays_of_april_and_october_follow_each_other() -> None:
-    rule = words.parse_rule("rrule:freq=yearly;bymonth=4,10;byday=3tu")
+    rule = values.parse_rule("rrule:freq=yearly;bymonth=4,10;byday=3tu")
 
-    assert words.find_first_day(rule, date(2026, 4, 22)) == date(2026, 10, 20)
+    assert values.find_first_day(rule, date(2026, 4, 22)) == date(2026, 10, 20)

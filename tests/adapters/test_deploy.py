@@ -16,9 +16,9 @@ import pytest
 import yaml
 from typer.main import get_command
 
+from adapters.encryption import KeyFolder
 from adapters.program import cli, metrics
 from adapters.program.settings import VARIABLES
-from adapters.seals import KeyFolder
 from tests.rigs.waiting import PATIENCE
 
 ROOT = Path(__file__).parents[2]

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.chat.limits import Limiter, Limits
+from adapters.chat.rate_limits import Limiter, Limits
 from bot.sending.buckets import Rate
 from tests.rigs.hand import Hand
 

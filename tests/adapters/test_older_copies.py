@@ -14,7 +14,7 @@ import pytest
 
 from adapters import community
 from adapters.clock import Clock
-from adapters.program import upkeep
+from adapters.program import maintenance
 from adapters.program.doctor import diagnose
 from adapters.program.settings import Settings
 from adapters.text.catalogues import load_speeches
@@ -53,7 +53,7 @@ class Installation:
         return self.folder / "plenary.sqlite"
 
     def does(self, work: Callable[[Transaction], T]) -> T:
-        return asyncio.run(upkeep.run_in_store(self.settings, work))
+        return asyncio.run(maintenance.run_in_store(self.settings, work))
 
     def drafts(self) -> int:
         """Drafts a vote on the record and returns its number."""
@@ -115,13 +115,13 @@ def test_the_newest_database_put_back_again_is_as_it_was(bot: Installation, tmp_
 def test_a_restored_backup_is_no_older_copy(
     bot: Installation, tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("adapters.program.upkeep.read_settings", lambda: bot.settings)
+    monkeypatch.setattr("adapters.program.maintenance.read_settings", lambda: bot.settings)
     bot.drafts()
-    upkeep.Upkeep().backup(tmp_path / "backup", lambda *_: None)
+    maintenance.Upkeep().backup(tmp_path / "backup", lambda *_: None)
     bot.does(lambda tx: tx.epochs.skip_numbers({"votes": 5 * SKIPPED_NUMBERS}))
     lost = bot.drafts()
 
-    told = upkeep.Upkeep().restore(tmp_path / "backup", True, lambda *_: None)
+    told = maintenance.Upkeep().restore(tmp_path / "backup", True, lambda *_: None)
 
     assert "epoch 2 begins" in told
     assert bot.drafts() == lost + 1
@@ -182,7 +182,7 @@ def test_marks_that_cannot_be_written_keep_nobody_from_anything(
 
 def test_a_demonstration_leaves_no_mark(bot: Installation) -> None:
     async def played() -> None:
-        async with upkeep.open_checked_store(bot.settings, Clock(), staged=True) as store:
+        async with maintenance.open_checked_store(bot.settings, Clock(), staged=True) as store:
             await store.run(lambda tx: tx.log.append("something", "vote:1", {}))
 
     asyncio.run(played())
@@ -199,7 +199,7 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
 
     async def killed() -> int:
         """Kills the server after a second, so that it cannot store anything at the end."""
-        async with upkeep.open_checked_store(bot.settings, Clock()) as store:
+        async with maintenance.open_checked_store(bot.settings, Clock()) as store:
             before, number = mark.read_text(), await store.run(drafted)
             await asyncio.to_thread(until, lambda: mark.read_text() != before)
             monkeypatch.setattr("adapters.program.mark_files.raise_mark", lambda *_: None)
@@ -215,10 +215,10 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
 def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
     bot: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("adapters.program.upkeep.read_settings", lambda: bot.settings)
+    monkeypatch.setattr("adapters.program.maintenance.read_settings", lambda: bot.settings)
     bot.drafts()
     ana = bot.does(lambda tx: tx.people.add("Ana Reyes", "en", "UTC").id)
-    upkeep.Upkeep().backup(tmp_path / "backup", lambda *_: None)
+    maintenance.Upkeep().backup(tmp_path / "backup", lambda *_: None)
     shutil.copy(bot.file, tmp_path / "copy")
 
     def gone(tx: Transaction) -> None:
@@ -228,7 +228,7 @@ def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
     bot.does(gone)
     bot.drafts()
 
-    upkeep.Upkeep().restore(tmp_path / "backup", True, lambda *_: None)
+    maintenance.Upkeep().restore(tmp_path / "backup", True, lambda *_: None)
     assert bot.does(lambda tx: tx.people.member(ana).name) == "Former member"
     assert b"Ana Reyes" not in bot.file.read_bytes()
 

@@ -15,7 +15,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from yarl import URL
 
-from adapters.chat.limits import Limits
+from adapters.chat.rate_limits import Limits
 from adapters.slack import SlackConnection
 from adapters.slack.workspace import find_response_address
 from bot.requests import Reply

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from adapters.chat.errands import Errands
+from adapters.chat.background import Errands
 from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from bot.requests import Reply

@@ -8,8 +8,8 @@ from dataclasses import replace
 
 import pytest
 
-from adapters.chat.limits import PERSON
 from adapters.chat.platform import Changes
+from adapters.chat.rate_limits import PERSON
 from adapters.teams.reference import Posted, Reference
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address
@@ -751,7 +751,7 @@ def test_a_press_that_takes_long_is_answered_once_it_is_stored(
 ) -> None:
     bot.core.answer = with_form
     teams.message(ann, "start")
-    monkeypatch.setattr("adapters.teams.answering.WAITS", 0.05)
+    monkeypatch.setattr("adapters.teams.handlers.WAITS", 0.05)
     bot.core.waits = True
     answer = teams.press(ann, fake.personal(ann)[0], "Votes")
     assert answer.toast == "One moment: I am saving this"

@@ -14,7 +14,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.chat.limits import Limits
+from adapters.chat.rate_limits import Limits
 from adapters.teams.gate import MOST_BYTES
 from bot.requests import Reply, Request
 from bot.sending.buckets import Rate

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.seals import Locked, Vault
+from adapters.encryption import Locked, Vault
 
 PLACE = ("slack", "A1", "T1")
 

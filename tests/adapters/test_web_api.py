@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from adapters.web.api import serving
+from adapters.web.api import routes
 from bot.domain.meetings.agenda import EntryKind
 from bot.domain.tools.webhooks import TokenScope
 from bot.ports import Transaction
@@ -30,8 +30,8 @@ LISTS = ("groups", "meetings", "decisions", "results", "updates", "reports")
 def read_only(shared_story: Path) -> Iterator[Website]:
     """A site with a token for each scope. Its tests do not change anything."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(serving, "TOKEN", Rate(10**6, 10**6))
-        patch.setattr(serving, "ADDRESS", Rate(10**6, 10**6))
+        patch.setattr(routes, "TOKEN", Rate(10**6, 10**6))
+        patch.setattr(routes, "ADDRESS", Rate(10**6, 10**6))
         with website(shared_story) as site:
             site.run(_tokens)
             yield site
@@ -288,7 +288,7 @@ def test_reading_writes_nothing_but_the_day_of_a_tokens_last_use(site: Website) 
 
 
 def test_too_many_questions_are_told_when_to_come_back(story: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(serving, "TOKEN", Rate(burst=3, per_second=0.01))
+    monkeypatch.setattr(routes, "TOKEN", Rate(burst=3, per_second=0.01))
     with website(story) as site:
         site.run(_tokens)
         assert [get(site, "groups").status for _ in range(4)] == [200, 200, 200, 429]

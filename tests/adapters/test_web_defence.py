@@ -11,7 +11,7 @@ from urllib.parse import urlencode
 
 import pytest
 
-from adapters.chat.limits import Limits
+from adapters.chat.rate_limits import Limits
 from adapters.web import home
 from bot.ports import Overloaded
 from bot.requests import Reply, Request

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from bot.people.commands.organisations import LONGEST_ON_A_PAGE
+from bot.people.commands.admission import LONGEST_ON_A_PAGE
 from tests.adapters.spreadsheets import xlsx
 from tests.adapters.web_rig import Browser, Page, Website
 

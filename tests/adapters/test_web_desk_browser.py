@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page
 
-from adapters.chat.limits import Limits
-from adapters.web.events import WebMessenger
+from adapters.chat.rate_limits import Limits
+from adapters.web.live_updates import WebMessenger
 from bot.domain.people.people import Rank
 from bot.ports import Transaction
 from bot.sending.buckets import Rate

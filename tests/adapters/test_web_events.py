@@ -9,7 +9,7 @@ from contextlib import ExitStack
 import pytest
 
 from adapters.chat.asgi import Refused
-from adapters.web.events import MOST_EACH, Hub
+from adapters.web.live_updates import MOST_EACH, Hub
 from tests.adapters.web_rig import Website, events
 from tests.rigs.waiting import PATIENCE, until
 

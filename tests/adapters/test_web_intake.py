@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 from adapters.chat.asgi import Refused
 from adapters.text.catalogues import load_speeches
 from adapters.web.forms import parse_form
-from adapters.web.loading import make_environment
 from adapters.web.render import Keys, Reader, Renderer
+from adapters.web.templating import make_environment
 from bot.requests import Args
 from bot.views import Form, Ranking, Several
 from tests.scenarios.pages import Page

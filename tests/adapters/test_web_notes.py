@@ -13,7 +13,7 @@ import pytest
 
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.meetings import Attendance
-from bot.meetings.notes import draft_note
+from bot.meetings.minutes import draft_note
 from bot.ports import Transaction
 from tests.adapters.story import CAST
 from tests.adapters.web_rig import WORDS, Page, Website, website

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.text.moments import format_near
+from adapters.text.times import format_near
 from adapters.web.render import Keys, Reader, Renderer
 from bot.views import (
     Actions,

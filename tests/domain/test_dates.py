@@ -8,7 +8,7 @@ import pytest
 
 from adapters.text.catalogues import load_speeches
 from bot.domain.dates import describe_date, find_dates, read_hours, shorten_units
-from bot.domain.when import is_exact
+from bot.domain.instants import is_exact
 
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)  # a Tuesday
 WORDS = load_speeches()

@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from bot.domain.instants import at_wall, begins, instant, length, shift, wall
 from bot.domain.refusal import Refusal
-from bot.domain.when import at_wall, begins, instant, length, shift, wall
 from bot.domain.zones import zone_called, zones_abbreviated
 from tests.domain.clocks import SECOND, read_by_hand, shows, transitions
 from tests.domain.refusals import refusal_of

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.texts import LIMIT, check_text
+from bot.domain.text_limits import LIMIT, check_text
 from tests.domain.refusals import refusal_of
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.words import Slips, cache_names, split_texts, split_words
+from bot.domain.typed_words import Slips, cache_names, split_texts, split_words
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from zoneinfo import available_timezones
 import pytest
 
 from adapters.text.catalogues import load_speeches
-from bot.domain.when import instant
+from bot.domain.instants import instant
 from bot.domain.zones import is_known, offset, zone_called, zones_called
 
 SUMMER = datetime(2026, 7, 1, 9, tzinfo=UTC)

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import Text, create_engine, select, type_coerce
 
-from bot.domain.people.register import COOLING
+from bot.domain.people.retention import COOLING
 from bot.service.erasure import find_messages_naming
 from store import back_up
 from store.schema import metadata

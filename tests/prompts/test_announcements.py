@@ -14,7 +14,7 @@ from adapters.community import read_community, write_community
 from bot.domain.people.people import IdentityKey, Platform
 from bot.meetings.calendar import keep_agenda_open, plan_meeting
 from bot.ports import Transaction, Uncertain
-from bot.prompts.outlook import list_sendings
+from bot.prompts.upcoming import list_sendings
 from bot.requests import ConversationKey, Hints
 from tests.prompts.prompted import DAY, HOUR, Prompted
 from tests.rigs.recorder import Sent

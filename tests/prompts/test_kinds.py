@@ -21,16 +21,16 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member, Organisation, Platform
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.history import StepKind
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.rule import draft_rule
-from bot.domain.votes.steps import StepKind
 from bot.domain.votes.votes import Result, Unit, VoteState
 from bot.facts.announcements import find_briefing_time, find_outcome_time
 from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.prompts import REWRITTEN, Planned
-from bot.meetings.notes import draft_note
+from bot.meetings.minutes import draft_note
 from bot.ports import Transaction
-from bot.prompts.cards.endings import ENDINGS
+from bot.prompts.cards.request_outcomes import ENDINGS
 from bot.prompts.kinds import KINDS, LETTERS, QUESTIONS, render_answer, render_prompt
 from bot.views import Card
 from store.schema.groups import updates

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from bot.domain.meetings.notes import NoteStep
+from bot.domain.meetings.minutes import NoteStep
 from bot.requests import Args
 from tests.rights.world import GROUPS, World
 

@@ -12,8 +12,8 @@ from adapters.clock import Clock
 from adapters.program.logs import configure_logging
 from adapters.program.metrics import serve_metrics
 from adapters.program.server import run
-from adapters.program.serving import serve
 from adapters.program.settings import read_settings
+from adapters.program.startup import serve
 
 
 class FileClock(Clock):

@@ -31,7 +31,7 @@ from tests.rigs.waiting import PATIENCE
 
 PRELOADED = (
     "bot.__main__",
-    "adapters.program.serving",
+    "adapters.program.startup",
     "adapters.teams.botframework",
     "alembic.command",
     "store.engine.postgres",
@@ -183,7 +183,7 @@ def _preload() -> None:
     for language in catalogues.languages():
         vocabulary = catalogues.load_speeches()(language).vocabulary
         _ = vocabulary.slips, vocabulary.is_word("nonsense")  # for typed words
-    templates = importlib.import_module("adapters.web.loading").make_environment()
+    templates = importlib.import_module("adapters.web.templating").make_environment()
     for name in templates.list_templates():
         templates.get_template(name)
 

@@ -2,7 +2,7 @@
 
 import sys
 
-from adapters.program import serving
+from adapters.program import startup
 from adapters.program.server import serve
 from bot.__main__ import main
 
@@ -18,5 +18,5 @@ async def unwarmed(app, host, port, started, *rest) -> None:  # type: ignore[no-
 
 
 if __name__ == "__main__":
-    serving.serve_http = unwarmed  # type: ignore[assignment]
+    startup.serve_http = unwarmed  # type: ignore[assignment]
     main()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.meetings.agenda import EntryKind, Freeze, ItemKind, ItemState, Source, SourceKind
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.texts import Wording
+from bot.domain.text_limits import Wording
 from bot.ports import Transaction
 from tests.store.scene import DAY, START, Database, group_id, organisation, person
 

@@ -11,7 +11,7 @@ from store.schema.types import Choice, Json
 
 TABLES = [pytest.param(table, id=table.name) for table in metadata.sorted_tables]
 ABOUT_PEOPLE_BY_OTHER_MEANS = {"conversations", "codes", "clicks", "events", "requests"}
-"""They name people by account or in a text; see `store.keeping`."""
+"""They name people by account or in a text; see `store.personal_data`."""
 
 
 def test_no_table_is_left_over() -> None:

@@ -10,7 +10,7 @@ from sqlalchemy.exc import IntegrityError
 
 from bot.domain.people.people import Rank
 from bot.domain.profiles import Body, Kind, Secrecy
-from bot.domain.votes.steps import Step, StepKind
+from bot.domain.votes.history import Step, StepKind
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.ports import Transaction
 from bot.ports.votes import CommittedLot

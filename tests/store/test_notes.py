@@ -6,7 +6,7 @@ from datetime import datetime
 
 import pytest
 
-from bot.domain.meetings.notes import Number, Version
+from bot.domain.meetings.minutes import Number, Version
 from bot.ports import Transaction
 from tests.store.scene import DAY, START, Database, draft, person
 

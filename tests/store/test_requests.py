@@ -6,7 +6,7 @@ import asyncio
 import threading
 from datetime import timedelta
 
-from bot.domain.people.register import PERIODS
+from bot.domain.people.retention import PERIODS
 from bot.ports import Transaction
 from tests.rigs.waiting import PATIENCE
 from tests.store.scene import START, Database

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import create_engine, event, insert, text
 
 from adapters.text.catalogues import load_speeches
-from adapters.web.api.content import Reader
+from adapters.web.api.converters import Reader
 from adapters.web.api.resources import RESOURCES, Found, Narrowing
 from bot.domain.tools.webhooks import KINDS, News, TokenScope, Webhook
 from bot.domain.votes.votes import Result

@@ -7,9 +7,9 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.domain.groups.groups import Role
+from bot.domain.instants import put_off
 from bot.domain.people.people import Rank
 from bot.domain.votes.votes import VoteState
-from bot.domain.when import put_off
 from bot.ports import Transaction
 from bot.requests import Args, split_command
 from bot.views import Form

@@ -17,7 +17,7 @@ from bot.domain.people.people import Member, Rank
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import LAST_DAY
 from bot.domain.votes.endorsements import Subject
-from bot.domain.votes.steps import SETTLING, StepKind
+from bot.domain.votes.history import SETTLING, StepKind
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts import votes as facts
 from bot.ports import Transaction

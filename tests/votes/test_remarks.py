@@ -14,7 +14,7 @@ from bot.ports import Transaction
 from bot.ports.outgoing import Slot
 from bot.requests import ConversationKey
 from bot.sending import Parcel
-from bot.service.messages import MessageBuilder
+from bot.service.message_builder import MessageBuilder
 from tests.rigs.office import WORDS
 from tests.rigs.timely import Timely
 from tests.votes import running

@@ -9,15 +9,15 @@ from typing import Annotated, Any, Generic, TypeVar
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
-from adapters.web.api import content, shapes
-from adapters.web.api.content import Reader
+from adapters.web.api import converters, schemas
+from adapters.web.api.converters import Reader
 from bot.domain.community import GroupKind
 from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
 from bot.facts.reports import list_reports
 from bot.ports.record import Place
 
 T = TypeVar("T")
-S = TypeVar("S", bound=shapes.Shape)
+S = TypeVar("S", bound=schemas.Shape)
 P = TypeVar("P", bound="Paging")
 
 LARGEST = 2**31 - 1
@@ -65,7 +65,7 @@ class Resource(Generic[S, P]):
     name: str
     about: str
     shape: type[S]
-    part: type[shapes.Page[S]]
+    part: type[schemas.Page[S]]
     params: type[P]
     list_items: Callable[[Reader, P], Found[S]]
     get_item: Callable[[Reader, str], S | None]
@@ -89,22 +89,22 @@ def _slice_list(
     return Found([describe(reader, item) for item in shown], cursor)
 
 
-def _list_groups(reader: Reader, params: Paging) -> Found[shapes.Group]:
-    return _slice_list(reader, reader.tx.groups.all(), params, content.describe_group)
+def _list_groups(reader: Reader, params: Paging) -> Found[schemas.Group]:
+    return _slice_list(reader, reader.tx.groups.all(), params, converters.describe_group)
 
 
-def _get_group(reader: Reader, key: str) -> shapes.Group | None:
+def _get_group(reader: Reader, key: str) -> schemas.Group | None:
     group = next((group for group in reader.tx.groups.all() if group.slug == key), None)
-    return content.describe_group(reader, group) if group else None
+    return converters.describe_group(reader, group) if group else None
 
 
-def _list_meetings(reader: Reader, params: Paging) -> Found[shapes.Meeting]:
-    return _slice_list(reader, reader.tx.meetings.all()[::-1], params, content.describe_meeting)
+def _list_meetings(reader: Reader, params: Paging) -> Found[schemas.Meeting]:
+    return _slice_list(reader, reader.tx.meetings.all()[::-1], params, converters.describe_meeting)
 
 
-def _get_meeting(reader: Reader, key: str) -> shapes.Meeting | None:
+def _get_meeting(reader: Reader, key: str) -> schemas.Meeting | None:
     meeting = reader.tx.meetings.get(_read_number(key))
-    return content.describe_meeting(reader, meeting) if meeting else None
+    return converters.describe_meeting(reader, meeting) if meeting else None
 
 
 def _list_pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[Piece]:
@@ -150,19 +150,19 @@ def _list_visible(
     return Found(items, rest.cursor)
 
 
-def _list_decisions(reader: Reader, params: Narrowing) -> Found[shapes.Decision]:
+def _list_decisions(reader: Reader, params: Narrowing) -> Found[schemas.Decision]:
     return _list_visible(reader, params, _find_decision, *DECIDED)
 
 
-def _find_decision(reader: Reader, piece: Piece) -> shapes.Decision | None:
+def _find_decision(reader: Reader, piece: Piece) -> schemas.Decision | None:
     if piece.kind is PieceKind.DECISION:
         entry = reader.tx.decisions.get_by_id(piece.number)
-        return content.describe_decision(reader, entry) if entry else None
+        return converters.describe_decision(reader, entry) if entry else None
     vote = reader.tx.votes.get(piece.number)
-    return content.describe_vote(reader, vote) if vote else None
+    return converters.describe_vote(reader, vote) if vote else None
 
 
-def _get_decision(reader: Reader, key: str) -> shapes.Decision | None:
+def _get_decision(reader: Reader, key: str) -> schemas.Decision | None:
     kinds = {"vote": PieceKind.VOTE, "room": PieceKind.DECISION}
     kind, _, number = key.partition("-")
     return _find_decision(reader, Piece(kinds[kind], _read_number(number))) if kind in kinds else None
@@ -174,30 +174,30 @@ def _list_kind(
     return lambda reader, params: _list_visible(reader, params, lambda _, p: get(reader, str(p.number)), kind)
 
 
-def _get_result(reader: Reader, key: str) -> shapes.Result | None:
+def _get_result(reader: Reader, key: str) -> schemas.Result | None:
     vote = reader.tx.votes.get(_read_number(key))
-    return content.describe_result(reader, vote) if vote else None
+    return converters.describe_result(reader, vote) if vote else None
 
 
-def _get_call(reader: Reader, key: str) -> shapes.Call | None:
+def _get_call(reader: Reader, key: str) -> schemas.Call | None:
     call = reader.tx.calls.get(_read_number(key))
-    return content.describe_call(reader, call) if call and reader.is_member else None
+    return converters.describe_call(reader, call) if call and reader.is_member else None
 
 
-def _get_update(reader: Reader, key: str) -> shapes.Update | None:
+def _get_update(reader: Reader, key: str) -> schemas.Update | None:
     update = reader.tx.updates.get(_read_number(key)) if reader.is_member else None
-    return content.describe_update(reader, update) if update and update.withdrawn_at is None else None
+    return converters.describe_update(reader, update) if update and update.withdrawn_at is None else None
 
 
-def _list_reports(reader: Reader, params: Paging) -> Found[shapes.Update]:
+def _list_reports(reader: Reader, params: Paging) -> Found[schemas.Update]:
     meetings = reader.tx.meetings.all()[::-1] if reader.is_member else ()
     reports = [
         report for meeting in meetings for report in list_reports(reader.tx, meeting) if report.is_report
     ]
-    return _slice_list(reader, reports, params, content.describe_update)
+    return _slice_list(reader, reports, params, converters.describe_update)
 
 
-def _get_report(reader: Reader, key: str) -> shapes.Update | None:
+def _get_report(reader: Reader, key: str) -> schemas.Update | None:
     update = _get_update(reader, key)
     return update if update and update.kind == "report" else None
 
@@ -206,36 +206,36 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource(
         "groups",
         "Groups, with their mandates.",
-        shapes.Group, shapes.Groups, Paging, _list_groups, _get_group,
+        schemas.Group, schemas.Groups, Paging, _list_groups, _get_group,
     ),
     Resource(
         "meetings",
         "Global meetings, the latest first.",
-        shapes.Meeting, shapes.Meetings, Paging, _list_meetings, _get_meeting,
+        schemas.Meeting, schemas.Meetings, Paging, _list_meetings, _get_meeting,
     ),
     Resource(
         "decisions",
         "What was decided by a vote or in the room of a meeting, the newest first.",
-        shapes.Decision, shapes.Decisions, Narrowing, _list_decisions, _get_decision,
+        schemas.Decision, schemas.Decisions, Narrowing, _list_decisions, _get_decision,
     ),
     Resource(
         "results",
         "Votes with their figures, the newest first.",
-        shapes.Result, shapes.Results, Narrowing, _list_kind(PieceKind.VOTE, _get_result), _get_result,
+        schemas.Result, schemas.Results, Narrowing, _list_kind(PieceKind.VOTE, _get_result), _get_result,
     ),
     Resource(
         "updates",
         "Updates and reports of groups, the newest first. Only for members.",
-        shapes.Update, shapes.Updates, Narrowing, _list_kind(PieceKind.UPDATE, _get_update), _get_update,
+        schemas.Update, schemas.Updates, Narrowing, _list_kind(PieceKind.UPDATE, _get_update), _get_update,
     ),
     Resource(
         "reports",
         "Reports of groups, those for the latest meeting first. Only for members.",
-        shapes.Update, shapes.Updates, Paging, _list_reports, _get_report,
+        schemas.Update, schemas.Updates, Paging, _list_reports, _get_report,
     ),
     Resource(
         "calls",
         "Calls of groups, the latest first. Only for members.",
-        shapes.Call, shapes.Calls, Narrowing, _list_kind(PieceKind.CALL, _get_call), _get_call,
+        schemas.Call, schemas.Calls, Narrowing, _list_kind(PieceKind.CALL, _get_call), _get_call,
     ),
 )  # fmt: skip

@@ -9,8 +9,8 @@ from itertools import pairwise
 
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import BallotForm
+from bot.domain.typed_words import Mention, cache_names, split_texts
 from bot.domain.vocabulary import Vocabulary
-from bot.domain.words import Mention, cache_names, split_texts
 
 _SIGNS = re.compile(r"<(?![@#!])|=(?!>)|/|(?<!<)>")
 _CLAUSE = re.compile(r"[,;:.!(]|\s[-–—]\s")

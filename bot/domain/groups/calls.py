@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from bot.domain.instants import at_wall, wall
 from bot.domain.refusal import phrase
-from bot.domain.texts import check_length
-from bot.domain.when import at_wall, wall
+from bot.domain.text_limits import check_length
 
 USUAL = timedelta(hours=1)
 EARLY = timedelta(minutes=15)

@@ -11,7 +11,7 @@ from enum import StrEnum
 
 from bot.domain.community import Charter, Deliverable, Names, Source, choose_name
 from bot.domain.groups.publications import Update
-from bot.domain.when import end_of
+from bot.domain.instants import end_of
 
 EXPIRES_SOON = timedelta(weeks=26)
 """Ask to renew a mandate this long before its end, because meetings are only twice a year."""

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 from bot.domain.prose import quote_plain
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.domain.texts import Wording, check_title
+from bot.domain.text_limits import Wording, check_title
 
 LONGEST_TITLE = 120
 LONGEST_LINK = 2000

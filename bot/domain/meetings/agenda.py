@@ -11,7 +11,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import read_number
-from bot.domain.texts import check_title
+from bot.domain.text_limits import check_title
 
 LONGEST_TITLE = 200
 """In code points."""

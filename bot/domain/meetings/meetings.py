@@ -9,7 +9,7 @@ from enum import StrEnum
 from zoneinfo import ZoneInfo
 
 from bot.domain.community import Names, PhasePlan
-from bot.domain.when import at_wall, wall
+from bot.domain.instants import at_wall, wall
 
 
 class Attendance(StrEnum):

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
 
+from bot.domain.instants import at_wall, wall
 from bot.domain.meetings.meetings import Meeting, shift_instant
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.texts import check_length
-from bot.domain.when import at_wall, wall
+from bot.domain.text_limits import check_length
 
 MORNING, NIGHT = time(7), time(22)
 """Local times between which it is daytime."""

@@ -11,8 +11,8 @@ from itertools import takewhile
 
 from bot.domain import tables
 from bot.domain.community import OrganisationKind, OrganisationRow
-from bot.domain.people.list_headers import find_columns, find_misspelt, name_columns
 from bot.domain.people.mail import is_address, read_address, split_address
+from bot.domain.people.organisation_columns import find_columns, find_misspelt, name_columns
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import (
     LANGUAGE,
@@ -24,7 +24,7 @@ from bot.domain.spelling import (
     quote_text,
 )
 from bot.domain.tables import ListRefused, Problem
-from bot.domain.words import split_texts
+from bot.domain.typed_words import split_texts
 
 LARGEST = 5_000_000
 """Longest list, in characters."""

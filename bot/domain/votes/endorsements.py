@@ -9,9 +9,9 @@ from enum import StrEnum
 
 from bot.domain.groups.groups import Group
 from bot.domain.groups.publications import Output
+from bot.domain.instants import end_of
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
-from bot.domain.when import end_of
 
 
 class SubjectKind(StrEnum):

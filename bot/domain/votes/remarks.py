@@ -9,7 +9,7 @@ from enum import StrEnum
 
 from bot.domain.people.people import Rank
 from bot.domain.profiles import Kind, Secrecy
-from bot.domain.texts import check_text
+from bot.domain.text_limits import check_text
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import LIVE_STATES, UNOPENED_STATES, Ballot, Vote
 

@@ -10,7 +10,7 @@ from typing import Protocol
 from bot.domain.groups.groups import Membership, Role
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Meeting, Move, Registration
-from bot.domain.meetings.notes import Note, NoteState
+from bot.domain.meetings.minutes import Note, NoteState
 from bot.domain.people.delegations import represent_self
 from bot.domain.people.people import Organisation, find_ancestors
 from bot.domain.profiles import Quorum, QuorumOf

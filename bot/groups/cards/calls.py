@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.domain.calendar import Event
+from bot.domain.calendar_events import Event
 from bot.domain.groups.calls import Call
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt

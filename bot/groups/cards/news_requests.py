@@ -8,10 +8,10 @@ from dataclasses import replace
 from bot.domain.groups.groups import Group, Role
 from bot.domain.groups.publications import UpdateDraft
 from bot.domain.groups.reports import MOST_UPDATES, TROUBLED
+from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import MOST_UNANSWERED, Prompt
-from bot.domain.when import wall
 from bot.facts import reports
 from bot.facts.groups import find_lead, list_roles
 from bot.facts.meetings import find_meeting_at, find_phases

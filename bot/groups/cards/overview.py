@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.groups import groups as rules
-from bot.domain.groups.group_life import GroupLife
+from bot.domain.groups.lifecycle import GroupLife
 from bot.domain.groups.mandates import deliverable_progress
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt

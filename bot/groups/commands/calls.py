@@ -17,11 +17,11 @@ from bot.domain.dates import shorten_units
 from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call, check_topic
 from bot.domain.groups.groups import Group, GroupState, require_active
 from bot.domain.groups.publications import checked_link
+from bot.domain.instants import instant, is_exact, length, shift, wall, write_moment
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.votes.votes import VoteState
-from bot.domain.when import instant, is_exact, length, shift, wall, write_moment
 from bot.groups.calls import announce_call
 from bot.groups.cards import calls as cards
 from bot.groups.lifecycle import wake_group

@@ -15,7 +15,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.texts import check_length, check_text
+from bot.domain.text_limits import check_length, check_text
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.prompts import tell
@@ -23,7 +23,7 @@ from bot.groups import prompts, publishing, report_drafts
 from bot.groups.cards import news_requests
 from bot.groups.cards.reports import build_report_form, name_state
 from bot.groups.cards.updates import render_update
-from bot.groups.commands.posting import DRAFT, find_draft, is_nothing, list_postable, show_posted
+from bot.groups.commands.new_update import DRAFT, find_draft, is_nothing, list_postable, show_posted
 from bot.requests import Reply
 from bot.views import Actions, Button, Style
 

@@ -14,7 +14,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER
 from bot.domain.votes.votes import Vote
 from bot.elections.cards import nominations
-from bot.facts.parts import render_part
+from bot.facts.page_parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote, list_waiting_votes
 from bot.groups.cards import joining
 from bot.groups.cards.updates import shorten_update
@@ -23,7 +23,7 @@ from bot.people.cards import delegates
 from bot.people.cards.delegates import render_vacancy
 from bot.phrases import Cell, Speech, Speeches
 from bot.ports import Transaction
-from bot.prompts.cards.needs import NeedLine
+from bot.prompts.cards.desk_tasks import NeedLine
 from bot.views import Actions, Button, Card, Divider, Element, Moment, Strong, Style, Text, plain
 from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, votes

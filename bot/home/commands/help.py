@@ -11,10 +11,10 @@ from bot.commands.forms import show_form
 from bot.commands.params import list_own_groups, shorten_name, write_example
 from bot.commands.registry import Router
 from bot.domain.groups.groups import LEADING, Group, can_be_joined
+from bot.domain.instants import wall
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
-from bot.domain.when import wall
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.people import find_claim, find_voted_for, list_waiting_votes
 from bot.home.commands.start import explain_admission

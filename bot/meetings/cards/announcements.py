@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, datetime
 
+from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.votes.steps import is_final
+from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Vote
-from bot.domain.when import wall
 from bot.facts import announcements as facts
 from bot.facts.meetings import (
     find_own_answer,
@@ -23,7 +23,7 @@ from bot.facts.meetings import (
 from bot.facts.people import list_related
 from bot.facts.reports import list_reports
 from bot.groups.cards.reports import name_state
-from bot.meetings.cards import agenda, briefing, meetings, notes
+from bot.meetings.cards import agenda, briefing, meetings, minutes
 from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -211,6 +211,6 @@ def render_published(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
         return None
     return speech.card(
         speech.words("The minutes of {meeting} are published", meeting=tx.groups.plenary),
-        speech.paragraph(notes.title(tx, note, speech)),
+        speech.paragraph(minutes.title(tx, note, speech)),
         speech.button("Read the minutes", "web", f"notes/{note.meeting_id}", style=Style.PRIMARY),
     )

@@ -20,7 +20,7 @@ from bot.domain.meetings.archive import (
     parse_terms,
 )
 from bot.domain.profiles import Kind
-from bot.domain.texts import LIMIT
+from bot.domain.text_limits import LIMIT
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts

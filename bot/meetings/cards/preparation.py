@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from bot.domain.meetings.agenda import Item, ItemState, is_under_way
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.meetings.notes import NoteState, NoteStep
-from bot.domain.votes.steps import Certificate, certificate_state
+from bot.domain.meetings.minutes import NoteState, NoteStep
+from bot.domain.votes.history import Certificate, certificate_state
 from bot.domain.votes.votes import LIVE_STATES, VoteState
 from bot.facts.briefing import list_votes_to_read
 from bot.facts.groups import list_reporting_groups
@@ -23,7 +23,7 @@ from bot.facts.meetings import (
     waits_for_meeting,
 )
 from bot.facts.reports import list_groups_without_report
-from bot.meetings.cards import agenda, notes
+from bot.meetings.cards import agenda, minutes
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Spans
@@ -153,7 +153,7 @@ def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Ta
         due = speech.say("Due {at}.", at=find_phases(tx, meeting)[Phase.RECORD])
         yield Task(speech.words("There are no minutes yet"), due, (draft,))
     else:
-        steps = () if still_open else notes.build_step_buttons(tx, note, speech)
+        steps = () if still_open else minutes.build_step_buttons(tx, note, speech)
         forward = (step for step in steps if step.args[-1] in (NoteStep.CIRCULATE, NoteStep.PUBLISH))
         state = find_current_note_state(tx, note)
         yield Task(speech.words(_MINUTES[state]), buttons=tuple(forward))

@@ -18,7 +18,7 @@ from bot.facts.briefing import can_describe, locate_background
 from bot.facts.meetings import list_agenda_items, read_meeting
 from bot.facts.votes import lock_vote, read_vote
 from bot.meetings.cards import agenda
-from bot.meetings.commands.items import add_item, find_item, refuse_closed
+from bot.meetings.commands.agenda_items import add_item, find_item, refuse_closed
 from bot.meetings.meeting_choice import find_meeting, require_planned
 from bot.phrases import marked
 from bot.requests import Reply

@@ -8,7 +8,7 @@ from bot.commands.forms import ASK
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
-from bot.domain.texts import LONGEST_ARGUMENT
+from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.people import describe_member
 from bot.phrases import Speech
 from bot.ports import Transaction

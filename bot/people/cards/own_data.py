@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from datetime import timedelta
 
 from bot.domain.people.people import Member
-from bot.domain.people.register import YEAR, Kept
+from bot.domain.people.retention import YEAR, Kept
 from bot.domain.prompts.prompts import Prompt
 from bot.phrases import Speech, marked
 from bot.ports import Transaction

@@ -10,7 +10,7 @@ from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.texts import LONGEST_ARGUMENT, check_text
+from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
 from bot.facts.prompts import list_secretary_ids, renew_requests, tell
 from bot.people.prompts import ENQUIRY, ENQUIRY_REPLY
 from bot.requests import Reply

@@ -8,7 +8,7 @@ from bot.commands.context import Context, Effect
 from bot.commands.params import I_AM_SURE, PERSON
 from bot.commands.registry import Router
 from bot.domain.people.people import Member, Platform
-from bot.domain.people.register import COOLING
+from bot.domain.people.retention import COOLING
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.people import collect_own_data

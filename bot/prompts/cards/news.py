@@ -16,7 +16,7 @@ from bot.facts.meetings import read_meeting
 from bot.facts.news import Week
 from bot.facts.people import collect_news
 from bot.meetings.cards import decisions
-from bot.meetings.cards.changes import describe_moved
+from bot.meetings.cards.rescheduling import describe_moved
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, plain

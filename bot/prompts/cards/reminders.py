@@ -8,7 +8,7 @@ from datetime import datetime
 
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Arrival, Stage
-from bot.people.cards import reach
+from bot.people.cards import unreachable
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Divider, Element, Spans, Strong, Style, Text
@@ -46,7 +46,9 @@ def _build_menu(speech: Speech) -> tuple[Button, ...]:
     )
 
 
-def render_sent(tx: Transaction, arrivals: Collection[Arrival], lost: reach.Lost, speech: Speech) -> Card:
+def render_sent(
+    tx: Transaction, arrivals: Collection[Arrival], lost: unreachable.Lost, speech: Speech
+) -> Card:
     count, waiting = len(arrivals), sum(arrival.stage is Stage.WAITS for arrival in arrivals)
     body: list[Element] = [
         speech.count_text("{count} person gets a reminder.", "{count} people get a reminder.", count)
@@ -64,7 +66,7 @@ def render_sent(tx: Transaction, arrivals: Collection[Arrival], lost: reach.Lost
     return speech.card(speech.words("Reminders sent"), *body)
 
 
-def render_nobody_reached(tx: Transaction, lost: reach.Lost, speech: Speech) -> Card:
+def render_nobody_reached(tx: Transaction, lost: unreachable.Lost, speech: Speech) -> Card:
     return speech.card(
         speech.words("Nobody can be reached"),
         *render_lost(tx, lost, speech),
@@ -72,13 +74,13 @@ def render_nobody_reached(tx: Transaction, lost: reach.Lost, speech: Speech) -> 
     )
 
 
-def render_lost(tx: Transaction, lost: reach.Lost, speech: Speech) -> list[Element]:
+def render_lost(tx: Transaction, lost: unreachable.Lost, speech: Speech) -> list[Element]:
     if not lost:
         return []
     summary = speech.count_text(
         "{count} person cannot be reached:", "{count} people cannot be reached:", len(lost), Style.NOTICE
     )
-    return [summary, *reach.name_unreached(tx, lost, speech)]
+    return [summary, *unreachable.name_unreached(tx, lost, speech)]
 
 
 def render_settings(member: Member, now: datetime, speech: Speech) -> tuple[tuple[str, Spans], ...]:

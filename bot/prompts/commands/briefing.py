@@ -13,8 +13,8 @@ from bot.facts.prompts import is_switched_on, replan_prompts, tell
 from bot.meetings.announcements import BRIEFING, BRIEFING_AGAIN, list_briefed
 from bot.meetings.cards.announcements import render_briefing
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
-from bot.prompts import previewing
-from bot.prompts.outlook import count_audience
+from bot.prompts import previews
+from bot.prompts.upcoming import count_audience
 from bot.requests import Reply
 
 router = Router()
@@ -39,13 +39,13 @@ def brief(ctx: Context) -> Reply:
     if "yes" not in ctx.values:
         channels = len(tx.conversations.followers(tx.groups.plenary.id))
         audience = count_audience(len(list_briefed(tx, meeting)), channels, ctx.speech)
-        message = previewing.Message(render_briefing(tx, meeting, ctx.speech, ctx.url), ())
+        message = previews.Message(render_briefing(tx, meeting, ctx.speech, ctx.url), ())
         intro = (
             ctx.speech.text("It goes {audience}.", audience=audience),
-            *previewing.describe_messages(ctx, [message]),
+            *previews.describe_messages(ctx, [message]),
         )
         title, args = ctx.speech.words("Send the briefing?"), {"meeting": str(meeting.id), "yes": "yes"}
-        return previewing.build_question(ctx, title, ctx.speech.words("Send it"), args, intro)
+        return previews.build_question(ctx, title, ctx.speech.words("Send it"), args, intro)
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
         key = join_key("briefing-again", meeting.id, f"{ctx.now:%Y%m%dT%H%M}")
         tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)

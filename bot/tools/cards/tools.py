@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from bot.domain.instants import wall
 from bot.domain.tools.webhooks import SHOWN, Token, TokenScope, Trouble, Webhook
-from bot.domain.when import wall
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Person, Strong, Style

@@ -12,6 +12,7 @@ from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
+from bot.domain.instants import instant
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter, phrase
@@ -28,7 +29,6 @@ from bot.domain.tools.webhooks import (
     Trouble,
     find_objection,
 )
-from bot.domain.when import instant
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.tools.cards import tools as cards

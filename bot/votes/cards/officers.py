@@ -6,12 +6,12 @@ from bot.domain.counting.motion import NO, YES
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import ASKED, Prompt
-from bot.domain.votes import steps as rules
+from bot.domain.votes import history as rules
 from bot.domain.votes.votes import Vote, VoteState
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Style, Text
-from bot.votes.cards import lives, votes
+from bot.votes.cards import history, votes
 
 
 def render_tie(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -117,7 +117,7 @@ def render_suspended(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
         at=vote.closes_at,
     )
     title = speech.words("You decide whether vote {number} goes on", number=vote.id)
-    return _card(tx, vote, speech, title, lives.restored_notice(tx, speech), hint, *buttons)
+    return _card(tx, vote, speech, title, history.restored_notice(tx, speech), hint, *buttons)
 
 
 def render_resumed(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -127,7 +127,7 @@ def render_resumed(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     hint = speech.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
     button = speech.button("See the vote", "vote", str(vote.id), style=Style.PRIMARY)
     title = speech.words("Vote {number} goes on: check your vote", number=vote.id)
-    return _card(tx, vote, speech, title, lives.restored_notice(tx, speech), hint, button)
+    return _card(tx, vote, speech, title, history.restored_notice(tx, speech), hint, button)
 
 
 def render_recorded(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -148,4 +148,4 @@ def _words(tx: Transaction, vote: Vote, speech: Speech) -> Element:
 
 
 def _card(tx: Transaction, vote: Vote, speech: Speech, title: str, *body: Element | Button) -> Card:
-    return votes.render_news(vote, title, speech, *body, *lives.render_state(tx, vote, speech))
+    return votes.render_news(vote, title, speech, *body, *history.render_state(tx, vote, speech))

@@ -12,11 +12,11 @@ from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import NO, YES
 from bot.domain.dates import find_dates
+from bot.domain.instants import instant
 from bot.domain.prompts.prompts import EVER
 from bot.domain.votes.drafts import LONGEST_QUESTION, split_link
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import Vote
-from bot.domain.when import instant
 from bot.facts.people import mention
 from bot.facts.votes import find_shown_figures
 from bot.phrases import Speech

@@ -10,16 +10,16 @@ from bot.commands.registry import Router
 from bot.commands.values import read_move
 from bot.domain.community import Names
 from bot.domain.expecting import expect
+from bot.domain.instants import is_by, shift, write_moment
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN, door_of, keep_translations
+from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
-from bot.domain.votes.steps import StepKind
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
-from bot.domain.when import is_by, shift, write_moment
 from bot.facts.groups import find_lead
 from bot.facts.meetings import put_on_agenda, was_on_agenda
 from bot.facts.prompts import tell
@@ -29,7 +29,7 @@ from bot.views import Actions, Element, Style, Text
 from bot.votes import drafting
 from bot.votes.cards import votes as cards
 from bot.votes.commands import motions
-from bot.votes.commands.ending import void_vote
+from bot.votes.commands.closing import void_vote
 from bot.votes.drafting import create_draft, plan_draft, preview_draft
 from bot.votes.endorsements import PARAMS
 from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote, is_private

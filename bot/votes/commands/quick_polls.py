@@ -10,11 +10,11 @@ from bot.commands.registry import Router
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, require_active
+from bot.domain.instants import instant
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.votes.quick_polls import OPEN_FOR, QuickPoll, change_answer, check_options
-from bot.domain.when import instant
 from bot.facts.groups import list_groups_of
 from bot.ports import Transaction
 from bot.ports.outgoing import TimerKind

@@ -9,8 +9,8 @@ from bot.domain.expecting import expect
 from bot.domain.keys import join_key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
+from bot.domain.votes.history import checked_reason
 from bot.domain.votes.remarks import Remark, RemarkKind, checked_remark, is_discussed
-from bot.domain.votes.steps import checked_reason
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as facts
 from bot.facts.prompts import tell
@@ -18,7 +18,7 @@ from bot.facts.votes import read_vote
 from bot.requests import Reply
 from bot.views import Element, Style
 from bot.votes import remarks as remark_steps
-from bot.votes.cards import commenting, votes
+from bot.votes.cards import remark_forms, votes
 from bot.votes.cards import remarks as cards
 from bot.votes.casting import refuse_not_open, refuse_reason
 from bot.votes.commands.ballots import refuse_call
@@ -68,7 +68,7 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
             remedy="You can still read it.",
         ).offer("Read comments", "comments", str(vote.id))
     if not ctx.text("text"):
-        return Reply(commenting.remark_form(vote, kind, ctx.speech))
+        return Reply(remark_forms.remark_form(vote, kind, ctx.speech))
     text = checked_remark(ctx.text("text"), kind)
     remark_steps.add_comment(ctx, vote, kind, text)
     speech = ctx.speech
@@ -136,7 +136,7 @@ def reason(ctx: Context) -> Reply:
     if not ctx.text("text"):
         before = ctx.tx.remarks.get_reason(vote.id, ballot.unit, ballot.rank)
         return Reply(
-            commenting.remark_form(vote, RemarkKind.REASON, ctx.speech, before.text if before else "")
+            remark_forms.remark_form(vote, RemarkKind.REASON, ctx.speech, before.text if before else "")
         )
     text = checked_remark(ctx.text("text"), RemarkKind.REASON)
     remark = remark_steps.give_reason(ctx.tx, vote, ballot, ctx.member, text)
@@ -156,7 +156,7 @@ def reword(ctx: Context) -> Reply:
     remark = _own_remark(ctx)
     vote = read_vote(ctx.tx, remark.vote_id)
     if not ctx.text("text"):
-        return Reply(commenting.rewording_form(vote, remark, ctx.speech))
+        return Reply(remark_forms.rewording_form(vote, remark, ctx.speech))
     changed = remark_steps.reword_remark(ctx.tx, remark, checked_remark(ctx.text("text"), remark.kind))
     return _show_remark(ctx, ctx.speech.words("Changed"), changed)
 

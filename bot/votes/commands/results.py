@@ -10,17 +10,17 @@ from bot.domain.keys import Key
 from bot.domain.people.people import Rank
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
-from bot.domain.votes import steps as rules
+from bot.domain.votes import history as rules
 from bot.domain.votes.votes import Unit, Vote, VoteState
 from bot.facts.prompts import renew_requests
 from bot.facts.votes import lock_vote, read_vote
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.votes import prompts
-from bot.votes.cards import notices
+from bot.votes.cards import channel_message
 from bot.votes.cards import votes as cards
 from bot.votes.closing import announce, break_tie, draw_lot, finalise
-from bot.votes.commands.ending import REASON, void_vote
+from bot.votes.commands.closing import REASON, void_vote
 from bot.votes.lookup import find_vote
 
 router = Router()
@@ -242,4 +242,4 @@ def _show_result(ctx: Context, vote: Vote) -> Reply:
     current = read_vote(ctx.tx, vote.id)
     if current.state is VoteState.VOID:
         return Reply(cards.render_vote(ctx.tx, current, ctx.speech, ctx.url))
-    return Reply(notices.render_result(ctx.tx, current, ctx.speech, ctx.url))
+    return Reply(channel_message.render_result(ctx.tx, current, ctx.speech, ctx.url))

@@ -8,8 +8,8 @@ import random
 from collections.abc import Callable
 from typing import Any
 
+from adapters.encryption import Signer
 from adapters.record import files
-from adapters.seals import Signer
 from manifest import verify
 
 Exported = dict[str, bytes]

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page
 
-from adapters.seals import Signer
+from adapters.encryption import Signer
 from manifest import verify
 from tests.adapters.record.changes import CHANGES, told_again
 from tests.adapters.record.years import SIGNER

@@ -15,9 +15,9 @@ import pytest
 from hypothesis import settings
 from sqlalchemy import update
 
+from adapters.encryption import Signer
 from adapters.files import write_zip
-from adapters.seals import Signer
-from bot.domain.people.register import COOLING
+from bot.domain.people.retention import COOLING
 from bot.domain.profiles import Kind
 from bot.ports import Transaction
 from manifest import verify

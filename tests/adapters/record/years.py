@@ -6,8 +6,8 @@ import random
 from collections.abc import Iterator
 from pathlib import Path
 
+from adapters.encryption import Signer
 from adapters.record import files
-from adapters.seals import Signer
 from bot.domain.expecting import expect
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.community import Charter, Deliverable, Objective, Source
-from bot.domain.groups.charters import (
+from bot.domain.groups.mandate_text import (
     EMPTY,
     LONGEST,
     MOST,

@@ -10,7 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.community import Charter, GroupEntry, GroupKind
-from bot.domain.groups.group_life import (
+from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, Group, GroupState, GroupStep
+from bot.domain.groups.lifecycle import (
     IDLE_FOR,
     LED_BY_NOBODY_FOR,
     REVIEW_LASTS,
@@ -20,7 +21,6 @@ from bot.domain.groups.group_life import (
     can_take,
     review_due,
 )
-from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, Group, GroupState, GroupStep
 from bot.domain.groups.mandates import Mandate
 
 START = datetime(2026, 1, 1, tzinfo=UTC)

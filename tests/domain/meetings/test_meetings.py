@@ -9,12 +9,12 @@ import pytest
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
+from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting, Move
 from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy, Threshold
 from bot.domain.votes.rolls import ends_too_early, move_with_meeting
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
-from bot.domain.when import wall
 from tests.domain.counting.profiles import HALF
 
 START = datetime(2026, 10, 20, 12, tzinfo=UTC)

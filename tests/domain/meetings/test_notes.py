@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.meetings.notes import Note, NoteState, NoteStep, Number, Version, can_take
+from bot.domain.meetings.minutes import Note, NoteState, NoteStep, Number, Version, can_take
 from bot.domain.votes.rolls import find_note_state
 from bot.domain.votes.votes import Result
 

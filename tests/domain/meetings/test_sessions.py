@@ -9,6 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bot.domain.instants import at_wall, wall
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import (
     LONGEST_TITLE,
@@ -21,7 +22,6 @@ from bot.domain.meetings.sessions import (
     list_rooms,
     move_sitting,
 )
-from bot.domain.when import at_wall, wall
 from tests.domain.clocks import shows
 from tests.domain.refusals import refusal_of
 

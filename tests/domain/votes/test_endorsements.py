@@ -10,6 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bot.domain.instants import end_of
 from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
 from bot.domain.votes.endorsements import (
     Endorsement,
@@ -22,7 +23,6 @@ from bot.domain.votes.endorsements import (
 )
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, Vote, VoteState
-from bot.domain.when import end_of
 
 ZONE = "Europe/Rome"
 NOW = datetime(2027, 6, 1, 12, tzinfo=UTC)

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal
-from bot.domain.votes.steps import (
+from bot.domain.votes.history import (
     RULINGS,
     VOIDING,
     WITHOUT_RESULT,

@@ -30,12 +30,12 @@ from typer.main import get_command
 from typer.testing import CliRunner
 
 import bot.__main__ as root
-from adapters.community.shape import CommunityShape
-from adapters.program import serving
+from adapters.community.schema import CommunityShape
+from adapters.program import startup
 from adapters.program.settings import SettingsErrors, read_settings
 from bot.commands.context import Context
+from bot.domain.instants import instant
 from bot.domain.refusal import Refusal
-from bot.domain.when import instant
 from bot.requests import ConversationKey, IdentityKey, Platform, Request, split_command
 
 T = TypeVar("T")
@@ -232,7 +232,7 @@ def served(environment: Mapping[str, str], work: Callable[..., Awaitable[T]]) ->
     It gets the application, the dispatcher and the clock, which it may move.
     """
     found: list[T] = []
-    clock, compose, dispatchers = serving.Clock(), serving.Dispatcher, []
+    clock, compose, dispatchers = startup.Clock(), startup.Dispatcher, []
 
     def composed(*parts: Any) -> Any:
         dispatchers.append(compose(*parts))
@@ -241,9 +241,9 @@ def served(environment: Mapping[str, str], work: Callable[..., Awaitable[T]]) ->
     async def serve(front: Any, *_: Any) -> None:
         found.append(await work(front, dispatchers[0], clock))
 
-    with patch.multiple(serving, serve_http=serve, Dispatcher=composed):
+    with patch.multiple(startup, serve_http=serve, Dispatcher=composed):
         settings = read_settings({**environment, **PLATFORMS})
-        serving.run(serving.serve(settings, clock, "127.0.0.1", 3978))
+        startup.run(startup.serve(settings, clock, "127.0.0.1", 3978))
     return found[0]
 
 

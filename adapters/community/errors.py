@@ -1,0 +1,90 @@
+"""Explains pydantic's errors to operators, with line and remedy."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from pydantic import BaseModel, ValidationError
+from pydantic_core import ErrorDetails
+
+from adapters.community.document import Document, Path
+from adapters.community.schema import CommunityShape
+from adapters.files import Problem, suggest_word
+from bot.domain.spelling import quote_text
+
+_QUOTED_WORD = re.compile(r"'([^']*)'")
+_TEXTS = frozenset({"name", "operator", "strategy", "purpose", "title"})
+_MEANT = {
+    "bool": ("neither yes nor no", "write `yes` or `no`"),
+    "int": ("not a whole number", "write one such as `3`"),
+    "dict": ("`key: value` lines are expected here", "indent them under this key"),
+    "model": ("`key: value` lines are expected here", "indent them under this key"),
+    "tuple": ("a list is expected here", "write it as `[one, another]`"),
+    "too": ("an empty list", "write at least one"),
+}
+"""Explanations and remedies by the first word of pydantic's error type."""
+
+
+def explain(error: ValidationError, document: Document) -> Iterator[Problem]:
+    """Converts every error. A validator may have found several faults at once."""
+    for detail in error.errors(include_url=False):
+        path = tuple(part for part in detail["loc"] if part != "[key]")
+        match detail["type"]:
+            case "faults":
+                for fault in detail["ctx"]["faults"]:
+                    yield document.problem((*path, *fault.at), fault.what, fault.remedy)
+            case "missing" if path not in document.lines:
+                what = f"{quote_text(str(path[-1]))} is missing"
+                yield document.problem(path[:-1], what, f"add `{path[-1]}: …`")
+            case "missing":
+                pass  # the line is empty, which is already reported
+            case "too_short" if detail["input"]:
+                pass  # its items are wrong, and each is already reported
+            case "extra_forbidden":
+                yield document.problem(
+                    path, "an unknown key", suggest_word(str(path[-1]), list_known_keys(path[:-1]))
+                )
+            case "enum" | "literal_error":
+                among = _QUOTED_WORD.findall(detail["ctx"]["expected"])
+                word = str(detail["input"])
+                what = f"{quote_text(word)} is not possible here"
+                yield document.problem(path, what, suggest_word(word, among))
+            case _:
+                yield document.problem(path, *_describe_error(detail, document, path))
+
+
+def _describe_error(detail: ErrorDetails, document: Document, path: Path) -> tuple[str, str]:
+    if detail["type"] == "string_type":
+        if path in document.written:
+            word = document.written[path]
+            return f"YAML reads {quote_text(word)} as true or false", f'put it in quotes: "{word}"'
+        return "one text is expected here", "write a single word or sentence"
+    if detail["type"] == "dict_type" and isinstance(detail["input"], str | bool):
+        if path[-1] in _TEXTS or "objectives" in path:
+            return "one text for several languages", "write `{en: …, fr: …}`"
+        return _MEANT["dict"]
+    known = _MEANT.get(detail["type"].split("_")[0])
+    return known or (detail["msg"], "see docs/community-file.md")
+
+
+def list_known_keys(path: Path) -> tuple[str, ...]:
+    model: type[BaseModel] = CommunityShape
+    parts = iter(path)
+    for part in parts:
+        field = next((f for n, f in model.model_fields.items() if part == (f.alias or n)), None)
+        inner = next(_list_models(field.annotation), None) if field else None
+        if field is None or inner is None:
+            break
+        model = inner
+        if getattr(field.annotation, "__origin__", None) is dict:
+            next(parts, None)
+    return tuple(field.alias or name for name, field in model.model_fields.items())
+
+
+def _list_models(annotation: Any) -> Iterator[type[BaseModel]]:  # noqa: ANN401 - an annotation can be anything
+    if isinstance(annotation, type) and issubclass(annotation, BaseModel):
+        yield annotation
+    for argument in getattr(annotation, "__args__", ()):
+        yield from _list_models(argument)

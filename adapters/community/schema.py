@@ -1,0 +1,259 @@
+"""The structure of a community's file: its keys, their types and their defaults."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date, time, timedelta
+from typing import Annotated, Literal
+
+from pydantic import AfterValidator, Field, PlainValidator, WithJsonSchema
+
+from adapters.community import values as words
+from adapters.community.profile_schema import ProfileShape
+from adapters.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
+from adapters.files import suggest_word
+from bot.domain.community import GroupKind, Milestone, PhasePlan
+from bot.domain.people.retention import LEAST, PERIODS, Kept
+from bot.domain.spelling import quote_text
+from bot.prompts.kinds import PLANNED
+
+_LEADS = "leads"
+"""Prompts for these people go on to `_THEN` if nobody answers."""
+_THEN = ("co-lead", "focal-point", "secretary")
+
+_Day = Annotated[date, PlainValidator(words.parse_day)]
+_Wall = Annotated[time, PlainValidator(words.parse_time)]
+_Zone = Annotated[str, PlainValidator(words.parse_zone)]
+_Rule = Annotated[str, PlainValidator(words.parse_rule)]
+
+
+class OrganisationsShape(Entry):
+    """A class of organisations."""
+
+    name: Name
+    votes: Annotated[bool | Literal["nowhere"], PlainValidator(words.parse_votes)] = True
+
+
+class SourceShape(Entry):
+    """A document on which a mandate is based."""
+
+    title: Text
+    link: Link = ""
+
+
+class DeliverableShape(Entry):
+    """A result that a group has promised, with its date."""
+
+    title: Text
+    due: _Day
+
+
+class MandateShape(Entry):
+    """A group's first mandate."""
+
+    purpose: Text
+    pillar: SourceShape | None = None
+    plan: SourceShape | None = None
+    objectives: tuple[Text, ...] = Field(min_length=1)
+    deliverables: tuple[DeliverableShape, ...] = ()
+    start: _Day
+    end: _Day
+    review: Duration = timedelta(weeks=26)
+    minimum_units: int = Field(default=3, ge=1, le=1000)
+
+    def faults(self) -> Iterator[Fault]:
+        if self.end <= self.start:
+            yield Fault(f"{self.end} is not after the start, {self.start}", "write a later day", ("end",))
+        if not self.review:
+            yield Fault("a review without a rhythm", "write one such as `26 weeks`", ("review",))
+
+
+class GroupShape(Entry):
+    kind: GroupKind = GroupKind.WORKING
+    name: Name
+    aliases: tuple[Line, ...] = ()
+    contact: Line = ""
+    mandate: MandateShape | None = None
+
+    def faults(self) -> Iterator[Fault]:
+        if self.kind is GroupKind.INFORMATION and self.mandate:
+            remedy = "remove it, or write `kind: working`"
+            yield Fault("an information-sharing group has no mandate", remedy, ("mandate",))
+
+
+class SeatShape(Entry):
+    """A seat in a body, or `count` equal ones."""
+
+    body: Slug
+    name: Name
+    kind: Literal["elected", "permanent", "observer"] = "elected"
+    constituency: Slug = ""
+    term: Duration | None = None
+    term_limit: int = Field(default=0, ge=0, le=99)
+    chair: bool = False
+    count: int = Field(default=1, ge=1, le=99)
+
+    def faults(self) -> Iterator[Fault]:
+        if self.chair and self.count > 1:
+            yield Fault("a body has one chair", "remove it", ("count",))
+        if self.chair and self.kind == "observer":
+            yield Fault("an observer cannot take the chair", "write `kind: permanent`", ("kind",))
+        if self.term_limit and self.kind == "permanent":
+            yield Fault(
+                "a permanent seat has no terms", "remove it, or write `kind: elected`", ("term_limit",)
+            )
+
+
+def number_seats(slug: str, count: object) -> list[str]:
+    """The short names of the seats in an entry. An invalid `count` means one seat."""
+    text = str(count)
+    many = int(text) if text.isdecimal() and len(text) < 3 else 1
+    return [slug] if many < 2 else [f"{slug}-{number}" for number in range(1, many + 1)]
+
+
+_PLAN = PhasePlan()
+
+
+class PhasesShape(Entry):
+    """The time between a meeting and each of its phases."""
+
+    papers: Duration = _PLAN.papers
+    freeze: Duration = _PLAN.freeze
+    voting: Duration = _PLAN.voting
+    record: Duration = _PLAN.record
+
+
+class CalendarShape(Entry):
+    rule: _Rule
+    first: _Day
+    at: _Wall
+    zone: _Zone | None = None
+    days: int = Field(default=1, ge=1, le=31)
+    lasts: Duration = timedelta(hours=4)
+    name: Name | None = None
+    phases: PhasesShape = PhasesShape()
+
+    def faults(self) -> Iterator[Fault]:
+        first_day = words.find_first_day(self.rule, self.first)
+        if first_day is None:
+            yield Fault("this rule has no day at all", "compare its days with its months", ("rule",))
+        elif first_day != self.first:
+            yield Fault(
+                f"{self.first} is no day of the rule", f"write {first_day}, the next that is", ("first",)
+            )
+        if not timedelta(0) < self.lasts <= timedelta(days=1):
+            yield Fault("a session lasts some time, at most a day", "write one such as `4h`", ("lasts",))
+
+
+class RecordShape(Entry):
+    name: Name
+    series: Line = "NFR"
+
+
+def _parse_kind(value: object) -> str:
+    """Parses a kind of prompt. Older files call an update `meeting`."""
+    word = "update" if value == "meeting" else str(value)
+    if word not in PLANNED:
+        raise words.make_single_error(f"{quote_text(word)} is not possible here", suggest_word(word, PLANNED))
+    return word
+
+
+def _list_words(among: Iterable[str]) -> WithJsonSchema:
+    """Adds the possible words to the file's schema."""
+    return WithJsonSchema({"enum": sorted({*among})})
+
+
+class PromptShape(Entry):
+    """A rule of the prompt plan."""
+
+    about: Annotated[str, PlainValidator(_parse_kind), _list_words(PLANNED)]
+    at: tuple[Milestone, ...] = ()
+    before: tuple[Duration, ...] = ()
+    apart: Duration = timedelta(hours=24)
+    whom: Annotated[str | None, _list_words(kind.whom for kind in PLANNED.values())] = None
+    then: tuple[Literal["co-lead", "focal-point", "secretary"], ...] | None = None
+    sent: bool = True
+
+    def faults(self) -> Iterator[Fault]:
+        kind = PLANNED[self.about]
+        asked = kind.whom
+        if self.whom not in (None, asked):
+            yield Fault(f"prompts about a {self.about} go to {asked}", f"write `whom: {asked}`", ("whom",))
+        if len(set(self.before)) < len(self.before) or len(set(self.at)) < len(self.at):
+            yield Fault("the same prompt twice", "keep each once", ("before",))
+        if not all(self.before):
+            yield Fault("a prompt at the last instant", "write when before it, such as `3h`", ("before",))
+        if self.sent and not self.at and not self.before:
+            yield Fault(
+                "a prompt that never comes", "write when before the end, such as `[24h, 3h]`", ("before",)
+            )
+        if self.at and not kind.begins:
+            yield Fault(f"no {self.about} has a beginning to count from", "write `before`", ("at",))
+        if Milestone.OPENING in self.at and not (kind.opening or kind.news):
+            yield Fault(f"a {self.about} tells of no opening", "write `at: [half-way]`", ("at",))
+        if self.then and asked != _LEADS:
+            yield Fault(f"prompts about a {self.about} go to {asked} only", "remove it", ("then",))
+
+    @property
+    def afterwards(self) -> tuple[str, ...]:
+        """Who is asked next if nobody answers."""
+        return self.then if self.then is not None else _THEN if PLANNED[self.about].whom == _LEADS else ()
+
+
+class StandingShape(Entry):
+    """What keeps an organisation active in a group."""
+
+    acts: int = Field(default=1, ge=1, le=99)
+    within: Duration = timedelta(days=365)
+    warning: Duration = timedelta(weeks=8)
+
+    def faults(self) -> Iterator[Fault]:
+        if not self.within:
+            yield Fault("nothing can be done within no time", "write one such as `365 days`", ("within",))
+        if not self.warning:
+            yield Fault("a warning that comes too late", "write one such as `8 weeks`", ("warning",))
+
+
+class KeepShape(Entry):
+    """How long personal data is kept."""
+
+    people: Duration = PERIODS[Kept.PEOPLE]
+    words: Duration = PERIODS[Kept.WORDS]
+    messages: Duration = PERIODS[Kept.MESSAGES]
+    wordings: Duration = PERIODS[Kept.WORDINGS]
+    absences: Duration = PERIODS[Kept.ABSENCES]
+    reads: Duration = PERIODS[Kept.READS]
+
+    def faults(self) -> Iterator[Fault]:
+        for kept in PERIODS:
+            if getattr(self, kept.value) < LEAST:
+                yield Fault("too short to work with", "write at least `90 days`", (kept.value,))
+
+
+def _each_once(languages: tuple[str, ...]) -> tuple[str, ...]:
+    if len(set(languages)) < len(languages):
+        raise words.make_single_error("a language twice", "keep each once")
+    return languages
+
+
+_Languages = Annotated[tuple[Language, ...], Field(min_length=1), AfterValidator(_each_once)]
+
+
+class CommunityShape(Entry):
+    """The whole file."""
+
+    community: Slug
+    name: Name
+    languages: _Languages = ("en",)
+    zone: _Zone = "UTC"
+    operator: Name | None = None
+    strategy: Name | None = None
+    organisations: dict[Slug, OrganisationsShape] = Field(default={})
+    groups: dict[Slug, GroupShape]
+    seats: dict[Slug, SeatShape] = Field(default={})
+    profiles: dict[Slug, ProfileShape] = Field(default={})
+    calendar: CalendarShape | None = None
+    record: RecordShape | None = None
+    prompts: dict[Slug, PromptShape] = Field(default={})
+    standing: StandingShape = StandingShape()
+    keep: KeepShape = KeepShape()

@@ -1,0 +1,208 @@
+"""Starts everything: settings, store, platforms and clock."""
+
+from __future__ import annotations
+
+import logging
+import time
+from contextlib import AsyncExitStack
+from functools import partial
+from pathlib import Path
+
+from adapters import community, demo
+from adapters.clock import Clock, list_occurrences
+from adapters.community import CommunityErrors
+from adapters.encryption import KeyFolder, KeysFolderUnusable, Vault
+from adapters.program import client_secrets, metrics
+from adapters.program.logs import configure_logging
+from adapters.program.maintenance import NotRestored, Upkeep, open_checked_store
+from adapters.program.platforms import Platforms, open_platforms
+from adapters.program.scheduler import Scheduler
+from adapters.program.server import Front, Readiness, count_inherited, require_free, run
+from adapters.program.server import serve as serve_http
+from adapters.program.settings import Settings, SettingsErrors, read_settings
+from adapters.text.catalogues import languages, load_speeches
+from adapters.web.app import WebApp
+from adapters.webhooks import Webhooks
+from bot.domain.community import FileRefused
+from bot.facts.client_secrets import plan_secret_warnings
+from bot.facts.prompts import replan_prompts
+from bot.groups.joining import represent_leads
+from bot.meetings.calendar import plan_calendar
+from bot.people import founding, identities
+from bot.people.commands.mail import welcome_secretary
+from bot.phrases import Speeches
+from bot.ports import Store, Transaction
+from bot.sending import PatientStore, Sender
+from bot.service.all_commands import all_commands
+from bot.service.dispatch import Dispatcher
+from bot.service.duties import Duties
+from bot.service.erasure import forget_due
+from bot.tools.webhook_calls import WebhookCaller
+from store import (
+    BackupRefused,
+    DatabaseIsNewer,
+    DatabaseIsOlder,
+    DatabaseIsTooOld,
+    DatabaseUnusable,
+    StoreInUse,
+)
+from store.engine.inline import InlineStore, set_aside
+
+log = logging.getLogger("plenary")
+
+ANTICIPATED = (
+    CommunityErrors,
+    KeysFolderUnusable,
+    SettingsErrors,
+    StoreInUse,
+    DatabaseIsNewer,
+    DatabaseIsOlder,
+    DatabaseIsTooOld,
+    DatabaseUnusable,
+    BackupRefused,
+    NotRestored,
+    FileRefused,
+)
+"""Errors that an operator can repair. The command line shows their text without a traceback."""
+
+
+class Operation(Upkeep):
+    """Everything that the command line can ask for (`adapters.program.cli.Root`); here, running the bot."""
+
+    def serve(self, host: str, port: int) -> None:
+        configure_logging()
+        settings = read_settings()
+        if not count_inherited():
+            require_free("--port", host, port)
+        if settings.metrics:
+            address, _, number = settings.metrics.rpartition(":")
+            require_free("PLENARY_METRICS", address, int(number))
+            metrics.serve_metrics(settings.metrics)
+        run(serve(settings, Clock(), host, port))
+
+    def demo(self, port: int) -> None:
+        """Runs `serve` on this machine only, with an invented community and a clock that can be moved."""
+        configure_logging(logging.WARNING)
+        require_free("--port", "127.0.0.1", port)
+        print("Starting the demonstration.", flush=True)  # noqa: T201
+        settings = Settings(data=Path("data") / "demo", board="public", url=f"http://127.0.0.1:{port}")
+        set_aside(settings.data / "plenary.sqlite")
+        run(serve(settings, demo.founding_clock(), "127.0.0.1", port, staged=True))
+
+    def tick(self) -> None:
+        configure_logging()
+        run(tick(read_settings(), Clock()))
+
+
+async def serve(settings: Settings, clock: Clock, host: str, port: int, *, staged: bool = False) -> None:
+    """Connects all parts and serves until a signal to stop. `staged` runs the demonstration."""
+    url = settings.url or f"http://{host}:{port}"
+    seals, words, scheduler = KeyFolder(settings.keys_folder), load_speeches(), Scheduler()
+    async with AsyncExitStack() as stack:
+        store = await stack.enter_async_context(open_checked_store(settings, clock, staged=staged))
+        patient = PatientStore(store)  # another replica may be starting too
+        await patient.run(lambda tx: _set_up_community(tx, settings, words, url, seals.signer.public_key))
+
+        rounds = scheduler.repeat(lambda: stage.tick() if stage else _do_duties(duties), is_final=True)
+        calling = WebhookCaller(store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), url)
+        dispatch = metrics.measure_dispatch(
+            Dispatcher(
+                store, seals, all_commands(map(words, languages())), words, url, rounds.wake, settings.mails,
+                calling.caller,
+            )
+        )  # fmt: skip
+
+        stage = demo.Stage(store, dispatch, words, clock) if isinstance(store, InlineStore) else None
+        platforms = await open_platforms(settings, store, dispatch, words, stack, clock.now)
+        web = WebApp(
+            store, dispatch, words, url, settings.board, demo.Demo(stage) if stage else None,
+            mails=settings.mails, installs=platforms.installing, signer=seals.signer,
+        )  # fmt: skip
+
+        messengers = stage.messengers if stage else metrics.count_messages(platforms.messengers)
+        sender = Sender(patient, messengers, stage.seconds if stage else time.monotonic)
+        duties = Duties(store, seals, sender, words, list_occurrences, url, web.changed, calling)
+        store.listen(web.changed)
+        _repeat_upkeep(scheduler, store, platforms, words, url)
+        if stage:
+            await stack.enter_async_context(stage.perform(duties.tick))
+
+        async def start() -> None:
+            """Starts what the first request does not have to wait for."""
+            scheduler.start()
+            if stage:  # its ticks deliver the messages, between the steps of its clock
+                print(f"The demonstration is open at {url}/ — stop it with Ctrl+C.", flush=True)  # noqa: T201
+            else:
+                await duties.couriers.start()
+                await platforms.warm()
+
+        # These end first, because they need all the rest.
+        for running in (calling, duties.couriers, scheduler):
+            stack.push_async_callback(running.stop)
+        await serve_http(Front(platforms.gates, web.asgi, Readiness(store)), host, port, start, web.close)
+
+
+async def _do_duties(duties: Duties) -> None:
+    await duties.round()
+    metrics.ROUND.set_to_current_time()
+
+
+def _repeat_upkeep(
+    scheduler: Scheduler, store: Store, platforms: Platforms, words: Speeches, url: str
+) -> None:
+    scheduler.repeat(partial(forget_due, store, words, url), is_final=True)
+    scheduler.repeat(platforms.refresh)
+    scheduler.repeat(
+        partial(client_secrets.check_logins, store, platforms.logins), client_secrets.CHECK_EVERY
+    )
+    scheduler.repeat(partial(metrics.measure_backlog, store), metrics.BACKLOG_EVERY)
+
+
+async def tick(settings: Settings, clock: Clock) -> None:
+    """Does everything that is due without serving, for an operator's own scheduler."""
+    seals = KeyFolder(settings.keys_folder)
+    async with AsyncExitStack() as stack:
+        store = await stack.enter_async_context(open_checked_store(settings, clock))
+        words = load_speeches()
+        dispatcher = Dispatcher(
+            store, seals, all_commands(map(words, languages())), words, settings.url, lambda: None
+        )
+        platforms = await open_platforms(settings, store, dispatcher, words, stack)
+        sender = Sender(PatientStore(store), platforms.messengers, time.monotonic)
+        calling = WebhookCaller(
+            store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), settings.url
+        )
+        duties = Duties(store, seals, sender, words, list_occurrences, settings.url, lambda: None, calling)
+        await duties.deliverer.begin()
+        await forget_due(store, words, settings.url)
+        await duties.tick()
+        await duties.couriers.stop()
+
+
+def load_named_community(tx: Transaction, settings: Settings) -> None:
+    """Loads the community in the settings, unless an operator has loaded another one in its place."""
+    if tx.find_replaced_setting() == settings.community:
+        log.info("PLENARY_COMMUNITY names %s; the community that was loaded since stays", settings.community)
+        return
+    source, label = community.find(settings.community)
+    file = community.read_community(source, label)
+    if "community" in settings.model_fields_set or founding.is_same_community(tx, file):
+        founding.load_community(tx, file, source)
+
+
+def _set_up_community(tx: Transaction, settings: Settings, words: Speeches, url: str, key: str) -> None:
+    """Makes sure that the record has our key, and that a community, its meetings and a secretary exist."""
+    tx.record.set_public_key(key)
+    load_named_community(tx, settings)
+    plan_calendar(tx, list_occurrences)
+    replan_prompts(tx)
+    plan_secret_warnings(tx, client_secrets.list_secrets(settings))
+    identities.rename_ids(tx, words)
+    for group in tx.groups.all():  # earlier versions named leads without their organisations
+        represent_leads(tx, group)
+    for member in founding.name_secretaries(tx, settings.secretary_keys(), words):
+        if member.mail and settings.mail_server:
+            welcome_secretary(tx, member.id)
+        if member.mail:
+            how = "the address" if settings.mail_server else "a code from “plenary invite-secretary”"
+            log.warning("first secretary: enter %s at %s/sign-in", how, url)

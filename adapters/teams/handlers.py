@@ -1,0 +1,252 @@
+"""Dispatches the requests in activities, and answers presses, for which Teams waits."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from adapters.chat.asgi import Answer, Refused
+from adapters.chat.background import finish, is_late
+from adapters.chat.platform import Changes
+from adapters.chat.rate_limits import Profiles
+from adapters.teams import typed_text
+from adapters.teams.activity import (
+    ONCE,
+    VERB,
+    Arrival,
+    as_object,
+    as_text,
+    list_written,
+    parse_button,
+)
+from adapters.teams.messenger import TeamsMessenger
+from adapters.teams.reference import PERSONAL
+from adapters.teams.render import CONTENT_TYPE, summarise_view
+from adapters.teams.replies import Replies
+from adapters.teams.rich_text import read_activity_text
+from adapters.teams.spans import Block
+from bot.commands.rich_text import offer_as_update
+from bot.phrases import Speech, Speeches
+from bot.requests import Args, Hints, Reply, Request, Written, split_command
+from bot.sending.bounded_dict import Latest
+from bot.service.dispatch import Busy, Dispatch, NotForUs
+from bot.service.refusals import answer_busy, ask_to_wait, quote_written
+from bot.views import View
+
+MOST_WELCOMES = 10_000  # conversations that have got a welcome message
+MOST_HEARD = 10_000  # messages whose text we remember, because people may edit them
+ONE_INSTALLATION = timedelta(minutes=10)
+"""All events of one installation arrive within this time."""
+
+BALLOT = "vote"
+"""The command of the buttons that cast a ballot."""
+
+WAITS = 6.0
+"""Seconds after which somebody who pressed a button is asked to wait. Teams gives up after ten to fifteen."""
+
+TOAST = "application/vnd.microsoft.activity.message"
+DIALOG = {"height": "large", "width": "medium"}
+
+
+class Answering:
+    """Turns activities into requests for the core. `messengers` are by app id."""
+
+    def __init__(
+        self,
+        dispatch: Dispatch,
+        now: Callable[[], datetime],
+        speeches: Speeches,
+        messengers: Mapping[str, TeamsMessenger],
+        profiles: Profiles,
+        changes: Changes | None = None,
+    ) -> None:
+        self._dispatch = dispatch
+        self._now = now
+        self._speeches = speeches
+        self.replies = Replies(messengers, speeches)
+        self._profiles = profiles
+        self._changes = changes
+        self._welcomed = Latest[str, datetime](MOST_WELCOMES)
+        self._heard = Latest[str, str](MOST_HEARD)
+
+    async def recognise(self, arrival: Arrival) -> Arrival:
+        """The arrival with its sender's own tenant, which a shared channel's roster names."""
+        if arrival.thread.kind == PERSONAL:
+            return arrival
+        home = await self.replies.messenger(arrival).find_home(arrival.thread, arrival.identity.user)
+        return replace(arrival, identity=replace(arrival.identity, tenant=home)) if home else arrival
+
+    async def press(self, arrival: Arrival, data: object) -> Reply:
+        """Returns the reply to a button, a form or a refresh. Only a refresh may raise `NotForUs`."""
+        command, args = parse_button(data)
+        clicked_at = None if args.fields else arrival.clicked_at(self._now())
+        form = as_text(as_object(data).get(ONCE)) if args.fields else ""
+        reply = await self._dispatch(arrival.request(command, args, clicked_at=clicked_at, form=form))
+        if not reply.refused:
+            return reply
+        return quote_written(reply, list_written(data), self.speech(arrival))  # it replaces the form
+
+    async def offer_update(self, arrival: Arrival, written: Written) -> Reply:
+        """Returns the preview of a message as an update."""
+        return await self._dispatch(offer_as_update(arrival.request("", Args()), written))
+
+    async def answer_typed(self, arrival: Arrival) -> Reply | None:
+        """Returns the reply to a text; None if it is not for us, or if an edit has not changed it."""
+        digest, before = typed_text.hash_text(arrival), self._heard.get(arrival.id)
+        if arrival.is_edit and digest == before:
+            return None
+        # If a message was for us, its new version is too.
+        request = await self._make_request(
+            arrival, digest, overheard=not arrival.is_addressed and before is None
+        )
+        try:
+            reply = await self._dispatch(request)
+        except NotForUs:
+            return None
+        self._heard[arrival.id] = digest
+        return reply
+
+    async def _make_request(self, arrival: Arrival, digest: str, *, overheard: bool) -> Request:
+        """A changed text is a new request. For messages that may not be for us, we look nobody up."""
+        known, hints = {}, arrival.hints
+        if not overheard:
+            known = await self.replies.messenger(arrival).members(
+                arrival.thread, typed_text.list_unnamed(arrival)
+            )
+            hints = await self._complete_hints(arrival)
+        line = typed_text.read_line(arrival, known)
+        request = arrival.request(*split_command(line))
+        return replace(
+            request,
+            id=f"{request.id}/{digest}",
+            hints=hints,
+            answers=typed_text.find_answered(arrival),
+            message=arrival.reference,
+            unasked=overheard,
+            written=read_activity_text(arrival.raw, line),
+            origin=request.id,
+            is_edit=arrival.is_edit,
+        )
+
+    async def note_deletion(self, arrival: Arrival) -> None:
+        """Handles a deleted message, which may have been a comment."""
+        gone = replace(arrival.request("", Args()), message=arrival.reference, unasked=True)
+        with suppress(NotForUs):
+            await self._dispatch(replace(gone, id=f"{gone.id}/erased"))
+
+    async def _complete_hints(self, arrival: Arrival) -> Hints:
+        """Adds the mail address from the tenant's list of members. We do not trust it for guests."""
+        user = arrival.identity.user
+        if arrival.identity.tenant != arrival.thread.tenant:
+            return arrival.hints
+        profile = await self._profiles.get(
+            f"{arrival.identity.tenant}/{user}",
+            lambda: self.replies.messenger(arrival).profile(arrival.thread, user),
+        )
+        name = arrival.hints.name or profile.name
+        return replace(arrival.hints, name=name, mail=profile.mail, workspace=profile.workspace)
+
+    async def welcome(self, arrival: Arrival) -> Reply | None:
+        """Returns the welcome message; None if it was already sent, because several events ask for it."""
+        place, now = arrival.installed_in, self._now()
+        if (before := self._welcomed.get(place)) and now - before < ONE_INSTALLATION:
+            return None
+        # Teams may also report the installation for General, whose id is the team's.
+        self._welcomed[place] = self._welcomed[arrival.thread.team or place] = now
+        try:
+            hints, key = await self._complete_hints(arrival), f"teams:{place}/welcome"
+            return await self._dispatch(
+                Request(key, arrival.identity, arrival.conversation, "welcome", hints=hints)
+            )
+        except Busy:
+            self._forget_welcome(arrival)
+            raise
+
+    def _forget_welcome(self, arrival: Arrival) -> None:
+        self._welcomed.pop(arrival.installed_in, None)
+        self._welcomed.pop(arrival.thread.team, None)
+
+    async def note_removal(self, arrival: Arrival) -> None:
+        """Stops messages to the conversation. If somebody adds us again, we send a new welcome message."""
+        self._forget_welcome(arrival)
+        if self._changes:
+            await self._changes.leave_conversation(arrival.identity, arrival.conversation)
+
+    def speech(self, arrival: Arrival) -> Speech:
+        """The language of the sender's client."""
+        return self._speeches(arrival.hints.locale[:2])
+
+    def finish_later(self, arrival: Arrival, data: object, pressing: asyncio.Task[Reply]) -> Reply:
+        """Answers a press in a message once it is stored; returns what to say until then."""
+        speech = self.speech(arrival)
+
+        async def finish_press() -> None:
+            try:
+                reply = await finish(pressing, lambda: self.press(arrival, data))
+            except Busy:
+                reply = answer_busy(arrival.request("", Args()), speech)
+            await self.replies.say(arrival, reply)
+
+        self.replies.run_later(finish_press())
+        return ask_to_wait(speech)
+
+
+async def answer(arrival: Arrival, answering: Answering) -> Answer:
+    """Answers an invoke activity; raises `Refused` for kinds that we do not offer."""
+    match arrival.name:
+        case "adaptiveCard/action":
+            return Answer.json(await _answer_card(arrival, answering))
+        case "task/fetch" | "task/submit":
+            return Answer.json(await answer_dialog(arrival, answering))
+        case _:
+            raise Refused(400, "an invoke we do not offer")
+
+
+async def _answer_card(arrival: Arrival, answering: Answering) -> dict[str, Any]:
+    """Returns the card that replaces the current one for this person."""
+    action = as_object(as_object(arrival.raw.get("value")).get("action"))
+    if action.get("verb") != VERB or action.get("type") != "Action.Execute":
+        return _keep_card("This button is not known here.")
+    data = as_object(action.get("data"))
+    pressing = asyncio.create_task(answering.press(arrival, data))
+    if await is_late(pressing, WAITS) and not arrival.is_refresh:
+        note = answering.finish_later(arrival, data, pressing)
+        return {"statusCode": 200, "type": TOAST, "value": summarise_view(note.view)}
+    try:
+        reply = await pressing
+    except NotForUs:
+        reply = None
+    if reply is None or (reply.refused and arrival.is_refresh):
+        return _keep_card("There is no other view of this card.")
+    await answering.replies.publish(arrival, reply)
+    is_fleeting = arrival.loses_answer(data)
+    if is_fleeting and data.get("command") == BALLOT and not reply.refused:
+        answering.replies.send_receipt(arrival, reply.view)
+    card = answering.replies.render(arrival, reply.view, crowded=is_fleeting)
+    return {"statusCode": 200, "type": CONTENT_TYPE, "value": card}
+
+
+def _keep_card(why: str) -> dict[str, Any]:
+    """An error within a successful answer. Teams would show an HTTP error as a failure of the app."""
+    value = {"code": "NotSupported", "message": why}
+    return {"statusCode": 400, "type": "application/vnd.microsoft.error", "value": value}
+
+
+async def answer_dialog(arrival: Arrival, answering: Answering) -> dict[str, Any]:
+    """Shows the reply in the dialog. An empty answer closes it, if the conversation shows the reply."""
+    reply = await answering.press(arrival, as_object(arrival.raw.get("value")).get("data"))
+    if reply.posted:
+        return {}
+    await answering.replies.publish(arrival, reply)
+    return write_dialog(reply.view, answering.replies.render(arrival, reply.view, dialog=True))
+
+
+def write_dialog(view: View, card: Block) -> dict[str, Any]:
+    """An open dialog that shows the card of a view."""
+    attachment = {"contentType": CONTENT_TYPE, "content": card}
+    dialog = {"title": summarise_view(view) or "…", "card": attachment, **DIALOG}
+    return {"task": {"type": "continue", "value": dialog}}

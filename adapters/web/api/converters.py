@@ -1,0 +1,270 @@
+"""Converts groups, meetings, decisions and results to the objects that the interface returns."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from adapters.web.api import schemas
+from adapters.web.votes import is_for_all
+from bot.domain.community import GroupKind, Names, choose_name
+from bot.domain.counting.figures import Contest
+from bot.domain.counting.motion import Tally
+from bot.domain.groups.calls import Call
+from bot.domain.groups.groups import Group, represented_organisations
+from bot.domain.groups.publications import Update
+from bot.domain.meetings.agenda import Entry
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import Body
+from bot.domain.tools.webhooks import TokenScope
+from bot.domain.votes.endorsements import Subject, gives_endorsement
+from bot.domain.votes.history import is_final
+from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
+from bot.facts import votes as facts
+from bot.phrases import Speech, Speeches, marked
+from bot.ports import Transaction
+
+NOTICES = {
+    schemas.Worth.SHARED: marked("Shared, not endorsed."),
+    schemas.Worth.PENDING: marked("The result is not final yet."),
+    schemas.Worth.DECIDED: marked("Decided by {body}."),
+    schemas.Worth.ENDORSED: marked("Endorsed by {body}"),
+    schemas.Worth.CANCELLED: marked("This vote is cancelled."),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Reader:
+    """The reader of one request. `url` is our address, `sees` what the token may read."""
+
+    tx: Transaction
+    speeches: Speeches
+    url: str
+    sees: TokenScope
+
+    @property
+    def is_member(self) -> bool:
+        """Whether the token may read what all confirmed members see."""
+        return self.sees is TokenScope.MEMBERS
+
+    def may_see(self, vote: Vote) -> bool:
+        """Whether the token may read a vote. The rules are the same as on the pages."""
+        return self.is_member or (vote.state is VoteState.CERTIFIED and is_for_all(self.tx, vote))
+
+    def translate(self, say: Callable[[Speech], str]) -> dict[str, str]:
+        """Our own words in every language of the community."""
+        return {code: say(self.speeches(code)) for code in self.tx.community.languages}
+
+    def texts(self, names: Names) -> dict[str, str]:
+        """A member's text in every language of the community. Missing translations keep the original."""
+        return {code: choose_name(names, code) for code in self.tx.community.languages}
+
+    def notice(self, worth: schemas.Worth) -> dict[str, str]:
+        return self.translate(lambda speech: speech.words(NOTICES[worth], body=self.tx.groups.plenary))
+
+    def worth(self, vote: Vote) -> schemas.Worth:
+        if vote.state is VoteState.VOID:
+            return schemas.Worth.CANCELLED
+        if vote.rule.body != Body.PLENARY or vote.rule.straw:
+            return schemas.Worth.SHARED
+        if not is_final(vote):
+            return schemas.Worth.PENDING
+        return schemas.Worth.ENDORSED if self._endorses(vote) else schemas.Worth.DECIDED
+
+    def _endorses(self, vote: Vote) -> bool:
+        if not gives_endorsement(vote):
+            return False
+        endorsement = facts.find_endorsement(self.tx, Subject.parse(vote.rule.subject))
+        return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
+
+
+def describe_group(reader: Reader, group: Group) -> schemas.Group:
+    """A group without its people, as everybody may see it."""
+    page = f"/{group.slug}" if group.kind is GroupKind.WORKING else ""
+    return schemas.Group(
+        id=group.slug,
+        kind=group.kind.value,
+        state=group.state.value,
+        name=reader.texts(group.names),
+        organisations=len(represented_organisations(reader.tx.memberships.of_group(group.id))),
+        mandate=_describe_mandate(reader, group),
+        url=f"{reader.url}/groups{page}",
+    )
+
+
+def _describe_mandate(reader: Reader, group: Group) -> schemas.Mandate | None:
+    mandate = reader.tx.mandates.get_current(group.id)
+    if mandate is None:
+        return None
+    endorsed = facts.find_endorsement(reader.tx, Subject.of_mandate(group, mandate.version)).is_endorsed
+    worth, charter = schemas.Worth.ENDORSED if endorsed else schemas.Worth.SHARED, mandate.charter
+    return schemas.Mandate(
+        worth=worth,
+        notice=reader.notice(worth),
+        version=mandate.version,
+        starts_on=charter.start,
+        ends_on=charter.end,
+        purpose=reader.texts(charter.purpose),
+        objectives=[reader.texts(objective.texts) for objective in charter.objectives],
+    )
+
+
+def describe_meeting(reader: Reader, meeting: Meeting) -> schemas.Meeting:
+    """A meeting. Only members get the link to take part."""
+    note = reader.tx.notes.get(meeting.id)
+    return schemas.Meeting(
+        id=meeting.id,
+        title=meeting.title,
+        cancelled=meeting.dropped_at is not None,
+        starts_at=meeting.starts_at,
+        ends_at=meeting.ends_at,
+        zone=meeting.zone,
+        sessions=[
+            schemas.Session(
+                id=session.id,
+                title=session.sitting.title,
+                starts_at=session.starts_at,
+                ends_at=session.ends_at,
+            )
+            for session in reader.tx.meetings.sessions(meeting.id)
+        ],
+        online_url=(meeting.link or None) if reader.is_member else None,
+        note_url=f"{reader.url}/notes/{meeting.id}" if note and note.number else None,
+        url=f"{reader.url}/meetings/{meeting.id}",
+    )
+
+
+def describe_call(reader: Reader, call: Call) -> schemas.Call:
+    return schemas.Call(
+        id=call.id,
+        group=reader.tx.groups.get(call.group_id).slug,
+        topic=call.topic,
+        cancelled=call.cancelled_at is not None,
+        starts_at=call.starts_at,
+        ends_at=call.ends_at,
+        online_url=call.link or None,
+        url=f"{reader.url}/calls/{call.id}",
+    )
+
+
+def describe_update(reader: Reader, update: Update) -> schemas.Update:
+    return schemas.Update(
+        id=update.id,
+        kind="report" if update.is_report else "update",
+        group=reader.tx.groups.get(update.group_id).slug,
+        organisation=reader.tx.organisations.get(update.organisation_id).name,
+        meeting=update.meeting_id,
+        posted_at=update.posted_at,
+        version=update.version,
+        text=update.markdown,
+        state=update.state.value if update.state else None,
+        request=update.request or None,
+        links=list(update.links),
+        worth=schemas.Worth.SHARED,
+        notice=reader.notice(schemas.Worth.SHARED),
+        url=f"{reader.url}/updates/{update.id}",
+    )
+
+
+def describe_vote(reader: Reader, vote: Vote) -> schemas.Decision | None:
+    """The decision of a vote; None while it is open, or if the token may not see it."""
+    if vote.state not in COUNTED_STATES or not reader.may_see(vote):
+        return None
+    worth = reader.worth(vote)
+    return schemas.Decision(
+        id=f"vote-{vote.id}",
+        decided_at=vote.ended_at,
+        text=reader.texts(_find_question(reader, vote)),
+        worth=worth,
+        notice=reader.notice(worth),
+        outcome=vote.result.value if vote.result else None,
+        group=reader.tx.groups.get(vote.group_id).slug,
+        meeting=vote.meeting_id,
+        result_url=f"{reader.url}/api/v1/results/{vote.id}",
+        url=f"{reader.url}/votes/{vote.id}",
+    )
+
+
+def describe_decision(reader: Reader, entry: Entry) -> schemas.Decision | None:
+    """A decision taken in the room; None if the token is not a member's."""
+    if not entry.is_decision or not reader.is_member:
+        return None
+    return schemas.Decision(
+        id=f"room-{entry.id}",
+        decided_at=entry.at,
+        text=dict.fromkeys(reader.tx.community.languages, entry.text),
+        worth=schemas.Worth.SHARED,
+        notice=reader.notice(schemas.Worth.SHARED),
+        outcome=None,
+        group=None,
+        meeting=entry.meeting_id,
+        result_url=None,
+        url=f"{reader.url}/decisions/{entry.id}",
+    )
+
+
+def describe_result(reader: Reader, vote: Vote) -> schemas.Result | None:
+    """A vote with those figures that its result sheet shows."""
+    if vote.opened_at is None or not reader.may_see(vote):
+        return None
+    counts = facts.find_shown_figures(reader.tx, vote) if vote.state in COUNTED_STATES else None
+    worth, about_people = reader.worth(vote), reader.tx.elections.of_vote(vote.id) is not None
+    return schemas.Result(
+        id=vote.id,
+        state=_name_state(vote),
+        question=reader.texts(_find_question(reader, vote)),
+        worth=worth,
+        notice=reader.notice(worth),
+        kind=vote.rule.kind.value,
+        secrecy=vote.rule.secrecy.value,
+        group=reader.tx.groups.get(vote.group_id).slug,
+        meeting=vote.meeting_id,
+        opened_at=vote.opened_at,
+        closes_at=vote.closes_at,
+        outcome=vote.result.value if vote.result else None,
+        turnout=_describe_turnout(reader, vote, counts),
+        figures=schemas.Figures(yes=counts.yes, no=counts.no, abstained=counts.abstain)
+        if isinstance(counts, Tally)
+        else None,
+        options=_describe_options(reader, vote, counts)
+        if isinstance(counts, Contest) and not about_people
+        else None,
+        url=f"{reader.url}/votes/{vote.id}",
+    )
+
+
+def _name_state(vote: Vote) -> str:
+    if vote.state in LIVE_STATES:
+        return vote.state.value
+    if vote.state is VoteState.VOID:
+        return "cancelled"
+    return "final" if is_final(vote) else "closed"
+
+
+def _find_question(reader: Reader, vote: Vote) -> Names:
+    """The question. For an election it comes from the election, because the vote's may name a person."""
+    election = reader.tx.elections.of_vote(vote.id)
+    return election.question if election else vote.rule.question
+
+
+def _describe_turnout(reader: Reader, vote: Vote, counts: Tally | Contest | None) -> schemas.Turnout | None:
+    """The final turnout, or the current one of an open vote, which only members see."""
+    if vote.state in LIVE_STATES:
+        now = reader.tx.ballots.turnout(vote.id)
+        return schemas.Turnout(voted=now.cast, eligible=now.eligible, stayed_out=now.recused)
+    if counts is None:
+        return None
+    return schemas.Turnout(voted=counts.cast, eligible=counts.eligible, stayed_out=counts.recused)
+
+
+def _describe_options(reader: Reader, vote: Vote, contest: Contest) -> list[schemas.Option]:
+    count = contest.count
+    first = count.stages[0].totals if count.stages else {}
+    return [
+        schemas.Option(
+            text=reader.texts(option.names),
+            chosen=option.key in count.winners,
+            votes=int(first.get(option.key, 0)) if count.stages else None,
+        )
+        for option in vote.rule.options
+    ]

@@ -1,0 +1,218 @@
+"""From nominations to the draft of a vote."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from bot.commands.context import Steps
+from bot.domain.community import Names
+from bot.domain.counting.choices import option_key
+from bot.domain.elections.candidates import fill_seats, standing_candidates
+from bot.domain.elections.elections import (
+    STANDING,
+    UNDER_WAY,
+    Candidate,
+    Consent,
+    Election,
+    ElectionState,
+    SeatingMethod,
+    choose_method,
+)
+from bot.domain.keys import Key, join_key
+from bot.domain.profiles import Kind, Profile
+from bot.domain.refusal import Refusal
+from bot.domain.spelling import fold_text
+from bot.domain.votes.history import StepKind
+from bot.domain.votes.rule import Option, Rule, draft_rule
+from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
+from bot.elections.cards.elections import seat_names
+from bot.elections.prompts import ELECTION_DRAFTED, NOT_STANDING
+from bot.elections.seating import begin_terms, give_seats, remind_of_term, settle_election, settle_if_over
+from bot.facts import elections as facts
+from bot.facts.meetings import suggest_items
+from bot.facts.prompts import list_secretary_ids, tell
+from bot.phrases import Speech, Speeches
+from bot.ports import Transaction
+from bot.ports.outgoing import TimerKind
+from bot.views import Spans, plain
+from bot.votes.opening import schedule_vote
+from bot.votes.options import LONGEST_OPTION, yes_no_options
+
+
+def close_nominations(tx: Transaction, election_id: int, speeches: Speeches) -> None:
+    """Closes nominations when their time is over, and tells candidates with too few seconders."""
+    election = tx.elections.lock(election_id)
+    if election is None or election.state is not ElectionState.NOMINATING or tx.now < election.closes_at:
+        return
+    tx.elections.set_state(election.id, ElectionState.VOTING)
+    key = Key.ELECTION.of(election.id)
+    stand = continue_election(tx, election, speeches, scheduled=False)
+    for candidate in tx.elections.candidates(election.id):
+        if candidate.consent is Consent.ACCEPTED and candidate.id not in stand:
+            tell(tx, join_key(key, "not-standing"), NOT_STANDING, candidate.id, [candidate.member_id])
+    tx.slots.touch(key, urgency=0)
+
+
+def continue_election(
+    tx: Transaction, election: Election, speeches: Speeches, *, scheduled: bool
+) -> frozenset[int]:
+    """Declares the candidates elected or drafts their vote, and returns the ids of those who stand."""
+    stand = _assign_keys(tx, election)
+    every = tx.elections.candidates(election.id)
+    cap = facts.find_cap(tx, election, every)
+    seated = fill_seats([(c.key,) for c in stand], len(election.seats), cap).elected
+    match choose_method(len(stand), len(seated), election.rules):
+        case SeatingMethod.VACANT:
+            settle_election(tx, election)
+        case SeatingMethod.DECLARED:
+            give_seats(tx, election, stand)
+            settle_election(tx, election)
+        case SeatingMethod.CONFIRMED:
+            for candidate in stand:
+                _draft(
+                    tx, election, _confirmation(tx, election, candidate, speeches), scheduled, candidate.id
+                )
+        case SeatingMethod.VOTE:
+            _draft(tx, election, _contest(tx, election, stand, len(seated)), scheduled)
+    return frozenset(c.id for c in stand)
+
+
+def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
+    """The candidates who stand, sorted by name, each with an option key."""
+    candidates = tx.elections.candidates(election.id)
+    stand = standing_candidates(candidates, election.rules.seconders, facts.find_voting_units(tx))
+    names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in stand}
+    keyed = [
+        replace(c, key=option_key(at))
+        for at, c in enumerate(sorted(stand, key=lambda c: (names[c.id], c.id)))
+    ]
+    for candidate in keyed:
+        tx.elections.change(candidate.id, key=candidate.key)
+    return keyed
+
+
+def _contest(tx: Transaction, election: Election, stand: Sequence[Candidate], seats: int) -> Rule:
+    """The rule for a vote between candidates. Forms list them in a different order for each voter."""
+    language = tx.community.languages[0]
+    options = tuple(Option(c.key, ((language, _label(tx, c)),)) for c in stand)
+    rule = draft_rule(_profile(tx, election), election.question, options, seats)
+    return replace(rule, cap=election.rules.cap)
+
+
+def _label(tx: Transaction, candidate: Candidate) -> str:
+    label = facts.candidate_label(tx, candidate)
+    return label if len(label) <= LONGEST_OPTION else f"{label[: LONGEST_OPTION - 1]}…"
+
+
+def _confirmation(tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches) -> Rule:
+
+    def ask(speech: Speech) -> Spans:
+        return speech.say(
+            "Shall {candidate}, who is unopposed, take a seat of {body}? ({seats})",
+            candidate=facts.candidate_label(tx, candidate),
+            body=tx.groups.get(election.group_id),
+            seats=seat_names(tx, election.seats, speech),
+        )
+
+    question = say_in_each(tx.community.languages, speeches, ask)
+    options = yes_no_options(tx.community.languages, speeches)
+    return replace(draft_rule(_profile(tx, election), question, options, 1), kind=Kind.MOTION)
+
+
+def say_in_each(languages: Sequence[str], speeches: Speeches, said: Callable[[Speech], Spans]) -> Names:
+    spoken = {speech.language: speech for speech in map(speeches, languages)}
+    return tuple((language, plain(said(speech))) for language, speech in spoken.items())
+
+
+def _profile(tx: Transaction, election: Election) -> Profile:
+    profile = tx.community.profile(election.profile)
+    if profile is None:
+        raise Refusal(
+            "The rules “{profile}” are not in the community’s file any more.",
+            profile=election.profile,
+            remedy="Cancel the election and call it again under other rules.",
+        )
+    return profile
+
+
+def _draft(
+    tx: Transaction, election: Election, rule: Rule, scheduled: bool, candidate_id: int | None = None
+) -> None:
+    profile = _profile(tx, election)
+    meeting = facts.find_opening_meeting(tx, election)
+    opens_at = meeting.starts_at if meeting and meeting.starts_at > tx.now else None
+    vote = tx.votes.add_draft(
+        facts.find_voting_group(tx, election).id,
+        election.caller_id,
+        rule,
+        (opens_at or tx.now) + profile.window,
+        opens_at,
+        election.meeting_id,
+        chose_close=False,
+    )
+    tx.lives.add_step(vote.id, StepKind.DRAFTED)
+    tx.elections.add_vote(election.id, vote.id, candidate_id)
+    if election.meeting_id is not None:
+        suggest_items(tx, election.meeting_id)
+    tx.log.append("motion-drafted", Key.VOTE.of(vote.id), {"election": election.id, "profile": profile.slug})
+    if scheduled and opens_at:
+        schedule_vote(tx, vote, None)
+    else:
+        chairs = [member.id for member in tx.people.list_with_role("chair")]
+        key = Key.ELECTION.of(election.id, "drafted", vote.id)
+        tell(tx, key, ELECTION_DRAFTED, election.id, [*list_secretary_ids(tx), *chairs])
+
+
+def void_draft(tx: Transaction, vote: Vote, actor_id: int, reason: str = "") -> None:
+    """Cancels a vote of an election that has not opened yet; does nothing otherwise."""
+    if vote.state not in UNOPENED_STATES:
+        return
+    tx.votes.set_state(vote.id, VoteState.VOID)
+    tx.timers.cancel(Key.VOTE.of(vote.id, "open"))
+    tx.lives.add_step(vote.id, StepKind.VOIDED, actor_id, reason=reason)
+    details = {"reason": tx.log.quote(reason, actor_id)}
+    tx.log.append("vote-voided", Key.VOTE.of(vote.id), details, actor_id)
+
+
+def withdraw_candidate(tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches) -> bool:
+    """Once the vote is open, its ballot does not change. Returns whether that was early enough."""
+    early = facts.may_still_change(tx, election)
+    key = {"key": ""} if early else {}
+    tx.elections.change(candidate.id, consent=Consent.WITHDRAWN.value, **key)
+    tx.slots.touch(Key.ELECTION.of(election.id))
+    if election.state is ElectionState.VOTING:
+        _redraft_without(tx, election, candidate, speeches)
+    return early
+
+
+def leave_elections(tx: Transaction, member_id: int, speeches: Speeches) -> None:
+    for candidate in tx.elections.of_member(member_id):
+        election = tx.elections.lock(candidate.election_id)
+        if election and election.state in UNDER_WAY and candidate.consent in STANDING:
+            withdraw_candidate(tx, election, candidate, speeches)
+            tx.log.append("withdrawn", Key.ELECTION.of(election.id), {"candidate": candidate.id}, member_id)
+
+
+def _redraft_without(tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches) -> None:
+    votes = facts.list_current_votes(tx, election)
+    own = [
+        v
+        for v in votes
+        if (confirmed := tx.elections.confirmed_candidate(v.id)) and confirmed.id == candidate.id
+    ]
+    drafts = [v for v in own or votes if v.state in UNOPENED_STATES]
+    for vote in drafts:
+        void_draft(tx, vote, candidate.member_id)
+    if own:
+        settle_if_over(tx, election)
+    elif drafts:
+        scheduled = any(vote.state is VoteState.SCHEDULED for vote in drafts)
+        continue_election(tx, election, speeches, scheduled=scheduled)
+
+
+ELECTION_TIMERS: Steps = {
+    TimerKind.NOMINATIONS_CLOSE: lambda due: close_nominations(due.tx, due.subject_id, due.speeches),
+    TimerKind.TERMS_BEGIN: lambda due: begin_terms(due.tx, due.subject_id),
+    TimerKind.TERM_ENDING: lambda due: remind_of_term(due.tx, due.subject_id),
+}

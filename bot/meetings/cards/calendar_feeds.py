@@ -1,0 +1,118 @@
+"""Events in calendars: sessions of meetings, and deadlines of a member (RULES §3)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+from bot.domain.calendar_events import Event
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import Session
+from bot.domain.people.people import Member
+from bot.facts.meetings import has_declined, number_sessions
+from bot.facts.people import list_own_actions, list_own_votes
+from bot.facts.votes import list_extensions
+from bot.groups.cards import calls
+from bot.meetings.cards import sessions
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import plain
+from bot.votes.cards import votes
+
+KEPT = timedelta(days=400)
+"""How long past events stay in a calendar."""
+MOST_VOTES = 200
+
+
+def list_public(tx: Transaction, speech: Speech, url: str) -> list[Event]:
+    """The sessions of all global meetings, without people and links. Cancelled ones are marked."""
+    return [
+        event for meeting in _list_recent(tx) for event in list_events(tx, meeting, speech, url, link=False)
+    ]
+
+
+def list_own(tx: Transaction, member: Member, speech: Speech, url: str, *, sees: bool) -> list[Event]:
+    """The sessions that they may attend, their calls and deadlines. Without `sees`, only public events."""
+    if not sees:
+        return list_public(tx, speech, url)
+    events = [
+        event
+        for meeting in _list_recent(tx)
+        if not has_declined(tx, meeting, member)
+        for event in list_events(tx, meeting, speech, url, link=True)
+    ]
+    groups = {membership.group_id for membership in tx.memberships.of_member(member.id)}
+    events += [
+        calls.build_event(tx, call, speech, url) for call in tx.calls.list_recent(groups, tx.now - KEPT)
+    ]
+    return [*events, *_list_votes(tx, member, speech, url), *_list_actions(tx, member, speech, url)]
+
+
+def _list_recent(tx: Transaction) -> Iterator[Meeting]:
+    return (meeting for meeting in tx.meetings.all() if meeting.ends_at > tx.now - KEPT)
+
+
+def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, link: bool) -> list[Event]:
+    """An event for each session, with the link for taking part if `link` is set."""
+    numbers = {session.id: number for number, session in number_sessions(tx, meeting)}
+    return [
+        _build_event(tx, meeting, session, numbers.get(session.id), speech, url, link=link)
+        for session in tx.meetings.sessions(meeting.id, dropped=True)
+    ]
+
+
+def _build_event(
+    tx: Transaction,
+    meeting: Meeting,
+    session: Session,
+    number: int | None,
+    speech: Speech,
+    url: str,
+    *,
+    link: bool,
+) -> Event:
+    title = speech.title(meeting)
+    name = sessions.name_session(session, number, speech) if number else session.sitting.title
+    there = [site.name for site in tx.meetings.sites(meeting.id) if session.takes_place_at(site)]
+    online = meeting.link if link else ""
+    return Event(
+        session.uid,
+        session.revision,
+        session.changed_at,
+        f"{title}: {name}" if name else title,
+        session.starts_at,
+        session.ends_at,
+        ", ".join(there) or online,
+        speech.words("Join online: {link}", link=online) if online else "",
+        f"{url}/meetings/{meeting.id}",
+        session.dropped_at is not None,
+    )
+
+
+def _list_votes(tx: Transaction, member: Member, speech: Speech, url: str) -> Iterator[Event]:
+    """The closes of open votes in which the member can vote."""
+    for vote, _, _ in list_own_votes(tx, member, MOST_VOTES):
+        if vote.opened_at is None:
+            continue
+        question = plain(votes.question_words(vote.rule, speech))
+        extended = list_extensions(tx, vote)
+        yield Event(
+            f"vote-{vote.id}-{vote.opened_at:%Y%m%dT%H%M%SZ}",
+            len(extended),
+            extended[-1].at if extended else vote.opened_at,
+            speech.words("Vote {number} closes: {question}", number=vote.id, question=question),
+            vote.closes_at,
+            url=f"{url}/votes/{vote.id}",
+        )
+
+
+def _list_actions(tx: Transaction, member: Member, speech: Speech, url: str) -> Iterator[Event]:
+    for action in list_own_actions(tx, member):
+        yield Event(
+            f"action-{action.id}-{action.given_at:%Y%m%dT%H%M%SZ}",
+            0,
+            action.given_at,
+            speech.words("Action due: {text}", text=action.text),
+            action.due_at,
+            url=f"{url}/chat",
+        )

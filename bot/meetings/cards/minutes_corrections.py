@@ -1,0 +1,86 @@
+"""The secretariat's wording of a part of the minutes, laid over the text that is drafted from the facts."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from difflib import SequenceMatcher
+from hashlib import sha256
+
+from bot.meetings.cards.minutes_names import hide_persons
+from bot.views import Card, Element, Prose, Style, Text, plain
+
+
+def write_part(card: Card) -> str:
+    """The text of a part for a form, without its tables and without the names of people."""
+    return "\n".join(_list_paragraphs(card))
+
+
+def tidy_lines(text: str) -> str:
+    return "\n".join(filter(None, map(str.strip, text.splitlines())))
+
+
+def digest_text(text: str) -> str:
+    """What a form carries to say with which text it began."""
+    return sha256(tidy_lines(text).encode()).hexdigest()[:12]
+
+
+def apply_correction(drafted: Card, correction: str) -> Card:
+    """The part in the corrected words. Unchanged paragraphs keep their look, and all tables stay."""
+    leading: list[Element] = []
+    blocks: list[list[Element]] = []  # each paragraph with the tables below it
+    for element in drafted.body:
+        if _write_element(element):
+            blocks.append([element])
+        else:
+            (blocks[-1] if blocks else leading).append(element)
+    before = _list_paragraphs(drafted)
+    after = _split_paragraphs(correction, before)
+    body: list[Element] = []
+    for change, start, end, first, last in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
+        if change == "equal":
+            body += [element for block in blocks[start:end] for element in block]
+            continue
+        reworded = blocks[start][0] if end - start == last - first == 1 else None
+        style = reworded.style if isinstance(reworded, Text) else Style.NORMAL
+        body += [Text((words,), drafted.language, style) for words in after[first:last]]
+        body += [table for block in blocks[start:end] for table in block[1:]]
+    return replace(drafted, body=(*body, *leading))
+
+
+def follow_facts(correction: str, was: Card, now: Card) -> str:
+    """Makes the same changes in a correction as the facts have made in the drafted text."""
+    before, after = _list_paragraphs(was), _list_paragraphs(now)
+    own = _split_paragraphs(correction, before)
+    kept = SequenceMatcher(None, before, own, autojunk=False).get_matching_blocks()
+    places = {start + step: place + step for start, place, size in kept for step in range(size)}
+    changes = SequenceMatcher(None, before, after, autojunk=False).get_opcodes()
+    for change, start, end, first, last in reversed(changes):
+        if change != "equal":
+            place = next((places[at] for at in range(start, len(before)) if at in places), len(own))
+            for at in reversed(range(start, end)):
+                if at in places:
+                    del own[places[at]]
+            own[place:place] = after[first:last]
+    return "\n".join(own)
+
+
+def _list_paragraphs(card: Card) -> list[str]:
+    return [words for element in card.body if (words := _write_element(element))]
+
+
+def _write_element(element: Element) -> str:
+    match hide_persons((element,)):
+        case (Text(spans=spans),):
+            return tidy_lines(plain(spans))
+        case (Prose() as prose,):
+            return tidy_lines(prose.words)
+        case _:
+            return ""
+
+
+def _split_paragraphs(text: str, drafted: list[str]) -> list[str]:
+    """One paragraph per line, except that a drafted paragraph of several lines stays together."""
+    text = f"\n{tidy_lines(text)}\n"
+    for paragraph in drafted:
+        text = text.replace(f"\n{paragraph}\n", "\n" + paragraph.replace("\n", "\r") + "\n")
+    return [line.replace("\r", "\n") for line in text.split("\n") if line]

@@ -1,0 +1,297 @@
+"""The parts of the minutes, drafted from the facts: agenda, reports, votes, attendance and actions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from operator import attrgetter
+
+from bot.domain.community import choose_name
+from bot.domain.elections.elections import Election
+from bot.domain.groups.publications import Update
+from bot.domain.meetings import attendance
+from bot.domain.meetings.agenda import Entry, EntryKind, Item, Source, SourceKind
+from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Part
+from bot.domain.people.people import Organisation
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.elections.cards import elections
+from bot.facts import elections as election_facts
+from bot.facts.elections import seat_name
+from bot.facts.meetings import list_agenda_items, list_voters_in_hall
+from bot.facts.minutes import list_minuted_elections, list_minuted_votes
+from bot.groups.cards.reports import name_state, render_statement
+from bot.meetings.cards import agenda, decisions
+from bot.meetings.cards.minutes_names import keep_person, mark_persons
+from bot.phrases import Cell, Speech, marked
+from bot.ports import Transaction
+from bot.views import Card, Element, Person, Strong, Style, Table, Text
+from bot.votes.cards import endorsements, result_sheet, votes
+from bot.votes.cards.rule_words import vote_name
+
+
+def render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    """The votes of a meeting that are no elections, as on their result sheets."""
+    return [
+        element
+        for vote in list_minuted_votes(tx, meeting)
+        if tx.elections.of_vote(vote.id) is None
+        for element in _render_vote(tx, vote, speech, Style.SUBHEADING)
+    ]
+
+
+def _render_vote(tx: Transaction, vote: Vote, speech: Speech, style: Style = Style.NORMAL) -> list[Element]:
+    title = speech.paragraph(Strong(vote_name(vote, speech)), style=style)
+    if vote.state is VoteState.OPEN:
+        question = speech.paragraph(*votes.question_words(vote.rule, speech))
+        return [title, question, speech.text("It is open until {at}.", at=vote.closes_at)]
+    count = result_sheet.render_arithmetic(tx, vote, speech) if vote.state in COUNTED_STATES else []
+    return [title, *votes.render_vote(tx, vote, speech, "").body, *map(_flatten_heading, count)]
+
+
+def _flatten_heading(element: Element) -> Element:
+    """Turns headings into normal text, because they would look like parts of the minutes."""
+    if not isinstance(element, Text) or element.style is not Style.HEADING:
+        return element
+    return Text(tuple(Strong(s) if isinstance(s, str) else s for s in element.spans), element.language)
+
+
+def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    held = [(vote, tx.elections.of_vote(vote.id)) for vote in list_minuted_votes(tx, meeting)]
+    body: list[Element] = []
+    for election in list_minuted_elections(tx, meeting):
+        body.append(speech.paragraph(elections.election_title(tx, election, speech), style=Style.SUBHEADING))
+        body.append(_render_seats(tx, election, speech))
+        counted = (vote for vote, of in held if of and of.id == election.id)
+        shown = [element for vote in counted for element in _render_vote(tx, vote, speech)]
+        body += mark_persons(shown, _list_labels(tx, election, speech))
+    return body
+
+
+def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
+    taken = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
+    rows: list[tuple[Cell, ...]] = []
+    for slug in election.seats:
+        holder = taken.get(slug)
+        who = (
+            keep_person(tx, holder.member_id, holder.organisation_id, speech)
+            if holder
+            else speech.words("not filled")
+        )
+        rows.append((seat_name(tx, slug, speech), who))
+    return speech.table((speech.words("Seat"), speech.words("Elected")), rows)
+
+
+def _list_labels(tx: Transaction, election: Election, speech: Speech) -> dict[str, Person]:
+    """The names of the candidates, now and as options in the votes."""
+    labels: dict[str, Person] = {}
+    votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id)]
+    for candidate in tx.elections.candidates(election.id):
+        who = keep_person(tx, candidate.member_id, candidate.organisation_id, speech)
+        labels[election_facts.candidate_label(tx, candidate)] = who
+        for vote in filter(None, votes_held):
+            options = (option for option in vote.rule.options if option.key == candidate.key)
+            labels |= {text: who for option in options for _, text in option.names}
+    return labels
+
+
+TITLES = {
+    Part.MEETING: marked("The meeting"),
+    Part.ATTENDANCE: marked("Attendance"),
+    Part.AGENDA: marked("Agenda and discussion"),
+    Part.UPDATES: marked("More from the groups"),
+    Part.DECISIONS: marked("Decisions of the room"),
+    Part.VOTES: marked("Votes"),
+    Part.ELECTIONS: marked("Elections"),
+    Part.ACTIONS: marked("Actions"),
+}
+
+
+def render_note_part(tx: Transaction, meeting: Meeting, which: Part, speech: Speech) -> Card:
+    """A part of the minutes from current data; it may be empty. People are stored by id."""
+    return speech.card(speech.words(TITLES[which]), *_PARTS[which](tx, meeting, speech))
+
+
+def _render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    sites = ", ".join(f"{site.name} ({site.zone})" for site in tx.meetings.sites(meeting.id))
+    pairs: list[tuple[str, Cell]] = [
+        (speech.words("Begins"), meeting.starts_at),
+        (speech.words("Ends"), meeting.ends_at),
+        *(((speech.words("Sites"), sites),) if sites else ()),
+    ]
+    facts = speech.fields(pairs)
+    sessions = tx.meetings.sessions(meeting.id)
+    if len(sessions) < 2:
+        return [facts]
+    rows = tuple(
+        (
+            session.sitting.title or str(number),
+            session.starts_at,
+            session.ends_at,
+        )
+        for number, session in enumerate(sessions, 1)
+    )
+    header = (speech.words("Session"), speech.words("Begins"), speech.words("Ends"))
+    return [facts, speech.table(header, rows)]
+
+
+_PRESENT = {
+    Presence.IN: marked("in the room"),
+    Presence.ONLINE: marked("online"),
+    Presence.ABSENT: marked("absent"),
+    None: marked("not called"),
+}
+
+
+def find_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence | None]:
+    """The attendance of each organisation. If nobody was marked, the registrations count."""
+    answers, voted = tx.meetings.registrations(meeting.id), list_voters_in_hall(tx, meeting)
+    return attendance.find_recorded_presences(answers, tx.meetings.attendance(meeting.id), voted)
+
+
+def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    marks, presences = tx.meetings.attendance(meeting.id), find_presences(tx, meeting)
+    if not presences:
+        return []
+    counts: list[tuple[str, Cell]] = [
+        (speech.words(_PRESENT[how]).capitalize(), str(list(presences.values()).count(how)))
+        for how in _PRESENT
+        if how in (Presence.IN, Presence.ONLINE) or how in presences.values()
+    ]
+    if people := attendance.list_people_present(marks):
+        counts.append((speech.words("People who checked in"), str(len(people))))
+    return [
+        *(
+            []
+            if marks
+            else [speech.text("Nobody was marked as present. This is how organisations had signed up.")]
+        ),
+        speech.fields(counts),
+        _render_organisations(tx, presences, speech),
+    ]
+
+
+def _render_organisations(tx: Transaction, presences: Mapping[int, Presence | None], speech: Speech) -> Table:
+    known = sorted((tx.organisations.get(o) for o in presences), key=lambda o: (o.name.casefold(), o.id))
+    seen = [(o, presences[o.id]) for o in known]
+    rows = tuple((o.name, _name_kind(tx, o, speech), speech.words(_PRESENT[how])) for o, how in seen)
+    header = (speech.words("Organisation"), speech.words("Class"), speech.words("Attendance"))
+    return speech.table(header, rows)
+
+
+def _name_kind(tx: Transaction, organisation: Organisation, speech: Speech) -> str:
+    kinds = {kind.slug: kind.names for kind in tx.community.kinds}
+    return (
+        choose_name(kinds[organisation.kind], speech.language)
+        if organisation.kind in kinds
+        else organisation.kind
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class MinutedItem:
+    item: Item
+    heading: str
+    reports: Sequence[Update]
+    discussion: Sequence[Entry]
+
+
+def list_minuted_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[MinutedItem]:
+    points = [e for e in tx.decisions.of_meeting(meeting.id) if e.kind is EntryKind.DISCUSSION]
+    items = [item for item in list_agenda_items(tx, meeting) if _is_minuted(tx, item, points)]
+    reports = _list_statements(tx, meeting)
+    return [
+        MinutedItem(
+            item,
+            f"{place}. {agenda.title(tx, item, speech)}",
+            [report for report in reports if item.source == Source(SourceKind.GROUP, report.group_id)],
+            [point for point in points if point.item_id == item.id],
+        )
+        for place, item in enumerate(items, 1)
+    ]
+
+
+def _list_statements(tx: Transaction, meeting: Meeting) -> list[Update]:
+    """The groups' reports, and the updates of groups that have none."""
+    reports = tx.updates.list_reports(meeting.id)
+    reported = {report.group_id for report in reports}
+    return [*reports, *(news for news in tx.updates.of_meeting(meeting.id) if news.group_id not in reported)]
+
+
+def _is_minuted(tx: Transaction, item: Item, points: Sequence[Entry]) -> bool:
+    """Whether an item belongs in the minutes. A draft that was neither opened nor discussed does not."""
+    vote = tx.votes.get(item.source.id) if item.source and item.source.kind is SourceKind.VOTE else None
+    return (
+        vote is None or vote.state is not VoteState.DRAFT or any(point.item_id == item.id for point in points)
+    )
+
+
+def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    body: list[Element] = []
+    items = list_minuted_items(tx, meeting, speech)
+    for minuted in items:
+        purpose = speech.words("for {purpose}", purpose=speech.name("item kind", minuted.item.kind.value))
+        body += _render_reports(tx, minuted.heading, purpose, minuted.reports, speech)
+        body += [speech.paragraph(point.text) for point in minuted.discussion]
+    return body
+
+
+def _render_other_reports(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    """The reports that have no item on the agenda."""
+    shown = {report.id for minuted in list_minuted_items(tx, meeting, speech) for report in minuted.reports}
+    others = (report for report in _list_statements(tx, meeting) if report.id not in shown)
+    body: list[Element] = []
+    for group_id, reports in groupby(sorted(others, key=attrgetter("group_id")), attrgetter("group_id")):
+        body += _render_reports(tx, tx.groups.get(group_id).name_in(speech.language), "", [*reports], speech)
+    return body
+
+
+def _render_reports(
+    tx: Transaction, heading: str, purpose: str, reports: Sequence[Update], speech: Speech
+) -> Iterator[Element]:
+    """A heading that ends with the group's state, or with the item's purpose, and the reports below it."""
+    states = (report.state for report in reports if report.withdrawn_at is None)
+    remark = next((name_state(state, speech) for state in states if state), purpose)
+    yield speech.paragraph(heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
+    for report in reports:
+        if report.withdrawn_at is not None:
+            yield speech.text("An update was withdrawn.", Style.MUTED)
+            continue
+        yield from render_statement(report, speech)
+        who = keep_person(tx, report.member_id, report.organisation_id, speech)
+        signed = speech.say("{who}, {at}", who=who, at=report.posted_at)
+        yield speech.paragraph(*signed, " · ", *endorsements.not_endorsed(speech).spans, style=Style.MUTED)
+
+
+def _render_decisions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    made = [e for e in tx.decisions.of_meeting(meeting.id) if e.kind is EntryKind.DECISION]
+    paragraphs = [speech.paragraph(Strong(decision.reference), ". ", decision.text) for decision in made]
+    return [*paragraphs, *decisions.render_worth(speech)] if made else []
+
+
+def _render_actions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    rows = tuple(
+        (
+            str(action.id),
+            action.text,
+            keep_person(tx, action.member_id, action.organisation_id, speech),
+            action.due_at,
+        )
+        for action in tx.actions.of_meeting(meeting.id)
+    )
+    header = (speech.words("No."), speech.words("Action"), speech.words("Owner"), speech.words("Due"))
+    return [speech.table(header, rows)] if rows else []
+
+
+_PARTS: Mapping[Part, Callable[[Transaction, Meeting, Speech], list[Element]]] = {
+    Part.MEETING: _render_meeting,
+    Part.ATTENDANCE: _render_attendance,
+    Part.AGENDA: _render_agenda,
+    Part.UPDATES: _render_other_reports,
+    Part.DECISIONS: _render_decisions,
+    Part.VOTES: render_votes,
+    Part.ELECTIONS: render_elections,
+    Part.ACTIONS: _render_actions,
+}

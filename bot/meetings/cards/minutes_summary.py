@@ -1,0 +1,88 @@
+"""The beginning of the minutes: the meeting in figures, and what it decided."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.votes.history import is_final
+from bot.domain.votes.votes import Result, Vote
+from bot.elections.cards.elections import election_title
+from bot.facts.minutes import list_minuted_elections, list_minuted_votes
+from bot.facts.reports import list_reports
+from bot.meetings.cards.minutes_names import keep_person
+from bot.meetings.cards.minutes_parts import find_presences
+from bot.phrases import Cell, Speech, marked
+from bot.ports import Transaction
+from bot.views import Card, Spans, Strong, plain
+from bot.votes.cards.results import outcome_line
+from bot.votes.cards.votes import question_words
+
+_OPEN, _NOT_FINAL = marked("Still open"), marked("Not final yet")
+_ELECTED, _UNDECIDED = marked("Elected"), marked("Not decided")
+_RESULTS = {
+    Result.PASSED: marked("Passed"),
+    Result.NOT_PASSED: marked("Rejected"),
+    Result.DECIDED: marked("Decided"),
+    Result.AGREED: marked("Agreed"),
+}
+SETTLED = (_ELECTED, *(word for result, word in _RESULTS.items() if result is not Result.NOT_PASSED))
+PENDING = (_OPEN, _NOT_FINAL)
+
+
+def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
+    """A sentence, then a table unless nothing was decided. Each result begins with its word in bold."""
+    rows: list[tuple[Cell, Cell]] = [*_list_votes(tx, meeting, speech), *_list_elections(tx, meeting, speech)]
+    decisions = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision)
+    rows += [(entry.text, Strong(speech.words("Agreed in the room"))) for entry in decisions]
+    table = speech.table((speech.words("Question"), speech.words("Result")), rows) if rows else None
+    return speech.card(speech.words("Decided"), speech.paragraph(_write_summary(tx, meeting, speech)), table)
+
+
+def _write_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> str:
+    present = sum(how in (Presence.IN, Presence.ONLINE) for how in find_presences(tx, meeting).values())
+    votes, actions = len(list_minuted_votes(tx, meeting)), len(tx.actions.of_meeting(meeting.id))
+    reports = sum(bool(report.text) for report in list_reports(tx, meeting))
+    counts = (
+        (present, speech.count("{count} organisation took part", "{count} organisations took part", present)),
+        (reports, speech.count("{count} report", "{count} reports", reports)),
+        (votes, speech.count("{count} vote", "{count} votes", votes)),
+        (actions, speech.count("{count} action", "{count} actions", actions)),
+    )
+    return " · ".join(plain(words) for count, words in counts if count) or speech.words(
+        "Nothing is recorded."
+    )
+
+
+def _list_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[Spans, Spans]]:
+    for vote in list_minuted_votes(tx, meeting):
+        if tx.elections.of_vote(vote.id) is None:
+            yield (plain(question_words(vote.rule, speech)),), _describe_result(tx, vote, speech)
+
+
+def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    if vote.result is None:
+        return (Strong(speech.words("Still open")),)
+    word = (
+        speech.words(_RESULTS.get(vote.result, _UNDECIDED))
+        if is_final(vote)
+        else speech.words("Not final yet")
+    )
+    details = plain(outcome_line(tx, vote, speech)).removeprefix(f"{word}.").strip()
+    return (Strong(word), " · ", details) if details else (Strong(word),)
+
+
+def _list_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[Spans, Spans]]:
+    for election in list_minuted_elections(tx, meeting):
+        votes = [vote for held in tx.elections.votes(election.id) if (vote := tx.votes.get(held.vote_id))]
+        seated = (candidate for candidate in tx.elections.candidates(election.id) if candidate.seat)
+        people = [keep_person(tx, c.member_id, c.organisation_id, speech) for c in seated]
+        if any(vote.result is None for vote in votes):
+            word = _OPEN
+        elif not all(map(is_final, votes)):
+            word = _NOT_FINAL
+        else:
+            word = _ELECTED if people else _UNDECIDED
+        names = [span for person in people for span in (" · ", person)]
+        yield (election_title(tx, election, speech),), (Strong(speech.words(word)), *names)

@@ -1,0 +1,110 @@
+"""What a version of the minutes contains, and how it is stored."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from bot import requests
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Note, NoteState, Part
+from bot.domain.spelling import canonical_json
+from bot.facts.meetings import find_current_note_state
+from bot.facts.minutes import list_results
+from bot.meetings.cards.minutes_corrections import apply_correction, follow_facts
+from bot.meetings.cards.minutes_parts import render_note_part
+from bot.meetings.cards.minutes_summary import render_outcomes
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Card, Language, Text
+
+Corrections = Mapping[tuple[Part, Language], str]
+
+ORDER = (
+    Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,
+    Part.MEETING,
+)  # fmt: skip
+
+
+@dataclass(frozen=True, slots=True)
+class Content:
+    """The content of a version: drafted parts in each language, and corrections by the secretariat.
+
+    It is stored as text, so that later versions of the software cannot change it. People are stored by id.
+    """
+
+    parts: Mapping[Part, Sequence[Card]]
+    corrections: Corrections
+    outcomes: Sequence[Card] = ()
+    """a summary and what was decided, in each language. Early versions have none, and keep their layout"""
+    results: Sequence[str] | None = None
+    overturns: int | None = None
+
+    def to_json(self) -> str:
+        stored: dict[str, object] = {
+            "parts": {part: requests.to_json(tuple(cards)) for part, cards in self.parts.items()},
+            "corrections": [[*key, text] for key, text in sorted(self.corrections.items())],
+        }
+        if self.outcomes:
+            outcomes = {card.language: requests.to_json(card) for card in self.outcomes}
+            stored |= {"outcomes": outcomes, "results": self.results}
+        if self.overturns:
+            stored["overturns"] = self.overturns
+        return canonical_json(stored)
+
+    def find_outcomes(self, language: Language) -> Card | None:
+        return _choose_card(self.outcomes, language) if self.outcomes else None
+
+    def list_parts(self, language: Language) -> list[tuple[Part, Card]]:
+        """The parts that are not empty, in their order."""
+        parts = ((which, self.part(which, language)) for which in (ORDER if self.outcomes else Part))
+        return [(which, card) for which, card in parts if card.body]
+
+    def part(self, which: Part, language: Language) -> Card:
+        """A part in a language, or in the first one available. A correction replaces its text."""
+        card = _choose_card(self.parts[which], language)
+        correction = self.corrections.get((which, card.language))
+        if correction is None:
+            return card
+        if self.outcomes:
+            return apply_correction(card, correction)
+        tables = (element for element in card.body if not isinstance(element, Text))
+        words = (Text((line,), card.language) for line in correction.splitlines() if line.strip())
+        return replace(card, body=(*words, *tables))
+
+
+def _choose_card(cards: Sequence[Card], language: Language) -> Card:
+    return next((card for card in cards if card.language == language), cards[0])
+
+
+def read_content(content: str) -> Content:
+    stored = json.loads(content)
+    return Content(
+        {Part(part): requests.from_json(cards) for part, cards in stored["parts"].items()},
+        {(Part(part), language): text for part, language, text in stored["corrections"]},
+        tuple(map(requests.from_json, stored.get("outcomes", {}).values())),
+        stored.get("results"),
+        stored.get("overturns"),
+    )
+
+
+def draft_content(
+    tx: Transaction, meeting: Meeting, note: Note | None, speeches: Iterable[Speech]
+) -> Content:
+    """The minutes by the present facts, in the languages of `speeches`. The note's corrections stay."""
+    spoken = tuple(speeches)
+    parts = {which: [render_note_part(tx, meeting, which, speech) for speech in spoken] for which in Part}
+    outcomes = [render_outcomes(tx, meeting, speech) for speech in spoken]
+    content = Content(parts, {}, outcomes, list_results(tx, meeting))
+    if note is None:
+        return content
+    before = read_content(note.latest.content)
+    corrections = dict(before.corrections)
+    for (which, language), text in before.corrections.items():
+        was, now = _choose_card(before.parts[which], language), _choose_card(parts[which], language)
+        if now.language == language and now != was:
+            corrections[which, language] = follow_facts(text, was, now)
+    is_agreed = find_current_note_state(tx, note) is NoteState.AGREED
+    overturns = note.calls[-1] if is_agreed else before.overturns
+    return replace(content, corrections=corrections, overturns=overturns)

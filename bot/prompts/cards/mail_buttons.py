@@ -1,0 +1,114 @@
+"""The page behind a button in a mail. Opening it changes nothing; it says what the button would do."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+
+from bot.commands.context import Command
+from bot.domain.people.people import Member
+from bot.domain.votes.ballots import number_with_stamp, parse_vote_number, without_stamp
+from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
+from bot.facts.page_parts import render_part
+from bot.meetings.cards import meetings
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.prompts import kinds
+from bot.views import Actions, Button, Card, Code, Style
+from bot.votes.cards import ballots, reminders, votes
+
+LOOKED_AT = 50
+"""How many of the reader's latest messages to search for the button."""
+
+
+def describe_press(
+    tx: Transaction,
+    pressed: Button,
+    member: Member,
+    commands: Mapping[str, Command],
+    speech: Speech,
+    url: str,
+) -> Card:
+    """The message that has this button, with it as the first one. Otherwise what its command does.
+
+    The words never come from the link, so a link cannot say one thing and do another.
+    """
+    for card in _list_cards(tx, pressed, member, speech, url):
+        if chosen := next((button for button in card.buttons if _is_same(button, pressed)), None):
+            others = (b for b in card.buttons if b is not chosen and b.command == chosen.command)
+            buttons = (
+                replace(chosen, style=Style.PRIMARY),
+                *(replace(b, style=Style.NORMAL) for b in others),
+            )
+            texts = (part for part in card.body if not isinstance(part, Actions))
+            return speech.card(card.title, *texts, speech.text("Nothing is sent yet.", Style.MUTED), *buttons)
+    command = commands.get(pressed.command)
+    typed = " ".join((speech.name("verb", pressed.command), *map(without_stamp, pressed.args)))
+    return speech.card(
+        speech.words(command.summary) if command else speech.words("Is that what you want?"),
+        speech.text("The button in the mail sends {command}.", command=Code(typed)),
+        replace(pressed, label=speech.words("Send"), style=Style.PRIMARY) if not pressed.url else None,
+    )
+
+
+def _is_same(button: Button, pressed: Button) -> bool:
+    return (button.command, button.args) == (pressed.command, pressed.args) and not button.url
+
+
+def _list_cards(tx: Transaction, pressed: Button, member: Member, speech: Speech, url: str) -> Iterator[Card]:
+    vote = tx.votes.get(parse_vote_number(pressed.args[0])) if pressed.args else None
+    if vote and vote.state not in UNOPENED_STATES and pressed.command in ("vote", "fill"):
+        yield from _render_ballot(tx, vote, pressed, member, speech, url)
+    yield speech.card(
+        speech.words("Pause reminders for 3 days?"),
+        speech.text("I still tell you when a vote opens, and what ends within 24 hours."),
+        speech.button("Pause 3 days", "snooze", "3d"),
+    )
+    yield speech.card(
+        speech.words("Would you like fewer mails?"),
+        speech.text("I then leave out the week’s news, results and minutes. You still get what needs you."),
+        speech.button("Fewer mails", "fewer"),
+    )
+    for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT):
+        for render in (kinds.render_prompt, kinds.render_answer):
+            if card := render_part(partial(render, tx, prompt, member, speech, url), None):
+                yield card
+    for meeting in tx.meetings.upcoming() if member.organisation_id else ():
+        yield speech.card(
+            meetings.ask_whether_coming(speech),
+            meetings.render_line(meeting, speech),
+            meetings.build_registration_buttons(meeting, speech),
+        )
+
+
+def _render_ballot(
+    tx: Transaction, vote: Vote, pressed: Button, member: Member, speech: Speech, url: str
+) -> Iterator[Card]:
+    """A vote for somebody who can vote in it, also after they have. The pressed answer names their unit."""
+    acting = tx.ballots.find_unit_of(vote, member.id)
+    if acting is None:
+        return
+    title = votes.question_title(vote.rule, speech)
+    yield speech.card(title, speech.button("Details", "vote", str(vote.id)))
+    buttons = [
+        replace(button, label=_name_ballot(vote, button, acting[0].name, speech))
+        if _is_same(button, pressed) and not button.form
+        else button
+        for button in ballots.ballot_buttons(vote, speech).buttons
+    ]
+    if pressed.args[0] != number_with_stamp(vote):
+        return
+    if vote.state is not VoteState.OPEN:
+        yield speech.card(title, speech.text("This vote has closed.", Style.NOTICE), *buttons)
+    own = reminders.own_view(tx, vote, acting[0], member, speech, url)
+    texts = (part for part in own.body if not isinstance(part, Actions))
+    yield speech.card(
+        title, speech.paragraph(*reminders.who_decides(tx, vote, speech), style=Style.MUTED), *texts, *buttons
+    )
+
+
+def _name_ballot(vote: Vote, button: Button, organisation: str, speech: Speech) -> str:
+    if vote.rule.personal:
+        return speech.words("Vote {choice}", choice=button.label)
+    return speech.words("Vote {choice} for {organisation}", choice=button.label, organisation=organisation)

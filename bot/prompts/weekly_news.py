@@ -1,0 +1,73 @@
+"""The week's news of a group, for its leads and for people whom its channels do not reach."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime, time, timedelta
+
+from bot.domain.instants import at_wall, wall
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import FRIDAY, Matter, Prompt
+from bot.facts.groups import list_lead_ids, list_without_channel
+from bot.facts.news import Week, collect_week
+from bot.facts.prompts import Planned, Recipient, list_available
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.prompts.cards.news import render_week
+from bot.views import Card
+
+WEEK = timedelta(weeks=1)
+
+
+def _add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
+    return at_wall(wall(at, tx.community.zone) + weeks * WEEK, tx.community.zone)
+
+
+def _list_weeks(tx: Transaction) -> Iterator[Matter]:
+    """A week ends when Friday begins, and its news can be sent until the next one ends."""
+    today = wall(tx.now, tx.community.zone).date()
+    friday = today - timedelta(days=(today.weekday() - FRIDAY) % 7)
+    ended = at_wall(datetime.combine(friday, time()), tx.community.zone)
+    for group in tx.groups.all():
+        if group.id != tx.groups.plenary.id:
+            yield from (
+                Matter(group.id, _add_weeks(tx, ended, n), _add_weeks(tx, ended, n + 1)) for n in (0, 1)
+            )
+
+
+def _collect(tx: Transaction, group_id: int, deadline: datetime) -> Week:
+    return collect_week(tx, group_id, _add_weeks(tx, deadline, -2), _add_weeks(tx, deadline, -1))
+
+
+def _list_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+    people = {m.member_id for m in tx.memberships.of_group(matter.subject_id) if m.since < matter.begins}
+    if not people:
+        return
+    week = _collect(tx, matter.subject_id, matter.deadline)
+    if week.updates or week.closed or week.joined:
+        leads = people & list_lead_ids(tx, matter.subject_id)
+        yield from list_available(tx, leads | list_without_channel(tx, matter.subject_id, people))
+
+
+def _render(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    week, leads = _collect(tx, prompt.subject_id, prompt.deadline), list_lead_ids(tx, prompt.subject_id)
+    return render_week(tx, week, member, speech, is_lead=member.id in leads)
+
+
+WEEKLY_NEWS = Planned(
+    "news",
+    _render,
+    topic=lambda tx, prompt, speech: speech.words(
+        "{group} this week", group=tx.groups.get(prompt.subject_id)
+    ),
+    matters=_list_weeks,
+    asked=_list_readers,
+    whom="members",
+    why=lambda tx, prompt, _, speech: speech.text(
+        "You lead {group}, or its channel does not reach you.", group=tx.groups.get(prompt.subject_id)
+    ),
+    begins=True,
+    news=True,
+    optional=True,
+)
+KINDS = (WEEKLY_NEWS,)

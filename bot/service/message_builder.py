@@ -1,0 +1,279 @@
+"""Puts claimed messages together: the card, the address, and what to store afterwards."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+from bot.domain.keys import Key, join_key, split_key
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.refusal import Refusal
+from bot.facts.prompts import REWRITTEN, build_mail_address, find_private_address, replan_prompts
+from bot.facts.questions import find_question
+from bot.meetings.announcements import is_too_late
+from bot.people.commands import mail
+from bot.phrases import Speeches
+from bot.ports import Address, Gone, Spoilt, Transaction
+from bot.ports.messenger import BY_MAIL, Connection
+from bot.ports.outgoing import Delivery, Slot
+from bot.prompts import kinds
+from bot.prompts.cards import reminders as reminder_cards
+from bot.prompts.mail_envelopes import build_envelope
+from bot.prompts.planning import find_delivery_time
+from bot.requests import Reply
+from bot.sending import Parcel
+from bot.service import erasure, live_cards
+from bot.views import Card
+from bot.votes.prompts import REQUESTS, check_sent_request
+
+BETWEEN_EDITS = timedelta(seconds=1)
+"""Time between two edits of one message, so that many ballots lead to one edit."""
+
+LATEST_HOUR = 1_000_000
+"""since 1970: the year 2084"""
+
+Note = Callable[[Transaction], None]
+"""Something to store, in a transaction that writes."""
+
+
+class TooLate(Exception):
+    """A notice has missed its time, and is left out."""
+
+
+@dataclass(frozen=True, slots=True)
+class PreparedMessage:
+    parcel: Parcel | None = None
+    notes: Sequence[Note] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class MessageBuilder:
+    speeches: Speeches
+    url: str
+    connections: Collection[Connection]
+
+    def find_connection(self, tx: Transaction, prompt: Prompt) -> Connection:
+        """The connection for a prompt. The first one also settles prompts that cannot be sent."""
+        connection: Connection | None = BY_MAIL
+        if prompt.kind not in kinds.LETTERS:
+            address = None
+            with suppress(LookupError):
+                member = _find_reader(tx, prompt)
+                address = find_private_address(tx, member, mails=self._mails) if member else None
+            connection = address.connection if address else None
+        return connection if connection and connection in self.connections else next(iter(self.connections))
+
+    def notice(self, tx: Transaction, slot: Slot) -> Parcel | None:
+        """None until the message that it answers is posted. Raises Refusal if there is nothing to show."""
+        if not slot.reference and is_too_late(tx, slot.key):
+            raise TooLate
+        card = live_cards.render_notice(tx, slot.key, slot.languages, self.speeches, self.url)
+        address = slot.address
+        if answered := live_cards.find_parent_notice(tx, slot.key):
+            under = tx.slots.get_reference(answered, slot.conversation_id)
+            if under == "":
+                return None
+            if under:
+                address = replace(address, under=under)
+            elif split_key(slot.key)[0] != Key.RESULT:
+                raise Refusal("The message that this answers cannot be shown.")
+        return Parcel(
+            address, card, join_key("slot", slot.id), slot.attempts,
+            sent=lambda tx, ref: tx.slots.mark_sent(slot, ref, tx.now + BETWEEN_EDITS),
+            again=lambda tx, at, tried: tx.slots.retry(slot, at, tried=tried),
+            park=lambda tx, refused: tx.slots.park(slot, str(refused), alone=isinstance(refused, Spoilt)),
+            missing=lambda tx: tx.slots.repost_once(slot),
+            reference=slot.reference, live=True,
+        )  # fmt: skip
+
+    def build_message(
+        self, tx: Transaction, claimed: Sequence[Delivery], connection: Connection
+    ) -> PreparedMessage:
+        """What to ask now, and where. Prompts for later are postponed, and those without a question are
+        settled.
+        """
+        try:
+            member = _find_reader(tx, claimed[0].prompt)
+        except LookupError:  # merged with another member since the claim; the row now names that one
+            return PreparedMessage(notes=(_give_back(claimed),))
+        if member is None:
+            return PreparedMessage(notes=(_skip(claimed, "nobody to ask"),))
+        if claimed[0].prompt.kind == REWRITTEN.name:
+            return self._build_edit(tx, claimed, member, connection)
+        asking, notes = self._sort_questions(tx, claimed, member)
+        if not asking:
+            return PreparedMessage(notes=notes)
+        sent = [delivery for delivery, _ in asking]
+        tried = connection if any(delivery.attempts > 1 for delivery in sent) else None
+        address = find_private_address(tx, member, mails=self._mails, first=tried)
+        if address is None:
+            return PreparedMessage(notes=(*notes, _park(sent, "no account to reach")))
+        if address.connection != connection and address.connection in self.connections:
+            # They have written from another account since the prompt became due.
+            return PreparedMessage(notes=(*notes, _reroute(sent, address.connection), _give_back(sent)))
+        if tried is None and (rest := sent[reminder_cards.MOST_PARTS :]):
+            asking, sent = asking[: reminder_cards.MOST_PARTS], sent[: reminder_cards.MOST_PARTS]
+            notes = (*notes, _give_back(rest))
+        speech, cards = self.speeches(member.language), [(prompt.prompt, card) for prompt, card in asking]
+        if address.connection == BY_MAIL:
+            cards = [
+                (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech)) for prompt, card in cards
+            ]
+            address = self._add_envelope(tx, address, sent, member)
+        return PreparedMessage(
+            _build_parcel(sent, address, kinds.join_cards(cards, speech), member.id), notes
+        )
+
+    def _add_envelope(
+        self, tx: Transaction, address: Address, sent: Sequence[Delivery], member: Member
+    ) -> Address:
+        prompts, speech = [delivery.prompt for delivery in sent], self.speeches(member.language)
+        return replace(address, envelope=build_envelope(tx, prompts, member, speech, self.url))
+
+    def _sort_questions(
+        self, tx: Transaction, claimed: Sequence[Delivery], member: Member
+    ) -> tuple[list[tuple[Delivery, Card]], tuple[Note, ...]]:
+        """The questions that are still open and may be sent now, and what to store about the others."""
+        asking: list[tuple[Delivery, Card]] = []
+        notes: list[Note] = []
+        for delivery in claimed:
+            card = kinds.render_prompt(tx, delivery.prompt, member, self.speeches(member.language), self.url)
+            if card is None or (member.wants_fewer and kinds.KINDS[delivery.prompt.kind].optional):
+                notes.append(_settle(delivery, tx.now))
+            elif at := _find_later_time(delivery, member, tx.now):
+                notes.append(_put_off(delivery, at))
+            else:
+                asking.append((delivery, card))
+        return asking, tuple(notes)
+
+    def _build_edit(
+        self, tx: Transaction, claimed: Sequence[Delivery], member: Member, connection: Connection
+    ) -> PreparedMessage:
+        """Edits an earlier message in its place."""
+        message = tx.messages.get(claimed[0].prompt.subject_id, member.id)
+        if message is None:
+            return PreparedMessage(notes=(_skip(claimed, "the message is not kept any more"),))
+        if message.connection != connection and message.connection in self.connections:
+            return PreparedMessage(notes=(_reroute(claimed, message.connection), _give_back(claimed)))
+        address = find_private_address(tx, member, first=message.connection)
+        if address is None or address.connection != message.connection:
+            return PreparedMessage(notes=(_skip(claimed, "its reader is not there any more"),))
+        card = erasure.rewrite_message(tx, message, member, self.speeches(member.language), self.url)
+        parcel = _build_parcel(claimed, address, card, member.id)
+        missing = _skip(claimed, "the message was deleted")
+        return PreparedMessage(replace(parcel, reference=message.reference, missing=missing))
+
+    def build_letter(self, tx: Transaction, message: Sequence[Delivery]) -> PreparedMessage:
+        """A letter with a new code. It goes to the address that it proves, not to an account."""
+        (delivery,) = message
+        try:
+            member = _find_reader(tx, delivery.prompt)
+        except LookupError:
+            return PreparedMessage(notes=(_give_back(message),))
+        written = None
+        if member and self._mails:
+            written = mail.write_letter(tx, delivery.prompt, member, self.speeches(member.language), self.url)
+        if member is None or written is None:
+            return PreparedMessage(notes=(_skip(message, "nothing left to ask"),))
+        to, card = written
+        address = self._add_envelope(tx, build_mail_address(to, member), message, member)
+        return PreparedMessage(_build_parcel(message, address, card, member.id))
+
+    @property
+    def _mails(self) -> bool:
+        return BY_MAIL in self.connections
+
+
+def find_urgency(prompt: Prompt) -> int:
+    """0 if its reader is waiting for it, 1 if it reports what somebody did.
+
+    Requests to vote come next, those that close soonest first, and then everything else that is planned.
+    """
+    if prompt.kind in kinds.AWAITED:
+        return 0
+    if prompt.kind not in kinds.WAITING:
+        return 1
+    hours = min(max(int(prompt.deadline.timestamp() // 3600), 2), LATEST_HOUR)
+    return hours if prompt.kind in REQUESTS else LATEST_HOUR + hours
+
+
+def _find_reader(tx: Transaction, prompt: Prompt) -> Member | None:
+    """The member it is for, if any. Raises LookupError if they were just merged with another member."""
+    return None if prompt.member_id is None else tx.people.member(prompt.member_id)
+
+
+def _settle(delivery: Delivery, now: datetime) -> Note:
+    """Settles a delivery without a question. One that is not due yet came along early and is postponed."""
+    due = delivery.prompt.due_at
+    return _put_off(delivery, due) if due > now else _skip([delivery], "nothing left to ask")
+
+
+def _find_later_time(delivery: Delivery, member: Member, now: datetime) -> datetime | None:
+    """When its reader wants it, if not now. What may have been sent already is looked up at any hour."""
+    if delivery.attempts > 1:
+        return None
+    at = find_delivery_time(delivery.prompt, member, now)
+    return at if at > now else None
+
+
+def _put_off(delivery: Delivery, at: datetime) -> Note:
+    return lambda tx: tx.deliveries.postpone(delivery, at)
+
+
+def _each(message: Sequence[Delivery], do: Callable[[Transaction, Delivery], None]) -> Note:
+    def note(tx: Transaction) -> None:
+        for delivery in message:
+            do(tx, delivery)
+
+    return note
+
+
+def _give_back(message: Sequence[Delivery]) -> Note:
+    return _each(message, lambda tx, delivery: tx.deliveries.retry(delivery, tx.now, tried=False))
+
+
+def _reroute(message: Sequence[Delivery], connection: Connection) -> Note:
+    return _each(
+        message,
+        lambda tx, delivery: tx.deliveries.route(delivery.id, connection, find_urgency(delivery.prompt)),
+    )
+
+
+def _park(message: Sequence[Delivery], reason: str) -> Note:
+    return _each(message, lambda tx, delivery: tx.deliveries.park(delivery, reason))
+
+
+def _skip(message: Sequence[Delivery], reason: str) -> Note:
+    return _each(message, lambda tx, delivery: tx.deliveries.skip(delivery, reason))
+
+
+def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member_id: int) -> Parcel:
+    def note_delivery(tx: Transaction, reference: str) -> None:
+        for delivery in sent:
+            tx.deliveries.mark_sent(delivery, member_id, reference, address.connection)
+            if delivery.prompt.kind in REQUESTS:
+                check_sent_request(tx, delivery.prompt)
+        is_new = sent[0].prompt.kind != REWRITTEN.name and address.connection != BY_MAIL
+        if identity := tx.people.get_identity(address.person) if is_new and address.person else None:
+            tx.questions.put(identity, find_question(Reply(card)).dump())
+
+    def again(tx: Transaction, at: datetime, tried: bool) -> None:
+        for delivery in sent:
+            tx.deliveries.retry(delivery, at, tried=tried)
+
+    def park(tx: Transaction, refused: Gone | Spoilt) -> None:
+        """Tries another account if this one cannot be reached."""
+        if address.person and isinstance(refused, Gone):
+            tx.people.mark_unreachable(address.person, refused.why)
+            _give_back(sent)(tx)
+            replan_prompts(tx)  # so that whoever represents them is asked immediately
+        else:
+            _park(sent, str(refused))(tx)
+
+    attempts = max(delivery.attempts for delivery in sent)
+    awaited = any(delivery.prompt.kind in kinds.AWAITED for delivery in sent)
+    mark = join_key("delivery", sent[0].message)
+    return Parcel(address, card, mark, attempts, note_delivery, again, park, awaited=awaited)

@@ -1,0 +1,153 @@
+"""The life of a vote in words: its state after the close, and all steps."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from bot.domain.counting.figures import Contest
+from bot.domain.counting.motion import NO
+from bot.domain.counting.stv import commitment
+from bot.domain.expecting import expect
+from bot.domain.votes import history as rules
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.votes import calculate_figures, find_counted_ballots
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Code, Element, Moment, Spans, Strong, Style, Text
+from bot.votes.cards.ballots import option_label
+from bot.votes.cards.rule_words import join_facts
+
+_STEPS = {
+    rules.StepKind.DRAFTED: marked("drafted"),
+    rules.StepKind.SCHEDULED: marked("set to open with the meeting"),
+    rules.StepKind.OPENED: marked("opened"),
+    rules.StepKind.RECUSED: marked("{unit} stays out"),
+    rules.StepKind.RECORDED: marked("vote for {unit} recorded by the secretariat"),
+    rules.StepKind.VETOED: marked("{unit} vetoed"),
+    rules.StepKind.OBJECTED: marked("{unit} objected"),
+    rules.StepKind.WITHDREW: marked("{unit} took its objection back"),
+    rules.StepKind.MOVED: marked("put to a vote"),
+    rules.StepKind.SUSPENDED: marked("paused: restored from a backup"),
+    rules.StepKind.RESUMED: marked("goes on"),
+    rules.StepKind.EXTENDED: marked("given more time"),
+    rules.StepKind.CLOSED: marked("closed"),
+    rules.StepKind.TIE_BROKEN: marked("tie decided"),
+    rules.StepKind.LOT_DRAWN: marked("lot drawn"),
+    rules.StepKind.CHALLENGED: marked("{unit} challenged the result"),
+    rules.StepKind.UPHELD: marked("challenge accepted: cancelled"),
+    rules.StepKind.DISMISSED: marked("challenge rejected"),
+    rules.StepKind.CERTIFIED: marked("final"),
+    rules.StepKind.VOIDED: marked("cancelled"),
+    rules.StepKind.RUN_AGAIN: marked("run again"),
+}
+
+
+def render_state(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
+    words = _state(tx, vote, speech)
+    stands = (speech.paragraph(*words),) if words else ()
+    return (*stands, *rerun_links(tx, vote, speech))
+
+
+def rerun_links(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
+    before, after = tx.lives.rerun_of(vote.id), tx.lives.rerun_as(vote.id)
+    return (
+        *((speech.text("This is vote {number}, run again.", Style.MUTED, number=before),) if before else ()),
+        *((speech.text("Run again as vote {number}.", Style.MUTED, number=after),) if after else ()),
+    )
+
+
+def _state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    steps = tx.lives.steps(vote.id)
+    if vote.state is VoteState.VOID:
+        return _void(steps, speech)
+    if vote.state is VoteState.CERTIFIED:
+        at = max(step.at for step in steps if step.kind is rules.StepKind.CERTIFIED)
+        return speech.say("Final since {at}.", at=at)
+    decides_until, until = rules.chair_decides_until(vote), rules.challengeable_until(vote, steps)
+    match rules.certificate_state(vote, steps, tx.now):
+        case rules.Certificate.NOT_NEEDED:
+            return ()
+        case rules.Certificate.UNSETTLED if decides_until and rules.awaits_chair(vote):
+            return speech.say(
+                "The chair decides until {at}. Without an answer, it is rejected.", at=decides_until
+            )
+        case rules.Certificate.UNSETTLED if decides_until:
+            return _lot(tx, vote, decides_until, speech)
+        case rules.Certificate.CHALLENGED:
+            return speech.say("The result is challenged. It is not final until that is decided.")
+        case rules.Certificate.CHALLENGEABLE if until:
+            return speech.say("The result can be challenged until {at}. Then it becomes final.", at=until)
+        case _:
+            return speech.say("The result is not final yet.")
+
+
+def _void(steps: Sequence[rules.Step], speech: Speech) -> Spans:
+    ended = rules.last_step(steps, rules.VOIDING)
+    if ended is None or ended.member_id is None:
+        return ()
+    if ended.kind is rules.StepKind.UPHELD:
+        return speech.say("A challenge was accepted: {reason}", reason=ended.reason)
+    return speech.say("Reason: {reason}", reason=ended.reason)
+
+
+def _lot(tx: Transaction, vote: Vote, until: datetime, speech: Speech) -> Spans:
+    """Who is tied. The number stays secret, and so does the count, which would reveal it."""
+    counts = calculate_figures(tx, vote)
+    tied = counts.drawn_options if isinstance(counts, Contest) else ()
+    names = ", ".join(sorted(option_label(vote.rule, key, speech.language) for key in tied))
+    return speech.say(
+        "A lot decides between {options}. The chair enters a number until {at}. It is combined "
+        "with a number that was fixed when the vote opened.",
+        options=names,
+        at=until,
+    )
+
+
+def lot_commitment(tx: Transaction, vote: Vote) -> Code | None:
+    lot = tx.lives.lot(vote.id)
+    return Code(commitment(vote.code, lot.committed)[:16]) if lot else None
+
+
+def render_steps(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+    """All steps, for those who may see who took them."""
+    names = {unit.id: unit.name for unit in tx.ballots.roll(vote.id)}
+    steps = (_step(tx, vote, step, names, speech) for step in tx.lives.steps(vote.id))
+    return [speech.text("The life of this vote", Style.HEADING), *steps]
+
+
+def _step(tx: Transaction, vote: Vote, step: rules.Step, names: dict[str, str], speech: Speech) -> Text:
+    who = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
+    what = speech.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
+    if step.kind is rules.StepKind.CLOSED and vote.was_counted_late:
+        what = speech.words("counted, after an outage")
+    why = (step.reason,) if step.reason else ()
+    return speech.paragraph(*join_facts((Moment(step.at),), (what,), who, why))
+
+
+def suspended_body(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+    return [
+        restored_notice(tx, speech),
+        speech.text("You cannot vote until those who open such votes say if it goes on or is cancelled."),
+        *rerun_links(tx, vote, speech),
+    ]
+
+
+def restored_notice(tx: Transaction, speech: Speech) -> Text:
+    backed_up_at = expect(tx.epochs.current().backed_up_at)
+    return speech.text(
+        "I was restored from a backup of {at}. Votes that arrived after that are missing.",
+        Style.NOTICE,
+        at=backed_up_at,
+    )
+
+
+def render_vetoes(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
+    if not vote.rule.threshold.veto:
+        return []
+    against = {b.unit: b.member_id for b in find_counted_ballots(tx, vote).values() if b.choice == NO}
+    names = {unit.id: unit.name for unit in tx.ballots.roll(vote.id)}
+    return [
+        speech.text("Veto of {organisation}: “{reason}”", organisation=Strong(names[unit]), reason=reason)
+        for unit, reason in rules.standing_vetoes(tx.lives.steps(vote.id), against).items()
+    ]

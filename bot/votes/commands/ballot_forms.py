@@ -1,0 +1,158 @@
+"""Commands for ballots as forms: one vote, or all open votes of a member at once."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.context import Context, Effect
+from bot.commands.params import VOTE
+from bot.commands.registry import Router
+from bot.domain.expecting import expect
+from bot.domain.people.people import Rank
+from bot.domain.policy import Action
+from bot.domain.profiles import Kind
+from bot.domain.refusal import Refusal
+from bot.domain.votes.ballots import FIELD
+from bot.domain.votes.votes import Unit, Vote, VoteState
+from bot.facts.votes import list_open_votes
+from bot.ports.votes import CastingFacts
+from bot.requests import Reply
+from bot.views import Actions, Button, Element, Form, Style, Text, plain
+from bot.votes.cards import ballot_forms as cards
+from bot.votes.cards.rule_words import vote_name
+from bot.votes.casting import cast_ballot, checked_choice, refuse_not_open
+from bot.votes.commands import ballots as ballot_commands
+from bot.votes.lookup import find_vote
+
+router = Router()
+
+MOST_AT_ONCE = 20
+"""Maximum number of votes in one form. The others follow in the next one."""
+
+_BALLOT = re.compile(rf"{cards.BALLOT}(\d{{1,9}})")
+
+
+@router.command(
+    "fill",
+    Action.SEE,
+    Action.CAST,
+    effect=Effect.READS,
+    summary="Fill in one vote, or all that wait for you",
+    example="fill 12",
+    params=(replace(VOTE, optional=True),),
+)
+def fill(ctx: Context) -> Reply:
+    if ctx.member.organisation_id is None and ctx.actor.admitted and not ctx.is_allowed(Action.SEE):
+        return ballot_commands.claim_form(ctx)
+    ctx.authorise(Action.SEE)
+    wanted = [find_vote(ctx)] if ctx.text("vote") else list_open_votes(ctx.tx)
+    mine = [(vote, *acting) for vote in wanted if (acting := _find_unit(ctx, vote))]
+    if mine:
+        return Reply(cards.ballot_form(ctx.tx, mine[:MOST_AT_ONCE], ctx.speech, ctx.url))
+    if ctx.text("vote"):
+        ballot_commands.refuse_call(wanted[0])
+        raise ballot_commands.not_voter_refusal(ctx, wanted[0])
+    raise Refusal("No vote is waiting for you.").offer("See votes", "votes")
+
+
+def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
+    """The unit and rank for which the member can fill in a ballot, if the vote takes one."""
+    if vote.rule.kind is Kind.CONSENSUS:
+        return None
+    acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id)
+    if acting and ctx.text("vote"):
+        refuse_not_open(vote, ctx.now)
+    return acting if vote.state is VoteState.OPEN else None
+
+
+@router.command(
+    "cast",
+    Action.SEE,
+    Action.CAST,
+    effect=Effect.REPEATS,
+    hidden=True,
+    summary="Send the votes of a form",
+    example="cast",
+)
+def cast_(ctx: Context) -> Reply:
+    """Casts all ballots of a form, in the order of the votes' numbers. Each gets its own answer."""
+    ctx.authorise(Action.SEE)
+    choices = _read_ballots(ctx.request.args.fields)
+    if not choices:
+        shown = ctx.request.args.fields.get(FIELD, "").split()
+        again = shown if len(shown) == 1 else ()  # otherwise all that wait
+        raise Refusal("You have not chosen anything yet.").offer("Try again", "fill", *again)
+    if cards.LOOK in ctx.request.args.fields:
+        return Reply(_build_confirmation(ctx, choices))
+    if len(choices) == 1:
+        ((number, (words, reason)),) = choices.items()
+        return ballot_commands.confirm_ballot(
+            ctx, cast_ballot(ctx, _facts(ctx, number), words, reason), reason
+        )
+    body: list[Element] = []
+    for number in choices:
+        try:
+            body += _cast(ctx, number, choices)
+        except Refusal as refusal:
+            body += _render_refusal(ctx, number, refusal)
+    return ctx.done("Your votes", *body, ctx.button("See votes", "votes"))
+
+
+def _build_confirmation(ctx: Context, choices: Mapping[int, tuple[str, str]]) -> Form:
+    """The choices of a form in words, with a button that casts them. Nothing is cast yet."""
+    ballots = []
+    refused: list[Element] = []
+    for number, (words, reason) in choices.items():
+        try:
+            facts = _facts(ctx, number)
+            ballots.append(
+                cards.Filled(
+                    facts.vote, expect(facts.unit), checked_choice(ctx, facts, words, reason), reason
+                )
+            )
+        except Refusal as refusal:
+            vote = ctx.tx.votes.get(number)
+            if len(choices) == 1 or (vote and vote.state is VoteState.OPEN and ctx.now < vote.closes_at):
+                raise  # the reader can correct it
+            refused += (part for part in _render_refusal(ctx, number, refusal) if isinstance(part, Text))
+    form = cards.confirmation_form(ballots, ctx.request.args.fields, ctx.speech)
+    return replace(form, intro=(*refused, *form.intro))
+
+
+def _render_refusal(ctx: Context, number: int, refusal: Refusal) -> list[Element]:
+    lines = [refusal.phrase, *((refusal.remedy,) if refusal.remedy else ())]
+    buttons = tuple(
+        Button(plain(ctx.speech.phrase(label)), command, args) for label, command, args in refusal.buttons
+    )
+    return [
+        ctx.speech.text("Vote {number}", Style.HEADING, number=number),
+        *(ctx.speech.paragraph(*ctx.speech.phrase(line), style=Style.NOTICE) for line in lines),
+        *((Actions(buttons),) if buttons else ()),
+    ]
+
+
+def _read_ballots(fields: Mapping[str, str]) -> dict[int, tuple[str, str]]:
+    """Choice and reason by vote number, in order."""
+    choices = {
+        int(match[1]): (text, fields.get(f"{cards.REASON}{match[1]}", ""))
+        for name, text in fields.items()
+        if (match := _BALLOT.fullmatch(name)) and text.strip()
+    }
+    return dict(sorted(choices.items()))
+
+
+def _cast(ctx: Context, number: int, choices: Mapping[int, tuple[str, str]]) -> list[Element]:
+    taken = cast_ballot(ctx, _facts(ctx, number), *choices[number])
+    return [
+        ctx.speech.paragraph(vote_name(taken.vote, ctx.speech), style=Style.HEADING),
+        *ballot_commands.render_cast_ballot(ctx, taken),
+    ]
+
+
+def _facts(ctx: Context, number: int) -> CastingFacts:
+    facts = ballot_commands.read_casting_facts(ctx, number)
+    if facts is None:
+        raise Refusal("I cannot find vote {word}.", word=str(number))
+    return facts

@@ -1,0 +1,126 @@
+"""What the menu of a message offers: to put the message to a vote, and to show a vote in a chat."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from dataclasses import replace
+
+from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.registry import Router
+from bot.commands.values import replace_mentions
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.spelling import replace_ids
+from bot.domain.typed_words import split_texts
+from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote
+from bot.requests import Reply
+from bot.views import Button
+from bot.votes.cards import channel_message
+from bot.votes.cards.quick_polls import render_question_form
+from bot.votes.commands.motions import (
+    OPTIONS,
+    QUESTION,
+    alone_refusal,
+    checked_question,
+    draft_motion,
+    name_yes_no,
+    votable_groups,
+)
+from bot.votes.commands.quick_polls import ask_people
+from bot.votes.lookup import may_see
+from bot.votes.options import read_option_names
+
+router = Router()
+
+HERE = "here"
+"""The value of “Asked as” for a quick poll in this conversation. Otherwise it is a group."""
+LONGEST_LINK = 300
+MOST_FOUND = 8
+LOOKED_THROUGH = 200
+"""Number of results to search, the latest first."""
+_UNNAMED = re.compile(r"<@[^<>]*>")
+
+
+@router.command(
+    "putvote",
+    Action.BASICS,
+    Action.DRAFT_GROUP_VOTE,
+    Action.DRAFT_PLENARY_MOTION,
+    Action.DRAFT_BODY_VOTE,
+    summary="Put a message to a vote",
+    example="putvote Should we share the warehouse?",
+    params=(
+        replace(QUESTION, optional=True),
+        OPTIONS,
+        Param("asked", Takes.WORD, "Asked as", optional=True, after="as"),
+        Param("link", Takes.WORD, "Link", optional=True, after="link"),
+    ),
+    writes_if=lambda ctx: bool(ctx.text("asked")),
+    title="Put to a vote",
+    hidden=True,
+)
+def put_vote(ctx: Context) -> Reply:
+    """Shows the form for a message. The filled-in form asks the people here, or drafts a vote of a group."""
+    ctx.authorise(Action.BASICS)
+    question, link, asked = _read_message(ctx), ctx.text("link").strip(), ctx.text("asked")
+    if len(link) > LONGEST_LINK:
+        link = ""
+    if not question or not asked:
+        return Reply(render_question_form(question, link, _list_ways(ctx), ctx.speech))
+    named, usual = read_option_names(ctx), name_yes_no(ctx)
+    options = "" if named == usual else ctx.text("options")  # a formal vote on yes or no has rules of its own
+    ctx.values = {**ctx.values, "question": f"{question} {link}".strip(), "options": options}
+    if asked == HERE:
+        return ask_people(ctx, checked_question(ctx), named or usual)
+    group = next((group for group in ctx.tx.groups.all() if group.slug == asked), None)
+    if group is None:
+        raise Refusal("I find no group called “{words}”.", words=asked)
+    return draft_motion(ctx, group)
+
+
+def _read_message(ctx: Context) -> str:
+    """The message on one line, with names instead of mentions."""
+    named = replace_ids(replace_mentions(ctx, ctx.said.get("question", "")))
+    return " ".join(_UNNAMED.sub("…", named).split())
+
+
+def _list_ways(ctx: Context) -> list[tuple[str, str]]:
+    """Whom the reader may ask: the people here, and groups. Nobody else reads a private conversation."""
+    ways = [] if ctx.request.conversation.personal else [(HERE, ctx.speech.words("Quick poll here"))]
+    ways += [(slug, ctx.speech.words("Vote of {group}", group=name)) for slug, name in votable_groups(ctx)]
+    if not ways:
+        raise alone_refusal()
+    return ways
+
+
+@router.command(
+    "findvote",
+    Action.SEE,
+    effect=Effect.READS,
+    summary="Find a vote and show it in a chat",
+    example="findvote vocabulary",
+    params=(Param("text", Takes.TEXT, "Words", optional=True),),
+    title="Find a vote",
+    hidden=True,
+)
+def search_votes(ctx: Context) -> Reply:
+    """Votes by their number or the words of their question: open ones first, then the latest results."""
+    wanted = split_texts(ctx.text("text"))
+    votes = [
+        *ctx.tx.votes.list_in_state(states=LIVE_STATES),
+        *ctx.tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_THROUGH, latest=True),
+    ]
+    matching = [vote.id for vote in votes if _matches(vote, wanted) and may_see(ctx.tx, ctx.actor, vote)]
+    matches = [vote for number in matching[:MOST_FOUND] if (vote := ctx.tx.votes.get(number))]
+    if not matches:
+        return ctx.done("I find no such vote.")
+    cards = tuple(channel_message.render_notice(ctx.tx, vote, ctx.speech, ctx.url) for vote in matches)
+    buttons = (Button(card.title, "vote", (str(vote.id),)) for vote, card in zip(matches, cards, strict=True))
+    return replace(ctx.done("Votes", *buttons), found=cards)
+
+
+def _matches(vote: Vote, wanted: Collection[str]) -> bool:
+    """Whether each word is the number of the vote or begins a word of its question."""
+    asked = {word for _, text in vote.rule.question for word in split_texts(text)}
+    return all(word == str(vote.id) or any(other.startswith(word) for other in asked) for word in wanted)

@@ -1,0 +1,41 @@
+"""Earlier texts of what members can edit."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from sqlalchemy import (
+    Column,
+    ScalarSelect,
+    Table,
+    func,
+    select,
+)
+
+from bot.domain.text_limits import Wording
+from store.statements.sql import Sql
+from store.statements.subject import Subject
+
+
+class Wordings(Subject):
+    """The earlier texts in `table`; the column `of` refers to the edited row."""
+
+    def __init__(self, sql: Sql, table: Table, of: Column[int]) -> None:
+        super().__init__(sql)
+        self._table = table
+        self._of = of
+
+    def keep(self, of: int, version: int, text: str, member_id: int) -> None:
+        """Stores the text that a member replaces."""
+        earlier = {"version": version, "text": text, "member_id": member_id, "at": self._sql.now}
+        self._sql.insert(self._table, **{self._of.name: of}, **earlier)
+
+    def list_earlier(self, of: int) -> Sequence[Wording]:
+        """The earlier texts, oldest first."""
+        query = select(self._table).where(self._of == of).order_by(self._table.c.version)
+        return self._list(lambda row: Wording(row.version, row.text, row.member_id, row.at), query)
+
+
+def count_versions(table: Table, of: Column[int], number: Column[int]) -> ScalarSelect[int]:
+    """The number of versions of each row, including the current text."""
+    return select(func.count() + 1).select_from(table).where(of == number).scalar_subquery()

@@ -1,0 +1,75 @@
+"""The minutes of meetings, with their versions."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from sqlalchemy import (
+    func,
+    select,
+    update,
+)
+
+from bot.domain.meetings.minutes import Note, Number, Version
+from store.schema.groups import community
+from store.schema.meetings import meetings, note_calls, note_versions, notes
+from store.statements.subject import Subject
+
+
+class Notes(Subject):
+    def get(self, meeting_id: int) -> Note | None:
+        row = self._sql.execute(select(notes).where(notes.c.meeting_id == meeting_id)).first()
+        if row is None:
+            return None
+        versions = select(note_versions).where(note_versions.c.meeting_id == meeting_id)
+        calls = select(note_calls.c.vote_id).where(note_calls.c.meeting_id == meeting_id)
+        return Note(
+            meeting_id,
+            tuple(
+                Version(row.version, row.content, row.at, row.member_id)
+                for row in self._sql.execute(versions.order_by(note_versions.c.version))
+            ),
+            tuple(self._sql.execute(calls.order_by(note_calls.c.vote_id)).scalars()),
+            None if row.year is None else Number(row.year, row.place),
+            row.published_at,
+        )
+
+    def list_latest(self, limit: int = 20) -> Sequence[Note]:
+        """The latest notes, by meeting."""
+        latest = select(notes.c.meeting_id).join(meetings).order_by(meetings.c.starts_at.desc())
+        meeting_ids = self._sql.execute(latest.order_by(meetings.c.id.desc()).limit(limit)).scalars().all()
+        return [self._require(meeting_id) for meeting_id in meeting_ids]
+
+    def add(self, meeting_id: int, content: str, member_id: int | None) -> Note:
+        """Adds a version of the note, or its first, and locks it until the transaction ends."""
+        self._sql.insert_if_new(notes, meeting_id=meeting_id)
+        self._sql.execute(select(notes).where(notes.c.meeting_id == meeting_id).with_for_update())
+        number = len(self._require(meeting_id).versions) + 1
+        new = {"version": number, "content": content, "member_id": member_id, "at": self._sql.now}
+        self._sql.insert(note_versions, meeting_id=meeting_id, **new)
+        return self._require(meeting_id)
+
+    def add_call(self, meeting_id: int, vote_id: int) -> None:
+        self._sql.insert(note_calls, vote_id=vote_id, meeting_id=meeting_id)
+
+    def find_by_call(self, vote_id: int) -> Note | None:
+        query = select(note_calls.c.meeting_id).where(note_calls.c.vote_id == vote_id)
+        meeting_id = self._sql.execute(query).scalar()
+        return None if meeting_id is None else self._require(meeting_id)
+
+    def publish(self, meeting_id: int, year: int) -> Note:
+        """Publishes the note with the next number of the year. A lock keeps numbers unique."""
+        self._sql.execute(select(community.c.id).with_for_update())
+        last = self._sql.execute(select(func.max(notes.c.place)).where(notes.c.year == year)).scalar()
+        self._sql.execute(
+            update(notes)
+            .where(notes.c.meeting_id == meeting_id)
+            .values(year=year, place=(last or 0) + 1, published_at=self._sql.now)
+        )
+        return self._require(meeting_id)
+
+    def _require(self, meeting_id: int) -> Note:
+        note = self.get(meeting_id)
+        if note is None:
+            raise LookupError(f"no note of meeting {meeting_id}")
+        return note
