@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, sync_playwright
 
-from tests.adapters.slack_rig import Scene, scene
-from tests.adapters.web_rig import Website, begins, play_story, website
+from tests.adapters.slack.rig import Scene, scene
+from tests.adapters.web.rig import Website, begins, play_story, website
 from tests.rigs.patient import lengthen
 from tests.rigs.waiting import PATIENCE
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from tests.adapters.web_rig import Browser
+from tests.adapters.web.rig import Browser
 from tests.scenarios.people import told
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import CHANNEL, Town

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.adapters.web_rig import Browser, Page
+from tests.adapters.web.rig import Browser, Page
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.waiting import until
 from tests.scenarios.names import ORGANISATIONS, PEOPLE

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.adapters.web_rig import Browser
+from tests.adapters.web.rig import Browser
 from tests.rigs.finding import find_in
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import Server

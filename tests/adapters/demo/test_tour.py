@@ -1,0 +1,108 @@
+"""The demonstration's tour in a real browser. If it fails, its pictures stay in the test's folder."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, Locator, Page, expect
+
+from tests.adapters.web.browsers import assert_accessible, context
+from tests.adapters.web.rig import Website
+from tests.rigs.waiting import PATIENCE, until
+
+expect.set_options(timeout=PATIENCE * 1000)
+
+
+def press(page: Page, button: Locator) -> None:
+    with page.expect_response(lambda response: response.request.method == "POST"):
+        button.click()
+    page.wait_for_selector(".demo, .show:not([aria-busy], [data-version=moving])")
+
+
+@pytest.mark.parametrize(
+    ("width", "language", "has_scripts", "news", "endorsed"),
+    [
+        pytest.param(1280, "en", True, "a course in Goma", "Endorsed", marks=pytest.mark.lab),
+        (360, "fr", True, "un cours à Goma", "Approuvé"),
+        pytest.param(360, "es", False, "un curso en Goma", "Respaldado", marks=pytest.mark.lab),
+    ],
+)
+def test_the_marked_buttons_lead_from_joining_to_an_endorsement(
+    demo: Website,
+    chromium: Browser,
+    tmp_path: Path,
+    width: int,
+    language: str,
+    has_scripts: bool,
+    news: str,
+    endorsed: str,
+) -> None:
+    size = {"width": width, "height": 800}
+    with context(chromium, language, viewport=size, java_script_enabled=has_scripts) as visitor:
+        page, loads, presses = visitor.new_page(), [], 0
+        page.on("load", lambda _: loads.append(page.url))
+        page.goto(demo.url)
+        marked, slack, teams = (page.locator(name) for name in ("#marked", "#slack", "#teams"))
+        while marked.count():
+            page.screenshot(path=tmp_path / f"{presses:02}.png")
+            assert page.evaluate("document.documentElement.scrollWidth") <= width
+            tops = {pane: pane.bounding_box()["y"] for pane in (slack, teams)}  # type: ignore[index]
+            assert all(tops[pane] == min(tops.values()) for pane in tops if pane.locator("#marked").count())
+            press(page, marked)
+            presses += 1
+            assert presses <= 12
+            if presses == 2:
+                expect(slack).to_contain_text(news)
+            if "/briefing" in page.url:
+                assert not (has_scripts and loads[1:-1]), "the page has reloaded"
+                expect(page.locator("main")).to_contain_text(news)
+                page.locator(".demo a").first.click()
+                page.wait_for_selector(".show")
+
+        page.screenshot(path=tmp_path / "end.png")
+        assert demo.run(lambda tx: tx.ballots.turnout(3)).cast == 9
+        for pane in (slack, teams):
+            expect(pane.locator("li").last).to_contain_text(endorsed)
+        press(page, page.locator("#step button"))
+        expect(teams.locator("#marked")).to_be_visible()
+        expect(slack).not_to_contain_text(news)
+
+
+def test_an_open_page_shows_what_somebody_else_does(demo: Website, chromium: Browser) -> None:
+    with context(chromium, "en") as visitor:
+        page, other = visitor.new_page(), demo.visitor()
+        page.goto(demo.url)
+        assert_accessible(page)
+        page.locator("#teams .say [name=text]").fill("half a sentence")
+        slack = other.get("/").form("text")
+
+        other.post(slack.action, {**slack.fields, "text": "update The French course is ready."})
+
+        expect(page.locator("#teams")).to_contain_text("The French course is ready.")
+        expect(page.locator("#teams .say [name=text]")).to_have_value("half a sentence")
+
+
+@pytest.mark.lab
+def test_a_visitor_who_skips_to_the_end_sees_the_result(demo: Website) -> None:
+    browser = demo.visitor()
+
+    browser.post("/demo/tour/6", browser.get("/").form("token").fields)
+
+    until(lambda: "Start again" in browser.get("/").text)
+    assert "8 for, 1 against" in browser.get("/").text
+
+
+@pytest.mark.parametrize("pane", [{"as": "3", "program": "slack"}, {"as": "10", "program": "teams"}])
+def test_a_page_of_the_tour_works_after_a_download_and_after_nonsense(
+    demo: Website, pane: dict[str, str]
+) -> None:
+    browser = demo.visitor()
+    page = browser.get("/")
+    fields = {**page.form("text").fields, **pane}
+
+    assert b"BEGIN:VCALENDAR" in browser.press(page, "Add to calendar").body
+
+    assert browser.post("/demo/press", {**fields, "text": "  "}).status == 200
+    for action in ("1", '{"data": 1}', '{"action_id": "a", "value": "x"}'):
+        assert browser.post("/demo/press", {**fields, "press": action}).status == 400

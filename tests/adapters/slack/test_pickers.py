@@ -1,0 +1,65 @@
+"""Forms on Slack have pickers for people, dates and times, and also accept words."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import UTC, datetime
+
+import pytest
+
+from bot.requests import Reply
+from bot.views import Form, Line
+from tests.adapters.slack.rig import Scene, scene
+from tests.rigs.waiting import until
+
+FORM = Form(
+    "Give an action",
+    "action",
+    (
+        Line("person", "Person", hint="A mention, a mail address or a name", holds="person"),
+        Line("due", "Due", "in 5d", optional=True, holds="day"),
+        Line("closes", "Closes", optional=True, holds="moment"),
+        Line("hours", "Quiet hours", optional=True, holds="hours"),
+    ),
+    "Send",
+    "en",
+)
+AT = datetime(2027, 5, 14, 15, 30, tzinfo=UTC)
+
+
+@pytest.fixture
+def here() -> Iterator[Scene]:
+    with scene() as made:
+        made.core.replies["act"] = Reply(FORM)
+        made.people.command("UANN", "/wg", "act", channel="C1")
+        until(lambda: made.slack.modals("T1", "UANN"))
+        yield made
+        assert made.slack.violations == []
+
+
+def test_what_is_picked_reaches_the_command_as_it_would_be_typed(here: Scene) -> None:
+    picked = {"person.picked": "UBOB", "due.picked": "2027-05-10", "closes.picked": int(AT.timestamp())}
+    picked |= {"hours.picked": "19:00", "hours.picked.to": "08:00"}
+    here.people.submit("UANN", values=picked)
+
+    assert here.core.last.args.fields == {
+        "person": "<@UBOB>",
+        "due": "2027-05-10",
+        "closes": "2027-05-14 15:30 UTC",
+        "hours": "19:00-08:00",
+    }
+
+
+def test_words_are_enough(here: Scene) -> None:
+    here.people.submit("UANN", values={"person": "Ana Reyes"})
+
+    assert here.core.last.args.fields == {"person": "Ana Reyes", "due": "in 5d", "closes": "", "hours": ""}
+
+
+def test_what_is_needed_is_asked_for_under_its_picker(here: Scene) -> None:
+    asked = len(here.core.requests)
+    here.people.submit("UANN")
+
+    (modal,) = here.slack.modals("T1", "UANN")
+    assert modal.errors == {"person.picked": "This is needed."}
+    assert len(here.core.requests) == asked

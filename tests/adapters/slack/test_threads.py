@@ -1,0 +1,82 @@
+"""The threads of our messages in Slack: which replies we read and which we ignore."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from tests.adapters.slack.rig import Scene
+from tests.rigs.waiting import until
+from tests.standins.slack import Message
+
+WORDS = "Who pays for the fuel?"
+
+
+@pytest.fixture
+def notice(here: Scene) -> Message:
+    """A message of ours in a channel."""
+    bot = here.slack.world.workspaces["T1"].bot_user
+    content = {"text": "Vote 12 is open"}
+    return here.slack.world.post(Message("T1", "C1", here.slack.world.new_ts(), bot, content))
+
+
+def test_a_reply_under_a_message_of_ours_is_heard_with_both_references(here: Scene, notice: Message) -> None:
+    said, told = here.people.talk("UANN", "C1", f"{WORDS} <@UBOB>", thread=notice)
+
+    assert told.ok
+    (request,) = here.core.requests
+    assert (request.answers, request.message) == (f"C1:{notice.ts}", f"C1:{said.ts}")
+    assert request.unasked
+    assert request.args.line.startswith(f"{WORDS} <@UBOB|")
+
+
+def test_other_words_and_none_come_without_the_message_that_was_answered(
+    here: Scene, notice: Message
+) -> None:
+    said, _ = here.people.talk("UANN", "C1", WORDS, thread=notice)
+    here.people.rewrite(said, "Who pays?")
+    here.people.erase(said)
+
+    lines = [(request.args.line, request.answers) for request in here.core.requests]
+    assert lines == [(WORDS, f"C1:{notice.ts}"), ("Who pays?", ""), ("", "")]
+    assert len({request.message for request in here.core.requests}) == 1
+
+
+def test_a_reply_that_names_us_is_heard_once(here: Scene, notice: Message) -> None:
+    here.people.mention("UANN", "C1", WORDS, thread=notice)
+
+    until(lambda: here.core.requests)
+    (request,) = here.core.requests
+    assert (request.unasked, request.args.line.strip()) == (False, WORDS)
+    assert request.answers == f"C1:{notice.ts}"
+
+
+def test_what_people_say_elsewhere_is_dropped_before_anybody_is_counted(here: Scene) -> None:
+    first, told = here.people.talk("UANN", "C1", WORDS)
+    for _ in range(50):
+        assert here.people.talk("UANN", "C1", WORDS, thread=first)[1].ok
+
+    assert told.ok
+    assert not here.core.requests
+
+
+@pytest.mark.parametrize(
+    "event",
+    [
+        {"subtype": "message_replied", "message": {"thread_ts": "1.1", "ts": "1.1"}},
+        {"message": {"thread_ts": "1.1", "ts": "1.1"}},  # Slack's format for this
+        {"subtype": "bot_message", "bot_id": "B1", "text": WORDS, "thread_ts": "1.1"},
+        {"subtype": "channel_join", "user": "UANN", "text": WORDS},
+        {"subtype": "message_changed"},
+        {"subtype": "message_deleted", "previous_message": "x"},
+        {"subtype": 7, "thread_ts": "1.1", "user": "UANN", "text": WORDS},
+        {"thread_ts": "1.1", "user": "UANN", "text": 7},
+        {"thread_ts": "1.1", "user": "UANN", "text": " "},
+    ],
+)
+def test_what_is_no_reply_of_a_person_is_taken_and_left(here: Scene, event: dict[str, Any]) -> None:
+    usual = {"type": "message", "channel": "C1", "channel_type": "channel", "ts": "2.2"}
+
+    assert here.people.event(usual | event).ok
+    assert not here.core.requests

@@ -1,0 +1,66 @@
+"""The messenger for Teams with its stand-in."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from datetime import UTC, datetime
+
+import aiohttp
+
+from adapters.microsoft import Login
+from adapters.teams.messenger import TeamsMessenger
+from adapters.teams.reference import Reference
+from bot.domain.people.people import IdentityKey, Platform
+from bot.ports import Address
+from bot.requests import ConversationKey
+from tests.adapters.slack.rig import speeches
+from tests.adapters.teams.rig import connection
+from tests.standins.teams import FakeTeams
+
+
+class World:
+    """A messenger with a stand-in for Teams and a clock that the test moves."""
+
+    def __init__(self, fake: FakeTeams, session: aiohttp.ClientSession, **changes: object) -> None:
+        self.fake = fake
+        self.now = datetime.now(UTC)
+        ours = connection(fake, **changes)
+        self.ours = ours
+        self.messenger = TeamsMessenger(
+            ours, session, Login(ours.registration, lambda: self.now, session), speeches, lambda: self.now
+        )
+        self.ann = fake.add_user(fake.tenant, "Ann Otieno")
+        fake.directory.install(fake.app, self.ann)
+        team = fake.add_team(fake.tenant, "Logistics", self.ann)
+        fake.directory.install(fake.app, team)
+        self.customs = fake.add_channel(team, "Customs")
+
+    def channel(self, **changes: str) -> Address:
+        told = {
+            "service_url": self.fake.service_url,
+            "conversation": self.customs.id,
+            "kind": "channel",
+            "bot": self.fake.app.mri,
+            "tenant": self.fake.tenant,
+        }
+        key = ConversationKey(Platform.TEAMS, self.fake.tenant, self.customs.id, personal=False)
+        return Address(key, Reference(**told | changes).dump(), "Africa/Nairobi")
+
+    def person(self, reference: str | None = None) -> Address:
+        near = self.channel()
+        who = IdentityKey(Platform.TEAMS, self.fake.tenant, self.ann.aad_id)
+        return Address(
+            near.conversation, near.reference if reference is None else reference, "Africa/Nairobi", who
+        )
+
+
+def with_world(work: Callable[[World], Awaitable[None]], **changes: object) -> None:
+    async def run() -> None:
+        with FakeTeams() as fake:
+            fake.login.key.jwk()
+            async with aiohttp.ClientSession() as session:
+                await work(World(fake, session, **changes))
+            assert fake.violations == []
+
+    asyncio.run(run())

@@ -1,0 +1,234 @@
+"""The app package contains nothing that Teams would refuse."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import json
+import re
+import struct
+import zipfile
+import zlib
+from importlib.resources import files
+from pathlib import Path
+from typing import Any
+from unittest.mock import Mock
+
+import pytest
+from typer.testing import CliRunner
+
+from adapters.program import cli
+from adapters.teams.extension import FIND, POST, PUT, SEARCH
+from adapters.teams.manifest import FILES, TEXTS, write_package
+from adapters.text.catalogues import languages, load_speeches
+from bot.service.all_commands import all_commands
+from tests.rigs.server import ROOT
+
+APP = "1b4e28ba-2fa1-4d2b-883f-0016d3cca427"
+URL = "https://plenary.example.org"
+KEY = re.compile(r"bots\[0\]\.commandLists\[(\d)\]\.commands\[(\d)\]\.(title|description)")
+LATEST = ("1.5.0", "cec5ef78a54df89d")
+"""The version of the package, and what it then holds."""
+OTHERS = languages()[1:]
+LIMITS = {"name.short": 30, "name.full": 100, "description.short": 80, "description.full": 4000}
+
+
+def _open(content: bytes) -> dict[str, bytes]:
+    with zipfile.ZipFile(io.BytesIO(content)) as archive:
+        assert archive.testzip() is None
+        return {name: archive.read(name) for name in archive.namelist()}
+
+
+@pytest.fixture
+def parts() -> dict[str, bytes]:
+    return _open(write_package(URL, APP))
+
+
+@pytest.fixture
+def manifest(parts: dict[str, bytes]) -> dict[str, Any]:
+    filled: dict[str, Any] = json.loads(parts["manifest.json"])
+    return filled
+
+
+def _pixels(png: bytes) -> tuple[int, int, list[bytes]]:
+    """Width, height and RGBA pixels of a PNG. It must not use interlacing or any filter except 0."""
+    assert png.startswith(b"\x89PNG\r\n\x1a\n")
+    width, height, depth, colour, _, _, interlaced = struct.unpack(">IIBBBBB", png[16:29])
+    assert (depth, colour, interlaced) == (8, 6, 0)
+    at, data = 8, b""
+    while at < len(png):
+        (length,), kind = struct.unpack(">I", png[at : at + 4]), png[at + 4 : at + 8]
+        data += png[at + 8 : at + 8 + length] if kind == b"IDAT" else b""
+        at += 12 + length
+    raw, line = zlib.decompress(data), width * 4 + 1
+    rows = [raw[start : start + line] for start in range(0, len(raw), line)]
+    assert all(row[0] == 0 for row in rows)
+    return width, height, [row[x : x + 4] for row in rows for x in range(1, line, 4)]
+
+
+def test_the_same_answers_make_the_same_bytes() -> None:
+    assert write_package(URL, APP) == write_package(URL, APP)
+    assert write_package(URL, APP) != write_package("https://other.example", APP)
+
+
+def test_the_package_holds_what_the_manifest_names_and_nothing_else(
+    parts: dict[str, bytes], manifest: dict[str, Any]
+) -> None:
+    named = {"manifest.json", *manifest["icons"].values()}
+    named |= {language["file"] for language in manifest["localizationInfo"]["additionalLanguages"]}
+    assert set(parts) == named == {*FILES, *(f"{language}.json" for language in OTHERS)}
+
+
+def test_the_manifest_is_about_this_bot(manifest: dict[str, Any]) -> None:
+    assert manifest["id"] == manifest["bots"][0]["botId"] == APP
+    assert manifest["composeExtensions"][0]["botId"] == manifest["webApplicationInfo"]["id"] == APP
+    assert manifest["validDomains"] == ["plenary.example.org"]
+    assert all(
+        address.startswith(f"{URL}/") for name, address in manifest["developer"].items() if name != "name"
+    )
+    assert "plenary.example/" not in json.dumps(manifest)
+
+
+def test_names_and_texts_are_as_short_as_teams_wants(
+    parts: dict[str, bytes], manifest: dict[str, Any]
+) -> None:
+    for key, limit in LIMITS.items():
+        subject, length = key.split(".")
+        said = manifest[subject][length]
+        assert TEXTS.get(key, said) == said
+        for text in (said, *(json.loads(parts[f"{language}.json"])[key] for language in OTHERS)):
+            assert 0 < len(text) <= limit
+    assert len(manifest["developer"]["name"]) <= 32
+
+
+@pytest.mark.parametrize("language", OTHERS)
+def test_commands_are_few_short_and_each_in_every_language(
+    parts: dict[str, bytes], manifest: dict[str, Any], language: str
+) -> None:
+    lists = manifest["bots"][0]["commandLists"]
+    said = json.loads(parts[f"{language}.json"])
+    translated = {key: text for key, text in said.items() if key.startswith("bots")}
+
+    english = {
+        f"bots[0].commandLists[{i}].commands[{j}].{part}": command[part]
+        for i, commands in enumerate(lists)
+        for j, command in enumerate(commands["commands"])
+        for part in ("title", "description")
+    }
+    assert len(lists) <= 3
+    assert all(len(commands["commands"]) <= 10 for commands in lists)
+    assert translated.keys() == english.keys()
+    for key, text in (*english.items(), *translated.items()):
+        assert KEY.fullmatch(key)
+        assert 0 < len(text) <= (32 if key.endswith("title") else 128)
+    for texts in (english, translated):
+        titles = [text for key, text in texts.items() if key.endswith("title")]
+        assert len(set(titles)) == len(titles)
+
+
+@pytest.mark.parametrize("language", OTHERS)
+def test_each_command_of_the_menu_is_one_of_ours_in_every_language(
+    parts: dict[str, bytes], manifest: dict[str, Any], language: str
+) -> None:
+    speech, translated = load_speeches()(language), json.loads(parts[f"{language}.json"])
+    known = all_commands([load_speeches()("en"), speech]).commands
+    for index, command in enumerate(manifest["bots"][0]["commandLists"][0]["commands"]):
+        place = f"bots[0].commandLists[0].commands[{index}]"
+        title, description = translated[f"{place}.title"], translated[f"{place}.description"]
+        summary = known[command["title"]].summary
+        assert command["description"] == summary
+        assert (title, description) == (speech.name("verb", command["title"]), speech.words(summary))
+
+
+def test_scopes_are_those_of_the_bot(manifest: dict[str, Any]) -> None:
+    (bot,) = manifest["bots"]
+    assert set(bot["scopes"]) == {"personal", "team", "groupChat"}
+    assert all(set(commands["scopes"]) <= set(bot["scopes"]) for commands in bot["commandLists"])
+
+
+def test_the_extension_has_our_commands_in_every_language(
+    parts: dict[str, bytes], manifest: dict[str, Any]
+) -> None:
+    put, find, post = manifest["composeExtensions"][0]["commands"]
+    assert (put["id"], put["context"], put["fetchTask"]) == (PUT, ["message"], True)
+    assert (post["id"], post["context"], post["fetchTask"]) == (POST, ["message"], True)
+    assert (find["id"], find["parameters"][0]["name"]) == (FIND, SEARCH)
+    for language in OTHERS:
+        said = json.loads(parts[f"{language}.json"])
+        for i, command in enumerate((put, find, post)):
+            title = said[f"composeExtensions[0].commands[{i}].title"]
+            assert 0 < len(title) <= 32
+            assert title != command["title"]
+
+
+def test_private_and_shared_channels_and_messages_without_a_mention_are_asked_for(
+    manifest: dict[str, Any],
+) -> None:
+    """Teams refuses a package for teams without the first, from this version of the schema on."""
+    assert (manifest["manifestVersion"], manifest["supportsChannelFeatures"]) == ("1.25", "tier1")
+    asked = manifest["authorization"]["permissions"]["resourceSpecific"]
+    assert {"ChannelMessage.Read.Group", "ChatMessage.Read.Chat"} <= {one["name"] for one in asked}
+
+
+def test_the_command_writes_a_package_with_the_configured_name_that_reads_only_mentions(
+    tmp_path: Path,
+) -> None:
+    bot = {"ID": APP, "PASSWORD": "p", "TENANT_ID": "t", "NAME": "Cluster"}
+    settings = {"PLENARY_URL": URL, **{f"MICROSOFT_APP_{name}": value for name, value in bot.items()}}
+    arguments = ["manifest", "teams", "--mentions-only", "--file", str(tmp_path / "app.zip")]
+
+    CliRunner().invoke(cli.build(Mock()), arguments, env=settings, catch_exceptions=False)
+
+    manifest = json.loads(_open((tmp_path / "app.zip").read_bytes())["manifest.json"])
+    assert manifest["name"]["short"] == "Cluster"
+    (permission,) = manifest["authorization"]["permissions"]["resourceSpecific"]
+    assert permission["name"] == "ChannelMember.Read.Group"
+
+
+def test_the_configured_name_is_the_apps_name_in_every_language() -> None:
+    parts = _open(write_package(URL, APP, "Cluster"))
+
+    names = [*json.loads(parts["manifest.json"])["name"].values()]
+    for language in OTHERS:
+        names += [json.loads(parts[f"{language}.json"])[key] for key in ("name.short", "name.full")]
+    assert all(name.startswith("Cluster") for name in names)
+    with pytest.raises(ValueError, match="MICROSOFT_APP_NAME"):
+        write_package(URL, APP, "x" * 31)
+
+
+def test_the_colour_icon_is_opaque_and_192_square(parts: dict[str, bytes]) -> None:
+    width, height, pixels = _pixels(parts["color.png"])
+    assert (width, height) == (192, 192)
+    assert all(pixel[3] == 255 for pixel in pixels)
+    assert len(set(pixels)) > 2
+
+
+def test_the_outline_icon_is_white_on_nothing_and_32_square(parts: dict[str, bytes]) -> None:
+    width, height, pixels = _pixels(parts["outline.png"])
+    assert (width, height) == (32, 32)
+    assert all(pixel[:3] == b"\xff\xff\xff" for pixel in pixels)
+    assert {pixel[3] for pixel in pixels} >= {0, 255}
+
+
+@pytest.mark.parametrize("url", ["http://plenary.example", "plenary.example", "https://", ""])
+def test_an_address_teams_would_refuse_is_refused_here(url: str) -> None:
+    with pytest.raises(ValueError, match="https"):
+        write_package(url, APP)
+
+
+@pytest.mark.parametrize("app_id", ["", "not an id", "00000000"])
+def test_an_id_that_is_none_is_refused(app_id: str) -> None:
+    with pytest.raises(ValueError, match="MICROSOFT_APP_ID"):
+        write_package(URL, app_id)
+
+
+def test_a_changed_package_has_a_higher_version() -> None:
+    """Teams only accepts a new package if its version is higher."""
+    version = json.loads(files("manifest").joinpath("teams", "manifest.json").read_text("utf-8"))["version"]
+    digest = hashlib.sha256(write_package(URL, APP)).hexdigest()
+
+    assert (version, digest[:16]) == LATEST, "raise the version in manifest.json, and note it here"
+
+
+def test_the_files_are_package_data() -> None:
+    assert {path.name for path in ROOT.joinpath("manifest/teams").iterdir()} == set(FILES)

@@ -1,0 +1,79 @@
+"""Arabic and Hebrew names stay in their place in a left-to-right line."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from adapters.mail.render import Writer
+from adapters.slack.plain_text import Place
+from adapters.slack.render import render_message
+from adapters.teams.render import render_view
+from adapters.teams.spans import Reader
+from adapters.text.catalogues import load_speeches
+from adapters.text.wording import isolate_names, isolate_spans
+from bot.views import Card, Chart, Element, Fields, Person, Strong, Table, Text
+from tests.adapters.web.rendered import of
+
+CRESCENT, MAGEN = "الهلال الأحمر", "מגן דוד אדום"
+ARABIC = "وصلت شاحنة WFP اليوم."
+WORDS = load_speeches()
+RESULT: tuple[Element, ...] = (
+    Text(("Have voted: ", f"Mekong Bridge, {CRESCENT}, {MAGEN}", "."), "en"),
+    Fields(((CRESCENT, ("Yes",)),), "en"),
+    Table(("Organisation", "Vote"), (((MAGEN,), ("No",)),), "en"),
+    Chart("Votes", ((MAGEN, 3),), "en"),
+    Text((ARABIC,), "en"),
+)
+
+
+def alone(name: str) -> str:
+    return f"\u2068{name}\u2069"
+
+
+@pytest.mark.parametrize(
+    ("text", "shown"),
+    [
+        (f"{CRESCENT}", CRESCENT),
+        (f"Passed: {CRESCENT} 12", f"Passed: {alone(CRESCENT)} 12"),
+        (f"A, {CRESCENT}, {MAGEN} (B)", f"A, {alone(CRESCENT)}, {alone(MAGEN)} (B)"),
+        (f"A {alone(CRESCENT)}", f"A {alone(CRESCENT)}"),
+        ("Élan, Ōkami", "Élan, Ōkami"),
+        (ARABIC, ARABIC),
+        (f"{MAGEN} has left the group", f"\u200e{alone(MAGEN)} has left the group"),
+    ],
+)
+def test_names_are_isolated_where_the_line_is_not_theirs(text: str, shown: str) -> None:
+    assert isolate_names(text) == shown
+
+
+def test_a_name_beside_other_words_is_isolated_without_the_signs_around_it() -> None:
+    assert isolate_spans((f"{CRESCENT}: ", Strong(MAGEN), Person(CRESCENT))) == (
+        "\u200e",  # otherwise the whole line would change direction
+        f"{alone(CRESCENT)}: ",
+        Strong(alone(MAGEN)),
+        Person(alone(CRESCENT)),
+    )
+
+
+def test_every_platform_shows_a_result_so() -> None:
+    card = Card(f"Passed: {CRESCENT}", RESULT, "en")
+    slack = render_message(card, Place("T1", WORDS), tables=False)
+    letter = Writer(WORDS, "https://plenary.example.org", "UTC").letter(card)
+    texts = {
+        "slack": json.dumps(slack["blocks"], ensure_ascii=False),
+        "notification": slack["text"],
+        "teams": json.dumps(render_view(card, Reader("UTC", "T1"), WORDS)["body"], ensure_ascii=False),
+        "mail": letter.text,
+        "web": "".join(of(*RESULT).words),
+    }
+
+    for platform, text in texts.items():
+        assert f"Mekong Bridge, {alone(CRESCENT)}, {alone(MAGEN)}" in text, platform
+        assert ARABIC in text, platform
+    for platform in ("notification", "mail"):
+        assert f"{alone(CRESCENT)}: Yes\n" in texts[platform]
+        assert f"{alone(MAGEN)} · No\n" in texts[platform]
+        assert f"{alone(MAGEN)}: 3\n" in texts[platform]
+    assert letter.subject == f"Passed: {alone(CRESCENT)}"

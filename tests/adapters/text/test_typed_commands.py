@@ -1,0 +1,89 @@
+"""Commands in texts appear as people must type them on their platform."""
+
+from __future__ import annotations
+
+import json
+from importlib.resources import files
+
+import pytest
+import yaml
+
+from adapters.mail.render import Writer
+from adapters.slack import COMMAND
+from adapters.teams import NAME
+from adapters.text.catalogues import load_speeches
+from bot.domain.refusal import phrase, to_type
+from bot.requests import Reply
+from bot.views import Card, Typed
+from tests.adapters.slack.rig import scene
+from tests.adapters.teams.messenger_rig import World, with_world
+from tests.adapters.teams.rig import connection, teams_bot
+from tests.adapters.web.rendered import of
+from tests.standins.teams import FakeTeams, text_of
+
+WORDS = load_speeches()
+SAID = WORDS("en").text("Or type {command}.", command=to_type("vote", 12, "yes"))
+CARD = Card("Vote 12 is open", (SAID,), "en")
+
+
+@pytest.mark.parametrize("command", ["/wg", "/glc"])
+def test_slack_shows_the_slash_command_as_the_app_has_it(command: str) -> None:
+    with scene(command=command) as here:
+        here.core.replies["votes"] = Reply(CARD)
+        here.people.command("UANN", command, "votes", channel="C1")
+        (shown,) = here.slack.ephemerals("T1", "UANN")
+
+        assert f"Or type {command} vote 12 yes." in here.slack.text_of(shown)
+        assert f"Or type {command} vote 12 yes." in shown.text
+
+
+def test_teams_shows_the_bare_command_in_a_private_chat_and_a_mention_in_a_channel() -> None:
+    with FakeTeams() as fake:
+        ann = fake.add_user(fake.tenant, "Ann Otieno")
+        team = fake.add_team(fake.tenant, "Logistics", ann)
+        fake.directory.install(fake.app, ann)
+        fake.directory.install(fake.app, team)
+        customs = fake.add_channel(team, "Customs")
+        with teams_bot(connection(fake)) as bot:
+            people = fake.client(bot.url)
+            bot.core.answer = lambda request: Reply(CARD, public=request.command == "open")
+            people.message(ann, "votes")
+            people.mention(ann, customs, "votes")
+            people.mention(ann, customs, "open 12")
+
+        assert ["Or type vote 12 yes." in text_of(each) for each in fake.personal(ann)] == [True]
+        assert all("Or type @Plenary vote 12 yes." in text_of(each) for each in fake.channel(customs))
+
+
+def test_what_teams_gets_later_shows_the_command_for_where_it_stands() -> None:
+    async def work(world: World) -> None:
+        for address in (world.channel(), world.person()):
+            reference = await world.messenger.post(address, CARD, "vote:12", repeat=False)
+            await world.messenger.edit(address, reference, CARD)
+
+        assert "Or type @Plenary vote 12 yes." in text_of(world.fake.channel(world.customs)[-1])
+        assert "Or type vote 12 yes." in text_of(world.fake.personal(world.ann)[-1])
+
+    with_world(work)
+
+
+def test_the_web_and_mail_show_the_bare_command() -> None:
+    letter = Writer(WORDS, "https://plenary.example.org", "UTC").letter(CARD)
+
+    assert "Or type vote 12 yes." in letter.text
+    assert "vote 12 yes</code>." in letter.html
+    assert "Or type vote 12 yes." in "".join(of(SAID).words)
+
+
+def test_names_are_those_of_the_manifests() -> None:
+    slack = yaml.safe_load((files("manifest") / "slack.yaml").read_text("utf-8"))
+    teams = json.loads((files("manifest") / "teams" / "manifest.json").read_text("utf-8"))
+
+    assert [each["command"] for each in slack["features"]["slash_commands"]] == [COMMAND]
+    assert teams["name"]["short"] == NAME
+
+
+def test_a_command_has_the_name_it_has_in_the_readers_language() -> None:
+    remedy = phrase("Or type {command}.", command=to_type("vote", 12, phrase("yes")))
+
+    assert WORDS("fr").phrase(remedy)[1] == Typed("voter 12 oui")

@@ -1,0 +1,298 @@
+"""The interface for other tools returns what the token may read, as described, and does not delay ballots."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from adapters.web.api import routes
+from bot.domain.meetings.agenda import EntryKind
+from bot.domain.tools.webhooks import TokenScope
+from bot.ports import Transaction
+from bot.sending.buckets import Rate
+from tests.adapters.web.rig import NAMES, Browser, Page, Website, website
+from tests.rigs.digest import digest
+from tests.rigs.schema import wrong
+from tests.rigs.server import ROOT
+from tests.rigs.waiting import until
+
+CLERK = "Ingrid Solberg"
+LISTS = ("groups", "meetings", "decisions", "results", "updates", "reports")
+
+
+@pytest.fixture(scope="module")
+def read_only(shared_story: Path) -> Iterator[Website]:
+    """A site with a token for each scope. Its tests do not change anything."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(routes, "TOKEN", Rate(10**6, 10**6))
+        patch.setattr(routes, "ADDRESS", Rate(10**6, 10**6))
+        with website(shared_story) as site:
+            site.run(_tokens)
+            yield site
+
+
+def _tokens(tx: Transaction) -> None:
+    clerk = tx.people.find_by_name(CLERK)[0]
+    for sees in TokenScope:
+        tx.tokens.add(sees.value, sees, f"secret-{sees}", clerk.id, tx.now + timedelta(days=9))
+    tx.tokens.add("over", TokenScope.MEMBERS, "secret-over", clerk.id, tx.now)
+    tx.decisions.add(tx.meetings.all()[0].id, EntryKind.DECISION, "We meet in Geneva.", clerk.id)
+
+
+def get(site: Website, path: str, sees: str = "members", **headers: str) -> Page:
+    given = {"accept": "*/*", "authorization": f"Bearer secret-{sees}", **headers}
+    return Browser(site.url).get(f"/api/v1/{path}", **given)
+
+
+def data(page: Page) -> Any:
+    assert page.status == 200, page.html
+    return json.loads(page.body)
+
+
+def every(site: Website, name: str, sees: str = "members", limit: int = 2) -> list[Any]:
+    """All items of a list, from all its parts."""
+    found, path = [], f"{name}?limit={limit}"
+    while path:
+        part = data(get(site, path, sees))
+        assert len(part["items"]) <= limit
+        found += part["items"]
+        path = (part["next"] or "").rpartition("/api/v1/")[2]
+    return found
+
+
+def test_only_members_read_updates_and_reports(read_only: Website) -> None:
+    reports = every(read_only, "reports")
+
+    assert {(report["kind"], report["state"]) for report in reports} == {
+        ("report", "on-track"),
+        ("report", "needs-help"),
+    }
+    assert {report["id"] for report in reports} <= {update["id"] for update in every(read_only, "updates")}
+    assert not any(name in json.dumps(reports) for name in NAMES)
+    for name in ("updates", "reports"):
+        assert every(read_only, name, "public") == []
+        assert get(read_only, f"{name}/{reports[0]['id']}", "public").status == 403
+
+
+@pytest.mark.parametrize("sees", list(TokenScope))
+def test_every_answer_is_as_described(read_only: Website, sees: TokenScope) -> None:
+    described = data(get(read_only, "openapi.json"))
+    read = 0
+    for path, methods in described["paths"].items():
+        schema = methods["get"]["responses"]["200"]["content"]["application/json"]["schema"]
+        name = path.split("/")[1]
+        several = every(read_only, name, sees)
+        paths = [f"{name}/{one['id']}" for one in several] if "{id}" in path else [name, f"{name}?limit=1"]
+        for one in paths:
+            assert list(wrong(data(get(read_only, one, sees)), schema, described)) == [], one
+            read += 1
+    assert read > 20
+    assert {path.split("/")[1] for path in described["paths"]} == {*LISTS, "calls"}
+
+
+def test_a_list_in_small_parts_is_the_list(read_only: Website) -> None:
+    for name in LISTS:
+        whole = every(read_only, name, limit=100)
+        assert every(read_only, name, limit=1) == whole
+        assert len({one["id"] for one in whole}) == len(whole) > 2, name
+
+
+def test_a_public_token_opens_what_a_visitor_sees_and_nothing_more(read_only: Website) -> None:
+    visitor, root = read_only.visitor(), "http://127.0.0.1"
+    public = {one["id"]: one for one in every(read_only, "results", "public")}
+    results = every(read_only, "results")
+
+    assert public
+    assert len(public) < len(results)
+    for one in results:
+        page = visitor.get(one["url"].removeprefix(root))
+        assert (one["id"] in public) is (one["question"]["en"] in page.text), one["url"]
+        status = get(read_only, f"results/{one['id']}", "public").status
+        assert status == (200 if one["id"] in public else 403)
+    for one in public.values():
+        assert one["turnout"] is None or one["state"] == "final"
+    assert all(one["online_url"] is None for one in every(read_only, "meetings", "public"))
+    assert {one["id"].split("-")[0] for one in every(read_only, "decisions", "public")} == {"vote"}
+
+
+def test_no_person_is_named(read_only: Website) -> None:
+    for sees in TokenScope:
+        for name in LISTS:
+            said = json.dumps(every(read_only, name, sees, 100), ensure_ascii=False)
+            assert not [person for person in NAMES if person in said], name
+
+
+def test_figures_are_those_of_the_result_sheet(read_only: Website) -> None:
+    ana = read_only.member("Ana Reyes")
+    counted = 0
+    for one in every(read_only, "results"):
+        said = ana.get(f"/votes/{one['id']}").text
+        if one["figures"]:
+            counted += 1
+            assert "{yes} for, {no} against, {abstained} abstained".format(**one["figures"]) in said
+        elif one["kind"] == "motion":
+            assert " against, " not in said
+    assert counted >= 2
+
+
+def test_everything_says_what_it_is_worth_in_every_language(read_only: Website) -> None:
+    decisions = {one["id"]: one for one in every(read_only, "decisions")}
+
+    worth = {one["worth"] for one in decisions.values()}
+    assert worth >= {"shared-not-endorsed", "endorsed-by-global-meeting"}
+    room = next(one for key, one in decisions.items() if key.startswith("room"))
+    assert room["text"]["en"] == "We meet in Geneva."
+    assert room["worth"] == "shared-not-endorsed"
+    assert room["notice"]["en"] == "Shared, not endorsed."
+    assert room["notice"]["fr"] == "Partagé, non approuvé."
+    endorsed = next(one for one in decisions.values() if one["worth"].startswith("endorsed"))
+    page = read_only.visitor().get(endorsed["url"].removeprefix("http://127.0.0.1"))
+    assert "Endorsed by the global meeting" in page.text
+
+
+def test_the_examples_of_the_manual_work_as_they_stand(read_only: Website) -> None:
+    manual = (ROOT / "docs" / "api.md").read_text("utf-8")
+    paths = re.findall(r'"\$API/([^"]+)"', manual)
+
+    assert {re.split(r"[/?]", path)[0] for path in paths} == set(LISTS)
+    assert [path for path in paths if get(read_only, path.replace("/12", "/1")).status != 200] == []
+    shown = json.loads(re.findall(r"```json\n(.*?)```", manual, re.DOTALL)[0])
+    assert list(shown) == list(every(read_only, "decisions")[0])
+
+
+def test_a_list_can_be_narrowed(read_only: Website) -> None:
+    results = every(read_only, "results", limit=100)
+    group = results[0]["group"]
+
+    assert data(get(read_only, f"results?group={group}&limit=100"))["items"] == [
+        one for one in results if one["group"] == group
+    ]
+    since = sorted(one["decided_at"] for one in every(read_only, "decisions"))[-2]
+    later = data(get(read_only, f"decisions?since={since}"))["items"]
+    assert [one["decided_at"] >= since for one in later] == [True, True]
+
+
+@pytest.mark.parametrize(
+    ("path", "parameter"),
+    [
+        ("groups?limit=0", "limit"),
+        ("groups?limit=many", "limit"),
+        ("groups?limit=101", "limit"),
+        ("groups?limit=1&limit=2", "limit"),
+        ("groups?page=2", "page"),
+        ("groups?cursor=", "cursor"),
+        ("meetings?cursor=99999", "cursor"),
+        ("decisions?cursor=1", "cursor"),
+        ("decisions?cursor=-1-1", "cursor"),
+        ("decisions?cursor=%D9%A1-1", "cursor"),
+        ("decisions?since=yesterday", "since"),
+        ("decisions?since=2026-09-01T10:00:00", "since"),
+        ("results?group=nobodys", "group"),
+        ("results?group=%00", "group"),
+    ],
+)
+def test_what_cannot_be_understood_is_named(read_only: Website, path: str, parameter: str) -> None:
+    page = get(read_only, path)
+
+    assert page.status == 400, page.html
+    assert page.headers["content-type"] == "application/problem+json"
+    said = json.loads(page.body)
+    assert said["parameter"] == parameter
+    assert said["status"] == 400
+    assert said["detail"]
+
+
+@pytest.mark.parametrize(
+    ("path", "headers", "status"),
+    [
+        ("groups", {"authorization": ""}, 401),
+        ("groups", {"authorization": "Bearer"}, 401),
+        ("groups", {"authorization": "Bearer secret-unknown"}, 401),
+        ("groups", {"authorization": "Basic secret-members"}, 401),
+        ("groups", {"authorization": "Bearer secret-over"}, 401),
+        ("groups/nobodys", {}, 404),
+        ("meetings/0", {}, 404),
+        ("results/99999999999999999999", {}, 404),
+        ("results/x", {}, 404),
+        ("decisions/vote-", {}, 404),
+        ("decisions/update-1", {}, 404),
+        ("people", {}, 404),
+        ("", {}, 404),
+        ("results/99999", {"authorization": "Bearer secret-public"}, 403),
+    ],
+)
+def test_a_refusal_says_why(read_only: Website, path: str, headers: dict[str, str], status: int) -> None:
+    page = get(read_only, path, **headers)
+
+    assert page.status == status, page.html
+    assert page.headers["content-type"] == "application/problem+json"
+    assert json.loads(page.body)["detail"]
+    assert page.headers["www-authenticate"] == ("Bearer" if status == 401 else None)
+
+
+def test_it_is_only_read_and_from_no_other_sites_page(read_only: Website) -> None:
+    browser = Browser(read_only.url)
+    given = {"authorization": "Bearer secret-members", "origin": "https://elsewhere.example"}
+    for method in ("POST", "PUT", "DELETE", "OPTIONS"):
+        page = browser.request(method, "/api/v1/groups", b"" if method == "POST" else None, given)
+        assert page.status == 405
+        assert "GET" in page.headers["allow"]
+    assert (
+        browser.request("GET", "/api/v1/groups", None, given).headers["access-control-allow-origin"] is None
+    )
+
+
+def test_what_one_has_already_does_not_come_again(site: Website) -> None:
+    site.run(_tokens)
+    first = get(site, "decisions?limit=5")
+    tag = first.headers["etag"]
+
+    for known in (tag, f'"x", {tag}', tag.removeprefix("W/")):
+        again = get(site, "decisions?limit=5", if_none_match=known)
+        assert (again.status, again.body, again.headers["etag"]) == (304, b"", tag)
+    head = Browser(site.url).request(
+        "HEAD", "/api/v1/decisions?limit=5", None, {"authorization": "Bearer secret-members"}
+    )
+    assert (head.status, head.body, head.headers["etag"]) == (200, b"", tag)
+
+    site.run(lambda tx: tx.decisions.add(tx.meetings.all()[0].id, EntryKind.DECISION, "And in Rome.", 1))
+    changed = get(site, "decisions?limit=5", if_none_match=tag)
+    assert changed.status == 200
+    assert changed.headers["content-encoding"] == "gzip"
+    assert data(changed)["items"][0]["text"]["fr"] == "And in Rome."
+
+
+def test_reading_writes_nothing_but_the_day_of_a_tokens_last_use(site: Website) -> None:
+    site.run(_tokens)
+    before = digest(site.database, {"codes", "tokens"})
+    for name in LISTS:
+        get(site, name)
+    assert digest(site.database, {"codes", "tokens"}) == before
+
+    def used() -> dict[str, datetime | None]:
+        return site.run(lambda tx: {one.name: one.used_at for one in tx.tokens.list_since(tx.now)})
+
+    first = until(lambda: used()["members"])
+    assert used()["public"] is None
+    get(site, "groups")
+    assert used()["members"] == first
+    site.clock.offset += timedelta(days=1)
+    get(site, "groups")
+    until(lambda: used()["members"] != first)
+
+
+def test_too_many_questions_are_told_when_to_come_back(story: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(routes, "TOKEN", Rate(burst=3, per_second=0.01))
+    with website(story) as site:
+        site.run(_tokens)
+        assert [get(site, "groups").status for _ in range(4)] == [200, 200, 200, 429]
+        refused = get(site, "groups")
+        assert 1 < int(refused.headers["retry-after"]) <= 100
+        assert json.loads(refused.body)["status"] == 429
+        assert get(site, "groups", "public").status == 200  # other tools still get answers

@@ -1,0 +1,133 @@
+"""The briefing as a page and as files, and the secretariat's way through a meeting."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from io import BytesIO
+
+import docx
+
+from bot.domain.groups.publications import ReportState, Statement, UpdateKind
+from bot.domain.votes.history import StepKind
+from bot.domain.votes.votes import Result
+from bot.facts.groups import list_reporting_groups
+from bot.ports import Transaction
+from tests.adapters.web.rig import Page, Website
+
+PAGE = "/meetings/2"
+BRIEFING = f"{PAGE}/briefing"
+SLIDES = "https://files.example.org/slides.pdf"
+
+
+def hand_in_reports(site: Website, lines: int = 1) -> None:
+    """Every group reports, and the last one needs help."""
+
+    def add(tx: Transaction) -> None:
+        (lead,), groups = tx.people.find_by_name("Omar Haddad"), list_reporting_groups(tx)
+        assert lead.organisation_id is not None
+        for group in groups:
+            if earlier := tx.updates.find_report(group.id, 2):
+                tx.updates.withdraw(earlier.id)
+            text = "- We delivered the course in twelve field offices.\n" * lines + f"\nEnd of {group.slug}."
+            state = ReportState.NEEDS_HELP if group == groups[-1] else ReportState.ON_TRACK
+            update = tx.updates.add(group.id, lead.id, lead.organisation_id, text, 2)
+            statement = Statement(text, state, "<b>a letter</b>", (SLIDES,))
+            tx.updates.make_report(update.id, statement, UpdateKind.REPORT, lead.id, lead.organisation_id)
+
+    site.run(add)
+
+
+def list_filled(page: Page) -> list[str]:
+    return [
+        words.strip()
+        for form in page.elements.forms
+        for words, tag in form.buttons
+        if tag.get("class") == "primary"
+    ]
+
+
+def test_the_page_begins_with_the_reader_and_holds_five_of_the_longest_reports(site: Website) -> None:
+    hand_in_reports(site, lines=115)
+
+    page = site.member("Omar Haddad").get(BRIEFING)
+
+    parts = (
+        "For you",
+        "You vote for",
+        "To decide",
+        "Training Needs help",
+        "End of training.",
+        "End of service",
+    )
+    assert [page.text.index(part) for part in parts] == sorted(page.text.index(part) for part in parts)
+    assert "<b>a letter</b>" in page.text
+    assert len(page.body) < 50_000
+
+
+def test_only_confirmed_people_get_the_briefing(site: Website) -> None:
+    for path in (BRIEFING, f"{BRIEFING}.pdf"):
+        assert "Sign in" in site.visitor().get(path).text
+    member = site.member("Omar Haddad")
+    assert {member.get(path).status for path in (f"{BRIEFING}.exe", "/meetings/99/briefing.pdf")} == {404}
+
+
+def test_the_files_have_headings_and_links_in_the_language_of_the_reader(site: Website) -> None:
+    hand_in_reports(site)
+    site.run(lambda tx: tx.meetings.set_link(2, "https://meet.test/secret"))
+    reader = site.member("Mamadou Sarr")
+
+    word = docx.Document(BytesIO(reader.get(f"{BRIEFING}.docx").body))
+
+    styles = {paragraph.text: paragraph.style.name for paragraph in word.paragraphs if paragraph.style}
+    assert (styles["Rapports des groupes"], styles["Formation"]) == ("Heading 1", "Heading 2")
+    links = {link.address for paragraph in word.paragraphs for link in paragraph.hyperlinks}
+    assert SLIDES in links
+    assert "meet.test" not in f"{links} {styles}"
+    assert reader.get(f"{BRIEFING}.pdf").body.startswith(b"%PDF")
+
+
+def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site: Website) -> None:
+    secretary = site.member("Ingrid Solberg")
+    page = secretary.get(PAGE)
+    assert list_filled(page) == ["Remind them now"]
+    assert "What Plenary will send" in page.text
+    assert "What Plenary will send" not in site.member("Omar Haddad").get(PAGE).text
+
+    hand_in_reports(site)
+    assert list_filled(secretary.get(PAGE)) == ["Accept all"]
+    secretary.press(secretary.get(PAGE), "Accept all")
+    assert list_filled(secretary.get(PAGE)) == ["Add the link"]
+    assert "The agenda is changed" in secretary.press(secretary.get(PAGE), "Down").text
+    assert "I then send the briefing" in secretary.press(secretary.get(PAGE), "Close the agenda").text
+
+    site.clock.step(site.run(lambda tx: tx.votes.of_meeting(2)[0].opens_at) + timedelta(minutes=1))  # type: ignore[operator]
+    site.wait(site.duties.tick())
+    site.clock.step(site.clock.now() + timedelta(days=3))
+    site.wait(site.duties.tick())
+    assert "1 vote is still open" in secretary.get(PAGE).text
+    assert "Send it round" not in secretary.get(PAGE).text
+
+    site.clock.step(site.clock.now() + timedelta(days=3))
+    site.wait(site.duties.tick())
+    secretary.press(secretary.get(PAGE), "Draft the minutes")
+    assert list_filled(secretary.get(PAGE)) == ["Send it round"]
+
+
+def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> None:
+    secretary = site.member("Ingrid Solberg")
+    vote = site.run(lambda tx: tx.votes.of_meeting(2)[0])
+    assert vote.opens_at is not None
+    site.clock.step(vote.opens_at)
+    site.wait(site.duties.tick())
+
+    def close(tx: Transaction) -> None:
+        tx.votes.close(vote.id, tx.now, Result.PASSED)
+        tx.lives.add_step(vote.id, StepKind.CLOSED)
+
+    site.run(close)
+    site.clock.step(vote.opens_at + vote.rule.challenge + timedelta(hours=1))
+    assert "Make it final" in secretary.get(PAGE).text
+
+    site.run(lambda tx: tx.lives.add_step(vote.id, StepKind.CHALLENGED, vote.mover_id, "o1", "Too short."))
+
+    assert "Make it final" not in secretary.get(PAGE).text

@@ -1,0 +1,171 @@
+"""Decisions on the web: everybody finds what they may see. Also in a real browser."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser
+
+from adapters.web.decisions import AT_ONCE
+from bot.domain.meetings.agenda import EntryKind
+from bot.ports import Transaction
+from tests.adapters.web.browsers import context, signed_in
+from tests.adapters.web.rig import Page, Website, website
+from tests.rigs.office import find_group
+
+MEMBERS = {"en": "Ana Reyes", "fr": "Aïssa Moussa"}
+
+
+@pytest.fixture(scope="module")
+def open_site(shared_story: Path) -> Iterator[Website]:
+    """A site that the tests in this module do not change."""
+    with website(shared_story) as site:
+        site.run(_decided)
+        yield site
+
+
+def _decided(tx: Transaction) -> None:
+    """Adds a decision taken in the room, and enough updates for a second page."""
+    ana = tx.people.find_by_name("Ana Reyes")[0]
+    assert ana.organisation_id is not None
+    meeting = tx.meetings.all()[0]
+    tx.decisions.add(meeting.id, EntryKind.DECISION, "Le siège reste à Genève.", ana.id)
+    tx.decisions.add(meeting.id, EntryKind.DISCUSSION, "Genève is dear.", ana.id)
+    training = find_group(tx)
+    for number in range(25):
+        tx.updates.add(training.id, ana.id, ana.organisation_id, f"Exercise {number} was held.", None)
+
+
+def links(page: Page) -> list[str]:
+    """The links of the search results."""
+    kinds = ("/votes/", "/decisions/", "/outputs/", "/updates/")
+    return [a["href"] for a in page.elements.of("a") if a["href"].startswith(kinds)]
+
+
+def test_a_search_says_what_each_hit_is_and_leads_to_its_page(open_site: Website) -> None:
+    ana = open_site.member("Ana Reyes")
+    page = ana.get("/decisions?q=portfolio")
+
+    assert "4 found for “portfolio”" in page.text
+    assert page.text.index("Passed. 6 for") < page.text.index("is in use in four countries")
+    for words in (
+        "Endorsed by the global meeting",
+        "Shared, not endorsed.",
+        "Service Provision · 8 Sept 2026",
+    ):
+        assert words in page.text
+    assert links(page)[0] == "/votes/1"
+    assert "<strong>portfolio</strong>" in page.html
+    for path in links(page):
+        assert "portfolio" in ana.get(path).text.casefold()
+    assert "Genève" in ana.get(links(ana.get("/decisions?q=siege+GENEVE"))[0]).text
+
+
+def test_each_filter_has_an_address(open_site: Website) -> None:
+    ana = open_site.member("Ana Reyes")
+
+    assert links(ana.get("/decisions?kind=decision")) == ["/decisions/1"]
+    assert links(ana.get("/decisions?endorsed=yes&kind=vote")) == ["/votes/1"]
+    assert set(links(ana.get("/decisions?group=service-provision&kind=update"))) == {
+        "/updates/1",
+        "/updates/3",
+    }
+    assert "/decisions/1" in links(ana.get("/decisions?group=global-meeting"))
+    assert links(ana.get("/decisions?when=m1&kind=decision")) == ["/decisions/1"]
+    assert "Nothing found Show all decisions" in ana.get("/decisions?when=2019").text
+    shown = ana.get("/decisions?q=exercise&kind=update&when=2026&endorsed=")
+    chosen = [given["value"] for given in shown.elements.of("option") if "selected" in given]
+    assert chosen == ["update", "2026"]
+    assert "25 found for “exercise”" in shown.text
+
+
+def test_older_ones_are_a_press_away(open_site: Website) -> None:
+    ana = open_site.member("Ana Reyes")
+    first = ana.get("/decisions")
+    (older,) = [a["href"] for a in first.elements.of("a") if "page=2" in a["href"]]
+    second = ana.get(older)
+
+    assert len(links(first)) >= AT_ONCE
+    assert not {*links(first)} & {*links(second)} - {"/votes/1"}
+    assert "Older" in second.text
+    assert "Older" not in ana.get("/decisions?page=4").text
+
+
+@pytest.mark.parametrize(
+    "query",
+    ["q=%22%2A+AND+NEAR%28", "q=%00", "q=zebra", "q=%F0%9F%90%98", "q=" + "x" * 5000, "q=a&page=999999999999",
+     "kind=nothing&group=nobody&when=m0&page=-1", "when=99999", "when=m99999999999999999999", "page=%C2%B2"],
+)  # fmt: skip
+def test_nonsense_is_only_text(open_site: Website, query: str) -> None:
+    page = open_site.member("Ana Reyes").get(f"/decisions?{query}")
+
+    assert page.status == 200
+    assert ("Nothing found for" in page.text) is (
+        query.startswith("q=") and "page" not in query and "%00" not in query
+    )
+
+
+def test_finding_nothing_says_what_to_try(open_site: Website) -> None:
+    page = open_site.member("Ana Reyes").get("/decisions?q=zebra&kind=vote")
+
+    assert "Nothing found for “zebra” Try fewer words, or only how they begin." in page.text
+    assert "/decisions?q=zebra" in [a["href"] for a in page.elements.of("a")]
+
+
+def test_a_visitor_finds_what_the_public_board_shows(open_site: Website) -> None:
+    visitor = open_site.visitor()
+
+    assert set(links(visitor.get("/decisions"))) == {"/votes/1", "/votes/2", "/outputs/1"}
+    for words in ("exercise", "siege", "workshops", "72 hours"):
+        assert links(visitor.get(f"/decisions?q={words.replace(' ', '+')}")) == []
+    assert open_site.member("Ana Reyes").get("/decisions/2").status == 404  # this item was only discussed
+    for path in ("/updates/1", "/decisions/1", "/outputs/2", "/outputs/99", f"/updates/{2**40}"):
+        assert visitor.get(path).form("code"), path
+        assert open_site.member("Ana Reyes").get(path).status == (404 if "9" in path else 200), path
+
+
+@pytest.mark.parametrize("board", ["off", "members"])
+def test_where_the_board_is_not_public_a_visitor_signs_in_first(story: Path, board: str) -> None:
+    with website(story, board=board) as site:
+        for path in ("/decisions", "/groups", "/outputs/1"):
+            assert site.visitor().get(path).form("code"), path
+        assert "Newest first" in site.member("Ana Reyes").get("/decisions").text
+
+
+def test_the_name_of_a_group_finds_what_is_its(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+
+    assert "Adopt “The first 72 hours”" in ana.get("/decisions?q=training").text
+    assert "Adopt “The first 72 hours”" in ana.says("find training").text
+
+
+def test_groups_can_be_joined_where_they_are_listed(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    groups = ana.get("/groups")
+
+    assert "Preparedness You are in it" in groups.text
+    assert "2 organisations" in groups.text
+    assert "Join" not in site.visitor().get("/groups").text
+    assert "Welcome to Partnerships" in ana.press(groups, "Join").text
+    assert groups.text.count("Join") == ana.get("/groups").text.count("Join") + 1
+
+
+@pytest.mark.parametrize("language", ["en", "fr"])
+def test_the_board_fits_on_two_screens_of_a_phone(site: Website, chromium: Browser, language: str) -> None:
+    with context(chromium, language, viewport={"width": 360, "height": 800}) as phone:
+        page = signed_in(site, phone, MEMBERS[language])
+        page.goto(f"{site.url}/")
+        assert page.evaluate("document.documentElement.scrollHeight") <= 1600
+
+
+def test_a_search_needs_no_script(open_site: Website, chromium: Browser) -> None:
+    with context(chromium, "en", java_script_enabled=False) as member:
+        page = signed_in(open_site, member, "Ana Reyes")
+        page.get_by_role("link", name="Decisions").click()
+        page.get_by_label("What are you looking for?").fill("geneve")
+        page.keyboard.press("Enter")
+        page.get_by_role("heading", name="1 found for “geneve”").wait_for()
+        page.get_by_role("link", name="Le siège reste à Genève.").click()
+        page.get_by_role("heading", name="Decision 1.1").wait_for()

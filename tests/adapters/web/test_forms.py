@@ -1,0 +1,202 @@
+"""Forms on all pages: answers can be reloaded, and people never lose what they wrote."""
+
+from __future__ import annotations
+
+import zlib
+from base64 import urlsafe_b64encode
+from urllib.parse import urlencode
+
+import pytest
+
+from adapters.web import form_answers
+from tests.adapters.web.rig import Browser, Page, Website
+
+
+def sent(browser: Browser, path: str, fields: dict[str, str]) -> str:
+    """Sends a form and returns the address of its answer."""
+    page = browser.request("POST", path, urlencode(fields).encode(), {}, follow=False)
+    assert page.status == 303
+    return str(page.headers["location"])
+
+
+def beside(page: Page, name: str) -> tuple[str, str]:
+    """The message next to an input, and the input's value."""
+    return page.error_at(name), page.form(f"field-{name}").fields[f"field-{name}"]
+
+
+def test_an_answer_has_an_address_and_is_loaded_again_without_being_done_again(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    form = ana.get("/chat").form("text")
+    address = sent(ana, "/chat", form.fields | {"text": "update training Loaded twice."})
+
+    assert all("Thank you: update posted" in ana.get(address).text for _ in range(3))
+    assert [u.text for u in site.run(lambda tx: tx.updates.list_latest(None, 9))].count("Loaded twice.") == 1
+
+
+def test_an_answer_is_its_readers_alone_and_unreadable_in_the_database(site: Website) -> None:
+    ana, grace = site.member("Ana Reyes"), site.member("Grace Wanjiru")
+    address = sent(ana, "/chat", ana.get("/chat").form("text").fields | {"text": "vote 3 yes"})
+
+    assert "You can change it until" in ana.get(address).text
+    assert "You can change it until" not in grace.get(address).text
+    assert "You can change it until" not in site.visitor().get(address).text
+    token = address.rpartition("/")[2]
+    stored = site.run(lambda tx: tx.codes.peek(token, "answer"))
+    assert stored
+    assert "voted" not in str(stored)
+    assert token not in str(stored)
+
+
+def test_an_error_stands_beside_its_field_and_what_was_typed_stays(site: Website) -> None:
+    ingrid = site.member("Ingrid Solberg")
+    form = ingrid.says("action").form("field-text")
+    fields = {"text": "Translate <the> module", "person": "Nobody Atall", "due": "2027-01-10"}
+    page = ingrid.post(form.action, form.fields | {f"field-{name}": value for name, value in fields.items()})
+
+    said, stands = beside(page, "person")
+    assert "Nobody Atall" in said
+    assert stands == "Nobody Atall"
+    assert beside(page, "text") == ("", "Translate <the> module")
+    mended = page.form("field-text")
+    page = ingrid.post(mended.action, mended.fields | {"field-person": "Ana Reyes"})
+    assert [action.text for action in site.run(lambda tx: tx.actions.list_open())] == [
+        "Translate <the> module"
+    ]
+    assert "Ana Reyes" in page.text
+
+
+def test_a_comment_and_a_line_that_are_refused_stay_too(site: Website) -> None:
+    ana, text = site.member("Ana Reyes"), "Who pays? " * 200
+    for command in ("comment", "unclear"):
+        form = next(f for f in ana.get("/votes/3").elements.forms if f.fields.get("form") == command)
+        page = ana.post(form.action, form.fields | {"field-text": text})
+        assert "Too long" in page.text
+        assert page.form("field-text").fields["field-text"].strip() == text.strip()
+
+    assert ana.says("vote 99 yes").form("text").fields["text"] == "vote 99 yes"
+    assert ana.says("vote 3 yes").form("text").fields["text"] == ""
+
+
+def test_what_is_missing_is_said_where_it_is_missing(site: Website) -> None:
+    ingrid = site.member("Ingrid Solberg")
+    form = ingrid.says("action").form("field-text")
+    page = ingrid.post(form.action, form.fields | {"field-text": "Translate it", "field-person": "  "})
+
+    assert beside(page, "person")[0] == "This is missing."
+    assert beside(page, "text") == ("", "Translate it")
+
+
+def test_an_empty_ranking_comes_back_with_what_is_missing(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    form = ana.get("/votes/5").form("form")
+    page = ana.post(form.action, form.fields)
+
+    assert "Where do we hold the next joint exercise?" in page.text
+    assert "This is missing." in page.text
+    assert page.form("form").fields["form"] == "cast"
+
+
+BUTTONS_OF_0_1_0 = ({}, {"shown": "vote5"})
+"""The extra values of “Send my vote” and “Vote in this order” on pages loaded before version 0.2.0."""
+
+
+def ballots(site: Website, vote: int) -> int:
+    return site.run(lambda tx: tx.ballots.turnout(vote).cast)
+
+
+@pytest.mark.parametrize("button", [*BUTTONS_OF_0_1_0, {"arg-look": "1"}])
+def test_a_ranking_without_a_rank_casts_nothing(site: Website, button: dict[str, str]) -> None:
+    ana, before = site.member("Ana Reyes"), ballots(site, 5)
+    form = ana.get("/votes/5").form("form")
+
+    page = ana.post(form.action, form.fields | button)
+
+    assert "This is missing." in page.text
+    assert ballots(site, 5) == before
+
+
+def test_a_ranking_is_shown_in_words_before_it_is_cast(site: Website) -> None:
+    ana, before = site.member("Ana Reyes"), ballots(site, 5)
+    form = ana.get("/votes/5").form("form")
+    ranks = {"field-vote5#a": "2", "field-vote5#c": "1", "field-reason5": "No visa is needed"}
+
+    page = ana.post(form.action, form.fields | ranks | {"arg-look": "1"})
+    assert "1 Panama City 2 Bangkok No rank Dakar" in page.text
+    assert "No visa is needed" in page.text
+    assert ballots(site, 5) == before
+    again = page.elements.forms[-2 if "text" in page.elements.forms[-1].fields else -1]
+    assert {name: again.fields[name].strip() for name in ranks} == ranks
+
+    assert "You voted Panama City > Bangkok" in ana.press(page, "Send my vote").text
+    assert ballots(site, 5) == before + 1
+
+
+def test_what_was_written_when_the_session_had_ended_comes_back(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    form = ana.says("update").form("field-text")
+    other = Browser(site.url, cookies=dict(ana.cookies))
+    ana.press(ana.get("/chat"), "Sign out")
+    text = "Two trucks & “one” boat.\nMore tomorrow."
+
+    page = other.post(form.action, form.fields | {"field-group": "training", "field-text": text})
+    assert "What you wrote comes back" in page.text
+    assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) != text
+
+    enter = other.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
+    page = other.post(enter.action, enter.fields)
+    again = page.form("field-text")
+    assert again.fields["field-text"].strip("\n") == text
+    assert 'value="training" selected' in page.html
+    sent_at_last = other.post(again.action, again.fields | {"field-group": "training"})
+    assert "Thank you: update posted" in sent_at_last.text
+    assert form_answers.COOKIE not in other.cookies
+    assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) == text
+
+
+def test_a_page_from_before_one_signed_in_again_gives_the_text_back(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    form = ana.says("update").form("field-text")
+    enter = ana.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
+    ana.post(enter.action, enter.fields)
+
+    page = ana.post(form.action, form.fields | {"field-group": "training", "field-text": "Written before."})
+    assert page.status == 403
+    again = page.form("field-text")
+    assert again.fields["field-text"].strip() == "Written before."
+    assert "Thank you" in ana.post(again.action, again.fields | {"field-group": "training"}).text
+
+
+def test_a_line_and_a_press_come_back_too(site: Website) -> None:
+    for fields, shown in (
+        ({"text": "vote 3 no"}, 'value="vote 3 no"'),
+        ({"press": '["vote", "3", "2"]'}, "vote 3 2"),
+    ):
+        visitor = site.visitor()
+        visitor.post("/chat", fields)
+        enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
+        page = visitor.post(enter.action, enter.fields)
+        assert "Not sent yet" in page.text
+        assert shown in page.html
+    assert "You have not voted yet" in site.member("Ana Reyes").get("/votes/3").text
+
+
+def test_a_text_too_long_for_a_cookie_keeps_its_beginning(site: Website) -> None:
+    visitor = site.visitor()
+    text = "".join(chr(0x4E00 + (7919 * at) % 20000) for at in range(3000))
+    visitor.post("/chat", {"text": text})
+
+    assert len(visitor.cookies[form_answers.COOKIE]) <= form_answers.LARGEST
+    enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
+    kept = visitor.post(enter.action, enter.fields).form("text").fields["text"]
+    assert len(kept) > 500
+    assert text.startswith(kept)
+
+
+def test_a_made_up_draft_is_nothing(site: Website) -> None:
+    packed = [
+        urlsafe_b64encode(zlib.compress(text)).decode() for text in (b"[]", b'{"press": "x"}', b'{"a": 1}')
+    ]
+    for made_up in ("x", "e30=", "eJwDAAAAAAE=", "a" * 3000, *packed):
+        ana = site.member("Ana Reyes")
+        ana.cookies[form_answers.COOKIE] = made_up
+        assert "to do" in ana.get("/chat").text

@@ -1,0 +1,130 @@
+"""A running meeting, on its page and on the screen in the room."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from playwright.sync_api import Browser
+
+from tests.adapters.web.browsers import assert_accessible, context, signed_in
+from tests.adapters.web.rig import NUMBER, PAGE, Website
+from tests.adapters.web.story import CAST
+from tests.rigs.waiting import until
+
+
+def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: Website) -> None:
+    omar, helena = hall.member("Omar Haddad"), hall.member("Helena Brandt")
+
+    assert "Nobody has checked in yet" in omar.get(PAGE).text
+    filled = [b for b in omar.get(PAGE).elements.of("button") if b.get("class") == "primary"]
+    assert len(filled) == 1
+    omar.press(omar.get(PAGE), "I am in the room")
+    helena.press(helena.get(PAGE), "Next item")
+    page = omar.get(PAGE)
+
+    assert "Report of Strategic Advisory Group Next: Report of Service Provision" in page.text
+    assert "1 of 6 voting organisations is here 3 more are needed to decide." in page.text
+    assert "you are checked in, in the room" in page.text
+    (vote,) = (a for a in page.elements.of("a") if "primary" in a.get("class", ""))
+    assert vote["href"] == "/votes/4"
+    assert "Next item" not in page.text
+
+
+def test_what_the_meeting_decides_stands_on_its_page_now_and_afterwards(hall: Website) -> None:
+    hall.member("Helena Brandt").says(f"decide {NUMBER} “The next meeting is in Nairobi.”")
+    ana = hall.member("Ana Reyes")
+    assert "The next meeting is in Nairobi." in ana.get(PAGE).text
+
+    hall.clock.step(hall.clock.now() + timedelta(days=9))
+    hall.wait(hall.duties.tick())
+    hall.member("Ingrid Solberg").says(f"note {NUMBER} draft")
+    page = ana.get(PAGE)
+
+    assert "Decided Passed." in page.text or "Too few votes" in page.text
+    assert "The next meeting is in Nairobi." in page.text
+    assert f"/notes/{NUMBER}" in {a["href"] for a in page.elements.of("a")}
+    assert "Who is here" not in page.text
+
+
+def test_before_it_the_page_says_what_the_reader_owes_the_meeting(site: Website) -> None:
+    mamadou = site.member("Mamadou Sarr")  # leads Partnerships, which has not sent an update
+    site.run(lambda tx: tx.people.set(tx.people.find_by_name("Mamadou Sarr")[0].id, language="en"))
+
+    page = mamadou.get(PAGE)
+
+    assert "Are you coming?" in page.text
+    assert "No report of Partnerships yet." in page.text
+    assert "Report of Service Provision" in page.text
+
+
+def test_the_screen_names_nobody_and_has_nothing_to_press(hall: Website) -> None:
+    for name in ("Omar Haddad", "Ana Reyes"):
+        hall.member(name).says(f"attend {NUMBER} in")
+    hall.member("Omar Haddad").says("vote 4 yes")
+
+    page = hall.member("Ana Reyes").get(f"{PAGE}/screen")
+
+    assert "Does the global meeting endorse" in page.text
+    assert "1 of 6 have voted" in page.text
+    assert "until Sun, 25 Oct, 13:" in page.text  # in the meeting's time zone, not in Panama's
+    assert not {"form", "button", "input", "a"} & {name for name, _ in page.elements.tags}
+    for persona in CAST:
+        assert persona.name not in page.html
+        assert persona.organisation not in page.html
+    assert "Sign in" in hall.visitor().get(f"{PAGE}/screen").text
+
+
+def test_strangers_learn_nothing_of_what_happens_in_the_room(hall: Website) -> None:
+    hall.member("Helena Brandt").press(hall.member("Helena Brandt").get(PAGE), "Next item")
+
+    page = hall.visitor().get(PAGE)
+
+    assert page.status == 200
+    for words in ("Report of", "Service Provision", "Who is here", "data-events"):
+        assert words not in page.html
+
+
+def test_an_open_page_follows_the_room_by_itself(hall: Website, chromium: Browser) -> None:
+    with context(chromium, "en") as member:
+        page = signed_in(hall, member, "Ana Reyes")
+        page.goto(hall.url + PAGE)
+        until(lambda: hall.app._hub._pages)
+        helena = hall.member("Helena Brandt")
+        helena.press(helena.get(PAGE), "Next item")
+        hall.wait(hall.duties.tick())
+        page.locator("h1", has_text="Report of Strategic Advisory Group").wait_for()
+
+        page.get_by_role("link", name="Vote now").first.focus()  # an element with the focus does not change
+        helena.says("item 2 now")
+        hall.wait(hall.duties.tick())
+        page.wait_for_selector("#news", state="visible")
+        assert page.evaluate("document.activeElement.textContent") == "Vote now"
+        assert_accessible(page)
+
+
+def test_a_page_that_is_cut_off_says_so_and_comes_back(hall: Website, chromium: Browser) -> None:
+    with context(chromium, "en") as member:
+        page = signed_in(hall, member, "Ana Reyes")
+        page.clock.install()
+        page.goto(hall.url + PAGE)
+        until(lambda: hall.app._hub._pages)
+        member.set_offline(True)
+        page.clock.run_for(60_000)
+        page.wait_for_selector("#stale", state="visible")
+
+        helena = hall.member("Helena Brandt")
+        helena.press(helena.get(PAGE), "Next item")
+        member.set_offline(False)
+        until(lambda: page.clock.run_for(20_000) or page.locator("#stale").is_hidden())
+        page.locator("h1", has_text="Report of Strategic Advisory Group").wait_for()
+
+
+def test_the_screen_fits_its_wall_and_renews_itself_without_scripts(hall: Website, chromium: Browser) -> None:
+    wall = {"width": 1280, "height": 720}
+    with context(chromium, "en", java_script_enabled=False, viewport=wall) as member:
+        page = signed_in(hall, member, "Ingrid Solberg")
+        page.goto(f"{hall.url}{PAGE}/screen")
+        assert (
+            page.evaluate("document.documentElement.scrollHeight") == 720
+        )  # the screen on the wall cannot scroll
+        assert "30" in (page.locator("meta[http-equiv=refresh]").get_attribute("content") or "")

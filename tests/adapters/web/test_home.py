@@ -1,0 +1,131 @@
+"""A member's tasks, the first visit of a new member, and the page of a group."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from pathlib import Path
+
+from bot.ports import Transaction
+from tests.adapters.web.rig import Browser, Website, website
+from tests.adapters.web.story import CAST
+from tests.rigs.finding import find_in
+
+
+def heading(browser: Browser) -> str:
+    """The heading with the number of tasks."""
+    return find_in(browser.get("/chat").html, r"<h1>([^<]*)</h1>")
+
+
+def test_votes_come_first_by_how_soon_they_end_then_duties(site: Website) -> None:
+    text = site.member("Ana Reyes").get("/chat").text
+    waiting = ("The first 72 hours", "Where do we hold", "A review is due", "A mandate to renew")
+
+    assert sorted(waiting, key=text.index) == list(waiting)
+
+
+def test_what_waits_is_counted_and_goes_once_it_is_done(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    assert heading(ana) == "4 things to do"
+    site.member("Ingrid Solberg").says("action “Translate the module” Ana Reyes 2026-10-01")
+    assert heading(ana) == "5 things to do"
+    assert "Translate the module" in ana.get("/chat").text
+
+    ana.says("done 1")
+    ana.press(ana.get("/chat"), "Yes")
+
+    assert heading(ana) == "3 things to do"
+
+
+def test_that_nothing_waits_is_said_only_when_nothing_does(site: Website) -> None:
+    wei = site.member("Wei Lin Tan")
+    assert heading(wei) == "2 things to do"
+    wei.says("vote 3 no")
+    assert heading(wei) == "1 thing to do"
+    wei.says("vote 5 B")
+
+    assert heading(wei) == "Nothing to do"
+    assert "You voted No" in wei.get("/chat").text
+
+
+def test_an_answer_leads_back_to_what_waits_once(site: Website) -> None:
+    wei = site.member("Wei Lin Tan")
+    answer = wei.says("attend 2 online")
+    assert answer.text.count("My to-do list") == 1
+    assert '<a class="link" href="/chat">My to-do list</a>' in answer.html
+    assert "2 things to do" in wei.get("/chat").text
+
+
+def test_the_chats_start_and_the_page_agree_on_whether_anything_waits(site: Website) -> None:
+    ingrid = site.member("Ingrid Solberg")
+    assert heading(ingrid) == "5 things to do"
+    said = ingrid.says("home").text
+    assert "Nothing to do" not in said
+    assert "5 things for the secretariat" in said
+
+
+def test_somebody_new_chooses_their_groups_at_once(site: Website) -> None:
+    def invite(tx: Transaction) -> None:
+        organisation = tx.organisations.find_by_name("Mekong Bridge")
+        assert organisation
+        payload = {"organisation": organisation.id, "name": "Nim Sok", "mail": ""}
+        tx.codes.issue("ABCDE-FGHJK", "invitation", payload, tx.now + timedelta(days=7))
+
+    site.run(invite)
+    nim = site.visitor()
+    form = nim.get("/sign-in").form("code")
+    page = nim.post(form.action, form.fields | {"code": "ABCDE-FGHJK"})
+    assert "Welcome, Nim Sok Plenary is where the members of" in page.text
+    assert "You work for Mekong Bridge ." in page.text
+
+    chosen = page.form("group-training")
+    ticked = {name: value for name, value in chosen.fields.items() if "group-" not in name}
+    page = nim.post(chosen.action, ticked | {"group-training": "yes", "group-procurement": "yes"})
+
+    assert "Nothing to do" in page.text
+    groups = site.run(
+        lambda tx: {
+            tx.groups.get(m.group_id).slug
+            for m in tx.memberships.of_member(tx.people.find_by_name("Nim Sok")[0].id)
+        }
+    )
+    assert groups == {"training", "procurement"}
+
+
+def test_members_see_what_is_kept_about_them_and_can_have_it_erased(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    page = ana.get("/my-data")
+    for shown in (page.text, ana.get("/my-data.html").text):
+        assert "Cordillera Relief" in shown
+        assert "Nobody has exported votes of yours." in shown
+        assert "</" not in shown
+
+    assert "Stays, without the name" in ana.press(page, "Forget me").text
+
+
+def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
+    page = site.visitor().get("/groups/training")
+    assert "Have organisations train together" in page.text
+    assert not any(persona.name in page.text or persona.organisation in page.text for persona in CAST)
+    assert "72 hours" not in page.text
+    assert "Its review is late" not in page.text
+
+    assert page.elements.of("a")[-1]["href"] == "/sign-in?to=/groups/training"
+
+    ana = site.member("Ana Reyes")
+    shown = ana.get("/groups/training").text
+    for words in (
+        "72 hours",
+        "4 of 9 have voted",
+        "Aïssa Moussa Lead · Sahel Supply Union",
+        "Its review is late",
+        "9 organisations",
+    ):
+        assert words in shown
+    assert "Join" in ana.get("/groups/procurement").text
+    assert site.visitor().get("/groups/nothing").status == 404
+
+
+def test_where_the_board_is_not_public_no_group_is(story: Path) -> None:
+    with website(story, board="members") as site:
+        assert site.visitor().get("/groups/training").form("code")
+        assert "Have organisations train together" in site.member("Ana Reyes").get("/groups/training").text

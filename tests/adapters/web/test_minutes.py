@@ -1,0 +1,218 @@
+"""The minutes on the web: their page, their files, and who may read and edit them."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import re
+from datetime import timedelta
+from pathlib import Path
+
+import docx
+import pytest
+
+from bot.domain.meetings.agenda import ItemKind
+from bot.domain.meetings.meetings import Attendance
+from bot.meetings.minutes import draft_note
+from bot.ports import Transaction
+from tests.adapters.web.rig import WORDS, Page, Website, website
+from tests.adapters.web.story import CAST
+
+AUTHOR = "Ana Reyes"
+
+
+def noted(site: Website, *, publish: bool = False) -> str:
+    """Drafts the note of a past meeting, publishes it if asked to, and returns its hash."""
+
+    def made(tx: Transaction) -> str:
+        over = tx.now - timedelta(days=20)
+        meeting = tx.meetings.add("Dakar", over - timedelta(days=2), over, "Africa/Dakar", "dakar")
+        (ana,) = tx.people.find_by_name(AUTHOR)
+        assert ana.organisation_id is not None
+        tx.meetings.register(meeting.id, ana.organisation_id, Attendance.IN, ana.id)
+        tx.actions.add("Send the list", ana.id, ana.organisation_id, tx.now, ana.id, meeting.id)
+        note = draft_note(tx, meeting, WORDS, None)
+        if publish:
+            tx.notes.publish(meeting.id, 2026)
+        site.note = f"/notes/{meeting.id}"  # type: ignore[attr-defined]
+        return note.latest.hash
+
+    return site.run(made)
+
+
+def address(site: Website) -> str:
+    return site.note  # type: ignore[attr-defined,no-any-return]
+
+
+def list_files(page: Page) -> set[str]:
+    return {link["href"] for link in page.elements.of("a") if re.search(r"/notes/.*\.\w+$", link["href"])}
+
+
+def test_members_read_the_note_with_names_and_download_both_editions(site: Website) -> None:
+    hash_ = noted(site)
+    ana = site.member(AUTHOR)
+
+    page = ana.get(address(site))
+
+    assert page.status == 200
+    for words in ("Minutes: Dakar", "Draft", "Send the list", f"{AUTHOR} (Cordillera Relief)"):
+        assert words in page.text
+    assert len(list_files(page)) == 2
+    assert all(ana.get(file).status == 200 for file in list_files(page))
+    downloads = ana.get(f"{address(site)}/1/downloads")
+    assert hash_[:16] in downloads.text
+    files = list_files(downloads)
+    assert len(files) == 2 * 3 * 3 + 1  # editions, languages, formats, and the content
+    for file in files:
+        answer = ana.get(file)
+        assert answer.status == 200, file
+        assert answer.headers["content-disposition"].startswith("attachment; filename=")
+        assert answer.headers["cache-control"] == "no-store"
+
+
+def test_the_files_are_what_their_names_say_and_the_hash_is_that_of_the_content(site: Website) -> None:
+    hash_ = noted(site)
+    ana = site.member(AUTHOR)
+
+    def file(name: str) -> tuple[str, bytes]:
+        answer = ana.get(f"{address(site)}/1/{name}")
+        return answer.headers["content-type"], answer.body
+
+    kind, content = file("content.json")
+    assert (kind, hashlib.sha256(content).hexdigest()) == ("application/json", hash_)
+    kind, content = file("members.fr.md")
+    assert kind == "text/markdown; charset=utf-8"
+    assert f"{AUTHOR} (Cordillera Relief)".replace("(", "(") in content.decode().replace("\\", "")
+    kind, content = file("public.en.docx")
+    words = "\n".join(p.text for p in docx.Document(io.BytesIO(content)).paragraphs)
+    assert kind.endswith("wordprocessingml.document")
+    assert hash_ in words
+    kind, content = file("public.fr.pdf")
+    assert (kind, content[:5]) == ("application/pdf", b"%PDF-")
+    assert file("public.fr.pdf")[1] == content
+
+
+def test_the_public_gets_the_published_edition_only_and_reads_no_person_in_it(site: Website) -> None:
+    hash_ = noted(site, publish=True)
+    visitor = site.visitor()
+
+    page = visitor.get(address(site))
+
+    assert "Minutes NFR 2026/1: Dakar" in page.text
+    assert "Cordillera Relief" in page.text
+    assert hash_ in page.text
+    downloads = visitor.get(f"{address(site)}/1/downloads")
+    assert "Versions" not in downloads.text
+    files = list_files(downloads)
+    assert len(files) == 3 * 3 + 1
+    assert not any("members" in file for file in files)
+    for name in ("public.en.md", "content.json"):
+        shown = visitor.get(f"{address(site)}/1/{name}").body.decode()
+        assert not any(persona.name in shown for persona in CAST)
+    refused = visitor.get(f"{address(site)}/1/members.en.md")
+    assert refused.form("code")
+
+
+def test_the_board_leads_to_what_is_published(site: Website) -> None:
+    noted(site)
+    assert "Minutes of meetings" not in site.visitor().get("/decisions").text
+
+    site.run(lambda tx: tx.notes.publish(int(address(site).rpartition("/")[2]), 2026))
+
+    page = site.visitor().get("/decisions")
+    assert "Minutes of meetings Minutes NFR 2026/1: Dakar" in " ".join(page.text.split())
+    assert address(site) in {given["href"] for given in page.elements.of("a")}
+
+
+@pytest.mark.parametrize("name", ["", "/1/public.en.pdf", "/1/content.json", "/1"])
+def test_of_a_draft_the_public_sees_nothing(site: Website, name: str) -> None:
+    noted(site)
+
+    page = site.visitor().get(f"{address(site)}{name}")
+
+    assert page.form("code")
+    assert "Dakar" not in page.text
+
+
+@pytest.mark.parametrize("board", ["off", "members"])
+def test_where_the_board_is_not_public_a_published_note_is_not_either(story: Path, board: str) -> None:
+    with website(story, board=board) as site:
+        noted(site, publish=True)
+
+        assert site.visitor().get(address(site)).form("code")
+        assert "NFR 2026/1" in site.member(AUTHOR).get(address(site)).text
+
+
+@pytest.mark.parametrize("name", ["/9", "/1/members.xx.pdf", "/1/members.en.exe", "/1/x", "/1/..%2f1"])
+def test_what_there_is_none_of_is_not_found(site: Website, name: str) -> None:
+    noted(site)
+
+    assert site.member(AUTHOR).get(f"{address(site)}{name}").status == 404
+    assert site.member(AUTHOR).get("/notes/99999999999999999999").status == 404
+
+
+def test_earlier_versions_stay_readable_for_members(site: Website) -> None:
+    first = noted(site)
+
+    def again(tx: Transaction) -> str:
+        meeting = next(m for m in tx.meetings.all() if m.title == "Dakar")
+        (ana,) = tx.people.find_by_name(AUTHOR)
+        tx.actions.add("Call back", ana.id, ana.organisation_id, tx.now, ana.id, meeting.id)
+        return draft_note(tx, meeting, WORDS, ana.id).latest.hash
+
+    second = site.run(again)
+    ana = site.member(AUTHOR)
+
+    assert "Call back" in ana.get(address(site)).text
+    old = ana.get(f"{address(site)}/1").text
+    assert first in old
+    assert "Call back" not in old
+    assert second[:16] in ana.get(f"{address(site)}/1/downloads").text
+
+
+def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None:
+    noted(site)
+    ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
+    site.run(lambda tx: tx.agenda.propose(int(number), "Fuel", ItemKind.DISCUSSION, 1))
+    ingrid.says(f"decide {number} “We meet in Nairobi.”")
+
+    page = ingrid.get(address(site))
+    assert "Decided We meet in Nairobi. Agreed in the room" in page.text
+    assert "Elections" not in page.text
+    assert page.html.count('class="primary"') == 1
+    box = page.form("field-text")
+    page = ingrid.post(box.action, box.fields | {"field-text": "Prices have doubled."})
+
+    assert "<h1>Minutes</h1>" in page.html
+    assert page.form("field-text").fields["field-text"].strip() == "Prices have doubled."
+    assert "Prices have doubled." in ingrid.get(f"{address(site)}/members.en.md").body.decode()
+    assert "<textarea" not in site.member(AUTHOR).get(address(site)).html
+
+
+def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_back(site: Website) -> None:
+    noted(site)
+    ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
+    ingrid.says(f"decide {number} “We meet in Nairobi.”")
+    form = ingrid.press(ingrid.says(f"note {number}"), "Correct it").form("field-text-decisions")
+    assert "We meet in Nairobi." in form.fields["field-text-decisions"]
+    ingrid.says(f"decide {number}.1 “We meet in Dakar.”")
+
+    refused = ingrid.post(form.action, form.fields | {"field-text-decisions": "We meet in Nairobi, in May."})
+    assert "has changed while you were writing" in refused.text
+    ingrid.post(form.action, form.fields | {"field-text-attendance": "Everybody came."})
+
+    page = ingrid.get(address(site))
+    assert "Everybody came." in page.text
+    assert "Nairobi" not in page.text
+
+
+def test_a_box_on_the_page_keeps_what_was_refused(site: Website) -> None:
+    noted(site)
+    ingrid, long = site.member("Ingrid Solberg"), "Too long. " * 400
+    box = ingrid.get(address(site)).form("field-text-attendance")
+
+    page = ingrid.post(box.action, box.fields | {"field-text-attendance": long})
+
+    assert "The text is too long" in page.text
+    assert page.form("field-text-attendance").fields["field-text-attendance"].strip() == long.strip()
+    assert page.html.count(long.strip()) == 1

@@ -1,0 +1,126 @@
+"""The record on the web: receipts, downloads, and a result checked in the browser."""
+
+from __future__ import annotations
+
+import io
+import json
+import re
+import zipfile
+
+import pytest
+from playwright.sync_api import Browser as Chromium
+
+from bot.domain.votes.votes import COUNTED_STATES
+from manifest import verify
+from tests.adapters.web.browsers import context, signed_in
+from tests.adapters.web.rig import Browser, Page, Website
+
+CODE = re.compile(r"Receipt (\S{4}-\S{4}-\S{4})")
+
+
+def unpacked(page: Page) -> dict[str, bytes]:
+    archive = zipfile.ZipFile(io.BytesIO(page.body))
+    return {name: archive.read(name) for name in archive.namelist()}
+
+
+def voted(site: Website, member: Browser) -> str:
+    """Casts a ballot and returns its receipt once it has a number."""
+    page = member.says("vote 3 yes")
+    found = CODE.search(page.text)
+    assert found, page.text
+    site.wait(site.duties.sequence())
+    return found[1]
+
+
+def test_members_download_what_anybody_can_check(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    for path in ("/record.zip", "/votes/1/record.zip", "/meetings/1/record.zip"):
+        record, votes = verify.check(unpacked(ana.get(path)))
+
+        assert (path, record.wrong) == (path, [])
+        assert votes
+
+
+def test_nobody_else_does(site: Website) -> None:
+    visitor = site.visitor()
+    for path in (
+        "/record",
+        "/record.zip",
+        "/votes/1/check",
+        "/votes/1/record.json",
+        "/receipts/3NP5-P4NY-E5MJ",
+    ):
+        assert "Sign in" in visitor.get(path).text, path
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/votes/999/record.zip", "/votes/99999999999999999999/record.json", "/groups/1/record.zip",
+        "/meetings/0/record.zip", "/votes/999/check", "/receipts/nonsense", "/receipts/3NP5-P4NY-E5MJ.json",
+        "/receipts?code=%00%ff",
+    ],
+)  # fmt: skip
+def test_what_is_not_there_is_said_to_be_so(site: Website, path: str) -> None:
+    assert site.member("Ana Reyes").get(path).status == 404
+
+
+def test_a_receipt_finds_ones_vote_and_proves_it_by_itself(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    code = voted(site, ana)
+
+    page = ana.get(f"/receipts?code={code.lower()}")
+    kept = json.loads(ana.get(f"/receipts/{code}.json").body)
+
+    assert "Your vote is in the record" in page.text
+    assert "It says: Yes" in page.text
+    assert code in ana.get("/votes/3").text
+    assert verify.leads_to(kept) == kept["root"]
+    assert verify.receipt_of(json.loads(kept["entry"])) == code
+
+
+def test_somebody_elses_receipt_tells_that_it_is_there_and_no_more(site: Website) -> None:
+    code = voted(site, site.member("Ana Reyes"))
+    grace = site.member("Grace Wanjiru")
+
+    page = grace.get(f"/receipts/{code}")
+
+    assert "of the record, in vote 3" in page.text
+    assert "It says" not in page.text
+    assert grace.get(f"/receipts/{code}.json").status == 404
+
+
+def test_the_program_can_be_read_by_anybody(site: Website) -> None:
+    page = site.visitor().get("/verify.py")
+
+    assert page.body.startswith(b"#!/usr/bin/env python3")
+    assert "verify.py" in page.headers["content-disposition"]
+
+
+@pytest.mark.parametrize("script", [True, False])
+def test_a_result_is_checked_on_a_phone(site: Website, chromium: Chromium, script: bool) -> None:
+    over = site.run(lambda tx: tx.votes.list_in_state(states=COUNTED_STATES))
+    number = next(
+        vote.id for vote in over if vote.rule.secrecy.value == "open" and vote.rule.kind.value == "motion"
+    )
+    with context(chromium, "en", java_script_enabled=script, viewport={"width": 360, "height": 800}) as phone:
+        page = signed_in(site, phone, "Ana Reyes")
+        page.goto(f"{site.url}/votes/{number}")
+        page.get_by_role("link", name="Check this result").click()
+        shown = page.get_by_role("status")
+        if script:
+            page.wait_for_selector("[data-when=counted]:visible")
+            assert "The result is right." in shown.inner_text()
+        else:
+            assert "Do it with Python, as below." in shown.inner_text()
+        assert f"python3 verify.py vote-{number}.zip" in page.inner_text("main")
+
+
+def test_who_exports_votes_leaves_a_trace_for_those_whose_they_are(site: Website) -> None:
+    ana, grace = site.member("Ana Reyes"), site.member("Grace Wanjiru")
+    voted(site, ana)
+    assert "Nobody has exported votes of yours." in ana.says("who read").text
+
+    grace.get("/votes/3/record.zip")
+
+    assert "Grace Wanjiru" in ana.says("who read").text

@@ -1,0 +1,63 @@
+"""The box for an update on a group's page, and the page on which a lead finishes the report."""
+
+from __future__ import annotations
+
+from tests.adapters.web.rig import Website
+
+GROUP, REPORT = "/groups/training", "/groups/training/report"
+
+
+def test_an_update_is_posted_from_the_box_and_one_that_is_too_long_stays_in_it(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+
+    posted = ana.fills(ana.get(GROUP), "text", text="The pilot is finished.\n- **24** people")
+    refused = ana.fills(posted, "text", text="word " * 700)
+
+    assert "<li><strong>24</strong> people</li>" in posted.html
+    assert "Too long" in refused.text
+    assert refused.form("field-text").fields["field-text"].split() == ["word"] * 700
+    assert "pilot is finished" not in site.visitor().get(GROUP).text
+
+
+def test_older_updates_have_pages_of_their_own(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    for number in range(7):
+        ana.says(f"update training Step {number} is done.")
+
+    first = ana.get(GROUP)
+    older = next(link["href"] for link in first.elements.of("a") if "before=" in link["href"])
+
+    assert ("Step 1 is" in first.text, "Step 0 is" in first.text) == (True, False)
+    assert ("Step 1 is" in ana.get(older).text, "Step 0 is" in ana.get(older).text) == (False, True)
+    assert all(ana.get(f"{GROUP}?before={odd}").status == 200 for odd in ("x", "-1", "9" * 30))
+
+
+def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(site: Website) -> None:
+    site.member("Ana Reyes").says("update training We can host a course.")
+    lead = site.member("Aïssa Moussa")
+    lead.says("language en")
+    page = lead.get(REPORT)
+    assert "Added for you" in page.text
+    assert "- We can host a course. (Cordillera Relief)" in page.form("field-text").fields["field-text"]
+    assert "field-state" not in page.form("field-text").fields
+
+    kept = lead.fills(page, "text", text="Half of it.", keep="yes")
+    assert "Half of it." in lead.get(REPORT).text
+    refused = lead.fills(kept, "text", state="stalled", text="All of it.", links="slides")
+    assert "is not a link" in refused.text
+    lead.fills(refused, "text", links="https://files.example.org/slides")
+
+    shown = site.member("Ana Reyes").get(GROUP).text
+    assert "Training’s report: stalled All of it." in shown
+    assert "Being written" not in shown
+
+
+def test_only_those_who_write_a_report_see_its_draft(site: Website) -> None:
+    lead = site.member("Aïssa Moussa")
+    lead.fills(lead.get(REPORT), "text", text="Half of it.", keep="yes")
+
+    page = site.member("Ana Reyes").get(REPORT)
+
+    assert "Being written" in page.text
+    assert "Half of it." not in page.text
+    assert site.visitor().get(REPORT).form("code")

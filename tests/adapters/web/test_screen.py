@@ -1,0 +1,76 @@
+"""The screen in the room, and a show of hands from its opening to its figures."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+import segno
+
+from bot.domain.profiles import Secrecy
+from bot.domain.votes.votes import VoteState
+from bot.ports import Transaction
+from tests.adapters.web.rig import NUMBER, PAGE, Website
+
+SCREEN = f"{PAGE}/screen"
+
+
+def ask_room(site: Website, secrecy: Secrecy = Secrecy.OPEN) -> tuple[int, list[str]]:
+    """Opens a show of hands; returns its number and who votes in it."""
+    chair = site.member("Helena Brandt")
+    preview = chair.says("motion plenary “Meet in Nairobi?” as show-of-hands")
+    draft = site.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1])
+    site.run(lambda tx: tx.votes.redraft(draft.id, replace(draft.rule, secrecy=secrecy)))
+    chair.press(preview, "Open the vote")
+
+    def read(tx: Transaction) -> tuple[int, list[str]]:
+        vote = tx.votes.of_meeting(NUMBER)[-1]
+        voters = (tx.ballots.voters(vote, unit.id)[0][0] for unit in tx.ballots.roll(vote.id))
+        return vote.id, [tx.people.member(voter).name for voter in voters]
+
+    return site.run(read)
+
+
+def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hall: Website) -> None:
+    chair, (number, (*voters, last)) = hall.member("Helena Brandt"), ask_room(hall)
+    for name in voters:
+        hall.member(name).says(f"vote {number} yes")
+
+    screen = chair.get(SCREEN)
+    assert "Enough have voted." in screen.text
+    assert "5 of 6 voting organisations are here" in screen.text
+    assert "needed" not in screen.text
+    code = segno.make_qr(f"http://127.0.0.1/votes/{number}", error="m").svg_inline(omitsize=True, border=3)
+    assert code in screen.html
+    assert "Missing: 1." in chair.says(f"close {number} Done.").text
+
+    hall.member(last).says(f"vote {number} no")
+    chair.press(chair.get(PAGE), "Close the vote")
+
+    assert hall.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1].state) is not VoteState.OPEN
+    assert "Meet in Nairobi? Passed Yes 5 No 1 Abstain 0" in chair.get(SCREEN).text
+
+
+def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> None:
+    secretary = hall.member("Ingrid Solberg")
+    for line in ("item 1 lasts 20", "background item 1 Two seats are vacant.", "item 1 now"):
+        secretary.says(line)
+
+    hall.clock.step(hall.clock.now() + timedelta(minutes=12))
+    assert "8 minutes left" in secretary.get(SCREEN).text
+    assert "Two seats are vacant." in secretary.get(SCREEN).text
+    hall.clock.step(hall.clock.now() + timedelta(minutes=8, seconds=30))
+    assert "1 minute over" in secretary.get(SCREEN).text
+
+
+def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: Website) -> None:
+    chair, (number, voters) = hall.member("Helena Brandt"), ask_room(hall, Secrecy.SEALED)
+    for name in voters[:4]:
+        hall.member(name).says(f"vote {number} yes")
+    assert "4 of 6 voting organisations are here" in chair.get(SCREEN).text
+    assert "By name" not in chair.get(PAGE).text.partition("Who is here")[2].partition("Signed up")[0]
+
+    hall.clock.step(hall.clock.now() + timedelta(minutes=11))
+    hall.wait(hall.duties.tick())
+
+    assert "Meet in Nairobi? Passed Vote and read along" in chair.get(SCREEN).text

@@ -1,0 +1,58 @@
+"""A secretary runs a meeting in the browser, and types no command."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from tests.adapters.web.rig import Browser, Page, Website
+
+SECRETARY, DELEGATE = "Ingrid Solberg", "Lucia Ferrante"
+
+
+def fill(browser: Browser, page: Page, **values: str) -> Page:
+    """Sends the form of a command, with no box ticked."""
+    form = page.form("form")
+    fields = {name: value for name, value in form.fields.items() if not name.startswith("tick-")}
+    return browser.post(form.action, fields | {f"field-{name}": value for name, value in values.items()})
+
+
+def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Website) -> None:
+    def press(label: str) -> Page:
+        return secretary.press(secretary.get(here), label)
+
+    def wait(**span: int) -> Browser:
+        site.clock.step(site.clock.now() + timedelta(**span))
+        site.wait(site.duties.tick())
+        return site.member(SECRETARY)
+
+    secretary, here = site.member(SECRETARY), "/meetings"
+    fill(secretary, press("Plan a meeting"), title="Extra", date="in 120h")
+    (meeting,) = site.run(lambda tx: [m for m in tx.meetings.upcoming() if m.title == "Extra"])
+    here = f"/meetings/{meeting.id}"
+    fill(secretary, press("Add the link"), link="https://meet.test/1")
+    draft = fill(secretary, press("Prepare a vote"), group="global-meeting", question="Meet in Nairobi?")
+    secretary.press(draft, "Put it on the agenda")
+    press("Accept all")
+    question = press("Close the agenda")
+    assert "I then send the briefing" in question.text  # to the delegates, although nobody has signed up
+    fill(secretary, question)
+    site.member(DELEGATE).says(f"attend {meeting.id} online")
+
+    secretary = wait(hours=120, minutes=5)
+    press("Next item")
+    fill(secretary, press("Record a decision"), meeting=str(meeting.id), text="We meet again in May.")
+    secretary.press(press("See the draft"), "Open the vote")
+    (vote,) = site.run(lambda tx: tx.votes.of_meeting(meeting.id))
+    site.member(DELEGATE).says(f"vote {vote.id} yes")
+
+    wait(days=6)
+    secretary = wait(days=6)
+    for label in ("Make it final", "Draft the minutes", "Send it round"):
+        press(label)
+    secretary = wait(days=11)
+    press("Publish")
+
+    minutes = site.member(DELEGATE).get(f"/notes/{meeting.id}").text
+    assert all(
+        words in minutes for words in ("NFR 2026/", "Meet in Nairobi? Passed", "We meet again in May.")
+    )

@@ -1,0 +1,210 @@
+"""Every page in every state and width, from small phones to desktops: nothing is cut off or overlaps."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import timedelta
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser, Page
+
+from adapters.encryption import KeyFolder
+from adapters.text.catalogues import languages
+from bot.domain.people.people import Rank
+from bot.ports import Transaction
+from tests.adapters.web.browsers import context, signed_in
+from tests.adapters.web.crowd import READER, crowd
+from tests.adapters.web.rig import Website, website
+
+# Add new pages here, or below if they do not exist in a community without votes and meetings.
+ALWAYS = (
+    "/",
+    "/chat",
+    "/messages",
+    "/me",
+    "/my-data",
+    "/welcome",
+    "/groups/training",
+    "/groups/training/report",
+    "/groups/training/standing",
+    "/organisations/1/standing",
+    "/organisations/1",
+    "/people",
+    "/meetings",
+    "/start",
+    "/groups",
+    "/decisions",
+    "/decisions?q=training",
+    "/privacy",
+    "/record",
+    "/receipts?code=3NP5-P4NY-E5MJ",
+    "/nothing",
+)
+IN_USE = (
+    "/votes/1",  # a closed vote
+    "/votes/1/check",
+    "/votes/3",
+    "/votes/5",  # a ranking
+    "/meetings/2",
+    "/meetings/2/briefing",
+    "/meetings/2/screen",
+    "/decisions?q=zebra&kind=vote",  # no results
+    "/updates/3",
+    "/outputs/1",
+)
+FULL = (
+    "/votes/6",
+    "/votes/7",
+    "/votes/8",
+    "/votes/9",
+    "/votes/11",
+    "/notes/1",
+    "/notes/1/downloads",
+    "/desk",
+)
+VISITORS = ("/", "/sign-in", "/meetings/1")
+NARROWEST = (928, 481, 320)
+"""The narrowest width of each layout in style.css."""
+WIDTHS = (1280, 768, 360, *NARROWEST)
+"""Other widths, only in English. Long words in other languages matter most at the narrowest ones."""
+
+CUT = """() => {
+  const whole = ".unseen, .skip, .wide, svg, pre, select, input, textarea";
+  const cut = [...document.querySelectorAll("body *")].filter((one) => {
+    if (!one.checkVisibility() || one.closest(whole)) return false;
+    const { left, right } = one.getBoundingClientRect();
+    return left < -1 || right > innerWidth + 1 || (one.clientWidth && one.scrollWidth > one.clientWidth + 1);
+  });
+  const innermost = cut.filter((one) => !cut.some((other) => other !== one && one.contains(other)));
+  return innermost.map((one) => one.outerHTML.slice(0, 200));
+}"""
+BROKEN = """() => [...document.querySelectorAll("button, nav a, .button, h1, h2, h3")]
+  .filter((one) => one.checkVisibility() && [...one.childNodes].some((text) => {
+    if (text.nodeType !== Node.TEXT_NODE || /\\s|[-\u00ad\u200b/.@]/.test(text.data.trim())) return false;
+    const place = document.createRange();
+    place.selectNodeContents(text);
+    return new Set([...place.getClientRects()].map((line) => line.top)).size > 1;
+  }))
+  .map((one) => one.outerHTML.slice(0, 200))"""
+LOW = """() => [...document.querySelectorAll(
+  "button, input:not([type=hidden], [type=checkbox], [type=radio]), select, summary, nav a, .button, .link, "
+  + ":is(li, h2, h3) > a:only-child")]
+  .filter((one) => one.checkVisibility() && one.getBoundingClientRect().height < 43.5)
+  .map((one) => one.outerHTML.slice(0, 200))"""
+
+
+@dataclass(frozen=True)
+class State:
+    """A site, one of its members, the pages to check, their languages and colour schemes."""
+
+    site: Website
+    member: str
+    pages: tuple[str, ...]
+    languages: tuple[str, ...]
+    schemes: tuple[str, ...] = ("light",)
+
+
+@pytest.fixture(scope="module", params=["empty", "usual", "full"])
+def state(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[State]:
+    """A new community, the demonstration's story, and a large community during a meeting."""
+    file = tmp_path_factory.mktemp(request.param) / "plenary.sqlite"
+    if request.param != "empty":
+        shutil.copy(request.getfixturevalue("played"), file)
+    with website(file) as site:
+        if request.param == "empty":
+            site.run(_alone)
+            yield State(site, "Nim Sok", ALWAYS, languages())
+        elif request.param == "usual":
+            site.member("Ingrid Solberg").says("action “Translate the module” Lucia Ferrante 2026-10-01")
+            # The large community covers these texts in all languages and with longer names.
+            yield State(site, "Lucia Ferrante", (*ALWAYS, *IN_USE), ("en",), ("light", "dark"))
+        else:
+            meeting = site.run(lambda tx: tx.meetings.next())
+            assert meeting is not None
+            site.clock.step(meeting.starts_at + timedelta(minutes=10))
+            site.run(lambda tx: crowd(tx, KeyFolder(file.with_name("keys"))))
+            site.wait(site.duties.tick())
+            yield State(site, READER, (*ALWAYS, *IN_USE, *FULL), languages())
+
+
+def _alone(tx: Transaction) -> None:
+    home = tx.organisations.add("Mekong Bridge", "ngo", votes=True)
+    member = tx.people.add("Nim Sok", "en", "Asia/Bangkok")
+    tx.people.set(member.id, organisation_id=home.id)
+    tx.delegations.appoint(home.id, member.id, Rank.DELEGATE, None)
+
+
+@pytest.mark.parametrize("state", ["empty", pytest.param("full", marks=pytest.mark.lab)], indirect=True)
+def test_no_page_is_cut_or_in_anybodys_way(state: State, chromium: Browser) -> None:
+    """Checks each page in one language, in turn. Only full pages are checked for accessibility."""
+    wrong, turns = [], len(state.languages)
+    schemes = ("light",) if state.member == READER else ()
+    for turn, language in enumerate(state.languages):
+        wrong += _wrong(state, chromium, language, slice(turn, None, turns), schemes)
+
+    assert not wrong, "\n".join(wrong)
+
+
+@pytest.mark.lab
+def test_no_page_is_cut_or_in_anybodys_way_in_any_language(state: State, chromium: Browser) -> None:
+    wrong = []
+    for language in state.languages:
+        schemes = state.schemes if language == "en" else ()  # colours do not depend on the language
+        wrong += _wrong(state, chromium, language, slice(None), schemes)
+
+    assert not wrong, "\n".join(wrong)
+
+
+def test_home_is_short_in_every_language_however_much_there_is(state: State, chromium: Browser) -> None:
+    heights = {}
+    with context(chromium, "en", viewport={"width": 360, "height": 780}) as member:
+        page = signed_in(state.site, member, state.member)
+        for language in languages():
+            _speaks(state, language)
+            page.goto(f"{state.site.url}/chat")
+            heights[language] = page.evaluate("document.documentElement.scrollHeight")
+
+    screens = 2.5 if state.member == READER else 2  # names of 60 characters need more space
+    assert max(heights.values()) <= screens * 780, heights
+
+
+def _speaks(state: State, language: str) -> None:
+    state.site.run(lambda tx: tx.people.set(tx.people.find_by_name(state.member)[0].id, language=language))
+
+
+def _wrong(
+    state: State, chromium: Browser, language: str, some: slice, schemes: tuple[str, ...]
+) -> Iterator[str]:
+    """Finds problems on some of the pages, for visitors and for the member."""
+    site, widths = state.site, WIDTHS if language == "en" else NARROWEST
+    _speaks(state, language)
+    with context(chromium, language) as visitor, context(chromium, language) as member:
+        yield from _wrong_on(visitor.new_page(), site, VISITORS[some], widths, schemes)
+        yield from _wrong_on(signed_in(site, member, state.member), site, state.pages[some], widths, schemes)
+
+
+def _wrong_on(
+    page: Page, site: Website, paths: tuple[str, ...], widths: tuple[int, ...], schemes: tuple[str, ...]
+) -> Iterator[str]:
+    """Finds problems on pages at every width. In dark colours it only checks the contrast."""
+    for path in paths:
+        page.goto(site.url + path)
+        page.evaluate("for (const part of document.querySelectorAll('main details')) part.open = true")
+        for width in widths:
+            page.set_viewport_size({"width": width, "height": 800})
+            yield from (f"{path} cut at {width}: {one}" for one in page.evaluate(CUT))
+            yield from (f"{path} breaks a word at {width}: {one}" for one in page.evaluate(BROKEN))
+        if "</" in page.inner_text("body"):
+            yield f"{path} shows markup"
+        if page.locator("main .primary").count() > 1:
+            yield f"{path} has several filled buttons"
+        yield from (f"{path} too low: {one}" for one in page.evaluate(LOW))
+        for scheme in schemes:
+            page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]
+            rules = {"runOnly": ["color-contrast"]} if scheme == "dark" else {}
+            found = Axe().run(page, options={"resultTypes": ["violations"], **rules})
+            if found.violations_count:
+                yield f"{path} by {scheme}: {found.generate_report()}"
