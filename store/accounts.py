@@ -1,84 +1,135 @@
-"""Storing who used Plenary and where. Each request reads once, and writes only if something changed."""
+"""The accounts of members on the platforms, and where and when each was last used."""
 
 from __future__ import annotations
 
-from datetime import datetime, time, timedelta
-from functools import cache
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import Insert, Select, Update, and_, bindparam, func, literal_column, select, update
+from sqlalchemy import (
+    Insert,
+    Select,
+    Update,
+    and_,
+    bindparam,
+    insert,
+    literal,
+    select,
+    update,
+)
 
-from bot.domain.people.people import Hours, Member
-from bot.domain.spelling import fold_text
-from bot.ports.people import NotIntroduced
+from bot.domain.people.people import Identity, IdentityKey, Platform, Unreachable
+from bot.ports.people import KnownPerson, NotIntroduced
 from bot.requests import ConversationKey, Hints
-from store.schema.people import community_roles, conversations, identities, members, tenants
-from store.statements.queries import insert_or
+from store.people import People, member_of, with_roles
+from store.schema.people import (
+    conversations,
+    identities,
+    members,
+    tenants,
+)
+from store.statements.queries import insert_or, via_connection, via_parameters
 from store.statements.sql import Sql
-
-SEARCHED = ("folded", "folded_mail", "added_at")
-
-
-def with_roles(*more: Any) -> Select[Any]:  # noqa: ANN401 - SQL
-    """Selects members with their community roles as one text, and `more` columns."""
-    comma: Any = literal_column("','")  # SQLAlchemy would write a text into each statement before it is run
-    roles = (
-        select(func.aggregate_strings(community_roles.c.role, comma))
-        .where(community_roles.c.member_id == members.c.id)
-        .scalar_subquery()
-    )
-    own = (column for column in members.columns if column.name not in SEARCHED)
-    return select(*own, roles.label("roles"), *more)
-
-
-def new_member(name: str, language: str, zone: str, at: datetime, mail: str = "") -> dict[str, Any]:
-    hours = Hours()
-    return {
-        "name": name,
-        "folded": fold_text(name),
-        "language": language,
-        "zone": zone,
-        "mail": mail,
-        "folded_mail": fold_text(mail),
-        "hours_start": minutes_of_day(hours.start),
-        "hours_end": minutes_of_day(hours.end),
-        "added_at": at,
-    }
-
-
-def minutes_of_day(at: time) -> int:
-    return at.hour * 60 + at.minute
-
-
-def member_of(row: Any) -> Member:  # noqa: ANN401 - a row
-    return Member(
-        row.id,
-        row.name,
-        row.language,
-        row.zone,
-        row.organisation_id,
-        row.mail,
-        _hours(row.hours_start, row.hours_end, row.weekends),
-        row.away_until,
-        frozenset(row.roles.split(",")) if row.roles else frozenset(),
-        row.snoozed_until,
-        frozenset(row.own.split(",")) if row.own else frozenset(),
-        bool(row.wants_fewer),
-    )
-
-
-@cache
-def _hours(start: int, end: int, weekends: bool | None) -> Hours:
-    """Working hours; cached, because most members have the same."""
-    return Hours(_time(start), _time(end), weekends is not False)
-
-
-def _time(minutes: int) -> time:
-    return time(*divmod(minutes, 60))
-
+from store.statements.subject import Subject
 
 FRESH = timedelta(hours=1)
 """How exact the stored time of the last use is."""
+
+
+class Accounts(Subject):
+    def get(self, key: IdentityKey) -> Identity | None:
+        row = self._sql.row(_identity, platform=key.platform.value, tenant=key.tenant, external=key.user)
+        return None if row is None else Identity(row.id, key, row.member_id)
+
+    def meet(self, key: IdentityKey, here: ConversationKey, hints: Hints) -> KnownPerson | None:
+        """Who is writing `here`; None for an unknown account.
+
+        Stores changes of time, place, reference and zone. If something must be stored on a snapshot, it
+        raises `NotIntroduced`.
+        """
+        row = self._sql.row(
+            known_person,
+            platform=key.platform.value,
+            tenant=key.tenant,
+            external=key.user,
+            place_platform=here.platform.value,
+            place_tenant=here.tenant,
+            place=here.id,
+        )
+        if row is None:
+            return None
+        noted = note_use(self._sql, row, here, hints)
+        admitted = key.platform is Platform.WEB or row.admitted
+        met = KnownPerson(Identity(row.identity, key, row.id), member_of(row), admitted, noted)
+        return replace(met, before=earlier_hints(row)) if noted else met
+
+    def introduce(self, key: IdentityKey, member_id: int, hints: Hints) -> Identity:
+        """Stores a new identity of an existing member, and its tenant.
+
+        If another replica does the same at this moment, one of the two transactions fails and runs again.
+        """
+        self._sql.insert_if_new(tenants, platform=key.platform.value, key=key.tenant, name="")
+        account = {"platform": key.platform.value, "tenant": key.tenant, "external": key.user}
+        profile = {"zone": hints.zone, "locale": hints.locale, "name": hints.name, "mail": hints.mail}
+        row = self._sql.add(identities, **account, **profile, member_id=member_id, last_used_at=self._sql.now)
+        return Identity(row.id, key, member_id)
+
+    def list_ids(self, platform: Platform, tenant: str) -> Sequence[str]:
+        there = (identities.c.platform == platform.value, identities.c.tenant == tenant)
+        return self._sql.execute(select(identities.c.external).where(*there)).scalars().all()
+
+    def add_id(self, identity: Identity, user: str) -> None:
+        copied = [column for column in identities.c if column.name not in ("id", "external")]
+        account = select(literal(user), *copied).where(identities.c.id == identity.id)
+        names = ["external", *(column.name for column in copied)]
+        self._sql.execute(insert(identities).from_select(names, account))
+
+    def read_all(self) -> None:
+        """Reads all accounts at once, if thousands are going to be looked up."""
+        self._sql.read_all(_identities, _all_identities, "member_id")
+
+    def of_member(self, member_id: int) -> Sequence[Identity]:
+        """A member's identities, the last used first."""
+        return list(map(_account, self._sql.rows(_identities, member_id=member_id)))
+
+    def list_without_name(self) -> Sequence[Identity]:
+        """Chat accounts whose member is still called by the account's id."""
+        named = (identities.c.member_id == members.c.id) & (identities.c.external == members.c.name)
+        query = select(identities).join(members, named).where(identities.c.platform != Platform.WEB.value)
+        return self._list(_account, query)
+
+    def rename(self, identity: Identity, name: str) -> None:
+        """Sets a member's name until their platform gives one."""
+        People(self._sql).set(identity.member_id, name=name)
+        self._sql.update(identities, identity.id, name=name)
+
+    def move(self, identity_id: int, member_id: int) -> None:
+        """Moves an identity to another member. Ballots stay with the member who cast them."""
+        self._sql.update(identities, identity_id, member_id=member_id)
+
+    def mark_unreachable(self, key: IdentityKey, why: Unreachable | None) -> None:
+        """Marks an account as unreachable until it is used again. None takes the mark away."""
+        account = via_connection(identities, (key.platform, key.tenant)) & (identities.c.external == key.user)
+        self._sql.execute(update(identities).where(account).values(unreachable=why.value if why else None))
+
+
+def _account(row: Any) -> Identity:  # noqa: ANN401 - a row
+    key = IdentityKey(Platform(row.platform), row.tenant, row.external)
+    return Identity(row.id, key, row.member_id, Unreachable(row.unreachable) if row.unreachable else None)
+
+
+def _identity() -> Select[Any]:
+    account = via_parameters(identities), identities.c.external == bindparam("external")
+    return select(identities.c.id, identities.c.member_id).where(*account)
+
+
+def _identities() -> Select[Any]:
+    return _all_identities().where(identities.c.member_id == bindparam("member_id"))
+
+
+def _all_identities() -> Select[Any]:
+    return select(identities).order_by(identities.c.last_used_at.desc(), identities.c.id.desc())
 
 
 def note_use(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> bool:  # noqa: ANN401 - a row of `known`

@@ -1,72 +1,33 @@
-"""The rolls of votes, and the ballots of their units."""
+"""The ballots of votes, and recusals."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Select, Table, bindparam, delete, exists, func, insert, select, update
 
-from bot.domain.people.people import IdentityKey, Rank
-from bot.domain.spelling import fold_text
+from bot.domain.people.people import Rank
 from bot.domain.votes.ballots import CastOutcome
-from bot.domain.votes.votes import Ballot, Unit, Vote, VoteState
+from bot.domain.votes.votes import Ballot, VoteState
 from bot.ports.votes import CastingFacts, Turnout
-from store import casting, voters
+from store import casting
 from store.schema.votes import ballots, counted, recusals, rolls, superseded, votes
 from store.statements.sql import Sql
+from store.statements.subject import Subject
 from store.vote_rules import Rules
 
 EARLIER = 32
 """The most superseded ballots to read; nobody changes their mind more often within minutes."""
 
 
-class Ballots:
-    """The rolls of votes, and the ballots of their units.
-
-    `seats` gives the voting seats of a body as units.
-    """
-
-    def __init__(self, sql: Sql, rules: Rules, seats: Callable[[int], Sequence[Unit]]) -> None:
-        self._sql = sql
+class Ballots(Subject):
+    def __init__(self, sql: Sql, rules: Rules) -> None:
+        super().__init__(sql)
         self._rules = rules
-        self._seats = seats
         self._empty: set[tuple[int, str, Rank]] = set()
         """places known to have no ballot, read under the unit's lock"""
-
-    def roll(self, vote_id: int) -> Sequence[Unit]:
-        """The frozen roll, by name."""
-        rows = self._sql.execute(select(rolls.c.unit, rolls.c.name).where(rolls.c.vote_id == vote_id))
-        # Sorted here, because the databases order letters differently.
-        return sorted(
-            (Unit(row.unit, row.name) for row in rows), key=lambda unit: (fold_text(unit.name), unit.id)
-        )
-
-    def unit(self, vote_id: int, unit: str) -> Unit | None:
-        """One unit of the frozen roll."""
-        row = self._sql.row(_unit, vote=vote_id, unit=unit)
-        return None if row is None else Unit(unit, row.name)
-
-    def find_unit_of(self, vote: Vote, member_id: int) -> tuple[Unit, Rank] | None:
-        """The unit on the roll that a member may vote for now, and their rank.
-
-        Before a vote opens, this is the unit for which they could vote if it opened now.
-        """
-        opened = vote.opened_at is not None
-        for acting in voters.units_of(self._sql, vote, member_id):
-            unit = self.unit(vote.id, acting.unit) if opened else self._find_current_unit(vote, acting.unit)
-            if unit is not None:
-                return unit, acting.rank
-        return None
-
-    def voters(self, vote: Vote, unit: str) -> Sequence[tuple[int, Rank]]:
-        """Members who may vote for a unit now: the delegate first, absent members last."""
-        return [(voter.member_id, voter.rank) for voter in voters.voters(self._sql, vote, unit)]
-
-    def accounts(self, vote: Vote) -> Sequence[IdentityKey]:
-        """The accounts of everybody who may vote: delegates first, then by last use."""
-        return voters.accounts(self._sql, vote)
 
     def facts(self, vote_id: int, member_id: int, identity_id: int) -> CastingFacts | None:
         """Reads what casting needs and locks the vote against closing; None if there is no such vote."""
@@ -152,14 +113,6 @@ class Ballots:
         """The counts of a sealed vote by choice; empty before the count, or if too few units voted."""
         rows = self._sql.execute(select(counted).where(counted.c.vote_id == vote_id))
         return {row.choice: row.number for row in sorted(rows, key=lambda row: str(row.choice))}
-
-    def _find_current_unit(self, vote: Vote, unit: str) -> Unit | None:
-        name = voters.current_name(self._sql, vote, unit, self._seats)
-        return None if name is None else Unit(unit, name)
-
-
-def _unit() -> Select[Any]:
-    return select(rolls.c.name).where(rolls.c.vote_id == bindparam("vote"), rolls.c.unit == bindparam("unit"))
 
 
 def _ballots_of() -> Select[Any]:

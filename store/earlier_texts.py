@@ -17,7 +17,7 @@ from store.statements.sql import Sql
 from store.statements.subject import Subject
 
 
-class Wordings(Subject):
+class EarlierTexts(Subject):
     """The earlier texts in `table`; the column `of` refers to the edited row."""
 
     def __init__(self, sql: Sql, table: Table, of: Column[int]) -> None:

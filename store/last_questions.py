@@ -13,7 +13,7 @@ from store.statements.queries import upsert
 from store.statements.subject import Subject
 
 
-class Questions(Subject):
+class LastQuestions(Subject):
     def get(self, identity: Identity) -> str:
         row = self._sql.row(_question, identity=identity.id, member=identity.member_id)
         return "" if row is None else row.question

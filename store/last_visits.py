@@ -14,7 +14,7 @@ from store.schema.meetings import looks
 from store.statements.subject import Subject
 
 
-class Looks(Subject):
+class LastVisits(Subject):
     def last_at(self, member_id: int) -> datetime | None:
         latest: datetime | None = self._sql.execute(
             select(func.max(looks.c.at)).where(looks.c.member_id == member_id)

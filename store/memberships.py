@@ -1,16 +1,16 @@
-"""Memberships: who belongs to which group and in which role, and who wishes to join."""
+"""Memberships: who belongs to which group, and in which role."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 from functools import partial
 from typing import Any
 
-from sqlalchemy import Select, bindparam, delete, func, select, update
+from sqlalchemy import Select, bindparam, func, select, update
 
 from bot.domain.groups.groups import Membership, Role
-from store.schema.groups import memberships, wishes
+from store.schema.groups import memberships
 from store.statements.queries import among, read_row
 from store.statements.subject import Subject
 
@@ -76,21 +76,6 @@ class Memberships(Subject):
         if role is not None:
             held = held.where(memberships.c.role == role)
         return self._sql.change(held.values(until=self._sql.now))
-
-    def keep_wish(self, member_id: int, group_id: int, role: Role) -> None:
-        """Keeps a wish to join until the member is confirmed."""
-        self.drop_wish(member_id, group_id)
-        self._sql.insert(wishes, member_id=member_id, group_id=group_id, role=role)
-
-    def list_wishes(self, member_id: int) -> Mapping[int, Role]:
-        """The roles that a member wishes to have, by group, oldest first."""
-        query = select(wishes).where(wishes.c.member_id == member_id).order_by(wishes.c.id)
-        return {row.group_id: row.role for row in self._sql.execute(query)}
-
-    def drop_wish(self, member_id: int, group_id: int) -> bool:
-        """Returns whether there was such a wish."""
-        own = delete(wishes).where(wishes.c.member_id == member_id, wishes.c.group_id == group_id)
-        return self._sql.change(own) > 0
 
 
 _membership = partial(read_row, Membership)

@@ -9,7 +9,7 @@ from sqlalchemy import delete, exists, select, update
 from bot.domain.elections.elections import Consent
 from bot.domain.people.people import Member, Rank, merge_profiles
 from bot.domain.spelling import fold_text
-from store.accounts import member_of, with_roles
+from store.people import member_of, with_roles
 from store.quick_polls import drop_counts
 from store.schema.groups import memberships
 from store.schema.inventory import all_member_columns

@@ -1,4 +1,4 @@
-"""The standing of organisations in groups, and their absences."""
+"""The standing of organisations in groups, and the acts that keep it."""
 
 from __future__ import annotations
 
@@ -7,20 +7,17 @@ from dataclasses import asdict
 from datetime import datetime
 from functools import partial
 
-from sqlalchemy import delete, func, select, true, update
+from sqlalchemy import func, select, true
 
-from bot.domain.groups.groups import Role
-from bot.domain.groups.standing import Absence, Act, Deed, StandingStep
+from bot.domain.groups.standing import Act, Deed, StandingStep
 from bot.domain.people.delegations import organisation_unit
-from store.schema.groups import absences, call_presences, calls, memberships, standing_steps, updates
+from store.schema.groups import call_presences, calls, standing_steps, updates
 from store.schema.votes import ballots, votes
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 
 
 class Standings(Subject):
-    """Activity and standing of organisations, and absences of their people."""
-
     def list_acts(self, group_id: int, since: datetime, units: Collection[str] = ()) -> Sequence[Act]:
         """Ballots, updates and calls in a group from `since` on, oldest first, without withdrawn ones.
 
@@ -72,32 +69,3 @@ class Standings(Subject):
         if organisation_id:
             query = query.where(standing_steps.c.organisation_id == organisation_id)
         return self._list(partial(read_row, StandingStep), query.order_by(standing_steps.c.id))
-
-    def set_absence(self, member_id: int, until: datetime) -> None:
-        """Sets an absence from now on, or changes the end of the current one."""
-        now, own = self._sql.now, absences.c.member_id == member_id
-        running = update(absences).where(own, absences.c.since <= now, absences.c.until > now)
-        if not self._sql.change(running.values(until=until)) and until > now:
-            self.add_absence(member_id, now, until)
-
-    def add_absence(self, member_id: int, since: datetime, until: datetime) -> None:
-        self._sql.insert(absences, member_id=member_id, since=since, until=until)
-
-    def drop_planned_absence(self, member_id: int) -> None:
-        own = absences.c.member_id == member_id
-        self._sql.execute(delete(absences).where(own, absences.c.since > self._sql.now))
-
-    def list_absences_ahead(self, member_id: int) -> Sequence[Absence]:
-        """A member's absences that have not ended."""
-        query = select(absences).where(absences.c.member_id == member_id, absences.c.until > self._sql.now)
-        return self._list(partial(read_row, Absence), query.order_by(absences.c.since))
-
-    def absences(self, group_id: int) -> Sequence[Absence]:
-        """Absences of the group's current representatives."""
-        representatives = select(memberships.c.member_id).where(
-            memberships.c.group_id == group_id,
-            memberships.c.role == Role.REPRESENTATIVE,
-            memberships.c.until.is_(None),
-        )
-        query = select(absences).where(absences.c.member_id.in_(representatives))
-        return self._list(partial(read_row, Absence), query.order_by(absences.c.since, absences.c.id))

@@ -13,7 +13,7 @@ from store.schema.votes import lots, reruns, steps
 from store.statements.subject import Subject
 
 
-class Lives(Subject):
+class VoteHistory(Subject):
     """Steps, reruns and lots of votes."""
 
     def add_step(

@@ -30,7 +30,7 @@ def test_what_cannot_be_delivered_is_told_with_its_reason(office: Office) -> Non
 
     def parked(tx: Transaction) -> None:
         key = ConversationKey(Platform.WEB, "web", "Ann", personal=True)
-        tx.people.meet(IdentityKey(Platform.WEB, "web", "Ann"), key, Hints(zone="UTC", reference="there"))
+        tx.accounts.meet(IdentityKey(Platform.WEB, "web", "Ann"), key, Hints(zone="UTC", reference="there"))
         home = tx.conversations.get(key)
         assert home is not None
         tx.slots.show("vote:1", home.id)

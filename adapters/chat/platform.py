@@ -38,7 +38,7 @@ class Changes:
         await self._run(lambda tx: tx.conversations.move(key, now))
 
     async def list_people(self, tenant: str) -> Sequence[str]:
-        return await self._run(lambda tx: tx.people.account_ids(self.platform, tenant))
+        return await self._run(lambda tx: tx.accounts.list_ids(self.platform, tenant))
 
     async def add_ids(self, tenant: str, ids: Mapping[str, str]) -> None:
         """Stores additional ids of people, given by their known ids."""

@@ -156,7 +156,7 @@ class Demo:
         """Signs in as a persona. The browser keeps its token, so that its open pages go on working."""
 
         def begin(tx: Transaction) -> None:
-            if tx.people.get_identity(persona.session.identity) is None:
+            if tx.accounts.get(persona.session.identity) is None:
                 raise Refused(410, "forgotten")
             session.store(tx, visit.token, persona.session)
 

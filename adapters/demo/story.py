@@ -60,8 +60,10 @@ def register(tx: Transaction, organisations: Mapping[str, str], cast: Iterable[P
         member, home = tx.people.add(persona.name, persona.language, persona.zone), ids[persona.organisation]
         account = persona.session
         tx.people.set(member.id, organisation_id=home)
-        tx.people.introduce(account.identity, member.id, Hints(persona.name, persona.language, persona.zone))
-        tx.people.meet(account.identity, account.conversation, Hints())
+        tx.accounts.introduce(
+            account.identity, member.id, Hints(persona.name, persona.language, persona.zone)
+        )
+        tx.accounts.meet(account.identity, account.conversation, Hints())
         if persona.platform is not Platform.WEB:
             tx.tenants.admit(persona.platform, persona.tenant, home, persona.organisation)
         if persona.rank:

@@ -156,7 +156,7 @@ class Tour:
 
 def find_member(tx: Transaction, persona: Persona) -> Member | None:
     """The member that a persona is, unless a visitor has erased them."""
-    identity = tx.people.get_identity(persona.session.identity)
+    identity = tx.accounts.get(persona.session.identity)
     return tx.people.member(identity.member_id) if identity else None
 
 

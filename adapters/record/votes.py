@@ -64,7 +64,7 @@ def record_vote(tx: Transaction, vote: Vote, entries: Sequence[Entry]) -> VoteRe
         "code": vote.code,
         "rule": json.loads(vote.rule.canonical()),
         "people": _list_people(vote.rule),
-        "roll": {unit.id: unit.name for unit in tx.ballots.roll(vote.id)},
+        "roll": {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)},
         "opened": vote.root,
         "state": vote.state.value if counted or vote.state not in COUNTED_STATES else "open",
         "words": _list_reasons(tx, entries),

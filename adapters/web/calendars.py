@@ -76,7 +76,7 @@ def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
     if member_id is None:
         return None
     member = tx.people.member(member_id)
-    sees = any(_sees(tx, member, identity.key) for identity in tx.people.identities(member.id))
+    sees = any(_sees(tx, member, identity.key) for identity in tx.accounts.of_member(member.id))
     speech = site.speeches(member.language)
     name = choose_name(tx.community.names, speech.language)
     return f"{name}, {member.name}", calendar_feeds.list_own(tx, member, speech, site.url, sees=sees)
@@ -103,7 +103,7 @@ def _build_call(tx: Transaction, number: int, visit: Visit) -> Feed | None:
 
 
 def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
-    session = tx.meetings.session(number)
+    session = tx.sessions.get(number)
     meeting = tx.meetings.get(session.meeting_id) if session else None
     if session is None or meeting is None:
         return None

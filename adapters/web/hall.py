@@ -108,7 +108,7 @@ def _is_under(vote: Vote, item: Item | None) -> bool:
 
 def _count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     """Counts who is at the current session; during a break, who was at any session."""
-    on = {session.id for session in tx.meetings.sessions(meeting.id) if session.admits(tx.now)}
+    on = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
     marks = list_marks_with_voters(tx, meeting)
     there = facts.count_gathering(tx, meeting, [mark for mark in marks if not on or mark.session_id in on])
     # A secret vote does not say who has voted, but at least so many are here.
@@ -162,7 +162,7 @@ def fingerprint_hall(tx: Transaction, meeting: Meeting) -> str:
     closes = (vote.closes_at - tx.now for vote in votes if facts.is_open(tx, vote))
     parts = (
         is_under_way(meeting, tx.now),
-        [session.id for session in tx.meetings.sessions(meeting.id) if session.admits(tx.now)],
+        [session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)],
         [(item.id, item.state, item.begun_at, item.minutes) for item in tx.agenda.of_meeting(meeting.id)],
         [(vote.id, vote.state, is_complete(tx, vote)) for vote in votes],
         [format_length(left, "en") for left in closes if left < HOUR],

@@ -154,7 +154,7 @@ def _describe_meeting(
     home, ahead = member.organisation_id, meeting.starts_at > tx.now
     if _has_button(duties, "attend"):
         coming = ()
-    elif ahead and home is not None and tx.meetings.registration(meeting.id, home):
+    elif ahead and home is not None and tx.sign_ups.registration(meeting.id, home):
         # The meeting's page has the buttons.
         coming = tuple(part for part in coming if isinstance(part, Text))
     return {

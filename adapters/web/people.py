@@ -89,7 +89,7 @@ def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit:
         "about": " · ".join(fact for fact in facts if fact),
         "matches": speech.join_some([member.name for member in matches[:MOST_MATCHES]], len(matches)),
         "delegate": delegate.name if delegate else "",
-        "is_awaited": delegate is not None and not tx.people.identities(delegate.id),
+        "is_awaited": delegate is not None and not tx.accounts.of_member(delegate.id),
         "groups": directory.name_groups(entry.groups, speech),
     }
 
@@ -108,7 +108,7 @@ def build_organisation(tx: Transaction, visit: Visit, number: int, start: int) -
                 "number": member.id,
                 "name": member.name,
                 "about": directory.describe_person(tx, member, speech, with_address=visit.runs),
-                "is_awaited": not tx.people.identities(member.id),
+                "is_awaited": not tx.accounts.of_member(member.id),
             }
             for member in entry.people[start:end]
         ],

@@ -88,7 +88,7 @@ def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]
 def _build_row(tx: Transaction, group: Group, meeting: Meeting, visit: Visit) -> Content:
     speech, report = visit.speech, tx.updates.find_report(group.id, meeting.id)
     if report is None:
-        has_draft = tx.drafts.get_report(group.id, meeting.id) is not None
+        has_draft = tx.report_drafts.get(group.id, meeting.id) is not None
         label = speech.words("Draft") if has_draft else speech.words("Missing")
     elif report.state:
         label = name_state(report.state, speech)

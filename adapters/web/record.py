@@ -93,7 +93,7 @@ def _route_downloads(site: Site) -> list[Route]:
 
 async def _log_download(site: Site, visit: Visit, subject: str) -> None:
     """Stores who downloaded the record, so that the people in it can see that."""
-    await site.store.run(lambda tx: tx.keeping.add_export(subject, expect(visit.member).id))
+    await site.store.run(lambda tx: tx.vote_exports.add(subject, expect(visit.member).id))
 
 
 def _find_checked(tx: Transaction, number: int, visit: Visit) -> Content | None:

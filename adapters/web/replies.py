@@ -227,7 +227,7 @@ def _list_forms(tx: Transaction, at: str, visit: Visit) -> Iterator[Form | None]
         return
     yield from (remark_forms.remark_form(vote, kind, visit.speech) for kind in RemarkKind)
     if visit.member and facts.find_open_vote(tx, vote.id):
-        acting = tx.ballots.find_unit_of(vote, visit.member.id)
+        acting = tx.voters.find_unit_of(vote, visit.member.id)
         yield ballot_forms.ballot_form(tx, [(vote, *acting)], visit.speech, HERE) if acting else None
 
 

@@ -162,7 +162,7 @@ def _sign_in(tx: Transaction, code: str, hints: Hints, before: str) -> str | Non
 def _find_first_page(tx: Transaction, token: str) -> str:
     """The first page for a newcomer, or for the secretary of an empty community."""
     begun = session.look(tx, token)
-    known = tx.people.get_identity(begun.identity) if begun else None
+    known = tx.accounts.get(begun.identity) if begun else None
     if known is None:
         return ""
     member = tx.people.member(known.member_id)

@@ -151,7 +151,7 @@ def _draft(
         election.meeting_id,
         chose_close=False,
     )
-    tx.lives.add_step(vote.id, StepKind.DRAFTED)
+    tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
     tx.elections.add_vote(election.id, vote.id, candidate_id)
     if election.meeting_id is not None:
         suggest_items(tx, election.meeting_id)
@@ -170,7 +170,7 @@ def void_draft(tx: Transaction, vote: Vote, actor_id: int, reason: str = "") -> 
         return
     tx.votes.set_state(vote.id, VoteState.VOID)
     tx.timers.cancel(Key.VOTE.of(vote.id, "open"))
-    tx.lives.add_step(vote.id, StepKind.VOIDED, actor_id, reason=reason)
+    tx.vote_history.add_step(vote.id, StepKind.VOIDED, actor_id, reason=reason)
     details = {"reason": tx.log.quote(reason, actor_id)}
     tx.log.append("vote-voided", Key.VOTE.of(vote.id), details, actor_id)
 

@@ -57,7 +57,7 @@ def list_news_for(tx: Transaction, meeting: Meeting) -> Mapping[int, Sequence[Up
 def find_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, datetime | None]]:
     """The items on the agenda, with their planned start if it is known."""
     items = list_agenda_items(tx, meeting)
-    starts = schedule_items(items, tx.meetings.sessions(meeting.id, dropped=meeting.dropped_at is not None))
+    starts = schedule_items(items, tx.sessions.of_meeting(meeting.id, dropped=meeting.dropped_at is not None))
     return [(item, starts.get(item.id)) for item in items]
 
 

@@ -54,7 +54,7 @@ def list_current_votes(tx: Transaction, election: rules.Election) -> list[Vote]:
 
 def _find_latest(tx: Transaction, vote_id: int) -> Vote | None:
     """The vote, or the last one that repeated it."""
-    while again := tx.lives.rerun_as(vote_id):
+    while again := tx.vote_history.rerun_as(vote_id):
         vote_id = again
     return tx.votes.get(vote_id)
 

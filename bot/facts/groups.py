@@ -76,7 +76,7 @@ def list_without_channel(tx: Transaction, group_id: int, members: Collection[int
         member
         for member in members
         if workspaces.isdisjoint(
-            (identity.key.platform, identity.key.tenant) for identity in tx.people.identities(member)
+            (identity.key.platform, identity.key.tenant) for identity in tx.accounts.of_member(member)
         )
     }
 
@@ -162,7 +162,7 @@ def _list_attended(tx: Transaction, group: Group) -> list[datetime]:
     """The ends of recent meetings that an organisation of the group attended."""
     belonging = {m.organisation_id for m in tx.memberships.of_group(group.id)}
     meetings = tx.meetings.list_ended(tx.now - 2 * IDLE_FOR)
-    return [m.ends_at for m in meetings if belonging & list_present(tx.meetings.attendance(m.id))]
+    return [m.ends_at for m in meetings if belonging & list_present(tx.attendance.of_meeting(m.id))]
 
 
 def _find_end_of_lead(tx: Transaction, group: Group) -> datetime | None:
@@ -189,10 +189,10 @@ def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, rules.En
     organisations = tx.organisations.by_id()
     representatives = (m for m in tx.memberships.of_group(group_id) if m.role is Role.REPRESENTATIVE)
     since = tx.now - LOOKED_BACK * tx.community.standing.within
-    acts = (*tx.standing.list_acts(group_id, since), *_list_attendances(tx, since, tx.meetings.attendance))
+    acts = (*tx.standings.list_acts(group_id, since), *_list_attendances(tx, since, tx.attendance.of_meeting))
     done = _group_by(acts, lambda act: act.unit)
-    steps = _group_by(tx.standing.steps(group_id), lambda step: step.organisation_id)
-    absences = tx.standing.absences(group_id)
+    steps = _group_by(tx.standings.steps(group_id), lambda step: step.organisation_id)
+    absences = tx.absences.of_group(group_id)
     return {
         organisation_id: _build_engagement(
             members, _list_units(members, organisations), done, steps[organisation_id], absences
@@ -214,11 +214,11 @@ def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> rul
     units = _list_units(members, ancestors)
     since = tx.now - LOOKED_BACK * tx.community.standing.within
     attended = _list_attendances(
-        tx, since, lambda meeting_id: tx.meetings.list_marks_of(meeting_id, organisation_id)
+        tx, since, lambda meeting_id: tx.attendance.of_organisation(meeting_id, organisation_id)
     )
-    done = _group_by((*tx.standing.list_acts(group_id, since, units), *attended), lambda act: act.unit)
-    steps = tx.standing.steps(group_id, organisation_id)
-    return _build_engagement(members, units, done, steps, tx.standing.absences(group_id))
+    done = _group_by((*tx.standings.list_acts(group_id, since, units), *attended), lambda act: act.unit)
+    steps = tx.standings.steps(group_id, organisation_id)
+    return _build_engagement(members, units, done, steps, tx.absences.of_group(group_id))
 
 
 def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Group, rules.Engagement]:
@@ -277,7 +277,7 @@ def find_standing(tx: Transaction, engagement: rules.Engagement) -> rules.Standi
 
 def list_inactive(tx: Transaction, group_id: int) -> dict[int, rules.Engagement]:
     """The organisations that are inactive in a group, and therefore not on its roll."""
-    if not any(step.standing is rules.Standing.INACTIVE for step in tx.standing.steps(group_id)):
+    if not any(step.standing is rules.Standing.INACTIVE for step in tx.standings.steps(group_id)):
         return {}
     known = find_group_engagements(tx, group_id)
     return {

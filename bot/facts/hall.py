@@ -25,8 +25,8 @@ def is_show_of_hands(tx: Transaction, vote: Vote) -> bool:
 def count_silent(tx: Transaction, vote: Vote) -> int:
     """How many units could still vote. Those that stay out, or have nobody to vote, cannot."""
     done = {*tx.ballots.units_that_voted(vote.id), *tx.ballots.recused_units(vote.id)}
-    silent = (unit for unit in tx.ballots.roll(vote.id) if unit.id not in done)
-    return sum(bool(tx.ballots.voters(vote, unit.id)) for unit in silent)
+    silent = (unit for unit in tx.rolls.of_vote(vote.id) if unit.id not in done)
+    return sum(bool(tx.voters.of_unit(vote, unit.id)) for unit in silent)
 
 
 def is_complete(tx: Transaction, vote: Vote) -> bool:
@@ -38,10 +38,10 @@ def is_complete(tx: Transaction, vote: Vote) -> bool:
 
 def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
     """Who was marked or has checked in, and who has voted openly during a session without that."""
-    marks = list(tx.meetings.attendance(meeting.id))
+    marks = list(tx.attendance.of_meeting(meeting.id))
     presences = {(mark.session_id, mark.member_id): mark.presence for mark in marks}
     in_room = {
-        r.organisation_id for r in tx.meetings.registrations(meeting.id) if r.attendance is Attendance.IN
+        r.organisation_id for r in tx.sign_ups.registrations(meeting.id) if r.attendance is Attendance.IN
     }
     for session, ballot in list_ballots_in_hall(tx, meeting):
         if (session.id, ballot.member_id) not in presences:

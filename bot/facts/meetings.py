@@ -62,26 +62,26 @@ def is_next_meeting(tx: Transaction, starts_at: datetime) -> bool:
 
 
 def find_phases(tx: Transaction, meeting: Meeting) -> Mapping[Phase, datetime]:
-    return schedule_phases(tx.community.phases, meeting, tx.meetings.phases(meeting.id))
+    return schedule_phases(tx.community.phases, meeting, tx.phases.of_meeting(meeting.id))
 
 
 def number_sessions(tx: Transaction, meeting: Meeting) -> list[tuple[int, Session]]:
-    return list(enumerate(tx.meetings.sessions(meeting.id), 1))
+    return list(enumerate(tx.sessions.of_meeting(meeting.id), 1))
 
 
 def find_session_number(tx: Transaction, session: Session) -> int:
-    return [other.id for other in tx.meetings.sessions(session.meeting_id)].index(session.id) + 1
+    return [other.id for other in tx.sessions.of_meeting(session.meeting_id)].index(session.id) + 1
 
 
 def find_rooms(tx: Transaction, meeting: Meeting) -> tuple[Room, ...]:
     homes: Counter[str] = Counter()
-    for organisation in list_coming(tx.meetings.registrations(meeting.id)):
+    for organisation in list_coming(tx.sign_ups.registrations(meeting.id)):
         homes.update({m.zone for m in tx.people.list_confirmed(organisation)})
-    return list_rooms(meeting, tx.meetings.sites(meeting.id), homes)
+    return list_rooms(meeting, tx.sites.of_meeting(meeting.id), homes)
 
 
 def list_unregistered(tx: Transaction, meeting: Meeting) -> list[Organisation]:
-    answered = {r.organisation_id for r in tx.meetings.registrations(meeting.id)}
+    answered = {r.organisation_id for r in tx.sign_ups.registrations(meeting.id)}
     return [o for o in tx.organisations.all() if o.id not in answered]
 
 
@@ -89,18 +89,18 @@ def list_attendees(
     tx: Transaction, meeting: Meeting, organisation_id: int | None = None
 ) -> Mapping[int, Attendance]:
     """The members who come, in the room or online; of all organisations by default."""
-    answers = tx.meetings.answers(meeting.id, organisation_id)
+    answers = tx.sign_ups.answers(meeting.id, organisation_id)
     return {member: how for member, how in answers.items() if how is not Attendance.NO}
 
 
 def find_own_answer(tx: Transaction, meeting: Meeting, member: Member) -> Attendance | None:
     if member.organisation_id is None:
         return None
-    return tx.meetings.answers(meeting.id, member.organisation_id).get(member.id)
+    return tx.sign_ups.answers(meeting.id, member.organisation_id).get(member.id)
 
 
 def is_signed_up(tx: Transaction, meeting: Meeting, organisation_id: int) -> bool:
-    registration = tx.meetings.registration(meeting.id, organisation_id)
+    registration = tx.sign_ups.registration(meeting.id, organisation_id)
     return registration is not None and registration.attendance is not Attendance.NO
 
 
@@ -108,7 +108,7 @@ def has_declined(tx: Transaction, meeting: Meeting, member: Member) -> bool:
     """Whether a member does not come. If they have not answered, their organisation's answer counts."""
     if own := find_own_answer(tx, meeting, member):
         return own is Attendance.NO
-    registration = tx.meetings.registration(meeting.id, member.organisation_id or 0)
+    registration = tx.sign_ups.registration(meeting.id, member.organisation_id or 0)
     return registration is not None and registration.attendance is Attendance.NO
 
 
@@ -151,7 +151,7 @@ def list_votes_held(tx: Transaction, meeting: Meeting) -> list[Vote]:
 
 def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
     """The ballots that organisations cast during a session. Secret votes do not say who took part."""
-    sessions = tx.meetings.sessions(meeting.id)
+    sessions = tx.sessions.of_meeting(meeting.id)
     held = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
     for ballot in (ballot for vote in held for ballot in tx.ballots.current_ballots(vote.id)):
         session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
@@ -180,7 +180,7 @@ def list_note_calls(tx: Transaction, note: Note) -> list[Vote]:
     while number is not None:
         vote = expect(tx.votes.get(number))
         calls.append(vote)
-        number = tx.lives.rerun_as(number)
+        number = tx.vote_history.rerun_as(number)
     return calls
 
 
@@ -230,7 +230,7 @@ def was_discarded_unseen(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote was discarded while it was a draft that only its mover had seen."""
     if vote.state is not VoteState.VOID or vote.opened_at is not None or was_on_agenda(tx, vote):
         return False
-    steps = {step.kind for step in tx.lives.steps(vote.id)}
+    steps = {step.kind for step in tx.vote_history.steps(vote.id)}
     return StepKind.SCHEDULED not in steps and tx.elections.of_vote(vote.id) is None
 
 

@@ -15,7 +15,7 @@ MOST_ELECTIONS = 100
 def find_note_of(tx: Transaction, vote: Vote) -> Note | None:
     """The minutes that a vote is about: as their consensus call, or as a vote that follows from it."""
     first = vote.id
-    while before := tx.lives.rerun_of(first):
+    while before := tx.vote_history.rerun_of(first):
         first = before
     return tx.notes.find_by_call(first)
 

@@ -41,7 +41,7 @@ def list_confirmers(tx: Transaction, organisation_id: int) -> list[rules.Member]
     mandates = tx.delegations.of_organisation(organisation_id)
     delegates = [tx.people.member(mandate.member_id) for mandate in mandates if mandate.is_plenary_delegate]
     if any(
-        person.find_absence_end(tx.now) is None and tx.people.identities(person.id) for person in delegates
+        person.find_absence_end(tx.now) is None and tx.accounts.of_member(person.id) for person in delegates
     ):
         return delegates
     return [
@@ -166,7 +166,7 @@ def describe_member(tx: Transaction, member: rules.Member) -> str:
 
 
 def mention(tx: Transaction, member_id: int) -> Person:
-    accounts = (identity.key for identity in tx.people.identities(member_id))
+    accounts = (identity.key for identity in tx.accounts.of_member(member_id))
     references = tuple((key.platform.value, key.tenant, key.user) for key in accounts)
     return Person(tx.people.member(member_id).name, references)
 
@@ -185,7 +185,7 @@ def list_own_votes(
     tx: Transaction, member: rules.Member, most: int = 50
 ) -> Iterator[tuple[Vote, Unit, rules.Rank]]:
     for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=most):
-        if acting := tx.ballots.find_unit_of(vote, member.id):
+        if acting := tx.voters.find_unit_of(vote, member.id):
             yield vote, *acting
 
 
@@ -215,7 +215,7 @@ def find_open_duties(tx: Transaction, member: rules.Member) -> OpenDuties:
     reports = meeting and is_asked_for(tx, meeting, "update")
     led = {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEADING} if reports else ()
     own = (d for d in tx.delegations.of_member(member.id) if d.is_plenary_delegate)
-    is_asked = meeting and home and registers and not tx.meetings.registration(meeting.id, home)
+    is_asked = meeting and home and registers and not tx.sign_ups.registration(meeting.id, home)
     return OpenDuties(
         meeting if meeting and is_asked and not find_own_answer(tx, meeting, member) else None,
         [
@@ -255,7 +255,7 @@ def list_coming_votes(tx: Transaction, groups: Iterable[Group]) -> list[tuple[da
 
 def find_last_visit(tx: Transaction, member: rules.Member) -> datetime:
     """The time of a member's last visit. What happened since is new to them."""
-    return tx.looks.last_at(member.id) or tx.now - FIRST_LOOK
+    return tx.last_visits.last_at(member.id) or tx.now - FIRST_LOOK
 
 
 @dataclass(frozen=True, slots=True)
@@ -288,7 +288,7 @@ def collect_news(tx: Transaction, member: rules.Member, at: datetime) -> News:
 def collect_own_data(tx: Transaction, member: rules.Member) -> Mapping[Kept, Sequence[StoredRow]]:
     """All data about a member by kind, in the order of the kinds. Empty kinds are left out."""
     by_kind: dict[Kept, list[StoredRow]] = {kept: [] for kept in Kept}
-    for row in tx.keeping.list_rows(member.id):
+    for row in tx.personal_data.list_rows(member.id):
         by_kind[row.kept].append(_without_sealed(tx, row))
     return {kept: rows for kept, rows in by_kind.items() if rows}
 

@@ -199,7 +199,7 @@ def _list_ways(tx: Transaction, member: Member, *, mails: bool) -> Iterator[Addr
     The web comes last, because it notifies nobody: a look at a page must not end the messages in a chat.
     """
     identities = sorted(
-        tx.people.identities(member.id), key=lambda account: account.key.platform is Platform.WEB
+        tx.accounts.of_member(member.id), key=lambda account: account.key.platform is Platform.WEB
     )
     to = tx.mailboxes.get(member.id).address if mails else ""
     only_browser = all(identity.key.platform is Platform.WEB for identity in identities)

@@ -79,7 +79,7 @@ def find_own_ballot(tx: Transaction, vote: Vote, unit: Unit, rank: Rank) -> Ball
 
 def find_predecessor(tx: Transaction, vote: Vote, ballot: Ballot) -> Member | None:
     """Who cast a ballot but no longer votes for the unit. It counts until their successor replaces it."""
-    voters = tx.ballots.voters(vote, ballot.unit)
+    voters = tx.voters.of_unit(vote, ballot.unit)
     if ballot.is_recorded or any((m, rank) == (ballot.member_id, ballot.rank) for m, rank in voters):
         return None
     return tx.people.member(ballot.member_id)
@@ -88,21 +88,21 @@ def find_predecessor(tx: Transaction, vote: Vote, ballot: Ballot) -> Member | No
 def list_silent_units(tx: Transaction, vote: Vote) -> list[Unit]:
     """The units on the roll that have not voted and are not recused."""
     answered = tx.ballots.units_that_voted(vote.id) | tx.ballots.recused_units(vote.id)
-    return [unit for unit in tx.ballots.roll(vote.id) if unit.id not in answered]
+    return [unit for unit in tx.rolls.of_vote(vote.id) if unit.id not in answered]
 
 
 def find_silent_unit(tx: Transaction, vote: Vote, unit: str) -> Unit | None:
     """A unit on the roll, if it has not voted and is not recused."""
     if tx.ballots.of_unit(vote.id, unit) or unit in tx.ballots.recused_units(vote.id):
         return None
-    return tx.ballots.unit(vote.id, unit)
+    return tx.rolls.get_unit(vote.id, unit)
 
 
 def list_voters(tx: Transaction, vote: Vote, unit: str) -> Iterator[tuple[Member, datetime]]:
     """The alternate is asked on the last day, or from the beginning if the delegate cannot act."""
     opened = vote.opened_at or tx.now
     before: list[Member] = []
-    for member_id, _ in tx.ballots.voters(vote, unit):
+    for member_id, _ in tx.voters.of_unit(vote, unit):
         member = tx.people.member(member_id)
         if not before or not member.find_absence_end(tx.now):
             heard = any(is_reachable(tx, voter) for voter in before)
@@ -122,24 +122,24 @@ def count_missing_ballots(tx: Transaction, vote: Vote) -> int:
 
 def find_opener(tx: Transaction, vote: Vote) -> int:
     """The person who opened a vote, or its mover if it opened automatically."""
-    opened = (s.member_id for s in tx.lives.steps(vote.id) if s.kind is StepKind.OPENED)
+    opened = (s.member_id for s in tx.vote_history.steps(vote.id) if s.kind is StepKind.OPENED)
     return next((m for m in opened if m is not None), vote.mover_id)
 
 
 def list_extensions(tx: Transaction, vote: Vote) -> list[Step]:
     """The extensions of a vote, oldest first."""
-    return [step for step in tx.lives.steps(vote.id) if step.kind is StepKind.EXTENDED]
+    return [step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.EXTENDED]
 
 
 def find_call(tx: Transaction, vote: Vote) -> ConsensusCall:
     """The state of a consensus call. For other votes it says when they close."""
-    steps = tx.lives.steps(vote.id) if vote.rule.kind is Kind.CONSENSUS else ()
+    steps = tx.vote_history.steps(vote.id) if vote.rule.kind is Kind.CONSENSUS else ()
     return replay_call(vote.closes_at, steps)
 
 
 def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:
     """The unit for which a member may object, as its voter or as a representative."""
-    acting = tx.ballots.find_unit_of(vote, member.id)
+    acting = tx.voters.find_unit_of(vote, member.id)
     if acting or vote.rule.body != Body.GROUP:
         return acting[0] if acting else None
     organisations = tx.organisations.by_id()
@@ -148,12 +148,12 @@ def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit |
         for m in tx.memberships.of_member(member.id)
         if m.group_id == vote.group_id and m.role is Role.REPRESENTATIVE
     }
-    return next((unit for unit in tx.ballots.roll(vote.id) if unit.id in represented), None)
+    return next((unit for unit in tx.rolls.of_vote(vote.id) if unit.id in represented), None)
 
 
 def list_people_on_roll(tx: Transaction, vote: Vote) -> list[Member]:
     """Everybody on the roll: the voters of its units, and the representatives who may object for them."""
-    voters = (m for unit in tx.ballots.roll(vote.id) for m, _ in tx.ballots.voters(vote, unit.id))
+    voters = (m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id))
     members = {m: tx.people.member(m) for m in voters}
     for membership in tx.memberships.of_group(vote.group_id):
         member = tx.people.member(membership.member_id)
@@ -168,7 +168,7 @@ def find_who_may_withdraw(tx: Transaction, vote: Vote, objection: Step) -> Targe
     unit = find_represented_unit(tx, vote, tx.people.member(member_id))
     return Target(
         member_id=member_id if unit and unit.id == objection.unit else None,
-        voters=frozenset(m for m, rank in tx.ballots.voters(vote, objection.unit) if rank is Rank.DELEGATE),
+        voters=frozenset(m for m, rank in tx.voters.of_unit(vote, objection.unit) if rank is Rank.DELEGATE),
     )
 
 
@@ -217,7 +217,7 @@ def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
 
 def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
     recused = tx.ballots.recused_units(vote.id)
-    lot = tx.lives.lot(vote.id)
+    lot = tx.vote_history.lot(vote.id)
     return Circumstances(len(recused), _count_present(tx, vote, recused), lot.numbers if lot else ())
 
 
@@ -226,7 +226,7 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
     if vote.meeting_id is None:
         return 0
     there = list_present(
-        tx.meetings.attendance(vote.meeting_id, min(vote.closed_at or tx.now, vote.closes_at))
+        tx.attendance.of_meeting(vote.meeting_id, min(vote.closed_at or tx.now, vote.closes_at))
     )
     if vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT:
         if vote.closed_at is None:
@@ -244,7 +244,7 @@ def _find_units(organisations: Iterable[int], known: Mapping[int, Organisation])
 def count_gathering(tx: Transaction, meeting: Meeting, marks: Iterable[Mark]) -> Gathering:
     """How many voting units are present by these marks, and how many a motion of the meeting needs."""
     known = tx.organisations.by_id()
-    roll = frozenset(unit.id for unit in plenary_roll(tx.meetings.registrations(meeting.id), known))
+    roll = frozenset(unit.id for unit in plenary_roll(tx.sign_ups.registrations(meeting.id), known))
     quorums = (p.quorum for p in tx.community.profiles if p.body is Body.PLENARY)
     needed = quorum_needed(next(quorums, Quorum(QuorumOf.NONE)), len(roll))
     return Gathering(len(_find_units(list_present(marks), known) & roll), len(roll), needed)

@@ -23,9 +23,9 @@ def grant_wishes(tx: Transaction, member: Member) -> bool:
     """Puts a confirmed member into the groups that they asked for. Returns whether there were any."""
     if member.organisation_id is None:
         return False
-    wishes = tx.memberships.list_wishes(member.id)
+    wishes = tx.join_wishes.of_member(member.id)
     for group_id, role in wishes.items():
-        tx.memberships.drop_wish(member.id, group_id)
+        tx.join_wishes.drop(member.id, group_id)
         if can_be_joined(group := tx.groups.get(group_id)):
             join_group(tx, group, member.id, member.organisation_id, role)
         tell(tx, join_key("joined", group_id, tx.now), JOINED, group_id, [member.id])

@@ -70,7 +70,7 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
     """Stores a group's report, or changes the one that it has."""
     tx = ctx.tx
     tx.groups.lock(group.id)  # two leads may send at the same time
-    tx.drafts.delete_report(group.id, meeting.id)
+    tx.report_drafts.delete(group.id, meeting.id)
     before = tx.updates.find_report(group.id, meeting.id)
     if before and before.statement == statement:
         return before

@@ -20,7 +20,7 @@ from bot.views import plain
 
 def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> tuple[Statement, str]:
     """What the form for a report begins with, and a sentence that says where this comes from."""
-    if kept := tx.drafts.get_report(group.id, meeting.id):
+    if kept := tx.report_drafts.get(group.id, meeting.id):
         return kept, speech.words("Your draft is not sent yet.")
     report = tx.updates.find_report(group.id, meeting.id)
     if report and report.text:

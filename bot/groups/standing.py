@@ -85,7 +85,7 @@ def _all_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
 
 
 def _take(tx: Transaction, group: Group, step: StandingStep) -> None:
-    tx.standing.add_step(group.id, step)
+    tx.standings.add_step(group.id, step)
     payload = {"organisation": step.organisation_id, "standing": step.standing.value}
     tx.log.append("standing", Key.GROUP.of(group.id), payload)
 

@@ -192,7 +192,7 @@ def _list_undecided(tx: Transaction, matter: Matter, *_: object) -> Iterator[Rec
     silent = list_unregistered(tx, read_meeting(tx, matter.subject_id))
     tx.read_people(silent)
     asked = {member for own in silent for member in facts.list_delegates(tx, own.id, *Rank)}
-    return _list_readers(tx, asked - tx.meetings.answers(matter.subject_id).keys())
+    return _list_readers(tx, asked - tx.sign_ups.answers(matter.subject_id).keys())
 
 
 LAST_CALL = Planned(
@@ -235,19 +235,19 @@ EVE = Planned(
 
 def _list_sessions(tx: Transaction) -> Iterator[Matter]:
     for meeting in tx.meetings.upcoming():
-        coming = (session for session in tx.meetings.sessions(meeting.id) if session.starts_at > tx.now)
+        coming = (session for session in tx.sessions.of_meeting(meeting.id) if session.starts_at > tx.now)
         yield from (Matter(session.id, EVER, session.starts_at) for session in coming)
 
 
 def _list_online(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    session = tx.meetings.session(matter.subject_id)
+    session = tx.sessions.get(matter.subject_id)
     coming = list_attendees(tx, read_meeting(tx, session.meeting_id)) if session else {}
     return _list_readers(tx, (member for member, how in coming.items() if how is Attendance.ONLINE))
 
 
 def _render_coming_session(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
     """None once the session has begun: after an outage the message is left out."""
-    session = tx.meetings.session(prompt.subject_id)
+    session = tx.sessions.get(prompt.subject_id)
     if session is None or session.dropped_at or not tx.now < session.starts_at == prompt.deadline:
         return None
     is_online = find_own_answer(tx, read_meeting(tx, session.meeting_id), member) is Attendance.ONLINE
@@ -255,7 +255,7 @@ def _render_coming_session(tx: Transaction, prompt: Prompt, member: Member, spee
 
 
 def _render_session(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _: str) -> Card | None:
-    session = tx.meetings.session(prompt.subject_id)
+    session = tx.sessions.get(prompt.subject_id)
     return cards.render_session(tx, session, member, speech) if session else None
 
 
@@ -272,7 +272,7 @@ def end_sessions(tx: Transaction, meeting_id: int) -> None:
     """Takes the buttons off the messages that called to a meeting, and plans its outcome."""
     replan_prompts(tx)
     renew_requests(tx, LAST_CALL, meeting_id)
-    for session in tx.meetings.sessions(meeting_id):
+    for session in tx.sessions.of_meeting(meeting_id):
         renew_requests(tx, SESSION, session.id)
         tx.slots.touch(_build_session_key(Matter(session.id, EVER, session.starts_at)), urgency=2)
 
@@ -350,7 +350,7 @@ def _list_published(tx: Transaction) -> Iterator[Matter]:
 def _list_minutes_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     """Delegates and those who came. People who have only mail do not see it in a channel, and get it too."""
     briefed = list_briefed(tx, read_meeting(tx, matter.subject_id))
-    present = list_people_present(tx.meetings.attendance(matter.subject_id))
+    present = list_people_present(tx.attendance.of_meeting(matter.subject_id))
     return _list_readers(tx, {*briefed, *present, *list_mail_readers(tx, tx.groups.plenary.id)})
 
 

@@ -210,7 +210,7 @@ def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topi
 def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str) -> Card:
     """The briefing as a document. It may be sent on, so it has no link to take part."""
     briefing = collect_briefing(tx, meeting, speech, url)
-    sites = ", ".join(site.name for site in tx.meetings.sites(meeting.id))
+    sites = ", ".join(site.name for site in tx.sites.of_meeting(meeting.id))
     dates = speech.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
     body: list[Element] = [
         speech.paragraph(*dates, *((" · ", sites) if sites else ()), style=Style.MUTED),

@@ -15,7 +15,7 @@ from bot.ports import Transaction
 
 def _list_unregistered(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     meeting = tx.meetings.get(matter.subject_id)
-    answers = tx.meetings.answers(matter.subject_id)
+    answers = tx.sign_ups.answers(matter.subject_id)
     for organisation in facts.list_unregistered(tx, meeting) if meeting else ():
         people = tx.people.list_confirmed(organisation.id)
         yield from (Recipient(member) for member in people if member.id not in answers)

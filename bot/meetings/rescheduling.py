@@ -14,13 +14,13 @@ from bot.views import Text
 
 
 def ask_if_signed_up(ctx: Context, meeting: Meeting, change: Text) -> None:
-    if list_coming(ctx.tx.meetings.registrations(meeting.id)):
+    if list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
         ctx.final, ctx.loses = True, change
 
 
 def tell_of_session(ctx: Context, before: Meeting, was: Session) -> None:
     """Tells of a moved or cancelled session, unless the meeting's new date says the same."""
-    session = ctx.tx.meetings.session(was.id) or was
+    session = ctx.tx.sessions.get(was.id) or was
     starts = before.starts_at, read_meeting(ctx.tx, before.id).starts_at
     if session.dropped_at or starts != (was.starts_at, session.starts_at):
         key, deadline = (
@@ -32,7 +32,7 @@ def tell_of_session(ctx: Context, before: Meeting, was: Session) -> None:
 
 
 def tell_of_link(ctx: Context, meeting: Meeting) -> None:
-    coming = [session for session in ctx.tx.meetings.sessions(meeting.id) if session.ends_at > ctx.now]
+    coming = [session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.ends_at > ctx.now]
     if coming:
         key = join_key(LINK_CHANGED.name, coming[0].id, coming[0].revision)
         readers = list_attendees(ctx.tx, meeting).keys() - {ctx.member.id}

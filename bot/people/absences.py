@@ -16,7 +16,7 @@ from bot.ports.outgoing import TimerKind
 def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> None:
     """Makes somebody absent from now on, or present without `until`."""
     tx.people.set(member_id, away_until=until)
-    tx.standing.set_absence(member_id, until or tx.now)
+    tx.absences.set(member_id, until or tx.now)
     partners = (partner.id for partner in list_mandate_partners(tx, member_id))
     tell(tx, join_key("away", member_id, tx.now), AWAY, member_id, partners)
     replan_prompts(tx)
@@ -26,15 +26,15 @@ def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> N
 
 def plan_absence(tx: Transaction, member_id: int, since: datetime, until: datetime) -> None:
     """Replaces the absence that somebody has planned."""
-    tx.standing.drop_planned_absence(member_id)
-    tx.standing.add_absence(member_id, since, until)
+    tx.absences.drop_planned(member_id)
+    tx.absences.add(member_id, since, until)
     key = join_key("absence", member_id, since)
     tx.timers.hasten(key, TimerKind.ABSENCE_BEGINS, member_id, since)
 
 
 def begin_absence(due: DueTimer) -> None:
     """Begins a planned absence, unless it was dropped or replaced."""
-    absences = due.tx.standing.list_absences_ahead(due.subject_id)
+    absences = due.tx.absences.list_ahead(due.subject_id)
     if any(absence.since == due.at for absence in absences):
         ends = (absence.until for absence in absences if absence.since <= due.tx.now)
         change_absence(due.tx, due.subject_id, max(ends))

@@ -68,7 +68,7 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
     claims = [claim for member in (gone, kept) if (claim := find_claim(tx, member))]
     for member in (gone, kept):
         renew_requests(tx, SAME_PERSON, member.id)
-    tx.people.merge_members(gone.id, kept.id)
+    tx.merge_members(gone.id, kept.id)
     tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)
     start_mandates(tx, kept.id)
     for claim in claims:  # one of two is gone
@@ -98,25 +98,25 @@ def move_mail(tx: Transaction, member: Member) -> bool:
     Returns whether the member gets mail at all.
     """
     tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
-    if not tx.people.identities(member.id) and tx.deliveries.list_about((MAIL_INVITATION.name,), member.id):
+    if not tx.accounts.of_member(member.id) and tx.deliveries.list_about((MAIL_INVITATION.name,), member.id):
         key = join_key(MAIL_INVITATION.name, member.id, tx.now)
         tell(tx, key, MAIL_INVITATION, member.id, [member.id], deadline=tx.now + INVITATION)
         return True
     accounts = [
-        identity for identity in tx.people.identities(member.id) if identity.key.platform is Platform.WEB
+        identity for identity in tx.accounts.of_member(member.id) if identity.key.platform is Platform.WEB
     ]
     if not (tx.mailboxes.get(member.id).address or any("@" in identity.key.user for identity in accounts)):
         return False
     tx.mailboxes.confirm(member.id, member.mail)
     for account in accounts:
-        tx.people.mark_unreachable(account.key, None)  # the old address may have bounced
+        tx.accounts.mark_unreachable(account.key, None)  # the old address may have bounced
     replan_prompts(tx)
     return True
 
 
 def start_mandates(tx: Transaction, member_id: int) -> None:
     """Gives somebody who has come the mandates for which they were named, and tells their colleagues."""
-    if not tx.people.identities(member_id):
+    if not tx.accounts.of_member(member_id):
         return
     for held in tx.delegations.take_over(member_id):
         details = {"member": member_id, "rank": held.rank.value}
@@ -141,7 +141,7 @@ def join_listed_entry(tx: Transaction, person: Member, by: int) -> Member:
     if person.organisation_id is None:
         return person
     people = [m for m in tx.people.list_confirmed(person.organisation_id) if are_namesakes(m, person)]
-    here = [m for m in people if tx.people.identities(m.id)]
+    here = [m for m in people if tx.accounts.of_member(m.id)]
     kept = person if person in here else here[0] if len(here) == 1 else None
     if kept is None:
         return person
@@ -161,14 +161,14 @@ def invent_name(platform: Platform, speeches: Speeches, language: str) -> str:
 
 def rename_ids(tx: Transaction, speeches: Speeches) -> None:
     """Gives a readable name to everybody whose name is only the id of an account."""
-    for identity in tx.people.accounts_without_name():
+    for identity in tx.accounts.list_without_name():
         member = tx.people.member(identity.member_id)
-        tx.people.rename(identity, invent_name(identity.key.platform, speeches, member.language))
+        tx.accounts.rename(identity, invent_name(identity.key.platform, speeches, member.language))
 
 
 def identify_sender(tx: Transaction, request: Request, speeches: Speeches) -> KnownPerson:
     """The sender of a request. Somebody new becomes an unconfirmed member."""
-    known = tx.people.meet(request.identity, request.conversation, request.hints)
+    known = tx.accounts.meet(request.identity, request.conversation, request.hints)
     if known is None:
         if tx.is_snapshot:
             raise NotIntroduced
@@ -204,7 +204,7 @@ def _add_member(tx: Transaction, request: Request, speeches: Speeches) -> None:
     member = tx.people.add(name, language, zone)
     # The mail address is left out, so that it counts as new when the member is met next. Then we look for
     # others with it.
-    tx.people.introduce(request.identity, member.id, replace(hints, name=name, mail=""))
+    tx.accounts.introduce(request.identity, member.id, replace(hints, name=name, mail=""))
 
 
 def _update_profile(tx: Transaction, met: KnownPerson, before: Hints, now: Hints) -> KnownPerson:
@@ -239,7 +239,7 @@ def _recognise(tx: Transaction, met: KnownPerson, request: Request) -> KnownPers
     others = [m for m in tx.people.find_by_address(request.hints.mail) if m.id != met.member.id]
     owner = find_account_owner(tx, met.identity)
     alike = {
-        m.id: compare_members(met.member, m, has_account=bool(tx.people.identities(m.id)), said_by=owner)
+        m.id: compare_members(met.member, m, has_account=bool(tx.accounts.of_member(m.id)), said_by=owner)
         for m in others
     }
     like = [m for m in others if alike[m.id] is not Likeness.OTHER]
@@ -269,12 +269,12 @@ def ask_whether_same(tx: Transaction, one: Member, other: Member) -> None:
 def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mapping[str, str]) -> None:
     """Adds the new ids to known members. If somebody has already come under a new id, both are merged."""
     for before, now in ids.items():
-        known = tx.people.get_identity(IdentityKey(platform, tenant, before))
+        known = tx.accounts.get(IdentityKey(platform, tenant, before))
         if known is None or before == now:
             continue
-        newcomer = tx.people.get_identity(IdentityKey(platform, tenant, now))
+        newcomer = tx.accounts.get(IdentityKey(platform, tenant, now))
         if newcomer is None:
-            tx.people.add_account_id(known, now)
+            tx.accounts.add_id(known, now)
         elif newcomer.member_id != known.member_id:
             both = tx.people.member(newcomer.member_id), tx.people.member(known.member_id)
             with suppress(Refusal):  # both can vote now; the secretariat can merge them later

@@ -91,8 +91,8 @@ def end_organisation(tx: Transaction, organisation: Organisation, speeches: Spee
     tx.organisations.unlist(organisation.id, Unlisted.ENDED)
     tx.codes.revoke("invitation", lambda payload: payload.get("organisation") == organisation.id)
     for meeting in tx.meetings.upcoming():
-        if meeting.starts_at > tx.now and tx.meetings.registration(meeting.id, organisation.id):
-            tx.meetings.register(meeting.id, organisation.id, Attendance.NO, by)
+        if meeting.starts_at > tx.now and tx.sign_ups.registration(meeting.id, organisation.id):
+            tx.sign_ups.register(meeting.id, organisation.id, Attendance.NO, by)
     for claim in tx.claims.list_open(organisation.id):
         end_claim(tx, claim)
         tell(tx, join_key("refused", claim.id), REFUSED_CLAIM, claim.id, [claim.member_id])
@@ -152,7 +152,7 @@ def cancel_erasure(tx: Transaction, person: Member, by: int | None) -> bool:
 def spare_if_needed(tx: Transaction, member_id: int) -> bool:
     """Cancels the erasure of the last secretary, or of somebody active since. Returns whether it did."""
     asked = tx.erasures.get(member_id)
-    seen = asked and asked.asked_by is None and member_id not in tx.keeping.list_inactive(asked.asked_at)
+    seen = asked and asked.asked_by is None and member_id not in tx.retention.list_inactive(asked.asked_at)
     return bool(seen or is_last_secretary(tx, member_id)) and cancel_erasure(
         tx, tx.people.member(member_id), None
     )
@@ -189,8 +189,8 @@ def _name_nobody(tx: Transaction, words: Speeches) -> str:
 
 def erase_expired(tx: Transaction) -> None:
     """Deletes data that is too old, and warns people who have been inactive for too long."""
-    more = tx.keeping.prune(tx.community.keep, MANY)
-    unseen = () if more else tx.keeping.list_inactive(tx.now - tx.community.keep[Kept.PEOPLE])
+    more = tx.retention.prune(tx.community.keep, MANY)
+    unseen = () if more else tx.retention.list_inactive(tx.now - tx.community.keep[Kept.PEOPLE])
     for member_id in (unseen_id for unseen_id in unseen if tx.erasures.get(unseen_id) is None):
         schedule_erasure(tx, tx.people.member(member_id), None, WARNING)
     again = tx.now if more else tx.now + timedelta(days=1)
@@ -201,7 +201,7 @@ def forecast_erasures(tx: Transaction, until: datetime) -> ErasureForecast:
     people = ((erasure.due_at, tx.people.member(erasure.member_id)) for erasure in tx.erasures.list_pending())
     return ErasureForecast(
         tuple(person for person in people if person[0] <= until),
-        tx.keeping.count_expired(tx.community.keep, until),
+        tx.retention.count_expired(tx.community.keep, until),
     )
 
 

@@ -60,7 +60,7 @@ def record_removal(tx: Transaction, connection: Connection, at: datetime) -> Non
 def leave_conversation(tx: Transaction, by: IdentityKey, here: ConversationKey) -> None:
     """Sends nothing more there until somebody writes or installs the app again: nobody might see it."""
     if here.personal:
-        tx.people.mark_unreachable(by, Unreachable.BLOCKED)
+        tx.accounts.mark_unreachable(by, Unreachable.BLOCKED)
         replan_prompts(tx)  # so that their substitutes are asked immediately
     else:
         tx.conversations.park(here, REMOVED)
@@ -99,7 +99,7 @@ def find_obstacle(tx: Transaction, member: Member, invited: Invited | None = Non
         if way.connection not in cut:
             return None
         return Unreachable.UNMAILED if way.connection == BY_MAIL else Unreachable.CUT
-    accounts = tx.people.identities(member.id)
+    accounts = tx.accounts.of_member(member.id)
     if known := next((account.unreachable for account in accounts if account.unreachable), None):
         return known
     if not accounts and not member.mail:

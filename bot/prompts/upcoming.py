@@ -55,7 +55,7 @@ def list_sendings(tx: Transaction, meeting: Meeting) -> list[Sending]:
 
 def _concerns(tx: Transaction, case: Case, meeting: Meeting) -> bool:
     if case.kind is SESSION:
-        return any(session.id == case.matter.subject_id for session in tx.meetings.sessions(meeting.id))
+        return any(session.id == case.matter.subject_id for session in tx.sessions.of_meeting(meeting.id))
     if case.kind is OUTCOME:
         return case.matter.subject_id == meeting.id
     return case.kind.name in _LABELS and case.matter.deadline == meeting.starts_at

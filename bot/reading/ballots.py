@@ -91,7 +91,7 @@ def _read_unnumbered(line: Line) -> Meant | None:
     """The only open vote with this choice, if the line says that it votes or replies to that vote."""
     ctx, answered = line.ctx, find_answered_vote(line.ctx)
     every = [answered] if answered else list_open_votes(line.ctx.tx)
-    mine = [vote for vote in every if ctx.tx.ballots.find_unit_of(vote, ctx.member.id)] or every
+    mine = [vote for vote in every if ctx.tx.voters.find_unit_of(vote, ctx.member.id)] or every
     likely = [vote for vote in mine if vote.rule.kind is Kind.MOTION or line.votes]
     is_named = answered or _find_by_question(line)
     words = line.answer if ctx.request.conversation.personal else line.ballot

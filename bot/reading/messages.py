@@ -29,7 +29,7 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Meant:
     """
     name, args = _try_to_read(typed, ctx, registry)
     source = ctx.member.id, ctx.request.origin
-    if ctx.tx.updates.find_by_origin(*source) or ctx.tx.drafts.find_by_origin(*source):
+    if ctx.tx.updates.find_by_origin(*source) or ctx.tx.update_drafts.find_by_origin(*source):
         is_update = name in ("update", "preview-update")
         return (name, args) if is_update else ("preview-update", Args.from_form({"text": typed}))
     place = find_place(ctx)

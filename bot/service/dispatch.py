@@ -143,7 +143,7 @@ class Dispatcher:
 
     def _interpret(self, tx: Transaction, request: Request) -> Request:
         """The command in plain words. If a newcomer's first words are no command, they get the start page."""
-        is_new = not tx.is_snapshot and tx.people.get_identity(request.identity) is None
+        is_new = not tx.is_snapshot and tx.accounts.get(request.identity) is None
         ctx = self._build_context(tx, request)
         if request.args.line and not request.is_edit and (answer := tx.requests.get_answer(ctx.request_key)):
             raise Unchanged(decode_reply(answer))  # sent again, the same words would answer the next question
@@ -245,7 +245,7 @@ class Dispatcher:
 
 def _find_speaker(tx: Transaction, request: Request) -> KnownPerson:
     """A known person who talks to others. This does not change where they get messages."""
-    identity = tx.people.get_identity(request.identity)
+    identity = tx.accounts.get(request.identity)
     if identity is None:
         raise NotForUs
     member = tx.people.member(identity.member_id)

@@ -72,7 +72,7 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
     if runs_once and not ctx.secret:
         ctx.tx.requests.store_answer(key, encode_reply(reply))
     if is_private_message(ctx.request):
-        ctx.tx.questions.put(ctx.identity, (Question() if ctx.secret else find_question(reply)).dump())
+        ctx.tx.last_questions.put(ctx.identity, (Question() if ctx.secret else find_question(reply)).dump())
     return reply
 
 

@@ -44,10 +44,10 @@ class LastQuestions:
         self._unsaved[key] = unsaved = {outdated: question}
 
         def write(tx: Transaction) -> None:
-            identity = tx.people.get_identity(key)
+            identity = tx.accounts.get(key)
             is_latest = self._unsaved.get(key) is unsaved and _read_question(tx, key) == outdated
             if identity and is_latest:  # another answer or a reminder may have come since
-                tx.questions.put(identity, question)
+                tx.last_questions.put(identity, question)
 
         async def save() -> None:
             await self._store.run(write)
@@ -65,7 +65,7 @@ class LastQuestions:
         """What typed words may answer. A reply to an unknown message can only be a text."""
         if not ctx.request.conversation.personal:
             return Question()
-        stored = ctx.tx.questions.get(ctx.identity)
+        stored = ctx.tx.last_questions.get(ctx.identity)
         latest = load_question(self._unsaved.get(ctx.request.identity, {}).get(stored, stored))
         if not ctx.request.answers:
             return latest
@@ -83,5 +83,5 @@ class LastQuestions:
 
 
 def _read_question(tx: Transaction, key: IdentityKey) -> str | None:
-    identity = tx.people.get_identity(key)
-    return tx.questions.get(identity) if identity else None
+    identity = tx.accounts.get(key)
+    return tx.last_questions.get(identity) if identity else None

@@ -130,7 +130,7 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
         Key.NOTE: _chain(tx.notes.get, lambda note: minutes.summary(tx, note, speech, url)),
         "digest": _chain(tx.meetings.get, lambda meeting: briefing.render_digest(tx, meeting, speech, url)),
         "briefing": _chain(tx.meetings.get, lambda meeting: render_briefing(tx, meeting, speech, url)),
-        "session": _chain(tx.meetings.session, lambda session: render_session(tx, session, None, speech)),
+        "session": _chain(tx.sessions.get, lambda session: render_session(tx, session, None, speech)),
     }
     card = cards[kind](int(number)) if kind in cards else None
     if card is None:

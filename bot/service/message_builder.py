@@ -257,8 +257,8 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
             if delivery.prompt.kind in REQUESTS:
                 check_sent_request(tx, delivery.prompt)
         is_new = sent[0].prompt.kind != REWRITTEN.name and address.connection != BY_MAIL
-        if identity := tx.people.get_identity(address.person) if is_new and address.person else None:
-            tx.questions.put(identity, find_question(Reply(card)).dump())
+        if identity := tx.accounts.get(address.person) if is_new and address.person else None:
+            tx.last_questions.put(identity, find_question(Reply(card)).dump())
 
     def again(tx: Transaction, at: datetime, tried: bool) -> None:
         for delivery in sent:
@@ -267,7 +267,7 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
     def park(tx: Transaction, refused: Gone | Spoilt) -> None:
         """Tries another account if this one cannot be reached."""
         if address.person and isinstance(refused, Gone):
-            tx.people.mark_unreachable(address.person, refused.why)
+            tx.accounts.mark_unreachable(address.person, refused.why)
             _give_back(sent)(tx)
             replan_prompts(tx)  # so that whoever represents them is asked immediately
         else:

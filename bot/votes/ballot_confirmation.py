@@ -37,7 +37,7 @@ def ask_before_changing(ctx: Context, vote: Vote, choice: str) -> None:
     """Raises the question if the reader's organisation has voted. A secret choice is not repeated."""
     if ctx.request.is_edit:  # it can change only the ballot that its own message has cast
         return
-    acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id)
+    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     ballots = ballots_that_count(ctx.tx.ballots.of_unit(vote.id, acting[0].id)) if acting else {}
     ballot, is_open = next(iter(ballots.values()), None), vote.rule.secrecy is Secrecy.OPEN
     if ballot is None or (is_open and ballot.choice == choice):

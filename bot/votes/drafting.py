@@ -74,7 +74,7 @@ def create_draft(
         plan.meeting_id,
         chose_close=plan.chose_close,
     )
-    ctx.tx.lives.add_step(vote.id, StepKind.DRAFTED, ctx.member.id)
+    ctx.tx.vote_history.add_step(vote.id, StepKind.DRAFTED, ctx.member.id)
     if plan.meeting_id is not None:
         suggest_items(ctx.tx, plan.meeting_id)
     ctx.log("motion-drafted", Key.VOTE.of(vote.id), group=group.slug, profile=profile.slug)
@@ -88,7 +88,7 @@ def _chosen_close(
     """The close asked for, or the one set for the meeting it opens with; None leaves it to the rules."""
     words = ctx.text("closes")
     if not words:
-        window = ctx.tx.meetings.phases(meeting.id).get(Phase.VOTING) if meeting and opens_at else None
+        window = ctx.tx.phases.of_meeting(meeting.id).get(Phase.VOTING) if meeting and opens_at else None
         if window and opens_at and may_close_after(profile, opens_at, window):
             return window
         return None
@@ -118,7 +118,7 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile) -> Reply:
     buttons = [ctx.button("Open the vote", "open", number, style=Style.PRIMARY)] if opens else []
     if can_be_handed_in(ctx.tx, vote):
         buttons.append(ctx.button("Put it on the agenda", "hand in", number))
-    if ctx.tx.lives.rerun_of(vote.id) is None:
+    if ctx.tx.vote_history.rerun_of(vote.id) is None:
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
     buttons.append(ctx.button("Keep as a draft", "drafts"))
     buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
@@ -235,7 +235,7 @@ def repeated_values(tx: Transaction, vote: Vote, speech: Speech) -> dict[str, st
 
 def can_be_changed(tx: Transaction, actor: Actor, vote: Vote) -> bool:
     """Whether somebody may change a draft. If it repeats a vote, its text is fixed."""
-    fixed = tx.elections.of_vote(vote.id) is not None or tx.lives.rerun_of(vote.id) is not None
+    fixed = tx.elections.of_vote(vote.id) is not None or tx.vote_history.rerun_of(vote.id) is not None
     return vote.state is VoteState.DRAFT and not fixed and may_change(tx, actor, vote)
 
 

@@ -189,7 +189,7 @@ def mail_result(tx: Transaction, vote: Vote) -> None:
     if vote.opened_at is None or tx.notes.find_by_call(vote.id):
         return
     if is_endorsement or not _is_in_outcome(tx, vote):
-        voters = (reader for reader in tx.mailboxes.list_readers() if tx.ballots.find_unit_of(vote, reader))
+        voters = (reader for reader in tx.mailboxes.list_readers() if tx.voters.find_unit_of(vote, reader))
         readers = {*list_mail_readers(tx, vote.group_id), *(() if vote.rule.body == Body.PLENARY else voters)}
         key = Key.RESULT.of(vote.id, str(vote.result), *(["final"] if is_endorsement else []))
         tell(tx, key, RESULT, vote.id, readers, deadline=tx.now + NEWS_FOR)

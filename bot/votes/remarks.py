@@ -26,7 +26,7 @@ def who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
         everybody
         or member.id == vote.mover_id
         or any(m.group_id == vote.group_id for m in tx.memberships.of_member(member.id))
-        or tx.ballots.find_unit_of(vote, member.id) is not None
+        or tx.voters.find_unit_of(vote, member.id) is not None
     )
     return Target(voters=frozenset({member.id}) if concerned else frozenset())
 

@@ -38,7 +38,7 @@ def find_answered_vote(ctx: Context) -> Vote | None:
 
 def is_awaited(vote: Vote | None, ctx: Context) -> bool:
     """Whether somebody has not voted yet. Later, “yes” may answer another question."""
-    acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id) if vote else None
+    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote else None
     return bool(vote and acting and find_silent_unit(ctx.tx, vote, acting[0].id))
 
 

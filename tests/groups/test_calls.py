@@ -97,7 +97,7 @@ def test_a_call_from_its_announcement_to_the_next_one(timely: Timely, training: 
         assert "counts as taking part" in lines(
             timely.presses(name, timely.chats(name, "calls"), "I am here")
         )
-    assert [act.deed for act in timely.do(lambda tx: tx.standing.list_acts(training, call.planned_at))] == [
+    assert [act.deed for act in timely.do(lambda tx: tx.standings.list_acts(training, call.planned_at))] == [
         Deed.CALL
     ]
 
@@ -176,7 +176,7 @@ def test_a_call_is_found_and_is_in_the_data_of_who_planned_it(timely: Timely) ->
     timely.says("ana", PLAN)
 
     assert "Call 1, Training" in reads(timely, "ben", "find review")
-    rows = timely.do(lambda tx: [*tx.keeping.list_rows(tx.people.find_by_name("ana")[0].id)])
+    rows = timely.do(lambda tx: [*tx.personal_data.list_rows(tx.people.find_by_name("ana")[0].id)])
     assert any(row.values.get("topic") == "Review of the module" for row in rows)
 
 

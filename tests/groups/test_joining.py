@@ -26,7 +26,7 @@ def town(timely: Timely) -> Timely:
     timely.appoints("ana")
     timely.says("clerk", "role training lead as lead")
     key = IdentityKey(Platform.WEB, "web", "nadia")
-    timely.do(lambda tx: tx.people.introduce(key, tx.people.add("Nadia", "en", "UTC").id, Hints()))
+    timely.do(lambda tx: tx.accounts.introduce(key, tx.people.add("Nadia", "en", "UTC").id, Hints()))
     return timely
 
 
@@ -74,7 +74,9 @@ def test_a_wish_is_kept_until_the_person_is_confirmed(town: Timely) -> None:
     assert waiting.startswith(f"You will join Training once {HOME} confirms you I asked ana")
     assert town.reads("nadia", "home").startswith("You will join Training")
     assert "not confirmed yet" in town.reads("nadia", "catch up")
-    assert "wishes" in town.do(lambda tx: str([*tx.keeping.list_rows(tx.people.find_by_name("Nadia")[0].id)]))
+    assert "wishes" in town.do(
+        lambda tx: str([*tx.personal_data.list_rows(tx.people.find_by_name("Nadia")[0].id)])
+    )
     assert "want to join Training" in town.told("ana")
     assert _roles(town, "Nadia") == []
 

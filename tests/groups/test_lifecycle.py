@@ -114,7 +114,7 @@ def test_attending_the_global_meeting_is_a_sign_of_life(alive: Timely) -> None:
         begins = tx.now + timedelta(days=100)
         meeting = tx.meetings.add("M", begins, begins + timedelta(days=1), "UTC", "m")
         (clerk,) = tx.people.find_by_name("clerk")
-        tx.meetings.mark(tx.meetings.sessions(meeting.id)[0].id, alive.home(tx).id, Presence.IN, clerk.id)
+        tx.attendance.mark(tx.sessions.of_meeting(meeting.id)[0].id, alive.home(tx).id, Presence.IN, clerk.id)
 
     alive.do(met)
     alive.later(days=184)

@@ -250,7 +250,7 @@ def test_ten_weeks_before_a_meeting_members_are_asked_once_for_all_their_groups(
 
 def test_reports_and_drafts_are_in_my_data_and_lose_the_name_of_somebody_who_is_erased(room: Room) -> None:
     def list_own(name: str) -> dict[str, str]:
-        rows = room.office.do(lambda tx: [*tx.keeping.list_rows(members[name].id)])
+        rows = room.office.do(lambda tx: [*tx.personal_data.list_rows(members[name].id)])
         return {row.table: str(row.values) for row in rows}
 
     members = {"lead": room.office.do(lambda tx: tx.people.find_by_name("lead")[0])}

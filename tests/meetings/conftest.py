@@ -21,7 +21,7 @@ def meeting(office: Office) -> Meeting:
         home = office.home(tx)
         tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
         made = tx.meetings.add("Spring meeting", NOW + 30 * DAY, NOW + 30 * DAY + 4 * HOUR, ROME, "key")
-        tx.meetings.register(made.id, home.id, Attendance.IN, delegate.id)
+        tx.sign_ups.register(made.id, home.id, Attendance.IN, delegate.id)
         return made
 
     return office.do(planned)

@@ -28,18 +28,18 @@ def others(office: Office, meeting: Meeting) -> Mapping[str, int]:
         for name in ("Harbour, Aid and Co", "Ridge Relief"):
             tx.organisations.add(name, "ngo", votes=True)
         known = {o.name: o.id for o in tx.organisations.all()}
-        tx.meetings.register(1, known["Ridge Relief"], Attendance.ONLINE, 1)
+        tx.sign_ups.register(1, known["Ridge Relief"], Attendance.ONLINE, 1)
         return known
 
     return office.do(added)
 
 
 def there(office: Office) -> dict[int, Presence]:
-    return dict(office.do(lambda tx: find_presences(tx.meetings.attendance(1))))
+    return dict(office.do(lambda tx: find_presences(tx.attendance.of_meeting(1))))
 
 
 def answered(office: Office) -> dict[int, Attendance]:
-    return {r.organisation_id: r.attendance for r in office.do(lambda tx: tx.meetings.registrations(1))}
+    return {r.organisation_id: r.attendance for r in office.do(lambda tx: tx.sign_ups.registrations(1))}
 
 
 def test_before_the_session_it_registers_and_asks_who_votes(
@@ -98,7 +98,7 @@ def test_an_organisation_has_not_answered_while_somebody_who_votes_for_it_may_co
     office.do(lambda tx: tx.meetings.add("Next", meeting.ends_at, meeting.ends_at + DAY, "UTC", "next"))
 
     reads(office, "colleague", "attend 2 no")
-    assert office.do(lambda tx: tx.meetings.registrations(2)) == []
+    assert office.do(lambda tx: tx.sign_ups.registrations(2)) == []
     assert f"{HOME} has answered: not coming" in reads(office, "delegate", "attend 2 no")
     assert answered(office) == before
 
@@ -107,7 +107,7 @@ def test_a_sign_up_of_an_earlier_version_is_also_the_answer_of_who_made_it(
     office: Office, others: Mapping[str, int]
 ) -> None:
     colleague = office.member("colleague")
-    office.do(lambda tx: tx.meetings.register(1, others[HOME], Attendance.ONLINE, colleague.id))
+    office.do(lambda tx: tx.sign_ups.register(1, others[HOME], Attendance.ONLINE, colleague.id))
 
     reads(office, "delegate", "attend 1 in")
 
@@ -140,11 +140,11 @@ def test_while_a_session_is_on_a_person_checks_in_and_takes_it_back(
     assert "You are checked in" in reads(office, "delegate", "attend 1 in")
     reads(office, "colleague", "attend 1 online")
     assert there(office) == {others[HOME]: Presence.IN}
-    assert len(office.do(lambda tx: list_people_present(tx.meetings.attendance(1)))) == 2
+    assert len(office.do(lambda tx: list_people_present(tx.attendance.of_meeting(1)))) == 2
 
     reads(office, "delegate", "attend 1 no")
     assert there(office) == {others[HOME]: Presence.ONLINE}
-    assert office.do(lambda tx: list_people_present(tx.meetings.attendance(1))) == {colleague.id}
+    assert office.do(lambda tx: list_people_present(tx.attendance.of_meeting(1))) == {colleague.id}
     assert answered(office)[others[HOME]] is Attendance.IN  # the organisation stays on the roll
 
 

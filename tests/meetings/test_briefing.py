@@ -67,7 +67,7 @@ def test_the_background_of_a_vote_is_fixed_when_it_opens_and_goes_with_it_if_it_
     def sign_up(tx: Transaction) -> None:
         (ana,), home = tx.people.find_by_name("ana"), room.office.home(tx)
         tx.delegations.appoint(home.id, ana.id, Rank.DELEGATE, None)
-        tx.meetings.register(room.first.id, home.id, Attendance.IN, ana.id)
+        tx.sign_ups.register(room.first.id, home.id, Attendance.IN, ana.id)
 
     room.office.do(sign_up)
     room.says("chair", "motion plenary “Adopt the plan?”")

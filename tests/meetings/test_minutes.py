@@ -296,14 +296,14 @@ def objected_and_moved(meeting: Meeting) -> int:
     call = meeting.note().calls[-1]
     meeting.says("Dede", f"object {call} We were online.")
     meeting.says("clerk", f"move {call}")
-    return expect(meeting.office.do(lambda tx: tx.lives.rerun_as(call)))
+    return expect(meeting.office.do(lambda tx: tx.vote_history.rerun_as(call)))
 
 
 def opens(meeting: Meeting, motion: int) -> None:
     def registered(tx: Transaction) -> None:
         vote = expect(tx.votes.get(motion))
         assert vote.meeting_id is not None
-        tx.meetings.register(vote.meeting_id, meeting.office.home(tx).id, Attendance.IN, 1)
+        tx.sign_ups.register(vote.meeting_id, meeting.office.home(tx).id, Attendance.IN, 1)
 
     meeting.office.do(registered)
     assert "is open until" in meeting.says("clerk", f"open {motion}")

@@ -27,7 +27,7 @@ def meeting(office: Office) -> None:
     office.appoints("delegate")
     office.joins("delegate", Role.LEAD)
     office.do(lambda tx: tx.meetings.add("Meeting", NOW + 30 * DAY, NOW + 33 * DAY, "Europe/Rome", "meeting"))
-    office.do(lambda tx: tx.meetings.register(1, office.home(tx).id, Attendance.IN, delegate.id))
+    office.do(lambda tx: tx.sign_ups.register(1, office.home(tx).id, Attendance.IN, delegate.id))
 
 
 @pytest.mark.usefixtures("meeting")

@@ -57,8 +57,8 @@ def test_accounts_in_an_organisations_own_workspace_are_told_from_all_others(off
         home = office.home(tx).id
         for tenant, owner in (("T-OWN", home), ("T-OTHER", None)):
             tx.tenants.admit(Platform.SLACK, tenant, owner)
-            tx.people.introduce(IdentityKey(Platform.SLACK, tenant, "U1"), ana.id, Hints())
-        accounts = tx.people.identities(ana.id)
+            tx.accounts.introduce(IdentityKey(Platform.SLACK, tenant, "U1"), ana.id, Hints())
+        accounts = tx.accounts.of_member(ana.id)
 
         assert len(accounts) == 3
         assert [a.key.tenant for a in facts.list_accounts_in(tx, accounts, home)] == ["T-OWN"]

@@ -52,7 +52,7 @@ def delegate(office: Office, rank: Rank = Rank.DELEGATE) -> Member:
 
 
 def platforms(office: Office, member: Member) -> set[Platform]:
-    return {i.key.platform for i in office.do(lambda tx: tx.people.identities(member.id))}
+    return {i.key.platform for i in office.do(lambda tx: tx.accounts.of_member(member.id))}
 
 
 def test_a_delegate_on_the_list_who_writes_from_slack_has_their_mandate(listed: Office) -> None:
@@ -153,7 +153,7 @@ def test_whoever_is_invited_again_is_the_same_person(listed: Office) -> None:
         assert "keeps every role" in answer
         listed.writes(user, f"link {code_in(answer)}")
 
-    assert len(listed.do(lambda tx: tx.people.identities(_find_voter(tx).id))) == 2
+    assert len(listed.do(lambda tx: tx.accounts.of_member(_find_voter(tx).id))) == 2
 
 
 @pytest.mark.parametrize("again", ["Mia Roth", "mia  roth", "Mia Roth mia@example.org"])
@@ -232,7 +232,7 @@ def test_a_link_to_an_entry_that_was_joined_with_another_signs_nobody_in(listed:
     def linked(tx: Transaction) -> None:
         ben = tx.people.find_by_name("Ben Okoro")[0]
         tx.codes.issue("link", "sign-in", {"member": ben.id}, tx.now + timedelta(days=1))
-        tx.people.merge_members(ben.id, _find_voter(tx).id)
+        tx.merge_members(ben.id, _find_voter(tx).id)
 
     listed.do(linked)
 

@@ -43,7 +43,7 @@ class Coming(Prompted):
             keep_agenda_open(tx, meeting)
             plan_meeting(tx, meeting)
             channel = ConversationKey(Platform.WEB, "web", "general", personal=False)
-            tx.people.meet(IdentityKey(Platform.WEB, "web", "clerk"), channel, Hints(reference="there"))
+            tx.accounts.meet(IdentityKey(Platform.WEB, "web", "clerk"), channel, Hints(reference="there"))
             known = tx.conversations.get(channel)
             assert known
             tx.conversations.follow(known.id, tx.groups.plenary.id, ("en",))

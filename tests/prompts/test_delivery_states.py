@@ -66,7 +66,7 @@ def test_a_reminder_at_night_waits_for_its_readers_day(desk: Timely) -> None:
 
 def test_who_cannot_be_reached_is_not_counted_but_named_with_the_reason(desk: Timely) -> None:
     desk.member("ana")
-    desk.do(lambda tx: tx.people.mark_unreachable(WEB, Unreachable.BLOCKED))
+    desk.do(lambda tx: tx.accounts.mark_unreachable(WEB, Unreachable.BLOCKED))
 
     for command in ("nudge", "nudge yes"):
         said = reads(desk, "clerk", command)
@@ -78,7 +78,7 @@ def test_who_cannot_be_reached_is_not_counted_but_named_with_the_reason(desk: Ti
 
 
 def test_where_nobody_can_be_reached_no_reminder_is_said_to_be_sent(desk: Timely) -> None:
-    desk.do(lambda tx: tx.people.mark_unreachable(WEB, Unreachable.CLOSED))
+    desk.do(lambda tx: tx.accounts.mark_unreachable(WEB, Unreachable.CLOSED))
 
     said = desk.reads("clerk", "nudge yes")
 
@@ -92,7 +92,7 @@ def test_the_operator_reads_the_same_reason_once_for_each_person(desk: Timely) -
             tell(tx, key, MAIL_INVITATION, 0, [_lead(tx).id])
         for delivery in claimed(tx):
             tx.deliveries.park(delivery, "no account to reach")
-        tx.people.mark_unreachable(WEB, Unreachable.CLOSED)
+        tx.accounts.mark_unreachable(WEB, Unreachable.CLOSED)
 
     desk.do(parked)
 
@@ -124,7 +124,7 @@ def _refused(tx: Transaction, _: Member) -> None:
 
 def _cut_off(tx: Transaction) -> Member:
     member = _listed(tx)
-    tx.people.introduce(IdentityKey(*HERE, "U1"), member.id, Hints())
+    tx.accounts.introduce(IdentityKey(*HERE, "U1"), member.id, Hints())
     tx.senders.take_turn(HERE, "one", timedelta(minutes=1))
     tx.senders.mark_broken(HERE, "account_inactive")
     return member
@@ -132,13 +132,13 @@ def _cut_off(tx: Transaction) -> Member:
 
 def _with_account(tx: Transaction, platform: Platform) -> Member:
     member = _listed(tx)
-    tx.people.introduce(IdentityKey(platform, "T1", "U1"), member.id, Hints())
+    tx.accounts.introduce(IdentityKey(platform, "T1", "U1"), member.id, Hints())
     return member
 
 
 def _blocking(tx: Transaction) -> Member:
     member = _with_account(tx, Platform.SLACK)
-    tx.people.mark_unreachable(IdentityKey(Platform.SLACK, "T1", "U1"), Unreachable.BLOCKED)
+    tx.accounts.mark_unreachable(IdentityKey(Platform.SLACK, "T1", "U1"), Unreachable.BLOCKED)
     return member
 
 
@@ -169,7 +169,7 @@ def test_why_nothing_gets_to_somebody_follows_from_what_is_stored(
 
 def test_the_button_beside_somebody_unreached_invites_them_for_their_organisation(desk: Timely) -> None:
     lead = desk.do(_lead)
-    desk.do(lambda tx: tx.people.mark_unreachable(WEB, Unreachable.BLOCKED))
+    desk.do(lambda tx: tx.accounts.mark_unreachable(WEB, Unreachable.BLOCKED))
     button = f"[invite Blue Ridge Relief #{lead.id}]"
 
     assert button in desk.reads("clerk", "desk")
@@ -179,7 +179,7 @@ def test_the_button_beside_somebody_unreached_invites_them_for_their_organisatio
 def test_the_place_of_a_delegate_with_a_closed_account_is_to_be_filled(desk: Timely) -> None:
     def closed(tx: Transaction) -> None:
         tx.delegations.appoint(desk.home(tx).id, _lead(tx).id, Rank.DELEGATE, None)
-        tx.people.mark_unreachable(WEB, Unreachable.CLOSED)
+        tx.accounts.mark_unreachable(WEB, Unreachable.CLOSED)
 
     desk.do(closed)
 

@@ -73,9 +73,9 @@ class World:
         tx.votes.open(made.id, asked, [unit], tx.now, tx.now + DAY)
         if result:
             tx.votes.close(made.id, tx.now, result)
-            tx.lives.add_step(made.id, StepKind.CLOSED)
+            tx.vote_history.add_step(made.id, StepKind.CLOSED)
         for step in steps:
-            tx.lives.add_step(made.id, step, self.ana.id, unit.id, "Because")
+            tx.vote_history.add_step(made.id, step, self.ana.id, unit.id, "Because")
         tx.votes.set_state(made.id, state, result)
         return made.id
 
@@ -142,7 +142,7 @@ class World:
         return self.tx.meetings.move(self.meeting.id, self.meeting.starts_at + DAY, self.ben.id).id
 
     def sign_off(self) -> int:
-        self.tx.meetings.register(self.meeting.id, self.home.id, Attendance.NO, self.ben.id)
+        self.tx.sign_ups.register(self.meeting.id, self.home.id, Attendance.NO, self.ben.id)
         return self.meeting.id
 
     def link(self) -> int:
@@ -150,7 +150,7 @@ class World:
         return self.meeting.id
 
     def coming(self) -> int:
-        self.tx.meetings.answer(self.meeting.id, self.home.id, Attendance.ONLINE, self.ana.id)
+        self.tx.sign_ups.answer(self.meeting.id, self.home.id, Attendance.ONLINE, self.ana.id)
         return self.meeting.id
 
     def briefing(self) -> tuple[int, str]:
@@ -210,7 +210,7 @@ class World:
 
     def standing(self, standing: Standing) -> tuple[int, str]:
         step = StandingStep(self.home.id, standing, self.tx.now, self.meeting.id)
-        self.tx.standing.add_step(self.group.id, step)
+        self.tx.standings.add_step(self.group.id, step)
         return self.group.id, f"o{self.home.id}"
 
     def left(self) -> tuple[int, str]:
@@ -291,13 +291,13 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "briefing-again": lambda w: w.meeting.id,
     "last-call": lambda w: w.meeting.id,
     "eve": lambda w: w.coming(),
-    "session": lambda w: w.tx.meetings.sessions(w.coming())[0].id,
+    "session": lambda w: w.tx.sessions.of_meeting(w.coming())[0].id,
     "outcome": lambda w: w.outcome(),
     "minutes": lambda w: w.tx.notes.publish(w.note(), 2027).meeting_id,
     "missing": lambda w: w.meeting.id,
     "signed-off": World.sign_off,
     "meeting-moved": World.move,
-    "session-changed": lambda w: (w.tx.meetings.sessions(w.meeting.id)[0].id, w.tx.now.isoformat()),
+    "session-changed": lambda w: (w.tx.sessions.of_meeting(w.meeting.id)[0].id, w.tx.now.isoformat()),
     "link-changed": World.link,
     "call": lambda w: w.call(w.meeting.starts_at),
     "call-news": lambda w: w.call(w.meeting.starts_at),

@@ -91,7 +91,7 @@ def test_a_clock_set_forward_sends_nothing_twice_that_is_under_way(bot: Prompted
     bot.opens("Shall we?")
 
     def shown(tx: Transaction) -> None:
-        tx.people.meet(ana, here, Hints(zone="UTC", reference="there"))
+        tx.accounts.meet(ana, here, Hints(zone="UTC", reference="there"))
         conversation, (vote,) = tx.conversations.get(here), tx.votes.list_in_state(states=("open",))
         assert conversation
         tx.slots.show(f"vote:{vote.id}", conversation.id)
@@ -319,7 +319,7 @@ def test_after_two_unanswered_prompts_others_are_asked_too_one_more_each_time(bo
         bot.person(role, "A", roles=(role,))
     begins = datetime(2026, 12, 1, 12, tzinfo=UTC)
     bot.do(lambda tx: tx.meetings.add("Meeting", begins, begins + DAY, "UTC", "m"))
-    bot.do(lambda tx: [tx.meetings.register(1, o.id, Attendance.NO, 1) for o in tx.organisations.all()])
+    bot.do(lambda tx: [tx.sign_ups.register(1, o.id, Attendance.NO, 1) for o in tx.organisations.all()])
     bot.says("clerk", "role procurement lead as observer")  # any change that updates the plan
 
     sent = [one for one in bot.until(begins) if "Training’s report" in one.text]

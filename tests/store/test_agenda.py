@@ -151,22 +151,22 @@ def test_an_open_action_is_carried_over_to_later_meetings_until_it_is_done(datab
 
 def test_a_member_has_caught_up_until_their_last_look(database: Database) -> None:
     ann, bob = (database.run(lambda tx, name=name: person(tx, name)) for name in ("Ann", "Bob"))
-    assert database.read(lambda tx: tx.looks.last_at(ann.id)) is None
+    assert database.read(lambda tx: tx.last_visits.last_at(ann.id)) is None
 
     for day in range(3):
         database.now = START + day * DAY
-        database.run(lambda tx: tx.looks.set_now(ann.id))
+        database.run(lambda tx: tx.last_visits.set_now(ann.id))
 
-    assert database.read(lambda tx: tx.looks.last_at(ann.id)) == START + 2 * DAY
-    assert database.read(lambda tx: tx.looks.last_at(bob.id)) is None
+    assert database.read(lambda tx: tx.last_visits.last_at(ann.id)) == START + 2 * DAY
+    assert database.read(lambda tx: tx.last_visits.last_at(bob.id)) is None
 
 
 def test_one_who_was_two_members_has_caught_up_until_the_later_look(database: Database) -> None:
     ann, bob = (database.run(lambda tx, name=name: person(tx, name)) for name in ("Ann", "Bob"))
-    database.run(lambda tx: tx.looks.set_now(bob.id))
+    database.run(lambda tx: tx.last_visits.set_now(bob.id))
     database.now = START + DAY
-    database.run(lambda tx: tx.looks.set_now(ann.id))
+    database.run(lambda tx: tx.last_visits.set_now(ann.id))
 
-    database.run(lambda tx: tx.people.merge_members(bob.id, ann.id))
+    database.run(lambda tx: tx.merge_members(bob.id, ann.id))
 
-    assert database.read(lambda tx: tx.looks.last_at(ann.id)) == START + DAY
+    assert database.read(lambda tx: tx.last_visits.last_at(ann.id)) == START + DAY

@@ -16,7 +16,7 @@ MINUTE = timedelta(minutes=1)
 def shown(tx: Transaction) -> int:
     """A conversation with a message that shows something."""
     person(tx, "Ann")
-    tx.people.meet(account("Ann"), private("Ann"), Hints(zone="UTC", reference="there"))
+    tx.accounts.meet(account("Ann"), private("Ann"), Hints(zone="UTC", reference="there"))
     home = tx.conversations.get(private("Ann"))
     assert home is not None
     tx.slots.show("vote:1", home.id)

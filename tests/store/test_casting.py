@@ -138,7 +138,7 @@ def test_while_the_delegate_is_away_the_alternate_replaces_their_ballot(
 def test_superseded_ballots_of_others_are_not_this_identitys(database: Database, vote: Vote) -> None:
     ann = database.read(lambda tx: identity(tx, "Ann"))
     teams = database.run(
-        lambda tx: tx.people.introduce(account("Ann", Platform.TEAMS), ann.member_id, Hints())
+        lambda tx: tx.accounts.introduce(account("Ann", Platform.TEAMS), ann.member_id, Hints())
     )
     database.run(lambda tx: cast(tx, vote.id, "Ann", "yes", tx.now))
     database.run(lambda tx: cast(tx, vote.id, "Ann", "no", tx.now))

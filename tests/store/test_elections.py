@@ -94,7 +94,7 @@ def test_a_vote_that_runs_another_again_is_of_its_election(database: Database) -
     first, again, third, alien = (database.run(draft).id for _ in range(4))
     database.run(lambda tx: tx.elections.add_vote(election.id, first))
     database.run(lambda tx: tx.elections.add_vote(election.id, third, candidate.id))
-    database.run(lambda tx: tx.lives.run_again(first, again))
+    database.run(lambda tx: tx.vote_history.run_again(first, again))
 
     found = [database.read(lambda tx, n=n: tx.elections.of_vote(n)) for n in (first, again, third, alien)]
     assert found == [election, election, election, None]
@@ -133,7 +133,7 @@ def test_one_person_with_two_accounts_stands_once(database: Database) -> None:
             )
         )
 
-    database.run(lambda tx: tx.people.merge_members(gone.id, kept.id))
+    database.run(lambda tx: tx.merge_members(gone.id, kept.id))
 
     assert [(c.member_id, c.consent) for c in database.read(lambda tx: tx.elections.candidates(both.id))] == [
         (kept.id, Consent.WITHDRAWN),

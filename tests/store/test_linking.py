@@ -34,7 +34,7 @@ def test_everything_of_the_one_becomes_the_others(database: Database) -> None:
     database.run(lambda tx: tx.seats.fill("ngo-1", gone.id))
     update = database.run(lambda tx: tx.updates.add(training, gone.id, harbour.id, "Done.", None))
 
-    database.run(lambda tx: tx.people.merge_members(gone.id, kept.id))
+    database.run(lambda tx: tx.merge_members(gone.id, kept.id))
 
     member = database.read(lambda tx: tx.people.member(kept.id))
     assert (member.organisation_id, member.mail, member.community_roles) == (
@@ -42,7 +42,7 @@ def test_everything_of_the_one_becomes_the_others(database: Database) -> None:
         "gone@x.test",
         {"chair"},
     )
-    assert {i.key for i in database.read(lambda tx: tx.people.identities(kept.id))} == {
+    assert {i.key for i in database.read(lambda tx: tx.accounts.of_member(kept.id))} == {
         account("Gone"),
         account("Kept"),
     }
@@ -67,7 +67,7 @@ def test_what_both_had_the_one_has_once(database: Database) -> None:
         )
         database.run(lambda tx, m=member: tx.claims.add(m.id, harbour.id, ""))
 
-    database.run(lambda tx: tx.people.merge_members(gone.id, kept.id))
+    database.run(lambda tx: tx.merge_members(gone.id, kept.id))
 
     assert len(database.read(lambda tx: tx.memberships.of_group(training))) == 1
     assert [c.member_id for c in database.read(lambda tx: tx.claims.list_open())] == [kept.id]
@@ -83,7 +83,7 @@ def test_a_ballot_of_the_one_keeps_the_other_from_casting_elsewhere(database: Da
         lambda tx: open_vote(tx, unit_of(organisation(tx, "Harbour")), unit_of(organisation(tx, "Ridge")))
     )
     database.run(lambda tx: cast(tx, vote.id, "Gone"))
-    database.run(lambda tx: tx.people.merge_members(gone.id, kept.id))
+    database.run(lambda tx: tx.merge_members(gone.id, kept.id))
     database.run(lambda tx: tx.delegations.end_all(kept.id))
     database.run(
         lambda tx: tx.delegations.appoint(organisation(tx, "Ridge").id, kept.id, Rank.DELEGATE, None)
@@ -100,9 +100,9 @@ def test_a_registration_is_told_by_the_one_who_is_left(database: Database) -> No
     gone = database.run(lambda tx: person(tx, "Gone", harbour))
     kept = database.run(lambda tx: person(tx, "Kept"))
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START + DAY, START + 2 * DAY, "UTC", "glm"))
-    database.run(lambda tx: tx.meetings.register(meeting.id, harbour.id, Attendance.IN, gone.id))
+    database.run(lambda tx: tx.sign_ups.register(meeting.id, harbour.id, Attendance.IN, gone.id))
 
-    database.run(lambda tx: tx.people.merge_members(gone.id, kept.id))
+    database.run(lambda tx: tx.merge_members(gone.id, kept.id))
 
-    (registration,) = database.read(lambda tx: tx.meetings.registrations(meeting.id))
+    (registration,) = database.read(lambda tx: tx.sign_ups.registrations(meeting.id))
     assert registration.member_id == kept.id

@@ -42,14 +42,14 @@ def test_steps_come_back_in_their_order_with_who_and_why(database: Database) -> 
     def live(tx: Transaction) -> tuple[Vote, int]:
         vote = opened(tx)
         ana = identity(tx, "Ana").member_id
-        tx.lives.add_step(vote.id, StepKind.OPENED, ana)
-        tx.lives.add_step(vote.id, StepKind.OBJECTED, ana, "o1", "It costs too much.")
-        tx.lives.add_step(vote.id, StepKind.CLOSED)
+        tx.vote_history.add_step(vote.id, StepKind.OPENED, ana)
+        tx.vote_history.add_step(vote.id, StepKind.OBJECTED, ana, "o1", "It costs too much.")
+        tx.vote_history.add_step(vote.id, StepKind.CLOSED)
         return vote, ana
 
     vote, ana = database.run(live)
 
-    assert list(database.read(lambda tx: tx.lives.steps(vote.id))) == [
+    assert list(database.read(lambda tx: tx.vote_history.steps(vote.id))) == [
         Step(StepKind.OPENED, START, ana),
         Step(StepKind.OBJECTED, START, ana, "o1", "It costs too much."),
         Step(StepKind.CLOSED, START),
@@ -58,35 +58,39 @@ def test_steps_come_back_in_their_order_with_who_and_why(database: Database) -> 
 
 def test_a_vote_is_run_again_once(database: Database) -> None:
     first, second, third = (database.run(draft) for _ in range(3))
-    database.run(lambda tx: tx.lives.run_again(first.id, second.id))
+    database.run(lambda tx: tx.vote_history.run_again(first.id, second.id))
 
-    assert database.read(lambda tx: (tx.lives.rerun_as(first.id), tx.lives.rerun_of(second.id))) == (
+    assert database.read(
+        lambda tx: (tx.vote_history.rerun_as(first.id), tx.vote_history.rerun_of(second.id))
+    ) == (
         second.id,
         first.id,
     )
-    assert database.read(lambda tx: (tx.lives.rerun_of(first.id), tx.lives.rerun_as(second.id))) == (
+    assert database.read(
+        lambda tx: (tx.vote_history.rerun_of(first.id), tx.vote_history.rerun_as(second.id))
+    ) == (
         None,
         None,
     )
     with pytest.raises(IntegrityError):
-        database.run(lambda tx: tx.lives.run_again(first.id, third.id))
+        database.run(lambda tx: tx.vote_history.run_again(first.id, third.id))
 
 
 def test_a_lot_is_committed_to_and_a_number_joined_to_it_once(database: Database) -> None:
     vote = database.run(draft)
-    assert database.read(lambda tx: tx.lives.lot(vote.id)) is None
+    assert database.read(lambda tx: tx.vote_history.lot(vote.id)) is None
     with pytest.raises(LookupError):
-        database.run(lambda tx: tx.lives.enter_lot(vote.id, 1))
-    database.run(lambda tx: tx.lives.commit_lot(vote.id, 2**62 - 1))
-    assert database.read(lambda tx: tx.lives.lot(vote.id)) == CommittedLot(2**62 - 1)
+        database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 1))
+    database.run(lambda tx: tx.vote_history.commit_lot(vote.id, 2**62 - 1))
+    assert database.read(lambda tx: tx.vote_history.lot(vote.id)) == CommittedLot(2**62 - 1)
 
-    database.run(lambda tx: tx.lives.enter_lot(vote.id, 42))
+    database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 42))
 
-    lot = database.read(lambda tx: tx.lives.lot(vote.id))
+    lot = database.read(lambda tx: tx.vote_history.lot(vote.id))
     assert lot == CommittedLot(2**62 - 1, 42)
     assert lot.numbers == (2**62 - 1, 42)
     with pytest.raises(LookupError):
-        database.run(lambda tx: tx.lives.enter_lot(vote.id, 43))
+        database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 43))
 
 
 def test_a_recused_unit_has_no_ballot_and_is_told_apart(database: Database) -> None:
@@ -171,4 +175,4 @@ def test_a_person_votes_for_themselves_where_persons_are_the_units(database: Dat
     assert facts.unit is not None
     assert (facts.unit.id, facts.unit.name, facts.rank) == (unit, "Ana", Rank.DELEGATE)
     assert database.run(lambda tx: facts_for(tx, vote.id, "Bo")).unit is None
-    assert database.read(lambda tx: list(tx.ballots.voters(vote, unit))) == [(int(unit[1:]), Rank.DELEGATE)]
+    assert database.read(lambda tx: list(tx.voters.of_unit(vote, unit))) == [(int(unit[1:]), Rank.DELEGATE)]

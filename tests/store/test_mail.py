@@ -41,8 +41,8 @@ def test_of_two_that_become_one_the_kept_one_keeps_its_address(database: Databas
         database.run(lambda tx, m=member, a=address: tx.mailboxes.request(m, a))
         database.run(lambda tx, m=member, a=address: tx.mailboxes.confirm(m, a))
 
-    database.run(lambda tx: tx.people.merge_members(gone, kept))
+    database.run(lambda tx: tx.merge_members(gone, kept))
     assert database.read(lambda tx: tx.mailboxes.get(kept)).address == "kept@x.test"
 
-    database.run(lambda tx: tx.people.merge_members(kept, other))
+    database.run(lambda tx: tx.merge_members(kept, other))
     assert database.read(lambda tx: tx.mailboxes.get(other)).address == "kept@x.test"

@@ -37,9 +37,9 @@ def test_what_an_organisation_says_last_holds(database: Database) -> None:
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START, START + DAY, "UTC", "glm"))
     for org, how in ((ridge, Attendance.ONLINE), (harbour, Attendance.IN), (harbour, Attendance.NO)):
-        database.run(lambda tx, o=org, h=how: tx.meetings.register(meeting.id, o.id, h, ann.id))
+        database.run(lambda tx, o=org, h=how: tx.sign_ups.register(meeting.id, o.id, h, ann.id))
 
-    said = database.read(lambda tx: tx.meetings.registrations(meeting.id))
+    said = database.read(lambda tx: tx.sign_ups.registrations(meeting.id))
 
     assert {r.organisation_id: r.attendance for r in said} == {
         harbour.id: Attendance.NO,
@@ -120,12 +120,12 @@ def test_own_answers_and_backgrounds_replace_the_earlier_ones(database: Database
         ana = tx.people.add("Ana", "en", "UTC")
         tx.people.set(ana.id, organisation_id=home.id)
         for how in (Attendance.IN, Attendance.ONLINE):
-            tx.meetings.answer(meeting.id, home.id, how, ana.id)
+            tx.sign_ups.answer(meeting.id, home.id, how, ana.id)
             tx.backgrounds.set(About.MEETING, meeting.id, Background(how.value, papers), ana.id)
 
         assert tx.backgrounds.get(About.MEETING, meeting.id) == Background("online", papers)
-        assert tx.meetings.answers(meeting.id) == {ana.id: Attendance.ONLINE}
+        assert tx.sign_ups.answers(meeting.id) == {ana.id: Attendance.ONLINE}
         tx.people.set(ana.id, organisation_id=other.id)
-        assert tx.meetings.answers(meeting.id) == {}
+        assert tx.sign_ups.answers(meeting.id) == {}
 
     database.run(change)

@@ -21,7 +21,7 @@ def poll(database: Database) -> QuickPoll:
     def ask(tx: Transaction) -> QuickPoll:
         for number in range(PEOPLE):
             delegate(tx, f"Voter {number}", f"Organisation {number}")
-        tx.people.meet(account("Voter 0"), private("Voter 0"), Hints())
+        tx.accounts.meet(account("Voter 0"), private("Voter 0"), Hints())
         return tx.quick_polls.add(1, "Tea?", ["Black", "Green", "No"], START + DAY, conversation_id=1)
 
     return database.run(ask)
@@ -57,7 +57,7 @@ def test_somebody_who_is_erased_or_merged_no_longer_counts(
 ) -> None:
     database.run(lambda tx: [tx.quick_polls.answer(poll.id, member, [member]) for member in (1, 2, 3)])
 
-    database.run(lambda tx: tx.erasures.forget(2, "Gone") if is_erased else tx.people.merge_members(2, 3))
+    database.run(lambda tx: tx.erasures.forget(2, "Gone") if is_erased else tx.merge_members(2, 3))
     database.run(lambda tx: tx.quick_polls.answer(poll.id, 4, [1]))
 
     assert count(database, poll) == (3, (2, 0, 1))

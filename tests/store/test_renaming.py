@@ -20,7 +20,7 @@ NOW = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
 
 def _written_in(tx: Transaction, here: ConversationKey) -> int:
     """The id of a conversation in which Ann has written."""
-    tx.people.meet(account("Ann"), here, Hints())
+    tx.accounts.meet(account("Ann"), here, Hints())
     return expect(tx.conversations.get(here)).id
 
 
@@ -95,7 +95,7 @@ def test_people_are_who_they_were_under_either_id(database: Database) -> None:
     )
 
     def member(tx: Transaction, user: str) -> int | None:
-        identity = tx.people.get_identity(account(user))
+        identity = tx.accounts.get(account(user))
         return identity and identity.member_id
 
     assert [database.read(lambda tx, u=u: member(tx, u)) for u in ("Ann", "WAnn")] == [ann.id] * 2  # type: ignore[misc]

@@ -71,7 +71,7 @@ def test_a_pause_outlives_the_sender_that_was_told_of_it(database: Database) -> 
 def test_a_queue_says_how_much_waits_since_when_and_why(database: Database) -> None:
     def shown(tx: Transaction) -> None:
         person(tx, "Ann")
-        tx.people.meet(account("Ann"), private("Ann"), Hints(zone="UTC", reference="there"))
+        tx.accounts.meet(account("Ann"), private("Ann"), Hints(zone="UTC", reference="there"))
         home = tx.conversations.get(private("Ann"))
         assert home is not None
         tx.slots.show("vote:1", home.id)

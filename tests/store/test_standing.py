@@ -38,13 +38,13 @@ def test_updates_and_ballots_of_a_group_count_from_an_instant_on(database: Datab
     database.now = START + DAY
     vote_id, a = database.run(now)
 
-    found = database.read(lambda tx: tx.standing.list_acts(group_id(tx), START + DAY))
+    found = database.read(lambda tx: tx.standings.list_acts(group_id(tx), START + DAY))
     both = [
         Act(f"o{a}", Deed.UPDATE, START + DAY),
         Act(f"o{a}", Deed.BALLOT, START + DAY, vote_id),
     ]
     assert sorted(found, key=lambda act: act.deed, reverse=True) == both
-    every = database.read(lambda tx: tx.standing.list_acts(group_id(tx), START))
+    every = database.read(lambda tx: tx.standings.list_acts(group_id(tx), START))
     assert [act.at for act in every] == [START, START + DAY, START + DAY]
 
 
@@ -57,35 +57,35 @@ def test_steps_of_standing_are_kept_in_their_order(database: Database) -> None:
             StandingStep(a.id, Standing.ACTIVE, START, None, ann.id, START + DAY, "They told me."),
         ]
         for step in steps:
-            tx.standing.add_step(group_id(tx), step)
+            tx.standings.add_step(group_id(tx), step)
         return steps
 
     steps = database.run(written)
 
-    assert database.read(lambda tx: tx.standing.steps(group_id(tx))) == steps
-    assert database.read(lambda tx: tx.standing.steps(group_id(tx, "sag"))) == []
+    assert database.read(lambda tx: tx.standings.steps(group_id(tx))) == steps
+    assert database.read(lambda tx: tx.standings.steps(group_id(tx, "sag"))) == []
 
 
 def test_an_absence_is_one_however_often_its_end_changes(database: Database) -> None:
     def joined(tx: Transaction) -> int:
         ann = person(tx, "ann")
         tx.memberships.join(group_id(tx), ann.id, organisation(tx, "A").id, Role.REPRESENTATIVE)
-        tx.standing.set_absence(ann.id, START + 10 * DAY)
+        tx.absences.set(ann.id, START + 10 * DAY)
         return ann.id
 
     def absences() -> list[Absence]:
-        return list(database.read(lambda tx: tx.standing.absences(group_id(tx))))
+        return list(database.read(lambda tx: tx.absences.of_group(group_id(tx))))
 
     ann = database.run(joined)
     database.now = START + DAY
-    database.run(lambda tx: tx.standing.set_absence(ann, START + 3 * DAY))
+    database.run(lambda tx: tx.absences.set(ann, START + 3 * DAY))
     assert absences() == [Absence(ann, START, START + 3 * DAY)]
     database.now = START + 2 * DAY
-    database.run(lambda tx: tx.standing.set_absence(ann, START + 2 * DAY))
+    database.run(lambda tx: tx.absences.set(ann, START + 2 * DAY))
     assert absences() == [Absence(ann, START, START + 2 * DAY)]
-    database.run(lambda tx: tx.standing.set_absence(ann, START + 2 * DAY))
+    database.run(lambda tx: tx.absences.set(ann, START + 2 * DAY))
     database.now = START + 5 * DAY
-    database.run(lambda tx: tx.standing.set_absence(ann, START + 6 * DAY))
+    database.run(lambda tx: tx.absences.set(ann, START + 6 * DAY))
     assert absences() == [
         Absence(ann, START, START + 2 * DAY),
         Absence(ann, START + 5 * DAY, START + 6 * DAY),
@@ -96,11 +96,11 @@ def test_only_the_absences_of_those_who_represent_somebody_there_count(database:
     def observing(tx: Transaction) -> None:
         ann = person(tx, "ann")
         tx.memberships.join(group_id(tx), ann.id, organisation(tx, "A").id, Role.OBSERVER)
-        tx.standing.set_absence(ann.id, START + DAY)
+        tx.absences.set(ann.id, START + DAY)
 
     database.run(observing)
 
-    assert database.read(lambda tx: tx.standing.absences(group_id(tx))) == []
+    assert database.read(lambda tx: tx.absences.of_group(group_id(tx))) == []
 
 
 def test_meetings_that_ended_lately_come_oldest_first(database: Database) -> None:

@@ -40,8 +40,8 @@ def test_only_a_report_is_found_for_a_meeting(database: Database) -> None:
     assert database.read(lambda tx: tx.updates.list_reports(meeting.id)) == [report]
     assert database.read(lambda tx: tx.updates.list_news(training, START, 9)) == [news]
     for draft in (Statement("Half."), Statement("More.", ReportState.STALLED, "Help", ("https://a.test",))):
-        database.run(lambda tx, draft=draft: tx.drafts.save_report(training, meeting.id, draft, ann.id))
-        assert database.read(lambda tx: tx.drafts.get_report(training, meeting.id)) == draft
+        database.run(lambda tx, draft=draft: tx.report_drafts.save(training, meeting.id, draft, ann.id))
+        assert database.read(lambda tx: tx.report_drafts.get(training, meeting.id)) == draft
 
 
 def test_an_edited_update_keeps_what_it_said_and_a_withdrawn_one_its_place(database: Database) -> None:

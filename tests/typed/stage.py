@@ -118,7 +118,7 @@ def _add_people(tx: Transaction) -> None:
     ana = tx.people.add("Ana Reyes", "en", "UTC")
     tx.people.set(ana.id, mail="ana@example.org", organisation_id=home.id)
     newcomer = tx.people.add("newcomer", "en", "UTC")
-    tx.people.introduce(IdentityKey(Platform.WEB, "web", "newcomer"), newcomer.id, Hints())
+    tx.accounts.introduce(IdentityKey(Platform.WEB, "web", "newcomer"), newcomer.id, Hints())
 
 
 class Stage:

@@ -32,7 +32,7 @@ def shows(office: Office, card: Card) -> None:
     """Makes the card the latest message."""
     says(office, "me")
     key = IdentityKey(Platform.SLACK, "T1", "delegate")
-    office.do(lambda tx: tx.questions.put(tx.people.get_identity(key), find_question(Reply(card)).dump()))
+    office.do(lambda tx: tx.last_questions.put(tx.accounts.get(key), find_question(Reply(card)).dump()))
 
 
 def list_choices(office: Office) -> list[str]:

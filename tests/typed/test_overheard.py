@@ -27,7 +27,7 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
 
 
 def _shown(tx: Transaction) -> None:
-    tx.people.meet(IdentityKey(Platform.WEB, "web", "delegate"), CHANNEL, Hints())
+    tx.accounts.meet(IdentityKey(Platform.WEB, "web", "delegate"), CHANNEL, Hints())
     here = tx.conversations.get(CHANNEL)
     assert here
     tx.slots.show("vote:1", here.id)

@@ -110,7 +110,7 @@ def test_only_on_teams_a_quick_return_to_an_earlier_choice_is_taken_for_a_resend
     vote = start_vote(office, secrecy=secrecy)
     account, chat = IdentityKey(platform, "T1", "ana"), ConversationKey(platform, "T1", "D1", personal=True)
     office.do(lambda tx: tx.tenants.admit(platform, "T1", None))
-    office.do(lambda tx: tx.people.introduce(account, vote.mover_id, Hints()))
+    office.do(lambda tx: tx.accounts.introduce(account, vote.mover_id, Hints()))
 
     def press(choice: str, after: timedelta = timedelta(seconds=1)) -> int:
         office.now += after

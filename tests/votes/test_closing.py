@@ -44,7 +44,7 @@ def test_a_scheduled_vote_opens_at_its_time_and_gets_its_key(timely: Timely) -> 
 
 def test_the_record_has_the_rule_the_roll_and_the_close_from_the_opening_on(timely: Timely) -> None:
     vote = start_vote(timely)
-    roll = {unit.id: unit.name for unit in timely.do(lambda tx: tx.ballots.roll(1))}
+    roll = {unit.id: unit.name for unit in timely.do(lambda tx: tx.rolls.of_vote(1))}
 
     assert read_entry(timely, "vote-opened") == {
         "rule": vote.rule.canonical(),
@@ -115,7 +115,7 @@ def test_a_lot_waits_72_hours_for_the_number_of_the_chair(timely: Timely, entere
 
     assert get_vote(timely).result is Result.DECIDED
     assert read_entry(timely, "vote-lot-drawn") == {"result": "decided", **entered}
-    lot = timely.do(lambda tx: tx.lives.lot(1))
+    lot = timely.do(lambda tx: tx.vote_history.lot(1))
     assert lot
     assert lot.entered == (42 if entered else None)
     assert read_entry(timely, "vote-opened")["lot"] == commitment(vote.rule.code(), lot.committed)

@@ -47,7 +47,7 @@ class Held:
     def objects(self, name: str) -> None:
         def objected(tx: Transaction, vote: Vote) -> None:
             (unit,) = vote.rule.units
-            tx.lives.add_step(vote.id, StepKind.OBJECTED, self.people[name].id, unit, "Too early")
+            tx.vote_history.add_step(vote.id, StepKind.OBJECTED, self.people[name].id, unit, "Too early")
 
         self.asks(objected)
 
@@ -119,13 +119,13 @@ def test_whoever_opened_a_call_and_the_groups_leads_are_asked_to_put_it_to_a_vot
     lead, chair = held.people["lead"].id, held.people["observer"].id
 
     assert held.asks(lambda tx, vote: facts.list_possible_movers(tx, vote) == [vote.mover_id, lead])
-    held.asks(lambda tx, vote: tx.lives.add_step(vote.id, StepKind.OPENED, chair))
+    held.asks(lambda tx, vote: tx.vote_history.add_step(vote.id, StepKind.OPENED, chair))
     assert held.asks(facts.list_possible_movers) == [chair, lead]
 
 
 def test_the_alternate_is_asked_for_a_ballot_on_the_last_day_only(held: Held) -> None:
     def asked(tx: Transaction, vote: Vote) -> set[str]:
-        (unit,) = tx.ballots.roll(vote.id)
+        (unit,) = tx.rolls.of_vote(vote.id)
         return {name for name, one in held.people.items() if facts.is_asked(tx, vote, unit, one)}
 
     held.asks(lambda tx, vote: tx.votes.extend(vote.id, tx.now + LAST_DAY + INSTANT))
@@ -166,7 +166,7 @@ def test_the_messages_about_a_result_share_one_count_and_read_no_single_ballots(
     timely.later(days=6)
     spy = Mock(wraps=count_figures)
     monkeypatch.setattr("bot.domain.counting.figures.count_figures", spy)
-    for slow in ("ballots.Ballots.current_ballots", "meetings.Sessions.attendance"):
+    for slow in ("ballots.Ballots.current_ballots", "attendance.Attendance.of_meeting"):
         monkeypatch.delattr(f"store.{slow}")
     vote = replace(timely.do(lambda tx: facts.read_vote(tx, 1)), meeting_id=1)
 

@@ -37,7 +37,7 @@ def hall(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Timely]:
         meeting = tx.meetings.add(
             "Meeting", tx.now + timedelta(hours=1), tx.now + timedelta(days=1), "UTC", "key"
         )
-        tx.meetings.register(meeting.id, home.id, Attendance.IN, ana.id)
+        tx.sign_ups.register(meeting.id, home.id, Attendance.IN, ana.id)
 
     made.do(founded)
     yield made

@@ -39,7 +39,7 @@ def _secret(tx: Transaction) -> None:
     assert vote
     rule = replace(vote.rule, secrecy=Secrecy.CONFIDENTIAL)
     other = tx.votes.add_draft(vote.group_id, vote.mover_id, rule, vote.closes_at, None, None)
-    tx.votes.open(other.id, rule, tx.ballots.roll(1), tx.now, vote.closes_at)
+    tx.votes.open(other.id, rule, tx.rolls.of_vote(1), tx.now, vote.closes_at)
 
 
 def test_a_reason_stands_beside_its_ballot_until_another_replaces_it(opened: Timely) -> None:
@@ -194,7 +194,7 @@ def test_a_veto_has_its_reason_once(opened: Timely) -> None:
         assert vote
         rule = replace(vote.rule, threshold=replace(vote.rule.threshold, veto=True))
         other = tx.votes.add_draft(vote.group_id, vote.mover_id, rule, vote.closes_at, None, None)
-        tx.votes.open(other.id, rule, tx.ballots.roll(1), tx.now, vote.closes_at)
+        tx.votes.open(other.id, rule, tx.rolls.of_vote(1), tx.now, vote.closes_at)
 
     opened.do(vetoed)
     opened.says("ana", "vote 2 no because it harms")

@@ -202,7 +202,9 @@ def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -
 
         pressed(office, shown(unsaid)[1]["Yes, count it"])
         assert list_choices(office, vote) == ["no"]
-        assert "It is too late." in office.do(lambda tx: [step.reason for step in tx.lives.steps(vote)])
+        assert "It is too late." in office.do(
+            lambda tx: [step.reason for step in tx.vote_history.steps(vote)]
+        )
     finally:
         office.close()
 

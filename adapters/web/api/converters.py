@@ -126,7 +126,7 @@ def describe_meeting(reader: Reader, meeting: Meeting) -> schemas.Meeting:
                 starts_at=session.starts_at,
                 ends_at=session.ends_at,
             )
-            for session in reader.tx.meetings.sessions(meeting.id)
+            for session in reader.tx.sessions.of_meeting(meeting.id)
         ],
         online_url=(meeting.link or None) if reader.is_member else None,
         note_url=f"{reader.url}/notes/{meeting.id}" if note and note.number else None,

@@ -118,7 +118,7 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
     """What somebody waits for whose organisation is not confirmed, and who was asked."""
     organisation = tx.organisations.get(claim.organisation_id)
     wished = ", ".join(
-        tx.groups.get(g).name_in(speech.language) for g in tx.memberships.list_wishes(claim.member_id)
+        tx.groups.get(g).name_in(speech.language) for g in tx.join_wishes.of_member(claim.member_id)
     )
     names = {"group": wished, "organisation": organisation.name}
     if organisation.unlisted and wished:
@@ -134,7 +134,7 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
         for confirmer in list_confirmers(tx, organisation.id)
         if "secretary" not in confirmer.community_roles
     ]
-    delegate = next((confirmer for confirmer in asked if tx.people.identities(confirmer.id)), None)
+    delegate = next((confirmer for confirmer in asked if tx.accounts.of_member(confirmer.id)), None)
     return speech.card(
         title,
         speech.text("I asked {person} {at}.", person=mention(tx, delegate.id), at=claim.made_at)

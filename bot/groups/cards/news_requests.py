@@ -97,7 +97,7 @@ def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, s
 
 
 def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> Text:
-    if tx.drafts.get_report(group.id, meeting.id):
+    if tx.report_drafts.get(group.id, meeting.id):
         return speech.text("Your draft is not sent yet.")
     facts = reports.collect_facts(tx, group, meeting)
     month, news = name_period(tx, facts, speech), tx.updates.list_news(group.id, facts.since, MOST_UPDATES)

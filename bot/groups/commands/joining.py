@@ -112,7 +112,7 @@ def join(ctx: Context) -> Reply:
 
 
 def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
-    ctx.tx.memberships.keep_wish(ctx.member.id, group.id, role)
+    ctx.tx.join_wishes.keep(ctx.member.id, group.id, role)
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_waiting(ctx.tx, claim, ctx.speech))
     return ctx.show(
@@ -158,7 +158,7 @@ def leave(ctx: Context) -> Reply:
     group = ctx.optional_group()
     if group is None:
         return ctx.commands["unsubscribe"].handler(ctx)
-    if ctx.tx.memberships.drop_wish(ctx.member.id, group.id):
+    if ctx.tx.join_wishes.drop(ctx.member.id, group.id):
         return ctx.show(ctx.speech.words("You will not join {group}", group=group))
     ctx.authorise(Action.TAKE_PART)
     held = _list_own_roles(ctx, group)

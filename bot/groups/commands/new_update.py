@@ -220,7 +220,7 @@ def _post(ctx: Context, group: Group, words: str, objective: str, draft: UpdateD
     origin = draft.origin if draft else ctx.request.origin or None
     update = publishing.post_update(ctx, group, text, number, origin)
     if draft:
-        ctx.tx.drafts.mark_posted(draft.id, update.id)
+        ctx.tx.update_drafts.mark_posted(draft.id, update.id)
     if awaiting is None:
         return show_posted(ctx, update)
     args = ("report-from", group.slug, "update", str(update.id))
@@ -275,7 +275,7 @@ def _preview(ctx: Context, text: str, group: Group | None) -> Reply:
     if ctx.request.is_edit:
         return _revise(ctx, text, "", group)
     _require_group(ctx, group)
-    draft = ctx.tx.drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None)
+    draft = ctx.tx.update_drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None)
     return _show_draft(ctx, draft, group)
 
 
@@ -295,10 +295,10 @@ def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Re
         text, number = read_update(ctx, ctx.tx.groups.get(update.group_id), words, objective)
         posted = show_posted(ctx, publishing.edit_update(ctx, update, text, number or update.objective))
         return Reply(replace(posted.view, title=ctx.speech.words("Update changed")))
-    draft = ctx.tx.drafts.find_by_origin(ctx.member.id, ctx.request.origin)
+    draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, ctx.request.origin)
     if update or draft is None or draft.update_id:
         raise refuse_edit()
-    ctx.tx.drafts.reword(draft.id, check_text(words))
+    ctx.tx.update_drafts.reword(draft.id, check_text(words))
     preview = _show_draft(ctx, replace(draft, text=words), group)
     return replace(preview, replaces=ctx.request.conversation.personal)
 
@@ -340,7 +340,7 @@ def edit_draft(ctx: Context) -> Reply:
 
 
 def find_draft(ctx: Context, number: str) -> UpdateDraft:
-    draft = ctx.tx.drafts.get(read_number(number))
+    draft = ctx.tx.update_drafts.get(read_number(number))
     if draft is None or draft.member_id != ctx.member.id:
         raise Refusal("I no longer have this text.").offer("Write an update", "update")
     return draft

@@ -174,7 +174,7 @@ def send_report(ctx: Context) -> Reply:
         return _report_nothing(ctx, group, meeting)
     statement = _read_statement(ctx)
     if ctx.text("keep"):
-        ctx.tx.drafts.save_report(group.id, meeting.id, statement, ctx.member.id)
+        ctx.tx.report_drafts.save(group.id, meeting.id, statement, ctx.member.id)
         finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
         return ctx.show(ctx.speech.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
     with name_parameter("state"):
@@ -208,7 +208,7 @@ def _read_statement(ctx: Context) -> Statement:
 def preview_report(ctx: Context) -> Reply:
     group = ctx.group()
     find_open_meeting(ctx, group)
-    draft = ctx.tx.drafts.add(
+    draft = ctx.tx.update_drafts.add(
         ctx.member.id, check_text(ctx.text("text"), LONGEST_REPORT), ctx.request.origin or None
     )
     return Reply(

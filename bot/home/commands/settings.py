@@ -48,7 +48,9 @@ def me(ctx: Context) -> Reply:
             for m in ctx.tx.memberships.of_member(member.id)
         )
     )
-    accounts = ", ".join(name_account(ctx.tx, account.key) for account in ctx.tx.people.identities(member.id))
+    accounts = ", ".join(
+        name_account(ctx.tx, account.key) for account in ctx.tx.accounts.of_member(member.id)
+    )
     votes_for = ", ".join(
         f"{unit.name} ({ctx.speech.name('rank', d.rank.value)})"
         for d in ctx.tx.delegations.of_member(member.id)

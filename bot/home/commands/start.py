@@ -45,7 +45,7 @@ def start(ctx: Context) -> Reply:
 
 
 def _is_first_message(ctx: Context) -> bool:
-    return ctx.in_chat and ctx.request.conversation.personal and not ctx.tx.questions.get(ctx.identity)
+    return ctx.in_chat and ctx.request.conversation.personal and not ctx.tx.last_questions.get(ctx.identity)
 
 
 def add_introduction(ctx: Context, reply: Reply) -> Reply:
@@ -228,7 +228,7 @@ LONGEST = 366
 def catch_up(ctx: Context) -> Reply:
     """Shows the news. Afterwards only later events are new."""
     shown = news.render_news(ctx.tx, ctx.member, _since(ctx), ctx.speech)
-    ctx.tx.looks.set_now(ctx.member.id)
+    ctx.tx.last_visits.set_now(ctx.member.id)
     return Reply(shown)
 
 

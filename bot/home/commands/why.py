@@ -155,7 +155,7 @@ def _can_use(ctx: Context, command: Command) -> bool:
 def _about_vote(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     vote = find_visible_vote(ctx)
-    acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id)
+    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     body: list[Element] = []
     if vote.rule.kind is Kind.CONSENSUS and (
         speaks := consensus.render_speaker(ctx.tx, vote, ctx.member, ctx.speech)
@@ -198,7 +198,7 @@ def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
         return [
             ctx.speech.text("{organisation} is not in vote {number}.", organisation=unit.name, number=vote.id)
         ]
-    voters = [ctx.tx.people.member(m).name for m, _ in ctx.tx.ballots.voters(vote, unit.id)]
+    voters = [ctx.tx.people.member(m).name for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
     return [
         ctx.speech.text("{organisation} is in this vote.", organisation=unit.name),
         ctx.speech.text("Who votes for it: {names}.", names=", ".join(voters) or "—"),

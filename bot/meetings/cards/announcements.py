@@ -91,7 +91,7 @@ def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Sp
     meeting = read_meeting(tx, prompt.subject_id)
     if not meeting.is_ahead(tx.now) or meeting.starts_at != prompt.deadline or not member.organisation_id:
         return None
-    if tx.meetings.registration(meeting.id, member.organisation_id) or find_own_answer(tx, meeting, member):
+    if tx.sign_ups.registration(meeting.id, member.organisation_id) or find_own_answer(tx, meeting, member):
         return None
     own = tx.organisations.get(member.organisation_id)
     if not own.votes or any(is_signed_up(tx, meeting, related.id) for related in list_related(tx, own)):

@@ -57,7 +57,7 @@ def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, 
     numbers = {session.id: number for number, session in number_sessions(tx, meeting)}
     return [
         _build_event(tx, meeting, session, numbers.get(session.id), speech, url, link=link)
-        for session in tx.meetings.sessions(meeting.id, dropped=True)
+        for session in tx.sessions.of_meeting(meeting.id, dropped=True)
     ]
 
 
@@ -73,7 +73,7 @@ def _build_event(
 ) -> Event:
     title = speech.title(meeting)
     name = sessions.name_session(session, number, speech) if number else session.sitting.title
-    there = [site.name for site in tx.meetings.sites(meeting.id) if session.takes_place_at(site)]
+    there = [site.name for site in tx.sites.of_meeting(meeting.id) if session.takes_place_at(site)]
     online = meeting.link if link else ""
     return Event(
         session.uid,

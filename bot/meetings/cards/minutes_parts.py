@@ -115,14 +115,14 @@ def render_note_part(tx: Transaction, meeting: Meeting, which: Part, speech: Spe
 
 
 def _render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    sites = ", ".join(f"{site.name} ({site.zone})" for site in tx.meetings.sites(meeting.id))
+    sites = ", ".join(f"{site.name} ({site.zone})" for site in tx.sites.of_meeting(meeting.id))
     pairs: list[tuple[str, Cell]] = [
         (speech.words("Begins"), meeting.starts_at),
         (speech.words("Ends"), meeting.ends_at),
         *(((speech.words("Sites"), sites),) if sites else ()),
     ]
     facts = speech.fields(pairs)
-    sessions = tx.meetings.sessions(meeting.id)
+    sessions = tx.sessions.of_meeting(meeting.id)
     if len(sessions) < 2:
         return [facts]
     rows = tuple(
@@ -147,12 +147,12 @@ _PRESENT = {
 
 def find_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence | None]:
     """The attendance of each organisation. If nobody was marked, the registrations count."""
-    answers, voted = tx.meetings.registrations(meeting.id), list_voters_in_hall(tx, meeting)
-    return attendance.find_recorded_presences(answers, tx.meetings.attendance(meeting.id), voted)
+    answers, voted = tx.sign_ups.registrations(meeting.id), list_voters_in_hall(tx, meeting)
+    return attendance.find_recorded_presences(answers, tx.attendance.of_meeting(meeting.id), voted)
 
 
 def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    marks, presences = tx.meetings.attendance(meeting.id), find_presences(tx, meeting)
+    marks, presences = tx.attendance.of_meeting(meeting.id), find_presences(tx, meeting)
     if not presences:
         return []
     counts: list[tuple[str, Cell]] = [

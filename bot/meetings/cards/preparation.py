@@ -143,7 +143,7 @@ def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Ta
         text = speech.say("The minutes can go round after {at}.", at=max(v.closes_at for v in still_open))
         yield Task(title, text, (speech.button("Remind them now", "nudge", str(still_open[0].id)),))
     for vote in votes:
-        if certificate_state(vote, tx.lives.steps(vote.id), tx.now) is Certificate.READY:
+        if certificate_state(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY:
             final = speech.button("Make it final", "certify", str(vote.id))
             yield Task(
                 speech.words("A result is not final yet"), (question_title(vote.rule, speech),), (final,)

@@ -37,7 +37,7 @@ def name_with_meeting(tx: Transaction, session: Session, speech: Speech) -> str:
 
 def render_session_change(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     """The prompt's `unit` is the time at which the session was to begin."""
-    session, was = tx.meetings.session(prompt.subject_id), datetime.fromisoformat(prompt.unit)
+    session, was = tx.sessions.get(prompt.subject_id), datetime.fromisoformat(prompt.unit)
     if session is None or max(was, session.ends_at) <= tx.now:
         return None
     meeting, name = read_meeting(tx, session.meeting_id), name_with_meeting(tx, session, speech)
@@ -67,7 +67,7 @@ def render_new_link(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) 
 
 
 def list_session_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
-    session = tx.meetings.session(prompt.subject_id)
+    session = tx.sessions.get(prompt.subject_id)
     return list_events(tx, read_meeting(tx, session.meeting_id), speech, url, link=True) if session else []
 
 

@@ -54,7 +54,7 @@ def attendance(ctx: Context) -> Reply:
     names, how = _read_marks(ctx)
     organisations = _find_organisations(ctx, names)
     for organisation in organisations:
-        ctx.tx.meetings.mark(session.id, organisation.id, how, ctx.member.id)
+        ctx.tx.attendance.mark(session.id, organisation.id, how, ctx.member.id)
         ctx.log(
             "marked",
             Key.MEETING.of(meeting.id),
@@ -67,7 +67,7 @@ def attendance(ctx: Context) -> Reply:
 
 def _find_session(ctx: Context, meeting: Meeting) -> Session:
     """The given session; otherwise the current or the last one."""
-    begun = [s for s in ctx.tx.meetings.sessions(meeting.id) if s.has_begun(ctx.now)]
+    begun = [s for s in ctx.tx.sessions.of_meeting(meeting.id) if s.has_begun(ctx.now)]
     if not begun:
         raise Refusal(
             "{meeting} has not begun. You can mark who is there from {at}.",
@@ -96,8 +96,8 @@ def _show_roll(ctx: Context, meeting: Meeting, session: Session, noted: list[Ele
 def _form(ctx: Context, meeting: Meeting, session: Session) -> Reply:
     """A form for marking organisations. Those without a mark come first."""
     number = find_session_number(ctx.tx, session)
-    answers = ctx.tx.meetings.registrations(meeting.id)
-    first = list_unmarked(answers, ctx.tx.meetings.attendance(meeting.id), session.id)
+    answers = ctx.tx.sign_ups.registrations(meeting.id)
+    first = list_unmarked(answers, ctx.tx.attendance.of_meeting(meeting.id), session.id)
     others = [o for o in list_coming(answers) if o not in first]
     options = tuple((f"#{o}", ctx.tx.organisations.get(o).name) for o in (*first, *others))
     if not options:
@@ -179,7 +179,7 @@ def _describe_marks(
             names=", ".join(o.name for o in organisations),
         )
     ]
-    registered = list_coming(ctx.tx.meetings.registrations(meeting.id))
+    registered = list_coming(ctx.tx.sign_ups.registrations(meeting.id))
     strangers = [o.name for o in organisations if o.id not in registered]
     if strangers and how is not Presence.ABSENT:
         lines.append(

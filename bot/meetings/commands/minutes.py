@@ -192,7 +192,7 @@ def _circulate(ctx: Context) -> Reply:
         draft.meeting_id,
         chose_close=False,
     )
-    ctx.tx.lives.add_step(call.id, StepKind.DRAFTED, ctx.member.id)
+    ctx.tx.vote_history.add_step(call.id, StepKind.DRAFTED, ctx.member.id)
     ctx.tx.notes.add_call(draft.meeting_id, call.id)
     opened = open_vote(ctx.tx, call, ctx.seals, ctx.member.id)
     ctx.log("note-circulated", Key.NOTE.of(draft.meeting_id), vote=call.id)

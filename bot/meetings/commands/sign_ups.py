@@ -58,7 +58,7 @@ def _find_answer(ctx: Context) -> str:
     """What the reader has answered for the meeting in the form."""
     coming = ctx.tx.meetings.upcoming()
     number = read_number(ctx.said.get("meeting", "")) or (coming[0].id if len(coming) == 1 else 0)
-    return ctx.tx.meetings.answers(number, ctx.member.organisation_id or 0).get(ctx.member.id, "")
+    return ctx.tx.sign_ups.answers(number, ctx.member.organisation_id or 0).get(ctx.member.id, "")
 
 
 @router.command(
@@ -89,7 +89,7 @@ def attend(ctx: Context) -> Reply:
     meeting, how, organisation = find_coming_meeting(ctx), _read_attendance(ctx), ctx.own_organisation()
     if "person" in ctx.values:
         _name_delegate(ctx, organisation)
-    on = [session for session in ctx.tx.meetings.sessions(meeting.id) if session.admits(ctx.now)]
+    on = [session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.admits(ctx.now)]
     if on and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
         return _check_in(ctx, meeting, choose_session(ctx, meeting, on), how)
     _answer(ctx, meeting, organisation, how)
@@ -106,7 +106,7 @@ def attend(ctx: Context) -> Reply:
 
 def _answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
     """Stores the reader's own answer, and what follows from it for their organisation."""
-    store = ctx.tx.meetings
+    store = ctx.tx.sign_ups
     registration, answers = store.registration(meeting.id, organisation.id), _read_answers(ctx, meeting)
     if registration and registration.member_id in answers:  # earlier versions stored it nowhere else
         store.answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
@@ -125,7 +125,7 @@ def _answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Att
 
 
 def _read_answers(ctx: Context, meeting: Meeting) -> dict[int, Attendance]:
-    return dict(ctx.tx.meetings.answers(meeting.id, ctx.own_organisation().id))
+    return dict(ctx.tx.sign_ups.answers(meeting.id, ctx.own_organisation().id))
 
 
 def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: set[int]) -> bool:
@@ -135,7 +135,7 @@ def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: 
 
 
 def _register(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
-    ctx.tx.meetings.register(meeting.id, organisation.id, how, ctx.member.id)
+    ctx.tx.sign_ups.register(meeting.id, organisation.id, how, ctx.member.id)
     ctx.log("registered", Key.MEETING.of(meeting.id), organisation=organisation.id, how=how.value)
     asked = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
     renew_requests(ctx.tx, REGISTRATION, meeting.id, asked)
@@ -188,7 +188,7 @@ def sign_off(ctx: Context) -> Reply:
     if was_signed_up and SURE not in ctx.request.args.fields:
         return Reply(_ask_before_signing_off(ctx, meeting, organisation, list(attendees)))
     for member_id in attendees:
-        ctx.tx.meetings.answer(meeting.id, organisation.id, Attendance.NO, member_id)
+        ctx.tx.sign_ups.answer(meeting.id, organisation.id, Attendance.NO, member_id)
     _register(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
         readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
@@ -220,7 +220,7 @@ def _ask_before_signing_off(
 
 
 def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
-    return any(mark.member_id == ctx.member.id for mark in ctx.tx.meetings.attendance(meeting.id))
+    return any(mark.member_id == ctx.member.id for mark in ctx.tx.attendance.of_meeting(meeting.id))
 
 
 def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
@@ -230,7 +230,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         how is not Attendance.NO and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)
     ):
         _answer(ctx, meeting, organisation, how)
-    ctx.tx.meetings.mark(session.id, organisation.id, there, ctx.member.id, member_id=ctx.member.id)
+    ctx.tx.attendance.mark(session.id, organisation.id, there, ctx.member.id, member_id=ctx.member.id)
     ctx.log(
         "checked-in",
         Key.MEETING.of(meeting.id),

@@ -26,7 +26,7 @@ def render_pair(
 
 def render_entry(tx: Transaction, member: Member, speech: Speech) -> Fields:
     """The entry of a member, with enough details to tell people of the same name apart."""
-    accounts = sorted({i.key.platform.value.title() for i in tx.people.identities(member.id)})
+    accounts = sorted({i.key.platform.value.title() for i in tx.accounts.of_member(member.id)})
     organisation = (
         tx.organisations.get(member.organisation_id).name
         if member.organisation_id is not None
@@ -67,7 +67,7 @@ def render_same_person(tx: Transaction, prompt: Prompt, _: Member, speech: Speec
 
 def _list_foreign_workspaces(tx: Transaction, first: Member, other: Member, speech: Speech) -> Iterator[Text]:
     """Notes that somebody writes from a workspace of another organisation."""
-    owners = {find_account_owner(tx, account) for account in tx.people.identities(first.id)}
+    owners = {find_account_owner(tx, account) for account in tx.accounts.of_member(first.id)}
     for owner in filter(None, owners - {first.organisation_id, other.organisation_id}):
         yield speech.text(
             "{person} writes from a workspace of {organisation}.",

@@ -81,7 +81,7 @@ def summarise_data(
 
 
 def exports(tx: Transaction, member: Member, speech: Speech) -> Element:
-    reads = tx.keeping.list_exports(member.id)
+    reads = tx.vote_exports.of_member(member.id)
     if not reads:
         return speech.text("Nobody has exported votes of yours.", Style.MUTED)
     rows = tuple((Moment(read.at), tx.people.member(read.member_id).name, read.subject) for read in reads)

@@ -153,7 +153,7 @@ def _find_former(ctx: Context, organisation: Organisation, mail: str) -> Member 
                 organisation=ctx.tx.organisations.get(member.organisation_id).name,
                 remedy="If they have left it, say so first.",
             ).offer("They have left it", "left", f"#{member.id}")
-        accounts = ctx.tx.people.identities(member.id)
+        accounts = ctx.tx.accounts.of_member(member.id)
         if not accounts:  # nobody can act as them before the code is used
             ctx.tx.people.set(member.id, organisation_id=organisation.id)
         if {find_account_owner(ctx.tx, account) for account in accounts} <= {None, organisation.id}:
@@ -175,11 +175,9 @@ def show_workspace(ctx: Context) -> Reply:
     tenant = next((entry for entry in ctx.tx.tenants.all() if entry.key == ctx.text("tenant")), None)
     if tenant is None:
         raise Refusal("No workspace or tenant “{tenant}” has written to me.", tenant=ctx.text("tenant"))
-    accounts = ctx.tx.people.account_ids(tenant.platform, tenant.key)
+    accounts = ctx.tx.accounts.list_ids(tenant.platform, tenant.key)
     keys = (IdentityKey(tenant.platform, tenant.key, account) for account in accounts[:MOST_NAMED])
-    people = [
-        ctx.tx.people.member(entry.member_id) for entry in map(ctx.tx.people.get_identity, keys) if entry
-    ]
+    people = [ctx.tx.people.member(entry.member_id) for entry in map(ctx.tx.accounts.get, keys) if entry]
     names = [f"{entry.name} ({entry.mail})" if entry.mail else entry.name for entry in people]
     return ctx.show(
         name_workspace(tenant, tenant.platform, ctx.speech),

@@ -204,7 +204,9 @@ def _build_help(tx: Transaction, meeting: Meeting, gap: Gap, speech: Speech) -> 
 def _list_results(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
     """Results that can no longer be challenged."""
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
-    ready = [v for v in closed if certificate_state(v, tx.lives.steps(v.id), tx.now) is Certificate.READY]
+    ready = [
+        v for v in closed if certificate_state(v, tx.vote_history.steps(v.id), tx.now) is Certificate.READY
+    ]
     if ready:
         line = speech.count_words("{count} result to make final", "{count} results to make final", len(ready))
         questions = [plain(votes.numbered_question(vote, speech)) for vote in ready]

@@ -86,7 +86,7 @@ def _render_ballot(
     tx: Transaction, vote: Vote, pressed: Button, member: Member, speech: Speech, url: str
 ) -> Iterator[Card]:
     """A vote for somebody who can vote in it, also after they have. The pressed answer names their unit."""
-    acting = tx.ballots.find_unit_of(vote, member.id)
+    acting = tx.voters.find_unit_of(vote, member.id)
     if acting is None:
         return
     title = votes.question_title(vote.rule, speech)

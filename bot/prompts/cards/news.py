@@ -73,7 +73,7 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
         names += [tx.people.member(held.member_id).name for held in joined if held.organisation_id not in new]
     # Voters have seen their request turn into the result, and people with only mail have got it by mail.
     is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_readers()
-    closed = [vote for vote in week.closed if not is_mailed and not tx.ballots.find_unit_of(vote, reader.id)]
+    closed = [vote for vote in week.closed if not is_mailed and not tx.voters.find_unit_of(vote, reader.id)]
     if not (updates or closed or names):
         return None
     have_joined = speech.count_text(

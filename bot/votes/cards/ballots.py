@@ -153,7 +153,7 @@ def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, spee
     if not is_own(tx, vote, entry, member):
         return lines
     payload = json.loads(entry.canonical or "{}")["payload"]
-    unit = tx.ballots.unit(vote.id, payload["unit"])
+    unit = tx.rolls.get_unit(vote.id, payload["unit"])
     own = next((b for b in tx.ballots.of_unit(vote.id, payload["unit"]) if b.nonce == entry.nonce), None)
     if unit:
         lines.append(speech.text("It is the vote of {organisation}.", organisation=unit.name))
@@ -169,7 +169,7 @@ def is_own(tx: Transaction, vote: Vote, entry: Entry, member: Member) -> bool:
     """Whether the member cast this ballot or now votes for its unit."""
     if entry.canonical is None:
         return False
-    fields, acting = json.loads(entry.canonical), tx.ballots.find_unit_of(vote, member.id)
+    fields, acting = json.loads(entry.canonical), tx.voters.find_unit_of(vote, member.id)
     return fields.get("actor") == member.id or (
         acting is not None and acting[0].id == fields["payload"]["unit"]
     )

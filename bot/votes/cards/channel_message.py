@@ -28,7 +28,7 @@ def render_notice(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card
     title = votes.question_title(vote.rule, speech)
     if vote.state is not VoteState.OPEN:
         return speech.card(title, *_result(tx, vote, speech, url))
-    readers = tuple((key.platform.value, key.tenant, key.user) for key in tx.ballots.accounts(vote))
+    readers = tuple((key.platform.value, key.tenant, key.user) for key in tx.voters.list_accounts(vote))
     return Card(
         title,
         tuple(_open(tx, vote, speech, url)),

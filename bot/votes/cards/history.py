@@ -50,7 +50,7 @@ def render_state(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, 
 
 
 def rerun_links(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
-    before, after = tx.lives.rerun_of(vote.id), tx.lives.rerun_as(vote.id)
+    before, after = tx.vote_history.rerun_of(vote.id), tx.vote_history.rerun_as(vote.id)
     return (
         *((speech.text("This is vote {number}, run again.", Style.MUTED, number=before),) if before else ()),
         *((speech.text("Run again as vote {number}.", Style.MUTED, number=after),) if after else ()),
@@ -58,7 +58,7 @@ def rerun_links(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, .
 
 
 def _state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
-    steps = tx.lives.steps(vote.id)
+    steps = tx.vote_history.steps(vote.id)
     if vote.state is VoteState.VOID:
         return _void(steps, speech)
     if vote.state is VoteState.CERTIFIED:
@@ -105,14 +105,14 @@ def _lot(tx: Transaction, vote: Vote, until: datetime, speech: Speech) -> Spans:
 
 
 def lot_commitment(tx: Transaction, vote: Vote) -> Code | None:
-    lot = tx.lives.lot(vote.id)
+    lot = tx.vote_history.lot(vote.id)
     return Code(commitment(vote.code, lot.committed)[:16]) if lot else None
 
 
 def render_steps(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
     """All steps, for those who may see who took them."""
-    names = {unit.id: unit.name for unit in tx.ballots.roll(vote.id)}
-    steps = (_step(tx, vote, step, names, speech) for step in tx.lives.steps(vote.id))
+    names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
+    steps = (_step(tx, vote, step, names, speech) for step in tx.vote_history.steps(vote.id))
     return [speech.text("The life of this vote", Style.HEADING), *steps]
 
 
@@ -146,8 +146,8 @@ def render_vetoes(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
     if not vote.rule.threshold.veto:
         return []
     against = {b.unit: b.member_id for b in find_counted_ballots(tx, vote).values() if b.choice == NO}
-    names = {unit.id: unit.name for unit in tx.ballots.roll(vote.id)}
+    names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
     return [
         speech.text("Veto of {organisation}: “{reason}”", organisation=Strong(names[unit]), reason=reason)
-        for unit, reason in rules.standing_vetoes(tx.lives.steps(vote.id), against).items()
+        for unit, reason in rules.standing_vetoes(tx.vote_history.steps(vote.id), against).items()
     ]

@@ -30,7 +30,7 @@ def adapt_request(tx: Transaction, prompt: Prompt, _: Member, card: Card, speech
 
 def explain_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
     vote = tx.votes.get(prompt.subject_id)
-    unit = tx.ballots.unit(vote.id, prompt.unit) if vote and not vote.rule.personal else None
+    unit = tx.rolls.get_unit(vote.id, prompt.unit) if vote and not vote.rule.personal else None
     if unit is None:
         return speech.text("You get this because you can vote.")
     return speech.text("You get this because you vote for {organisation}.", organisation=unit.name)
@@ -57,7 +57,7 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
 
 def explain_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
     vote = read_vote(tx, prompt.subject_id)
-    if tx.ballots.find_unit_of(vote, member.id):
+    if tx.voters.find_unit_of(vote, member.id):
         return speech.text("You get this because you could vote.")
     return speech.text(
         "You get this because you take part in {community}.", community=tx.groups.get(vote.group_id)

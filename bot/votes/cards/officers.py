@@ -36,11 +36,17 @@ def render_lot(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
 
 def render_no_result(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.result not in rules.WITHOUT_RESULT or tx.lives.rerun_as(vote.id) is not None:
+    if (
+        vote is None
+        or vote.result not in rules.WITHOUT_RESULT
+        or tx.vote_history.rerun_as(vote.id) is not None
+    ):
         return None
     title = speech.words("No result: vote {number}", number=vote.id)
     buttons = [speech.button("See result", "result", str(vote.id))]
-    if prompt.unit == ASKED and rules.may_run_again(vote, is_rerun=tx.lives.rerun_of(vote.id) is not None):
+    if prompt.unit == ASKED and rules.may_run_again(
+        vote, is_rerun=tx.vote_history.rerun_of(vote.id) is not None
+    ):
         buttons.insert(0, speech.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
     return _card(tx, vote, speech, title, _words(tx, vote, speech), *buttons)
 
@@ -49,7 +55,8 @@ def render_certify(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     vote = tx.votes.get(prompt.subject_id)
     if (
         vote is None
-        or rules.certificate_state(vote, tx.lives.steps(vote.id), tx.now) is not rules.Certificate.READY
+        or rules.certificate_state(vote, tx.vote_history.steps(vote.id), tx.now)
+        is not rules.Certificate.READY
     ):
         return None
     button = speech.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
@@ -59,7 +66,7 @@ def render_certify(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
 
 def render_challenge(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    waiting = rules.open_challenges(tx.lives.steps(prompt.subject_id)) if vote else ()
+    waiting = rules.open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
     if vote is None or not waiting:
         return None
     ruling = (
@@ -73,7 +80,7 @@ def render_challenge(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
 
 
 def _challenge_reason(tx: Transaction, vote: Vote, step: rules.Step, speech: Speech) -> Text:
-    unit = tx.ballots.unit(vote.id, step.unit)
+    unit = tx.rolls.get_unit(vote.id, step.unit)
     name = unit.name if unit else step.unit
     return speech.text("{organisation}: {reason}", Style.NOTICE, organisation=name, reason=step.reason)
 
@@ -82,7 +89,7 @@ def render_ruling(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) ->
     vote = tx.votes.get(prompt.subject_id)
     if vote is None:
         return None
-    step = expect(rules.last_step(tx.lives.steps(vote.id), rules.RULINGS))
+    step = expect(rules.last_step(tx.vote_history.steps(vote.id), rules.RULINGS))
     upheld = step.kind is rules.StepKind.UPHELD
     title = (
         speech.words("Challenge accepted: vote {number} is cancelled", number=vote.id)

@@ -24,7 +24,7 @@ def author(tx: Transaction, remark: Remark) -> str:
     if remark.given is None:
         known = remark.organisation_id
         return name if known is None else f"{name}, {tx.organisations.get(known).name}"
-    unit = tx.ballots.unit(remark.vote_id, remark.given.unit)
+    unit = tx.rolls.get_unit(remark.vote_id, remark.given.unit)
     called = unit.name if unit else name
     return called if called == name or remark.given.rank is Rank.ALTERNATE else f"{name}, {called}"
 

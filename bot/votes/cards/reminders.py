@@ -48,7 +48,7 @@ def _ask(tx: Transaction, vote: Vote, words: Spans, speech: Speech, url: str) ->
 def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
     """What a request says once somebody has voted, and after the close."""
     vote = tx.votes.get(prompt.subject_id)
-    unit = tx.ballots.unit(vote.id, prompt.unit) if vote else None
+    unit = tx.rolls.get_unit(vote.id, prompt.unit) if vote else None
     if vote is None or unit is None:
         return None
     ballot = _counting_ballot(tx, vote, unit)
@@ -133,7 +133,7 @@ def who_decides(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
 
 
 def describe_own_vote(tx: Transaction, vote: Vote, member: Member, speech: Speech) -> list[Text]:
-    acting = tx.ballots.find_unit_of(vote, member.id)
+    acting = tx.voters.find_unit_of(vote, member.id)
     ballot = _counting_ballot(tx, vote, acting[0]) if acting else None
     if acting is None or ballot is None:
         return []
@@ -167,7 +167,7 @@ def render_suggestion(tx: Transaction, prompt: Prompt, member: Member, speech: S
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != member.id:
         return None
-    drafted = next(step for step in tx.lives.steps(vote.id) if step.kind is StepKind.DRAFTED)
+    drafted = next(step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED)
     if drafted.member_id is None:
         return None
     person = tx.people.member(drafted.member_id).name
@@ -193,7 +193,7 @@ def render_over(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, __: 
 def render_reserve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
     """Tells a delegate that the alternate has voted."""
     vote = tx.votes.get(prompt.subject_id)
-    acting = tx.ballots.find_unit_of(vote, member.id) if vote and vote.state is VoteState.OPEN else None
+    acting = tx.voters.find_unit_of(vote, member.id) if vote and vote.state is VoteState.OPEN else None
     if vote is None or acting is None:
         return None
     return votes.render_news(
@@ -230,7 +230,7 @@ def render_extension(
     steps = facts.list_extensions(tx, vote) if vote else ()
     if vote is None or not steps:
         return None
-    acting = tx.ballots.find_unit_of(vote, member.id)
+    acting = tx.voters.find_unit_of(vote, member.id)
     silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
     see = speech.button("See the vote", "vote", str(vote.id))
     return votes.render_news(

@@ -53,7 +53,7 @@ def _rule(vote: Vote, speech: Speech) -> list[Element]:
 
 
 def _roll(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
-    units = tx.ballots.roll(vote.id)
+    units = tx.rolls.of_vote(vote.id)
     if vote.rule.secrecy is not Secrecy.OPEN or vote.rule.kind.ballot_form is BallotForm.NOTHING:
         names = ", ".join(unit.name for unit in units)
         heading = speech.text("Who could vote ({count})", Style.HEADING, count=len(units))
@@ -96,7 +96,7 @@ def _record(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
     if seen := tx.record.witness(vote.id):
         words = speech.say("{root}, after {size} entries", root=Code(seen.root), size=str(seen.size))
         pairs.append((speech.words("Root of the record at the close"), words))
-    lot = tx.lives.lot(vote.id)
+    lot = tx.vote_history.lot(vote.id)
     if lot and not awaits_lot(vote):
         numbers = ", ".join(map(str, lot.numbers))
         pairs.append((speech.words("Numbers of the lot"), Code(numbers)))

@@ -61,7 +61,7 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
     """The unit and rank for which the member can fill in a ballot, if the vote takes one."""
     if vote.rule.kind is Kind.CONSENSUS:
         return None
-    acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id)
+    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     if acting and ctx.text("vote"):
         refuse_not_open(vote, ctx.now)
     return acting if vote.state is VoteState.OPEN else None

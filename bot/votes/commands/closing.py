@@ -84,8 +84,8 @@ def _delegates(tx: Transaction, vote: Vote) -> tuple[set[str], set[str]]:
     recused = tx.ballots.recused_units(vote.id)
     units = {
         unit.id
-        for unit in tx.ballots.roll(vote.id)
-        if unit.id not in recused and any(r is Rank.DELEGATE for _, r in tx.ballots.voters(vote, unit.id))
+        for unit in tx.rolls.of_vote(vote.id)
+        if unit.id not in recused and any(r is Rank.DELEGATE for _, r in tx.voters.of_unit(vote, unit.id))
     }
     return units, {
         ballot.unit for ballot in tx.ballots.current_ballots(vote.id) if ballot.rank is Rank.DELEGATE
@@ -148,7 +148,7 @@ def void_vote(
     for timer in ("open", "close", "tie", "lot", "certify"):
         tx.timers.cancel(Key.VOTE.of(vote.id, timer))
     tx.votes.set_state(vote.id, VoteState.VOID, Result.VOID)
-    tx.lives.add_step(vote.id, step, by, reason=reason)
+    tx.vote_history.add_step(vote.id, step, by, reason=reason)
     tx.log.append("vote-voided", Key.VOTE.of(vote.id), {"reason": tx.log.quote(reason, by)}, by)
     renew_requests(tx, SUGGESTED, vote.id)
     if vote.opened_at is not None:
@@ -167,12 +167,12 @@ def void_vote(
 def rerun(ctx: Context) -> Reply:
     """Drafts the same vote again with a new number. It gets a new roll at its opening."""
     vote, reason = lock_as_opener(ctx), checked_reason(ctx.text("reason"))
-    before = ctx.tx.lives.rerun_as(vote.id)
+    before = ctx.tx.vote_history.rerun_as(vote.id)
     if before is not None:
         raise Refusal(
             "Vote {number} is run again as vote {other} already.", number=vote.id, other=before
         ).offer("See the vote", "vote", str(before))
-    if not may_run_again(vote, is_rerun=ctx.tx.lives.rerun_of(vote.id) is not None):
+    if not may_run_again(vote, is_rerun=ctx.tx.vote_history.rerun_of(vote.id) is not None):
         raise Refusal(
             "This vote cannot be run again. Only a cancelled vote can, or one with too few votes, once.",
             remedy="Prepare a new vote for anything else.",
@@ -192,11 +192,11 @@ def _run_again(ctx: Context, vote: Vote, reason: str) -> Vote:
     drafted = tx.votes.add_draft(
         vote.group_id, by, vote.rule.for_new_draft(), closes_at, opens_at, vote.meeting_id, chose_close=False
     )
-    tx.lives.run_again(vote.id, drafted.id)
+    tx.vote_history.run_again(vote.id, drafted.id)
     if background := tx.backgrounds.get(About.VOTE, vote.id):
         tx.backgrounds.set(About.VOTE, drafted.id, background, by)
-    tx.lives.add_step(vote.id, StepKind.RUN_AGAIN, by, reason=reason)
-    tx.lives.add_step(drafted.id, StepKind.DRAFTED, by)
+    tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN, by, reason=reason)
+    tx.vote_history.add_step(drafted.id, StepKind.DRAFTED, by)
     if vote.meeting_id is not None:
         suggest_items(tx, vote.meeting_id)
     details = {"as": drafted.id, "reason": tx.log.quote(reason, by)}
@@ -300,7 +300,7 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str) 
     tx, by, key = ctx.tx, ctx.member.id, Key.VOTE.of(vote.id)
     tx.votes.extend(vote.id, closes_at)
     tx.timers.set(join_key(key, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
-    tx.lives.add_step(vote.id, StepKind.EXTENDED, by, reason=reason)
+    tx.vote_history.add_step(vote.id, StepKind.EXTENDED, by, reason=reason)
     details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
     tx.log.append("vote-extended", key, details, by)
     if election := tx.elections.of_vote(vote.id):

@@ -114,7 +114,9 @@ def _asks_same(one: Rule, other: Rule) -> bool:
 
 def _was_sent_by(ctx: Context, vote: Vote) -> bool:
     """Whether the reader has sent a draft to its mover."""
-    drafters = (step.member_id for step in ctx.tx.lives.steps(vote.id) if step.kind is StepKind.DRAFTED)
+    drafters = (
+        step.member_id for step in ctx.tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED
+    )
     return vote.mover_id != ctx.member.id and ctx.member.id in drafters
 
 
@@ -137,7 +139,7 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
 def redraft(ctx: Context) -> Reply:
     """Changes a draft. Missing values stay as they are; without any, the form is shown."""
     vote = _own_draft(ctx)
-    if ctx.tx.lives.rerun_of(vote.id) is not None:
+    if ctx.tx.vote_history.rerun_of(vote.id) is not None:
         raise Refusal("Vote {number} repeats another, so its text stays as it was.", number=vote.id)
     group, form = ctx.tx.groups.get(vote.group_id), ctx.request.args.fields
     before = drafting.draft_form(ctx.tx, vote, ctx.speech, ctx.member.zone)

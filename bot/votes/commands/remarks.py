@@ -123,7 +123,7 @@ def comments(ctx: Context) -> Reply:
 )
 def reason(ctx: Context) -> Reply:
     vote = find_vote(ctx)
-    acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id)
+    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if acting else frozenset()))
     refuse_call(vote)
     refuse_not_open(vote, ctx.now)

@@ -97,10 +97,10 @@ def challenge(ctx: Context) -> Reply:
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
     unit = _delegate_on_the_roll(ctx, vote)
     _refuse_unchallengeable(ctx, vote)
-    if any(step.unit == unit.id for step in rules.open_challenges(ctx.tx.lives.steps(vote.id))):
+    if any(step.unit == unit.id for step in rules.open_challenges(ctx.tx.vote_history.steps(vote.id))):
         raise Refusal("{organisation} has challenged this result already.", organisation=unit.name)
     reason = rules.checked_reason(ctx.text("reason"))
-    ctx.tx.lives.add_step(vote.id, rules.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
+    ctx.tx.vote_history.add_step(vote.id, rules.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
     told = (*prompts.certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
     prompts.ask_officers(ctx.tx, vote, prompts.CHALLENGED, prompts.challenge_judges(ctx.tx, vote), unit.id)
     prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, told, unit.id)
@@ -116,14 +116,14 @@ def challenge(ctx: Context) -> Reply:
 
 
 def _delegate_on_the_roll(ctx: Context, vote: Vote) -> Unit:
-    acting = ctx.tx.ballots.find_unit_of(vote, ctx.member.id) if vote.opened_at else None
+    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote.opened_at else None
     if acting is None or acting[1] is not Rank.DELEGATE:
         raise NotAllowed("Only delegates in vote {number} can challenge it.", number=vote.id)
     return acting[0]
 
 
 def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
-    until = rules.challengeable_until(vote, ctx.tx.lives.steps(vote.id))
+    until = rules.challengeable_until(vote, ctx.tx.vote_history.steps(vote.id))
     if not vote.rule.certified or not vote.rule.challenge or until is None:
         raise Refusal(
             "Vote {number} cannot be challenged. Its result is not settled, or its rules do not allow it.",
@@ -160,13 +160,13 @@ def ruling(ctx: Context) -> Reply:
         raise NotAllowed("You proposed this vote, so somebody else decides on the challenge.")
     upheld, reason = _is_upheld(ctx), rules.checked_reason(ctx.text("reason"))
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    waiting = rules.open_challenges(ctx.tx.lives.steps(vote.id))
+    waiting = rules.open_challenges(ctx.tx.vote_history.steps(vote.id))
     if vote.state is not VoteState.CLOSED or not waiting:
         raise Refusal("No challenge to vote {number} waits to be decided.", number=vote.id)
     if upheld:
         void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason, rules.StepKind.UPHELD)
     else:
-        ctx.tx.lives.add_step(vote.id, rules.StepKind.DISMISSED, ctx.member.id, reason=reason)
+        ctx.tx.vote_history.add_step(vote.id, rules.StepKind.DISMISSED, ctx.member.id, reason=reason)
         ctx.log("challenge-dismissed", Key.VOTE.of(vote.id), reason=ctx.quote(reason))
         announce(ctx.tx, vote, ctx.after)
     _tell_ruled(ctx, vote, [s.member_id for s in waiting])
@@ -186,7 +186,7 @@ def _is_upheld(ctx: Context) -> bool:
 def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None:
     people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challengers) if m is not None]
     told = (m for m in (*people, *prompts.certifiers(ctx.tx)) if m.id != ctx.member.id)
-    prompts.inform_members(ctx.tx, vote, prompts.RULED, told, len(ctx.tx.lives.steps(vote.id)))
+    prompts.inform_members(ctx.tx, vote, prompts.RULED, told, len(ctx.tx.vote_history.steps(vote.id)))
 
 
 @router.command(
@@ -202,11 +202,11 @@ def certify(ctx: Context) -> Reply:
     """Makes a result final. Only now does a plenary vote endorse something."""
     ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    ready = rules.certificate_state(vote, ctx.tx.lives.steps(vote.id), ctx.now)
+    ready = rules.certificate_state(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
     if ready is not rules.Certificate.READY:
         raise _not_ready_refusal(ready, vote, ctx.tx)
     ctx.tx.votes.set_state(vote.id, VoteState.CERTIFIED)
-    ctx.tx.lives.add_step(vote.id, rules.StepKind.CERTIFIED, ctx.member.id)
+    ctx.tx.vote_history.add_step(vote.id, rules.StepKind.CERTIFIED, ctx.member.id)
     ctx.tx.timers.cancel(Key.VOTE.of(vote.id, "certify"))
     ctx.log("vote-certified", Key.VOTE.of(vote.id))
     renew_requests(ctx.tx, prompts.CERTIFY, vote.id)
@@ -227,7 +227,7 @@ def _not_ready_refusal(why: rules.Certificate, vote: Vote, tx: Transaction) -> R
                 remedy="It can be made final once that is done.",
             )
         case rules.Certificate.CHALLENGEABLE:
-            until = rules.challengeable_until(vote, tx.lives.steps(vote.id))
+            until = rules.challengeable_until(vote, tx.vote_history.steps(vote.id))
             return Refusal(
                 "Vote {number} cannot be final yet. It can be challenged until {at}. "
                 "Make it final after that.",

@@ -60,13 +60,13 @@ def _meets(tx: Transaction, people: list[Member]) -> None:
     """Adds a running meeting with a full agenda, and a past meeting with its note."""
     meeting, last = tx.meetings.next(), tx.meetings.get(1)
     assert meeting is not None and last is not None  # noqa: PT018
-    session = tx.meetings.sessions(meeting.id)[0]
+    session = tx.sessions.of_meeting(meeting.id)[0]
     tx.meetings.set_link(meeting.id, "https://meet.example.org/" + "katastrophenhilfslogistik" * 3)
     for number, member in enumerate(people):
         assert member.organisation_id is not None
-        tx.meetings.register(meeting.id, member.organisation_id, Attendance.IN, member.id)
+        tx.sign_ups.register(meeting.id, member.organisation_id, Attendance.IN, member.id)
         here = Presence.ONLINE if number % 3 else Presence.IN
-        tx.meetings.mark(session.id, member.organisation_id, here, member.id, member_id=member.id)
+        tx.attendance.mark(session.id, member.organisation_id, here, member.id, member_id=member.id)
     items = [
         tx.agenda.propose(meeting.id, f"{NAME * 2}{number}", ItemKind.DECISION, people[0].id, minutes=20)
         for number in range(ITEMS)
@@ -103,7 +103,7 @@ def _answered(tx: Transaction, vote: Vote, people: list[Member]) -> None:
     """Two thirds of the members vote, and most choose the same."""
     keys = [option.key for option in vote.rule.options]
     for number, member in enumerate(people):
-        acting = tx.ballots.find_unit_of(vote, member.id)
+        acting = tx.voters.find_unit_of(vote, member.id)
         if acting and number % 3:
             choice = keys[number % 2] if vote.rule.kind == "motion" else ">".join(keys[number % 5 :])
             ballot = Ballot(acting[0].id, Rank.DELEGATE, choice, 0, member.id, tx.now)

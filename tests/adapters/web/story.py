@@ -253,7 +253,7 @@ def _draft(tx: Transaction, motion: Motion) -> int:
         (opens_at or tx.now) + profile.window, opens_at, meeting.id if meeting else None,
         chose_close=False,
     )  # fmt: skip
-    tx.lives.add_step(vote.id, StepKind.DRAFTED, mover.id)
+    tx.vote_history.add_step(vote.id, StepKind.DRAFTED, mover.id)
     put_on_agenda(tx, vote)  # so that the secretariat can open it
     tx.log.append(
         "motion-drafted", f"vote:{vote.id}", {"group": group.slug, "profile": profile.slug}, mover.id

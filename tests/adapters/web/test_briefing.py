@@ -122,12 +122,14 @@ def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> N
 
     def close(tx: Transaction) -> None:
         tx.votes.close(vote.id, tx.now, Result.PASSED)
-        tx.lives.add_step(vote.id, StepKind.CLOSED)
+        tx.vote_history.add_step(vote.id, StepKind.CLOSED)
 
     site.run(close)
     site.clock.step(vote.opens_at + vote.rule.challenge + timedelta(hours=1))
     assert "Make it final" in secretary.get(PAGE).text
 
-    site.run(lambda tx: tx.lives.add_step(vote.id, StepKind.CHALLENGED, vote.mover_id, "o1", "Too short."))
+    site.run(
+        lambda tx: tx.vote_history.add_step(vote.id, StepKind.CHALLENGED, vote.mover_id, "o1", "Too short.")
+    )
 
     assert "Make it final" not in secretary.get(PAGE).text

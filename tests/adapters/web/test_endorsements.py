@@ -20,7 +20,7 @@ SHARED = "Shared, not endorsed."
 def certify(site: Website, number: int) -> None:
     def certified(tx: Transaction) -> None:
         tx.votes.set_state(number, VoteState.CERTIFIED)
-        tx.lives.add_step(number, StepKind.CERTIFIED)
+        tx.vote_history.add_step(number, StepKind.CERTIFIED)
 
     site.run(certified)
 
@@ -81,7 +81,7 @@ def test_the_public_reads_no_other_vote(site: Website) -> None:
         held = tx.elections.call(1, (), "seat-election", ElectionRules(), question, 1, tx.now, None)
         tx.elections.add_vote(held.id, 2)
         tx.votes.set_state(2, VoteState.CERTIFIED)
-        tx.lives.add_step(2, StepKind.CERTIFIED)
+        tx.vote_history.add_step(2, StepKind.CERTIFIED)
 
     assert "online only" in site.visitor().get("/").text
     site.run(elect)

@@ -23,7 +23,7 @@ def calendar(page: Page) -> list[vobject.base.Component]:
 def link_and_site(site: Website) -> None:
     def set_up(tx) -> None:  # type: ignore[no-untyped-def]
         tx.meetings.set_link(1, "https://meet.test/secret")
-        tx.meetings.set_site(1, "Rome", "Europe/Rome")
+        tx.sites.set(1, "Rome", "Europe/Rome")
 
     site.run(set_up)
 
@@ -68,7 +68,7 @@ def test_the_calendar_for_everybody_says_when_it_has_not_changed(site: Website) 
     assert "public" in page.headers["cache-control"]
     again = browser.get("/calendar/meetings.ics", if_none_match=page.headers["etag"])
     assert (again.status, again.body) == (304, b"")
-    site.run(lambda tx: tx.meetings.set_site(1, "Lima", "America/Lima"))
+    site.run(lambda tx: tx.sites.set(1, "Lima", "America/Lima"))
     assert browser.get("/calendar/meetings.ics", if_none_match=page.headers["etag"]).status == 200
 
 

@@ -29,7 +29,7 @@ def noted(site: Website, *, publish: bool = False) -> str:
         meeting = tx.meetings.add("Dakar", over - timedelta(days=2), over, "Africa/Dakar", "dakar")
         (ana,) = tx.people.find_by_name(AUTHOR)
         assert ana.organisation_id is not None
-        tx.meetings.register(meeting.id, ana.organisation_id, Attendance.IN, ana.id)
+        tx.sign_ups.register(meeting.id, ana.organisation_id, Attendance.IN, ana.id)
         tx.actions.add("Send the list", ana.id, ana.organisation_id, tx.now, ana.id, meeting.id)
         note = draft_note(tx, meeting, WORDS, None)
         if publish:

@@ -25,7 +25,7 @@ def ask_room(site: Website, secrecy: Secrecy = Secrecy.OPEN) -> tuple[int, list[
 
     def read(tx: Transaction) -> tuple[int, list[str]]:
         vote = tx.votes.of_meeting(NUMBER)[-1]
-        voters = (tx.ballots.voters(vote, unit.id)[0][0] for unit in tx.ballots.roll(vote.id))
+        voters = (tx.voters.of_unit(vote, unit.id)[0][0] for unit in tx.rolls.of_vote(vote.id))
         return vote.id, [tx.people.member(voter).name for voter in voters]
 
     return site.run(read)

@@ -42,7 +42,7 @@ def site(story: Path, host: MailHost, monkeypatch: pytest.MonkeyPatch) -> Iterat
             def named(tx: Transaction) -> None:
                 member = tx.people.add(SOL, "en", "UTC")
                 tx.people.set(member.id, mail=SOL)
-                tx.people.introduce(IdentityKey(Platform.WEB, "web", SOL), member.id, Hints())
+                tx.accounts.introduce(IdentityKey(Platform.WEB, "web", SOL), member.id, Hints())
                 tx.people.grant(member.id, "secretary")
 
             site.run(named)

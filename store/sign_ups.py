@@ -1,0 +1,82 @@
+"""Sign-ups for meetings: each person's answer, and the registration of their organisation."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
+from functools import partial
+from typing import Any
+
+from sqlalchemy import ColumnElement, CompoundSelect, Select, bindparam, delete, literal, select, union_all
+
+from bot.domain.meetings.meetings import Attendance, Registration
+from store.schema.meetings import registrations, sign_ups
+from store.schema.people import members
+from store.statements.queries import read_row
+from store.statements.subject import Subject
+
+
+class SignUps(Subject):
+    def register(
+        self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int
+    ) -> Registration:
+        """Registers an organisation and replaces its earlier registration."""
+        registration = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
+        self._sql.upsert(registrations, ["meeting_id", "organisation_id"], **asdict(registration))
+        return registration
+
+    def registrations(self, meeting_id: int) -> Sequence[Registration]:
+        """The latest registration of each organisation."""
+        query = select(registrations).where(registrations.c.meeting_id == meeting_id)
+        return self._list(_registration, query.order_by(registrations.c.organisation_id))
+
+    def registration(self, meeting_id: int, organisation_id: int) -> Registration | None:
+        """The latest registration of an organisation."""
+        row = self._sql.row(_registered, meeting=meeting_id, organisation_id=organisation_id)
+        return None if row is None else _registration(row)
+
+    def answer(self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int) -> None:
+        """Stores whether one person comes, and replaces their earlier answer."""
+        own = (sign_ups.c.meeting_id == meeting_id, sign_ups.c.member_id == member_id)
+        self._sql.execute(delete(sign_ups).where(*own))
+        answer = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
+        self._sql.insert(sign_ups, **asdict(answer))
+
+    def answers(self, meeting_id: int, organisation_id: int | None = None) -> Mapping[int, Attendance]:
+        """Each person's own answer, by member, as long as they work for the same organisation.
+
+        Earlier versions stored only registrations. Such a registration is also the answer of who made it.
+        """
+        if organisation_id is None:
+            rows = self._sql.rows(_answers, meeting=meeting_id)
+        else:
+            rows = self._sql.rows(_answers_of, meeting=meeting_id, organisation=organisation_id)
+        return {row.member_id: row.attendance for row in sorted(rows, key=lambda row: (row.is_own, row.at))}
+
+
+def _registered() -> Select[Any]:
+    return select(registrations).where(
+        registrations.c.meeting_id == bindparam("meeting"),
+        registrations.c.organisation_id == bindparam("organisation_id"),
+    )
+
+
+def _answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
+    return union_all(
+        *(
+            select(
+                table.c.member_id, table.c.attendance, table.c.at, literal(table is sign_ups).label("is_own")
+            )
+            .join(members, members.c.id == table.c.member_id)
+            .where(table.c.meeting_id == bindparam("meeting"), *conditions)
+            .where(table.c.organisation_id == members.c.organisation_id)
+            for table in (registrations, sign_ups)
+        )
+    )
+
+
+def _answers_of() -> CompoundSelect[Any]:
+    return _answers(members.c.organisation_id == bindparam("organisation"))
+
+
+_registration = partial(read_row, Registration)

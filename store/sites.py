@@ -1,0 +1,40 @@
+"""Sites: the places from which people take part in a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+
+from sqlalchemy import delete, select
+
+from bot.domain.meetings.sessions import Site
+from store.schema.meetings import meeting_sites
+from store.sessions import Sessions
+from store.statements.queries import read_row, upsert
+from store.statements.subject import Subject
+
+
+class Sites(Subject):
+    def of_meeting(self, meeting_id: int) -> Sequence[Site]:
+        """The sites of a meeting, in the order of their creation."""
+        query = select(meeting_sites).where(meeting_sites.c.meeting_id == meeting_id)
+        return self._list(partial(read_row, Site), query.order_by(meeting_sites.c.id))
+
+    def set(self, meeting_id: int, name: str, zone: str) -> Site:
+        """Adds a site, or changes the time zone of the one with this name."""
+        statement = upsert(
+            meeting_sites, ["meeting_id", "name"], meeting_id=meeting_id, name=name, zone=zone
+        ).returning(meeting_sites.c.id)
+        site = Site(self._sql.execute(statement).scalar_one(), meeting_id, name, zone)
+        Sessions(self._sql).revise_all(meeting_id)
+        return site
+
+    def drop(self, site: Site) -> None:
+        """Removes a site from its meeting and sessions."""
+        sessions = Sessions(self._sql)
+        for session in sessions.of_meeting(site.meeting_id):
+            if site.id in session.sitting.sites:
+                left = tuple(other for other in session.sitting.sites if other != site.id)
+                sessions.change(session, replace(session.sitting, sites=left))
+        self._sql.execute(delete(meeting_sites).where(meeting_sites.c.id == site.id))
