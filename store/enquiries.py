@@ -8,7 +8,7 @@ from functools import partial
 
 from sqlalchemy import select
 
-from bot.ports.outgoing import Enquiry
+from bot.ports.people import Enquiry
 from store.schema.outgoing import enquiries
 from store.statements.queries import read_row
 from store.statements.subject import Subject

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.commands.context import DueTimer
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.service.duties import STEPS
 from tests.rigs.office import Office
 

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from hypothesis import HealthCheck, given, settings
 
-from bot.service.live_cards import join_languages
+from bot.service.bilingual_cards import join_languages
 from bot.views import (
     Actions,
     Button,

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from adapters.ballot_files import BallotErrors, BallotFile, read_ballots
-from adapters.files import Problem
+from adapters.file_problems import Problem
 from bot.domain.counting import methods, stv
 from bot.domain.counting.count import Count, SettledBy, Stage, Tie, TieOver, Transfer
 from bot.domain.counting.methods import Method

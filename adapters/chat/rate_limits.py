@@ -1,21 +1,15 @@
-"""Rate limits for people and tenants, and a cache for answers from platforms."""
+"""Limits how many requests one person and one tenant can send."""
 
 from __future__ import annotations
 
-import asyncio
 import time
-from collections.abc import Awaitable, Callable, Hashable
-from datetime import datetime, timedelta
-from typing import Generic, TypeVar
+from collections.abc import Callable, Hashable
 
-from bot.ports import Undelivered
-from bot.requests import Hints
 from bot.sending.bounded_dict import Latest
 from bot.sending.buckets import Bucket, Rate
 
 REMEMBERED = 20_000
 
-T = TypeVar("T")
 
 PERSON = Rate(burst=30, per_second=2)
 TENANT = Rate(burst=10_000, per_second=1000)
@@ -62,42 +56,3 @@ class Limits:
         Requests over a person's limit do not count for their tenant.
         """
         return self._persons.take(person) or self._tenants.take(tenant)
-
-
-PAUSE = timedelta(minutes=1)  # after a failure, so that an outage of a platform does not slow every command
-LONGEST_LOOKUP = 1.5  # seconds; Slack wants our answer within three
-MOST = 10_000
-
-
-class AnswerCache(Generic[T]):
-    """Caches what a platform answers, each answer for the time `kept`. `now` returns aware UTC."""
-
-    def __init__(self, now: Callable[[], datetime], nothing: T, kept: timedelta) -> None:
-        self._now = now
-        self._nothing = nothing
-        self._kept = kept
-        self._known = Latest[str, tuple[datetime, T]](MOST)
-
-    async def get(self, what: str, ask: Callable[[], Awaitable[T]]) -> T:
-        """Returns the cached answer, or asks again. If the platform is slow, returns the old answer."""
-        now = self._now()
-        until, answer = self._known.get(what, (now, self._nothing))
-        if until > now:
-            return answer
-        try:
-            async with asyncio.timeout(LONGEST_LOOKUP):
-                answer, kept = await ask(), self._kept
-        except (Undelivered, TimeoutError):
-            kept = PAUSE  # the old answer is better than none
-        self._known[what] = (now + kept, answer)
-        return answer
-
-    def forget(self) -> None:
-        self._known.clear()
-
-
-class Profiles(AnswerCache[Hints]):
-    """Hints about people by user id, fetched again after a day."""
-
-    def __init__(self, now: Callable[[], datetime]) -> None:
-        super().__init__(now, Hints(), timedelta(days=1))

@@ -7,15 +7,15 @@ from pathlib import Path
 
 from pydantic import ValidationError
 
-from adapters import files
 from adapters.community.build import build_community, fill_in_defaults, find_languages
 from adapters.community.checks import check_entries
 from adapters.community.document import LARGEST, CommunityErrors, parse_document
 from adapters.community.errors import explain
 from adapters.community.schema import CommunityShape
 from adapters.community.writing import write_community
-from adapters.files import Problem
+from adapters.file_problems import Problem
 from adapters.text import catalogues
+from adapters.text_files import decode_text, line_of
 from bot.domain.community import Community
 from bot.domain.spelling import find_nearest, quote_text
 from manifest import list_communities
@@ -62,9 +62,9 @@ def find(name: str) -> tuple[str, str]:
     try:
         with Path(name).open("rb") as file:
             content = file.read(LARGEST + 1)
-        return files.decode_text(content), name
+        return decode_text(content), name
     except UnicodeDecodeError as error:
-        line = files.line_of(error)
+        line = line_of(error)
         raise CommunityErrors([Problem(name, line, "not UTF-8", "save the file as UTF-8")]) from None
     except (OSError, ValueError) as error:
         why = getattr(error, "strerror", None) or "not a path"

@@ -22,7 +22,7 @@ from adapters.community.schema import (
     SourceShape,
     number_seats,
 )
-from adapters.files import Problem
+from adapters.file_problems import Problem
 from bot.domain.community import (
     CalendarRule,
     Charter,

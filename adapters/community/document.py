@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from adapters.files import Problem, Problems
+from adapters.file_problems import Problem, Problems
 from bot.domain.spelling import quote_text
 
 Path = tuple[str | int, ...]

@@ -11,7 +11,7 @@ from pydantic_core import ErrorDetails
 
 from adapters.community.document import Document, Path
 from adapters.community.schema import CommunityShape
-from adapters.files import Problem, suggest_word
+from adapters.file_problems import Problem, suggest_word
 from bot.domain.spelling import quote_text
 
 _QUOTED_WORD = re.compile(r"'([^']*)'")

@@ -11,7 +11,7 @@ from pydantic import AfterValidator, Field, PlainValidator, WithJsonSchema
 from adapters.community import values as words
 from adapters.community.profile_schema import ProfileShape
 from adapters.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
-from adapters.files import suggest_word
+from adapters.file_problems import suggest_word
 from bot.domain.community import GroupKind, Milestone, PhasePlan
 from bot.domain.people.retention import LEAST, PERIODS, Kept
 from bot.domain.spelling import quote_text

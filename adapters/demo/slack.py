@@ -17,8 +17,8 @@ from adapters.slack.channels import Channels
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
 from adapters.slack.people import People
-from adapters.slack.plain_text import Place
 from adapters.slack.render import render_message
+from adapters.slack.spans import Place
 from adapters.slack.workspace import Workspace
 from adapters.text.prose import read_markdown
 from bot.domain.prose import write_markdown

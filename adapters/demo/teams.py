@@ -10,13 +10,13 @@ from typing import Any, cast
 
 import orjson
 
+from adapters.chat.answer_cache import Profiles
 from adapters.chat.asgi import Refused
-from adapters.chat.rate_limits import Profiles
 from adapters.demo.cast import ChatPerson
 from adapters.teams import NAME, TeamsConnection
-from adapters.teams.activity import Arrival, read_activity
 from adapters.teams.handlers import Answering, answer
 from adapters.teams.messenger import TeamsMessenger
+from adapters.teams.payloads import Arrival, read_activity
 from adapters.teams.reference import CHANNEL, PERSONAL, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view
 from adapters.teams.spans import Reader

@@ -19,8 +19,8 @@ from docx.text.run import Run
 
 from adapters.documents import Document, find_web_address, make_printable
 from adapters.files import write_zip
+from adapters.text.directions import is_right_to_left
 from adapters.text.prose import Block, Item, nest_blocks
-from adapters.text.wording import is_right_to_left
 from bot import views
 from bot.domain import prose
 

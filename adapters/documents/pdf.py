@@ -12,8 +12,8 @@ from typing import assert_never
 import typst
 
 from adapters.documents import Document, find_web_address, make_printable
+from adapters.text.directions import is_right_to_left
 from adapters.text.prose import Block, nest_blocks
-from adapters.text.wording import is_right_to_left
 from bot import views
 from bot.domain.prose import Run
 

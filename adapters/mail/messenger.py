@@ -23,7 +23,7 @@ from adapters.encryption import Signer
 from adapters.mail import MailServer
 from adapters.mail.render import Writer
 from adapters.microsoft import Login
-from adapters.text.wording import mark_repeated
+from adapters.text.card_text import mark_repeated
 from bot.domain.people.people import Unreachable
 from bot.phrases import Speeches
 from bot.ports import Address, Barred, Deferred, Gone, Severed, Throttled, Uncertain, Undelivered

@@ -14,9 +14,10 @@ from urllib.parse import quote
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
+from adapters.text.card_text import cut_text, prepare_paragraph
+from adapters.text.directions import isolate_names
 from adapters.text.prose import nest_blocks, write_html, write_plain
 from adapters.text.times import format_moment
-from adapters.text.wording import cut_text, isolate_names, prepare_paragraph
 from bot import views
 from bot.phrases import Speeches
 from bot.ports.messenger import Envelope

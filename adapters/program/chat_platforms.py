@@ -6,6 +6,6 @@ from typing import Any
 
 from adapters.chat.platform import ChatPlatform
 from adapters.slack.platform import SLACK
-from adapters.teams.app import TEAMS
+from adapters.teams.platform import TEAMS
 
 PLATFORMS: tuple[ChatPlatform[Any], ...] = (SLACK, TEAMS)

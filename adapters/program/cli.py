@@ -171,7 +171,7 @@ def _add_people(app: typer.Typer, root: Root) -> None:
     @organisations.command("load")
     def load_organisations(file: FileArgument) -> None:
         """Load organisations from a spreadsheet or a CSV file."""
-        from adapters.files import place_problem
+        from adapters.file_problems import place_problem
         from bot.domain.tables import ListRefused
 
         try:
@@ -257,7 +257,7 @@ def _add_platforms(app: typer.Typer) -> None:
     def slack(socket_mode: SocketModeOption = False) -> None:
         """Print the manifest of the Slack app for PLENARY_URL."""
         from adapters.program.settings import read_settings
-        from adapters.slack.installation import write_manifest
+        from adapters.slack.manifest import write_manifest
 
         typer.echo(write_manifest(read_settings().address(), socket_mode=socket_mode), nl=False)
 
@@ -265,8 +265,8 @@ def _add_platforms(app: typer.Typer) -> None:
     def teams(file: Path = Path("plenary-teams.zip"), mentions_only: MentionsOnlyOption = False) -> None:
         """Write the app package for Teams, one for each bot in the settings."""
         from adapters.program.settings import SettingsErrors, read_settings
-        from adapters.teams.app import TEAMS
         from adapters.teams.manifest import write_package
+        from adapters.teams.platform import TEAMS
 
         settings = read_settings()
         bots = settings.connections(TEAMS)

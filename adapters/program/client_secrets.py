@@ -10,7 +10,7 @@ from prometheus_client import Gauge
 
 from adapters.microsoft import REFUSED, Login
 from adapters.program.settings import Settings
-from adapters.teams.app import TEAMS
+from adapters.teams.platform import TEAMS
 from bot.facts.client_secrets import ClientSecret
 from bot.ports import Severed, Store, Throttled, Transaction
 from bot.ports.messenger import BY_MAIL, Connection

@@ -9,7 +9,7 @@ from datetime import timedelta
 from pathlib import Path
 from typing import TypeVar
 
-from adapters import community, files
+from adapters import community
 from adapters.clock import Clock
 from adapters.encryption import KeyFolder
 from adapters.program import highwater
@@ -19,6 +19,7 @@ from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
 from adapters.record.files import Files, find_scope, sign_files, write_record
 from adapters.text.catalogues import load_speeches
+from adapters.text_files import read_table_text
 from bot.domain.community import Succession
 from bot.domain.people.organisation_import import LARGEST, TOO_LARGE, OrganisationList
 from bot.domain.spelling import quote_text
@@ -129,7 +130,7 @@ class Upkeep:
             content = source.read(LARGEST + 1)
         if len(content) > LARGEST:
             raise ListRefused([TOO_LARGE])
-        saved = files.read_table_text(content)
+        saved = read_table_text(content)
         listed, (added, known) = run(_load_list(settings, saved.text))
         lines = [f"Added {added} organisations; {known} were on the list before and stay as they are."]
         if listed.unread:

@@ -8,8 +8,10 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from adapters.chat.asgi import App
+from adapters.chat.changes import Changes
+from adapters.chat.connections import Connections
 from adapters.chat.installing import Installing
-from adapters.chat.platform import Changes, ChatApp, Connections, real_now
+from adapters.chat.platform import ChatApp, real_now
 from adapters.chat.rate_limits import Limits
 from adapters.encryption import KeyFolder, Vault
 from adapters.mail.messenger import MailMessenger

@@ -23,10 +23,11 @@ from pydantic import (
 )
 
 from adapters.chat.platform import ChatPlatform
-from adapters.files import decode_text, line_of, replace_private
+from adapters.files import replace_private
 from adapters.mail import MailServer, parse_server
 from adapters.microsoft import Day
 from adapters.program.chat_platforms import PLATFORMS
+from adapters.text_files import decode_text, line_of
 from bot.domain.people.people import IdentityKey, Platform
 
 C = TypeVar("C")

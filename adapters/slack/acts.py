@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 import orjson
 
-from adapters.text.wording import is_storable
+from adapters.chat.fields import is_storable
 from bot.requests import Request
 
 

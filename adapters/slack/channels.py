@@ -12,9 +12,10 @@ from typing import Any
 
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.rate_limits import MOST, AnswerCache
+from adapters.chat.answer_cache import MOST, AnswerCache
+from adapters.chat.fields import value_at
 from adapters.slack.api import call_slack
-from adapters.slack.fields import escape_text, value_at
+from adapters.slack.plain_text import escape_text
 from bot.ports import Gone
 from bot.requests import Request
 from bot.sending.bounded_dict import Latest

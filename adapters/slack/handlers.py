@@ -10,13 +10,13 @@ from dataclasses import replace
 from datetime import datetime
 
 from adapters.chat.background import Errands, finish, is_late
-from adapters.chat.platform import Changes
+from adapters.chat.changes import Changes
 from adapters.slack.acts import Command, Mention, Press, Submission
-from adapters.slack.fields import insert_names
 from adapters.slack.payloads import EVERYTHING
 from adapters.slack.people import MOST_EXCHANGED
-from adapters.slack.render import Json
 from adapters.slack.rich_text import add_names
+from adapters.slack.spans import Json
+from adapters.slack.typed_text import insert_names
 from adapters.slack.workspace import Workspace
 from bot.ports import Undelivered
 from bot.requests import Reply, Request, split_command

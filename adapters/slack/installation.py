@@ -1,20 +1,16 @@
-"""Installs our app in a workspace: Slack's page for consent, the token, and the app's manifest."""
+"""Installs our app in a workspace: Slack's page for consent, and the token."""
 
 from __future__ import annotations
 
-import re
-from functools import cache
-from importlib.resources import files
-
-import yaml
 from yarl import URL
 
+from adapters.chat.fields import value_at
 from adapters.chat.installing import Failure, Grant, NotInstalled
 from adapters.slack import SlackClient
 from adapters.slack.api import call_slack, log, make_client
 from adapters.slack.app import SlackApp
-from adapters.slack.fields import value_at
 from adapters.slack.handlers import Removed
+from adapters.slack.manifest import list_scopes
 from bot.ports import Deferred, Messenger, Throttled, Uncertain, Undelivered
 
 _REFUSALS = {
@@ -72,30 +68,3 @@ class SlackInstaller:
 
     def when_removed(self, heard: Removed) -> None:
         self._app.handlers.removed = heard
-
-
-@cache
-def list_scopes() -> tuple[str, ...]:
-    """The permissions in the app's manifest."""
-    manifest = yaml.safe_load((files("manifest") / "slack.yaml").read_text("utf-8"))
-    return tuple(manifest["oauth_config"]["scopes"]["bot"])
-
-
-_URL = re.compile(r"https?://[A-Za-z0-9._:/\[\]-]+")
-_ASKED_AT = re.compile(r"^ +(request_)?url: .*\n", re.MULTILINE)
-_BACK = re.compile(r"^ +redirect_urls:\n.*\n", re.MULTILINE)
-
-
-def write_manifest(url: str, *, socket_mode: bool = False) -> str:
-    """Writes the app's manifest for the address `url`; raises ValueError if it is not an address.
-
-    In Socket Mode Slack need not reach us. Without https it cannot, so the manifest then always uses that
-    mode.
-    """
-    if not _URL.fullmatch(url):
-        raise ValueError("the address must begin with https:// and hold no spaces, quotes or parameters")
-    made = (files("manifest") / "slack.yaml").read_text("utf-8").replace("PLENARY_URL", url.rstrip("/"))
-    public = url.startswith("https://")
-    if socket_mode or not public:
-        made = _ASKED_AT.sub("", made).replace("socket_mode_enabled: false", "socket_mode_enabled: true")
-    return made if public else _BACK.sub("", made)

@@ -12,11 +12,12 @@ from slack_bolt.authorization import AuthorizeResult
 from slack_sdk.web.async_client import AsyncWebClient
 
 from adapters.chat.asgi import JSON_HEADERS, Answer, Refused, is_deeper_than
+from adapters.chat.fields import value_at
 from adapters.chat.rate_limits import Limits
 from adapters.slack import SlackConnection, payloads
 from adapters.slack.acts import ACTION, Act
 from adapters.slack.api import get_quiet_logger
-from adapters.slack.fields import DEEPEST, epoch_at, identifier_at, value_at
+from adapters.slack.fields import DEEPEST, epoch_at, identifier_at
 from adapters.slack.gate import Payload
 from adapters.slack.handlers import Handlers
 from adapters.slack.workspace import Workspace

@@ -9,10 +9,11 @@ from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
 from adapters.slack import SlackConnection
-from adapters.slack.api import UNABLE, call_slack
-from adapters.slack.plain_text import Place
-from adapters.slack.render import Json, render_message
-from adapters.text.wording import mark_repeated
+from adapters.slack.api import call_slack
+from adapters.slack.errors import UNABLE
+from adapters.slack.render import render_message
+from adapters.slack.spans import Json, Place
+from adapters.text.card_text import mark_repeated
 from bot.domain.people.people import Unreachable
 from bot.phrases import Speeches
 from bot.ports import Address, Gone, Severed, Spoilt

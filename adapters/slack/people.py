@@ -9,9 +9,9 @@ from datetime import datetime
 from slack_sdk.errors import SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.rate_limits import LONGEST_LOOKUP, MOST, Profiles
+from adapters.chat.answer_cache import LONGEST_LOOKUP, MOST, Profiles
+from adapters.chat.fields import optional_text_at, value_at
 from adapters.slack.api import call_slack
-from adapters.slack.fields import optional_text_at, value_at
 from bot.ports import Gone, Uncertain, Undelivered
 from bot.requests import Hints
 from bot.sending.bounded_dict import Latest

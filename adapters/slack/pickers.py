@@ -8,7 +8,8 @@ from datetime import UTC, datetime
 from typing import Any
 
 from adapters.chat.asgi import Refused
-from adapters.slack.fields import identifier_at, optional_text_at, value_at
+from adapters.chat.fields import optional_text_at, value_at
+from adapters.slack.fields import identifier_at
 from bot.phrases import Speech
 from bot.views import Holds, Line
 

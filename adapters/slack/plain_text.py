@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from datetime import UTC, datetime
+import re
 from typing import assert_never
-from zoneinfo import ZoneInfo
 
-from adapters.slack import COMMAND
-from adapters.slack.fields import escape_text
+from adapters.slack.spans import NOTHING, Place, format_instant
+from adapters.text.card_text import cut_text, prepare_paragraph
+from adapters.text.directions import isolate_names
 from adapters.text.prose import draw_lines
-from adapters.text.wording import isolate_names, prepare_paragraph
-from bot.phrases import Speeches
 from bot.views import (
     Actions,
     Card,
@@ -19,7 +16,6 @@ from bot.views import (
     Divider,
     Element,
     Fields,
-    Language,
     Moment,
     Prose,
     Span,
@@ -30,27 +26,7 @@ from bot.views import (
     plain,
 )
 
-
-@dataclass(frozen=True, slots=True)
-class Place:
-    """The workspace in which a card appears, and the time zone for plain text."""
-
-    team: str
-    speeches: Speeches
-    zone: str = "UTC"
-    command: str = COMMAND
-
-    def typed(self, words: str) -> str:
-        """What people type for the command `words`."""
-        return f"{self.command} {words}"
-
-    def colon(self, language: Language) -> str:
-        """The separator between a label and its value."""
-        return self.speeches(language).words(": ")
-
-
 LONGEST_TEXT = 3900  # chat.update takes 4000
-NOTHING = "–"
 
 
 def summarise_card(card: Card, place: Place) -> str:
@@ -104,10 +80,10 @@ def join_cells(cells: tuple[Spans, ...]) -> Spans:
     return tuple(spans[1:])
 
 
-def format_instant(at: datetime, zone: str) -> str:
-    """Formats a time in an IANA zone, or in UTC if the zone is unknown."""
-    try:
-        local = at.astimezone(ZoneInfo(zone))
-    except (KeyError, ValueError, OSError, OverflowError):
-        local = at.astimezone(UTC)
-    return f"{local:%Y-%m-%d %H:%M} {local.tzname()}"
+_TAIL = re.compile(r"&\w{0,4}$")
+
+
+def escape_text(text: str, most: int) -> str:
+    """Escapes text for a field with markup, and shortens it to `most` characters."""
+    safe = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+    return safe if len(safe) <= most else _TAIL.sub("", cut_text(safe, most)[:-1]) + "…"

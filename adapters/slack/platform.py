@@ -11,7 +11,8 @@ from aiohttp import ClientSession
 from pydantic import BaseModel, ConfigDict, Field, SecretStr, ValidationInfo, field_validator
 from pydantic_core import PydanticCustomError
 
-from adapters.chat.platform import Changes, ChatPlatform, new_session, real_now
+from adapters.chat.changes import Changes
+from adapters.chat.platform import ChatPlatform, new_session, real_now
 from adapters.chat.rate_limits import Limits
 from adapters.slack import API_URL, COMMAND, SlackClient, SlackConnection
 from adapters.slack.api import find_socket, find_team

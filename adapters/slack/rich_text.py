@@ -11,10 +11,11 @@ from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
-from adapters.slack.fields import decode_text, insert_names, list_unnamed, optional_text_at, value_at
-from adapters.slack.render import write_run
+from adapters.chat.fields import optional_text_at, value_at
+from adapters.slack.spans import write_run
+from adapters.slack.typed_text import decode_text, insert_names, list_unnamed
+from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import is_followable, name_file
-from adapters.text.wording import replace_emoji_names
 from bot.domain.prose import BULLET, DEEPEST, LONGEST_SHAPE, Lines, ProseLine, Run, join_lines, split_runs
 from bot.requests import Written
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from typing import TypeVar, assert_never
 
 from adapters.slack.acts import write_button
-from adapters.text.wording import cut_text
+from adapters.text.card_text import cut_text
 from bot.views import (
     Actions,
     Button,

@@ -16,13 +16,14 @@ from yarl import URL
 from adapters.chat.background import send
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
-from adapters.slack.api import call_slack, make_client, retry_after
+from adapters.slack.api import call_slack, make_client
 from adapters.slack.channels import DIRECT, Channels
+from adapters.slack.errors import retry_after
 from adapters.slack.messenger import SlackMessenger
 from adapters.slack.modals import build_opener_card, render_home, render_modal
 from adapters.slack.people import People
-from adapters.slack.plain_text import Place
-from adapters.slack.render import Json, render_message
+from adapters.slack.render import render_message
+from adapters.slack.spans import Json, Place
 from bot.domain.refusal import to_type
 from bot.phrases import Speech, Speeches
 from bot.ports import Undelivered

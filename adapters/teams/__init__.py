@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from adapters.microsoft import Day, Registration
-from adapters.teams.reference import CLOUDS, GCC, PUBLIC, Cloud
+from adapters.teams.clouds import CLOUDS, GCC, PUBLIC, Cloud
 
 SERVICE_DOMAIN = ".botframework.com"
 LOOPBACK = frozenset({"127.0.0.1", "localhost", "[::1]"})

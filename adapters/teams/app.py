@@ -4,25 +4,22 @@ from __future__ import annotations
 
 import asyncio
 import importlib
-from collections.abc import AsyncIterator, Callable, Mapping, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 
 import aiohttp
-from aiohttp import ClientSession
 
-from adapters.chat.platform import Changes, ChatPlatform, new_session, real_now
-from adapters.chat.rate_limits import Limits, Profiles
+from adapters.chat.answer_cache import Profiles
+from adapters.chat.changes import Changes
+from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
 from adapters.teams import TeamsConnection
 from adapters.teams.gate import Gate, Turns
 from adapters.teams.handlers import Answering
 from adapters.teams.messenger import Bots, TeamsMessenger
 from adapters.teams.tokens import Tokens
-from bot.domain.people.people import Platform
 from bot.phrases import Speeches
-from bot.ports import Messenger, Undelivered
-from bot.service.diagnosis import Problem
+from bot.ports import Messenger
 from bot.service.dispatch import Dispatch
 
 DRAIN_SECONDS = 5.0
@@ -92,52 +89,3 @@ def _require_distinct(connections: Sequence[TeamsConnection]) -> None:
     for names in ([bot.app_id for bot in connections], [bot.key for bot in connections]):
         if len(set(names)) < len(names):
             raise ValueError("two Teams connections have the same app id or the same tenant")
-
-
-@asynccontextmanager
-async def _serve(
-    bots: Sequence[TeamsConnection],
-    dispatch: Dispatch,
-    words: Speeches,
-    limits: Limits,
-    clock: Callable[[], datetime],
-    changes: Changes,
-) -> AsyncIterator[TeamsApp]:
-    async with new_session() as session:
-        app = TeamsApp(bots, dispatch, real_now, words, session, limits, clock, changes)
-        try:
-            yield app
-        finally:
-            await app.close()
-
-
-async def _check(bot: TeamsConnection, session: ClientSession) -> Problem | None:
-    try:
-        await Login(bot.registration, real_now, session).token()
-    except Undelivered as error:
-        remedy = "Check MICROSOFT_APP_ID and MICROSOFT_APP_PASSWORD."
-        return Problem(
-            "connection", f"teams:{bot.app_id}", f"Microsoft gives the bot no token: {error}.", remedy
-        )
-    return None
-
-
-TEAMS = ChatPlatform(
-    Platform.TEAMS,
-    tuple[TeamsConnection, ...],
-    {
-        "MICROSOFT_APP_ID": "app_id",
-        "MICROSOFT_APP_PASSWORD": "app_password",
-        "MICROSOFT_APP_PASSWORD_EXPIRES": "app_password_expires",
-        "MICROSOFT_APP_TENANT_ID": "tenant",
-        "MICROSOFT_APP_TYPE": "app_type",
-        "MICROSOFT_OPENID_METADATA_URL": "openid_url",
-        "MICROSOFT_LOGIN_URL": "login_url",
-        "MICROSOFT_SERVICE_HOSTS": "service_hosts",
-        "MICROSOFT_APP_NAME": "name",
-        "MICROSOFT_CLOUD": "cloud",
-    },
-    "/api/messages",
-    _serve,
-    _check,
-)

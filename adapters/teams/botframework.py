@@ -14,8 +14,8 @@ from botbuilder.schema import Activity, ActivityTypes, ConversationReference, Re
 
 from adapters.chat.asgi import Answer
 from adapters.chat.background import PASSING
-from adapters.teams.activity import Arrival, as_text
 from adapters.teams.handlers import Answering
+from adapters.teams.payloads import Arrival, as_text
 from adapters.teams.reference import Reference
 from adapters.teams.replies import Replies
 from bot.ports import Undelivered

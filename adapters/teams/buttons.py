@@ -7,10 +7,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from os.path import commonprefix
 
-from adapters.teams.activity import MENU, ONCE, REFRESHED, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
+from adapters.teams.payloads import MENU, ONCE, REFRESHED, VERB, mark_person
 from adapters.teams.spans import Block, Reader
-from adapters.text.wording import cut_text, isolate_names
+from adapters.text.card_text import cut_text
+from adapters.text.directions import isolate_names
 from bot.phrases import Speech
 from bot.views import Actions, Button, Element, Fields, Form, Own, Style, plain
 

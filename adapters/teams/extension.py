@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from adapters.chat.asgi import Answer, Refused
-from adapters.teams.activity import LONGEST_ID, Arrival, Json, as_list, as_object, as_text
 from adapters.teams.handlers import Answering, answer_dialog, write_dialog
+from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_list, as_object, as_text
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
 from adapters.teams.rich_text import read_chosen_message

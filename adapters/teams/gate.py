@@ -18,9 +18,9 @@ from adapters.chat.asgi import (
     send_answer,
 )
 from adapters.chat.rate_limits import Limits
-from adapters.teams import activity, extension
-from adapters.teams.activity import Arrival
+from adapters.teams import extension, payloads
 from adapters.teams.handlers import Answering, answer
+from adapters.teams.payloads import Arrival
 from adapters.teams.tokens import Tokens, Unauthorised, Verified
 from bot.service.dispatch import Busy
 
@@ -91,7 +91,7 @@ def _read_authorization(scope: Scope) -> str:
 def _read_arrival(verified: Verified, body: bytes) -> Arrival:
     raw = _parse_activity(body)
     verified.require(raw.get("channelId"), raw.get("serviceUrl"))
-    return activity.read_activity(raw, verified.connection)
+    return payloads.read_activity(raw, verified.connection)
 
 
 def _parse_activity(body: bytes) -> dict[str, Any]:

@@ -9,12 +9,13 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from adapters.chat.answer_cache import Profiles
 from adapters.chat.asgi import Answer, Refused
 from adapters.chat.background import finish, is_late
-from adapters.chat.platform import Changes
-from adapters.chat.rate_limits import Profiles
+from adapters.chat.changes import Changes
 from adapters.teams import typed_text
-from adapters.teams.activity import (
+from adapters.teams.messenger import TeamsMessenger
+from adapters.teams.payloads import (
     ONCE,
     VERB,
     Arrival,
@@ -23,7 +24,6 @@ from adapters.teams.activity import (
     list_written,
     parse_button,
 )
-from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE, summarise_view
 from adapters.teams.replies import Replies

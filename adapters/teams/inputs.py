@@ -7,9 +7,9 @@ from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import ranking
-from adapters.teams.activity import INPUT
+from adapters.teams.payloads import INPUT
 from adapters.teams.spans import Block, Writing, escape_line
-from adapters.text.wording import add_limit
+from adapters.text.card_text import add_limit
 from bot.phrases import Speech
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
 

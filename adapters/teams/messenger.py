@@ -14,15 +14,16 @@ import aiohttp
 import orjson
 from yarl import URL
 
-from adapters.chat.rate_limits import AnswerCache
+from adapters.chat.answer_cache import AnswerCache
 from adapters.microsoft import PAUSE, Login
 from adapters.teams import TeamsConnection
-from adapters.teams.activity import BOT, LONGEST_ID, as_list, as_object, as_text
+from adapters.teams.clouds import GCC
 from adapters.teams.errors import ELSEWHERE, LOST_CHAT, Pace, explain_status
-from adapters.teams.reference import CHANNEL, GCC, PERSONAL, THREAD, Posted, Reference
+from adapters.teams.payloads import BOT, LONGEST_ID, as_list, as_object, as_text
+from adapters.teams.reference import CHANNEL, PERSONAL, THREAD, Posted, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
 from adapters.teams.spans import Reader
-from adapters.text.wording import mark_repeated
+from adapters.text.card_text import mark_repeated
 from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Speeches
 from bot.ports import Address, Deferred, Gone, Spoilt, Throttled, Uncertain, Undelivered

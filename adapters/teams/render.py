@@ -18,8 +18,10 @@ from adapters.chat import ranking
 from adapters.teams import buttons
 from adapters.teams.inputs import render_inputs
 from adapters.teams.shortening import shorten_view
-from adapters.teams.spans import Block, Reader, Writing, is_followable, write_prose, write_table
-from adapters.text.wording import cut_text, isolate_names
+from adapters.teams.spans import Block, Reader, Writing, is_followable, write_prose
+from adapters.teams.tables import write_table
+from adapters.text.card_text import cut_text
+from adapters.text.directions import isolate_names
 from bot.phrases import Speech, Speeches
 from bot.views import (
     Actions,

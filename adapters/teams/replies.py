@@ -11,8 +11,8 @@ from functools import partial
 from typing import Any
 
 from adapters.chat.background import PASSING, Errands, send
-from adapters.teams.activity import Arrival
 from adapters.teams.messenger import TeamsMessenger
+from adapters.teams.payloads import Arrival
 from adapters.teams.reference import Reference
 from adapters.teams.render import render_view
 from adapters.teams.spans import Block, Reader

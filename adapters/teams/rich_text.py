@@ -8,7 +8,7 @@ from dataclasses import replace
 from html import escape
 from html.parser import HTMLParser
 
-from adapters.teams.activity import BOT, Json, as_list, as_object, as_text, list_mentions
+from adapters.teams.payloads import BOT, Json, as_list, as_object, as_text, list_mentions
 from adapters.text.prose import LONGEST_URL, is_followable, name_file, read_markdown
 from bot.domain.prose import (
     BULLET,

@@ -13,12 +13,13 @@ from datetime import datetime
 from string import punctuation
 from typing import Any, assert_never
 
+from adapters.text.card_text import prepare_paragraph
+from adapters.text.directions import isolate_spans
 from adapters.text.prose import draw_lines, show_hosts
 from adapters.text.times import format_moment
-from adapters.text.wording import isolate_spans, prepare_paragraph
 from bot.domain.people.people import Platform
 from bot.domain.prose import Lines, Run, write_runs
-from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong, Table, Typed, plain
+from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong, Typed
 
 Block = dict[str, Any]
 
@@ -226,53 +227,3 @@ def _split_lines(spans: Spans) -> Iterator[Spans]:
 
 def _drop_line_feeds(spans: Spans) -> Spans:
     return tuple([_LINE_FEED.sub(" ", span) if isinstance(span, str) else span for span in spans])
-
-
-LINE = 34  # characters in the width of a phone
-GAP = 2  # between two columns, in characters
-
-
-def write_table(table: Table, writing: Writing) -> Iterator[Block]:
-    """Renders a table; nothing without a header."""
-    if not table.header:
-        return
-    widths = _widths([_column(table, at) for at in range(len(table.header))])
-    if sum(widths) > LINE:
-        yield from _facts(table, writing)
-        return
-    head = tuple((Strong(label),) for label in table.header)
-    yield {
-        "type": "Table",
-        "columns": [{"width": width} for width in widths],
-        "rows": [_row(row, table.language, writing) for row in (head, *table.rows)],
-    }
-
-
-def _widths(columns: list[list[str]]) -> list[int]:
-    """Gives each column space for its longest word, and the rest of the line to columns that would wrap."""
-    widths = [max(map(len, " ".join(texts).split()), default=1) + GAP for texts in columns]
-    left = LINE - sum(widths)
-    for at, texts in enumerate(columns):
-        more = max(min(max(map(len, texts)) + GAP - widths[at], left), 0)
-        widths[at], left = widths[at] + more, left - more
-    return widths
-
-
-def _column(table: Table, at: int) -> list[str]:
-    return [table.header[at], *(plain(row[at]) for row in table.rows)]
-
-
-def _row(cells: tuple[Spans, ...], language: str, writing: Writing) -> Block:
-    blocks = [{"type": "TableCell", "items": writing.paragraphs(cell, language, {})} for cell in cells]
-    return {"type": "TableRow", "cells": blocks}
-
-
-def _facts(table: Table, writing: Writing) -> Iterator[Block]:
-    for row in table.rows:
-        facts = [
-            {"title": writing.markdown((label,), table.language) or " ", "value": value}
-            for label, cell in zip(table.header, row, strict=True)
-            if (value := writing.markdown(cell, table.language))
-        ]
-        if facts:
-            yield {"type": "FactSet", "separator": True, "facts": facts}

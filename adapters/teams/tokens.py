@@ -19,7 +19,7 @@ from jwt.types import Options
 
 from adapters.chat.asgi import Refused
 from adapters.teams import TeamsConnection
-from adapters.teams.reference import CLOUDS
+from adapters.teams.clouds import CLOUDS
 from bot.sending.bounded_dict import Latest
 
 ISSUERS = frozenset(cloud.issuer for cloud in CLOUDS.values())

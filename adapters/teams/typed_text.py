@@ -7,10 +7,11 @@ import html
 import re
 from collections.abc import Iterator, Mapping
 
-from adapters.teams.activity import BOT, Arrival, Json, as_list, as_object, as_text, list_mentions
+from adapters.chat.fields import join_name
+from adapters.teams.payloads import BOT, Arrival, Json, as_list, as_object, as_text, list_mentions
 from adapters.teams.reference import THREAD, Posted
 from adapters.teams.rich_text import read_activity_text
-from adapters.text.wording import join_name, replace_emoji_names
+from adapters.text.emoji_names import replace_emoji_names
 from bot.domain.prose import write_markdown
 from bot.requests import LONGEST_LINE
 

@@ -12,7 +12,7 @@ from urllib.parse import parse_qsl
 from starlette.requests import Request as HttpRequest
 
 from adapters.chat.asgi import Refused, read_body
-from adapters.text.wording import replace_emoji_names
+from adapters.text.emoji_names import replace_emoji_names
 from adapters.web.render import Reader
 from bot import views
 from bot.requests import Args, Reply, split_command

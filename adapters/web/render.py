@@ -14,9 +14,10 @@ from jinja2 import Environment
 from jinja2.filters import do_mark_safe
 
 from adapters.chat import ranking
+from adapters.text.card_text import add_limit, prepare_paragraph
+from adapters.text.directions import isolate_spans
 from adapters.text.prose import nest_blocks, read_markdown, write_html
 from adapters.text.times import format_near
-from adapters.text.wording import add_limit, isolate_spans, prepare_paragraph
 from bot import views
 from bot.phrases import Speech, marked
 from bot.votes.cards.ballot_forms import name_look

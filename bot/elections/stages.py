@@ -34,7 +34,7 @@ from bot.facts.meetings import suggest_items
 from bot.facts.prompts import list_secretary_ids, tell
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.views import Spans, plain
 from bot.votes.opening import schedule_vote
 from bot.votes.options import LONGEST_OPTION, yes_no_options

@@ -14,7 +14,8 @@ from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.phrases import Speech
 from bot.ports import MAIL, Address, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
-from bot.ports.outgoing import Message, TimerKind
+from bot.ports.outgoing import Message
+from bot.ports.timers import TimerKind
 from bot.requests import ConversationKey
 from bot.views import Card, Text
 

@@ -23,7 +23,7 @@ from bot.facts.prompts import (
 from bot.groups.cards import calls as cards
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.views import Text
 
 FRESH = timedelta(days=2)

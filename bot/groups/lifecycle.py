@@ -24,7 +24,7 @@ from bot.groups.calls import refresh_call
 from bot.groups.prompts import COME_TO, NOT_REPRESENTED, REST
 from bot.groups.standing import settle_standings, warn_organisations
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 
 TOLD_WITHIN = timedelta(days=2)
 """News about a group may be delayed this long, to avoid the night."""

@@ -22,7 +22,7 @@ from bot.facts.groups import find_group_engagements, find_standing, list_lead_id
 from bot.facts.prompts import tell
 from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 
 TOLD_WITHIN = timedelta(days=2)
 """News about a change may be delayed this long, to avoid the night."""

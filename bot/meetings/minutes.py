@@ -18,7 +18,7 @@ from bot.meetings.cards.minutes_versions import Content, draft_content
 from bot.meetings.prompts import NOTE, NOTE_CORRECTED
 from bot.phrases import Speeches
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.votes.prompts import certifiers
 
 

@@ -10,7 +10,7 @@ from bot.facts.people import list_mandate_partners
 from bot.facts.prompts import replan_prompts, tell
 from bot.people.prompts import AWAY
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 
 
 def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> None:

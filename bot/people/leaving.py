@@ -25,8 +25,8 @@ from bot.people.prompts import ACTION_OWNERLESS, LEFT, REFUSED_CLAIM, TO_BE_FORG
 from bot.people.workspaces import tell_about_cuts, warn_about_secrets
 from bot.phrases import Speeches
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
 from bot.ports.people import Mention
+from bot.ports.timers import TimerKind
 
 
 def is_last_secretary(tx: Transaction, member_id: int) -> bool:

@@ -150,3 +150,15 @@ class Caller(Protocol):
 
     async def tell(self, webhook: Webhook, message: str, content: Mapping[str, object]) -> None:
         """Sends the content as the message with this id; raises CallFailed."""
+
+
+@dataclass(frozen=True, slots=True)
+class Enquiry:
+    """What somebody wrote to the secretariat, and its reply."""
+
+    id: int
+    member_id: int
+    text: str
+    at: datetime
+    reply: str
+    replied_by: int | None

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
-
-from bot.domain.community import Community
-from bot.domain.meetings.sessions import Occurrence
 
 VOTE_CLOSED = "vote-closed"
 """The kind of event after which the vote's messages show the tree."""
@@ -62,10 +59,6 @@ class Epoch:
     backed_up_at: datetime | None = None
     """the time of the backup; what happened after it is missing"""
     began_at: datetime | None = None
-
-
-Occurrences = Callable[[Community, datetime], Iterable[Occurrence]]
-"""Lists meetings of the calendar rule that end after an instant, in order and possibly without end."""
 
 
 Place = tuple[int, int]

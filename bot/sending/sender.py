@@ -8,53 +8,16 @@ import random
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from logging import Logger
 from typing import TypeVar
 
 from bot import ports
 from bot.domain.people.people import IdentityKey
 from bot.ports.messenger import Call, Connection
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.requests import ConversationKey
+from bot.sending.patient_store import PatientStore
 from bot.sending.rate_limits import Budgets
 from bot.views import Card
-
-PAUSES = (0.2, 0.5, 1.0, 2.0, 4.0)
-"""Seconds between attempts. Together they are 8 seconds, less than `BEGINS`; a busy store takes longer."""
-
-
-@dataclass(frozen=True, slots=True)
-class PatientStore:
-    """Tries again if the store is busy or away for some seconds. Only for work that may be done twice.
-
-    Without this, claimed messages would wait for the end of their lease, and sent ones would be sent again.
-    """
-
-    store: ports.Store
-
-    async def run(self, work: Callable[[ports.Transaction], T]) -> T:
-        return await _run_patiently(lambda: self.store.run(work))
-
-    async def read(self, work: Callable[[ports.Transaction], T]) -> T:
-        return await _run_patiently(lambda: self.store.read(work))
-
-
-async def _run_patiently(step: Callable[[], Awaitable[T]]) -> T:
-    for pause in PAUSES:
-        try:
-            return await step()
-        except (ports.Overloaded, ports.CommitUnknown):
-            await asyncio.sleep(pause)
-    return await step()
-
-
-def log_failure(log: Logger, what: str, error: BaseException, **extra: str) -> None:
-    """Logs that `what` failed. A busy or absent store is only a warning, because the work is tried again."""
-    if isinstance(error, ports.Overloaded | ports.CommitUnknown):
-        log.warning("%s: %s", what, error, extra=extra)
-    else:
-        log.error(what, exc_info=error, extra=extra)
-
 
 T = TypeVar("T")
 

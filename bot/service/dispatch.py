@@ -24,7 +24,7 @@ from bot.ports.votes import Seals
 from bot.reading.messages import read_edit, read_overheard
 from bot.reading.reader import read_line
 from bot.requests import LONGEST_LINE, Args, Reply, Request, decode_reply, split_command
-from bot.service.duties import AFTER_VOTE
+from bot.service.after_vote import AFTER_VOTE
 from bot.service.handling import MustWrite, Unchanged, answer_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
 from bot.service.refusals import answer_failure, answer_too_long, answer_unsure, refusal_reply

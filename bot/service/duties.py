@@ -7,49 +7,27 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from bot.commands.context import AfterVote, DueTimer, Steps
+from bot.commands.context import DueTimer, Steps
 from bot.domain.keys import Key, split_key
 from bot.domain.prompts.prompts import EVER
 from bot.domain.refusal import Refusal
-from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.elections.seating import apply_result, handle_no_result, keep_winners
+from bot.domain.votes.votes import COUNTED_STATES, VoteState
 from bot.elections.stages import ELECTION_TIMERS
-from bot.groups.lifecycle import GROUP_TIMERS, close_if_over
-from bot.meetings.announcements import renew_outcome
+from bot.groups.lifecycle import GROUP_TIMERS
 from bot.meetings.calendar import MEETING_TIMERS, plan_agenda
-from bot.meetings.minutes import ask_next_step
 from bot.people.leaving import PEOPLE_TIMERS
 from bot.phrases import Speeches
 from bot.ports import Store, Transaction
-from bot.ports.outgoing import Timer, TimerKind
-from bot.ports.record import Occurrences
+from bot.ports.timers import Occurrences, Timer, TimerKind
 from bot.ports.votes import Seals
 from bot.prompts import planning
 from bot.prompts.kinds import list_rewritings
 from bot.sending import Couriers, PatientStore, Sender, log_failure
+from bot.service.after_vote import AFTER_VOTE
 from bot.service.delivery import Deliverer
 from bot.service.message_builder import MessageBuilder
 from bot.tools.webhook_calls import WebhookCaller
 from bot.votes.closing import VOTE_TIMERS
-
-
-def _follow_end(tx: Transaction, vote: Vote) -> None:
-    close_if_over(tx, vote.group_id)
-    renew_outcome(tx, vote)
-
-
-def _follow_final(tx: Transaction, vote: Vote, _: Seals) -> None:
-    ask_next_step(tx, vote)
-    renew_outcome(tx, vote)
-
-
-AFTER_VOTE = AfterVote(
-    keep_outcome=keep_winners,
-    ended=_follow_end,
-    without_result=handle_no_result,
-    final=(apply_result, _follow_final),
-)
-
 
 log = logging.getLogger("plenary.duties")
 

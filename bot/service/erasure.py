@@ -6,13 +6,11 @@ import json
 from collections.abc import Iterable, Sequence
 from functools import partial
 
-from bot.domain.people.people import Member
 from bot.domain.people.retention import Kept
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.prompts import build_rewriting
 from bot.people import leaving
-from bot.phrases import Speech, Speeches
+from bot.phrases import Speeches
 from bot.ports import Store, Transaction
 from bot.ports.outgoing import Message
 from bot.ports.people import Mention
@@ -70,21 +68,6 @@ def renew_messages(tx: Transaction, shown: Iterable[Shown]) -> None:
             tx.slots.touch(message, urgency=2)
         else:
             tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now)])
-
-
-def rewrite_message(tx: Transaction, message: Message, reader: Member, speech: Speech, url: str) -> Card:
-    """A private message with its current text. If nothing is left to say, it shows only the topic."""
-    current: list[tuple[Prompt, Card]] = []
-    answered: list[Card] = []
-    for prompt in message.prompts:
-        if card := kinds.render_prompt(tx, prompt, reader, speech, url):
-            current.append((prompt, card))
-        elif card := kinds.render_answer(tx, prompt, reader, speech, url):
-            answered.append(card)
-    if current or answered:
-        return kinds.join_cards(current, speech, answered)
-    topics = dict.fromkeys(kinds.KINDS[prompt.kind].topic(tx, prompt, speech) for prompt in message.prompts)
-    return speech.card("; ".join(topics), speech.text("Nothing is needed from you any more."))
 
 
 AT_ONCE = 100

@@ -15,8 +15,9 @@ from bot.facts.questions import Question, find_question
 from bot.home.commands.start import add_introduction
 from bot.prompts.previews import ask_before_telling
 from bot.requests import Reply, decode_reply, encode_reply
+from bot.service.command_values import ask_about_unused, fill_values
 from bot.service.last_questions import is_private_message
-from bot.service.refusals import ask_about_unused, fill_values, refusal_reply
+from bot.service.refusals import refusal_reply
 
 
 class Unchanged(Exception):

@@ -15,17 +15,17 @@ from bot.facts.prompts import REWRITTEN, build_mail_address, find_private_addres
 from bot.facts.questions import find_question
 from bot.meetings.announcements import is_too_late
 from bot.people.commands import mail
-from bot.phrases import Speeches
+from bot.phrases import Speech, Speeches
 from bot.ports import Address, Gone, Spoilt, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
-from bot.ports.outgoing import Delivery, Slot
+from bot.ports.outgoing import Delivery, Message, Slot
 from bot.prompts import kinds
 from bot.prompts.cards import reminders as reminder_cards
 from bot.prompts.mail_envelopes import build_envelope
 from bot.prompts.planning import find_delivery_time
 from bot.requests import Reply
 from bot.sending import Parcel
-from bot.service import erasure, live_cards
+from bot.service import live_cards
 from bot.views import Card
 from bot.votes.prompts import REQUESTS, check_sent_request
 
@@ -161,7 +161,7 @@ class MessageBuilder:
         address = find_private_address(tx, member, first=message.connection)
         if address is None or address.connection != message.connection:
             return PreparedMessage(notes=(_skip(claimed, "its reader is not there any more"),))
-        card = erasure.rewrite_message(tx, message, member, self.speeches(member.language), self.url)
+        card = rewrite_message(tx, message, member, self.speeches(member.language), self.url)
         parcel = _build_parcel(claimed, address, card, member.id)
         missing = _skip(claimed, "the message was deleted")
         return PreparedMessage(replace(parcel, reference=message.reference, missing=missing))
@@ -277,3 +277,18 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
     awaited = any(delivery.prompt.kind in kinds.AWAITED for delivery in sent)
     mark = join_key("delivery", sent[0].message)
     return Parcel(address, card, mark, attempts, note_delivery, again, park, awaited=awaited)
+
+
+def rewrite_message(tx: Transaction, message: Message, reader: Member, speech: Speech, url: str) -> Card:
+    """A private message with its current text. If nothing is left to say, it shows only the topic."""
+    current: list[tuple[Prompt, Card]] = []
+    answered: list[Card] = []
+    for prompt in message.prompts:
+        if card := kinds.render_prompt(tx, prompt, reader, speech, url):
+            current.append((prompt, card))
+        elif card := kinds.render_answer(tx, prompt, reader, speech, url):
+            answered.append(card)
+    if current or answered:
+        return kinds.join_cards(current, speech, answered)
+    topics = dict.fromkeys(kinds.KINDS[prompt.kind].topic(tx, prompt, speech) for prompt in message.prompts)
+    return speech.card("; ".join(topics), speech.text("Nothing is needed from you any more."))

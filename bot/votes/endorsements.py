@@ -23,7 +23,7 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.votes import find_endorsement, find_mandates_in_force, list_endorsed_versions
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.views import Button, plain
 from bot.votes.cards.endorsements import subject_name
 

@@ -25,7 +25,7 @@ from bot.facts.prompts import (
 )
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.votes.cards import mails, remark_forms, reminders
 from bot.votes.cards import officers as officer_cards
 

@@ -21,7 +21,7 @@ from bot.domain.votes.ballots import parse_vote_number
 from bot.facts.prompts import replan_prompts
 from bot.people.workspaces import leave_conversation
 from bot.ports import Address, Overloaded, Transaction, Uncertain
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.prompts.cards.reminders import gather_cards
 from bot.prompts.planning import forecast_prompts
 from bot.requests import Args, ConversationKey, Hints

@@ -12,7 +12,7 @@ LIMITS: dict[str, object] = {
     "adapters.chat.platform.TOTAL_SECONDS": SECONDS,
     "adapters.mail.messenger.LONGEST_CALL": SECONDS,
     "adapters.mail.messenger.ANSWER_SECONDS": SECONDS,
-    "adapters.chat.rate_limits.LONGEST_LOOKUP": SECONDS,
+    "adapters.chat.answer_cache.LONGEST_LOOKUP": SECONDS,
     "adapters.program.server.DATABASE_SECONDS": SECONDS,
     "adapters.slack.app.DRAIN_SECONDS": SECONDS,
     "adapters.slack.handlers.WAITS": SECONDS,

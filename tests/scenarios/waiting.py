@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import CompoundSelect, NullPool, and_, create_engine, exists, func, or_, select, union_all
 
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.service.duties import RETRY
 from store.schema.outgoing import deliveries, senders, slots, timers
 from tests.rigs.waiting import until

@@ -11,7 +11,7 @@ from bot.domain.profiles import Kind
 from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.votes import Result
 from bot.ports import Transaction
-from bot.service.duties import AFTER_VOTE
+from bot.service.after_vote import AFTER_VOTE
 from bot.votes.closing import break_tie, draw_lot
 from tests.rigs.office import Office, find_group
 

@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from adapters.slack.plain_text import Place
 from adapters.slack.render import render_message
 from adapters.slack.shortening import MOST_COLUMNS
+from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.catalogues import load_speeches

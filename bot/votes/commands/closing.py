@@ -26,7 +26,7 @@ from bot.facts.meetings import suggest_items
 from bot.facts.prompts import renew_requests, replan_prompts, tell
 from bot.facts.votes import lock_vote, read_vote
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.views import plain
 from bot.votes.cards import channel_message

@@ -17,7 +17,7 @@ from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.votes.quick_polls import OPEN_FOR, QuickPoll, change_answer, check_options
 from bot.facts.groups import list_groups_of
 from bot.ports import Transaction
-from bot.ports.outgoing import TimerKind
+from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.cards import quick_polls as cards
 from bot.votes.drafting import list_askable_groups

@@ -16,7 +16,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.community import CommunityErrors, find, read_community, write_community
-from adapters.files import Problem
+from adapters.file_problems import Problem
 from bot.domain.community import Community, GroupKind, Milestone
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState, find_group

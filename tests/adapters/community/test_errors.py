@@ -9,7 +9,7 @@ import pytest
 
 from adapters.community import CommunityErrors, read_community
 from adapters.community.document import LARGEST
-from adapters.files import Problem
+from adapters.file_problems import Problem
 from bot.domain.profiles import Share
 
 SOUND = """\

@@ -172,7 +172,7 @@ def test_slack_is_asked_once_a_day_who_somebody_is(here: Scene) -> None:
 def test_a_command_works_when_slack_does_not_say_who_it_is(
     here: Scene, fault: dict[str, object], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("adapters.chat.rate_limits.LONGEST_LOOKUP", 1.5)
+    monkeypatch.setattr("adapters.chat.answer_cache.LONGEST_LOOKUP", 1.5)
     here.slack.fail("users.info", 5, **fault)
     assert here.people.command("UANN", "/wg", "help").ok
     assert here.core.last.hints == Hints()

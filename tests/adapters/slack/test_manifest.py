@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 import yaml
 
-from adapters.slack.installation import write_manifest
+from adapters.slack.manifest import write_manifest
 from adapters.slack.payloads import POST_AS_UPDATE, PUT_TO_VOTE
 
 SCOPES = {

@@ -11,10 +11,11 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from adapters.slack.acts import parse_button, read_note
-from adapters.slack.fields import decode_text, drop_mention, escape_text
 from adapters.slack.modals import build_opener_card, render_home, render_modal
-from adapters.slack.plain_text import Place, format_instant
+from adapters.slack.plain_text import escape_text
 from adapters.slack.render import render_message
+from adapters.slack.spans import Place, format_instant
+from adapters.slack.typed_text import decode_text, drop_mention
 from adapters.text import catalogues
 from bot.views import (
     Actions,

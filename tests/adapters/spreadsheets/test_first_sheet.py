@@ -10,8 +10,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters import files
 from adapters.ballot_files import read_ballots
+from adapters.text_files import Saved, read_table_text
 from bot.domain.tables import ListRefused
 from tests.adapters.spreadsheets.writers import packed, xlsx
 from tests.domain.refusals import assert_can_be_said
@@ -55,11 +55,11 @@ def ods(rows: str, before: str = "") -> bytes:
 
 
 def test_an_xlsx_file_reads_as_its_first_sheet() -> None:
-    assert files.read_table_text(xlsx(CELLS, STRINGS)).text == SHEET
+    assert read_table_text(xlsx(CELLS, STRINGS)).text == SHEET
 
 
 def test_an_ods_file_reads_as_its_first_sheet() -> None:
-    assert files.read_table_text(ods(ROWS)).text == "Ana,Ben B.\n\n\n1,1\n1,1\n1,1\nFALSE,"
+    assert read_table_text(ods(ROWS)).text == "Ana,Ben B.\n\n\n1,1\n1,1\n1,1\nFALSE,"
 
 
 def test_the_sheet_with_the_table_is_found_and_named_where_another_is_left_out() -> None:
@@ -68,11 +68,11 @@ def test_the_sheet_with_the_table_is_found_and_named_where_another_is_left_out()
     words = "<table:table-row><table:table-cell><text:p>Read me</text:p></table:table-cell></table:table-row>"
     said = "only the sheet `List` is read"
 
-    assert files.read_table_text(xlsx(table)) == files.Saved("1,2")
-    assert files.read_table_text(xlsx(table, before=CELLS, state="hidden")) == files.Saved("1,2")
-    assert files.read_table_text(xlsx(table, before=cover)) == files.Saved("1,2", said)
-    assert files.read_table_text(xlsx("", before=cover)) == files.Saved("2026")
-    assert files.read_table_text(ods(ROWS, f"<table:table>{words}</table:table>")).note == said
+    assert read_table_text(xlsx(table)) == Saved("1,2")
+    assert read_table_text(xlsx(table, before=CELLS, state="hidden")) == Saved("1,2")
+    assert read_table_text(xlsx(table, before=cover)) == Saved("1,2", said)
+    assert read_table_text(xlsx("", before=cover)) == Saved("2026")
+    assert read_table_text(ods(ROWS, f"<table:table>{words}</table:table>")).note == said
 
 
 def test_hidden_rows_and_columns_are_read_and_named() -> None:
@@ -90,7 +90,7 @@ def test_hidden_rows_and_columns_are_read_and_named() -> None:
     sheet = parts["xl/worksheet/2.xml"].replace("<sheetData>", columns)
 
     for source in (packed({**parts, "xl/worksheet/2.xml": sheet}), ods(table)):
-        found = files.read_table_text(source)
+        found = read_table_text(source)
         assert found.text == "1,2\n3,"
         assert found.note == "hidden rows are read too: 2; hidden columns are read too: B"
 
@@ -109,8 +109,8 @@ def test_a_cell_that_spans_rows_is_read_in_each() -> None:
     lines = (spanning + one, covered + two, empty + three)
     table = "".join(f"<table:table-row>{line}</table:table-row>" for line in lines)
 
-    assert files.read_table_text(xlsx(rows)).text == "7,1\n7,2\n,3"
-    assert files.read_table_text(ods(table)).text == "7,1\n7,2\n,3"
+    assert read_table_text(xlsx(rows)).text == "7,1\n7,2\n,3"
+    assert read_table_text(ods(table)).text == "7,1\n7,2\n,3"
 
 
 def test_the_list_of_sheets_from_apple_numbers_is_no_table() -> None:
@@ -118,9 +118,9 @@ def test_the_list_of_sheets_from_apple_numbers_is_no_table() -> None:
     names = "".join(f'<c t="inlineStr"><is><t>{name}</t></is></c>' for name in ("Feuille", "Tableau"))
     summary = f'<row><c t="inlineStr"><is><t>{said}</t></is></c></row><row>{names}</row>'
 
-    found = files.read_table_text(xlsx("<row><c><v>1</v></c><c><v>2</v></c></row>", before=summary))
+    found = read_table_text(xlsx("<row><c><v>1</v></c><c><v>2</v></c></row>", before=summary))
 
-    assert found == files.Saved("1,2", "only the sheet `List` is read")
+    assert found == Saved("1,2", "only the sheet `List` is read")
 
 
 def test_a_date_or_a_share_does_not_pass_for_a_number() -> None:
@@ -131,7 +131,7 @@ def test_a_date_or_a_share_does_not_pass_for_a_number() -> None:
     values = enumerate((1, 1, 46150, 3, 46150.5))
     cells = "".join(f'<c s="{style}"><v>{value}</v></c>' for style, value in values)
 
-    assert files.read_table_text(xlsx(f"<row>{cells}</row>", styles=styles)).text == (
+    assert read_table_text(xlsx(f"<row>{cells}</row>", styles=styles)).text == (
         "1,100%,2026-05-08,3,2026-05-08 12:00:00"
     )
 
@@ -143,7 +143,7 @@ def test_dates_of_a_workbook_that_counts_from_1904_are_read_right() -> None:
         parts = {name: file.read(name).decode() for name in file.namelist()}
     book = parts["xl/workbook.xml"].replace("<sheets>", '<workbookPr date1904="1"/><sheets>')
 
-    read = files.read_table_text(packed({**parts, "xl/workbook.xml": book}))
+    read = read_table_text(packed({**parts, "xl/workbook.xml": book}))
 
     assert read.text == "2026-05-08,2026-05-08 17:00:00"
 
@@ -152,8 +152,8 @@ def test_a_line_break_in_a_cell_is_kept_however_it_is_written() -> None:
     escaped = '<row><c t="inlineStr"><is><t>Red_x000A_Cross</t></is></c></row>'
     broken = "<table:table-cell><text:p>Red<text:line-break/>Cross</text:p></table:table-cell>"
 
-    assert files.read_table_text(xlsx(escaped)).text == '"Red\nCross"'
-    assert files.read_table_text(ods(f"<table:table-row>{broken}</table:table-row>")).text == '"Red\nCross"'
+    assert read_table_text(xlsx(escaped)).text == '"Red\nCross"'
+    assert read_table_text(ods(f"<table:table-row>{broken}</table:table-row>")).text == '"Red\nCross"'
 
 
 @pytest.mark.parametrize(
@@ -166,8 +166,7 @@ def test_the_parts_of_a_file_are_found_as_other_programs_name_them(change: tuple
         parts["_rels/.rels"] = parts["_rels/.rels"].replace(*change)
 
     assert (
-        files.read_table_text(packed({name.replace(*change): text for name, text in parts.items()})).text
-        == SHEET
+        read_table_text(packed({name.replace(*change): text for name, text in parts.items()})).text == SHEET
     )
 
 
@@ -201,7 +200,7 @@ def test_ballots_are_counted_from_a_spreadsheet(tmp_path: Path) -> None:
 )  # fmt: skip
 def test_what_is_damaged_or_too_large_is_refused_at_once(source: bytes, what: str) -> None:
     with pytest.raises(ListRefused) as refused:
-        files.read_table_text(source)
+        read_table_text(source)
 
     (problem,) = refused.value.problems
     assert what in problem.what.message
@@ -235,7 +234,7 @@ NEVER_CALCULATED = "<table:table-row><table:table-cell table:formula='of:=[.B1]'
 )  # fmt: skip
 def test_what_people_take_for_a_table_is_called_by_its_name(source: bytes, what: str, remedy: str) -> None:
     with pytest.raises(ListRefused) as refused:
-        files.read_table_text(source)
+        read_table_text(source)
 
     (problem,) = refused.value.problems
     assert_can_be_said(problem.what)
@@ -251,7 +250,7 @@ def test_what_people_take_for_a_table_is_called_by_its_name(source: bytes, what:
 )
 def test_no_damage_does_more_than_be_refused(place: int, damage: bytes, whole: bytes) -> None:
     try:
-        found = files.read_table_text(whole[:place] + damage + whole[place + len(damage) :])
+        found = read_table_text(whole[:place] + damage + whole[place + len(damage) :])
     except ListRefused:
         return
     assert isinstance(found.text, str)

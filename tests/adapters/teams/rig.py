@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 
 import aiohttp
 
-from adapters.chat.platform import Changes
+from adapters.chat.changes import Changes
 from adapters.chat.rate_limits import Limits
 from adapters.teams import TeamsConnection
 from adapters.teams.app import TeamsApp

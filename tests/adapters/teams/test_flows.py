@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from adapters.chat.platform import Changes
+from adapters.chat.changes import Changes
 from adapters.chat.rate_limits import PERSON
 from adapters.teams.reference import Posted, Reference
 from bot.domain.people.people import IdentityKey, Platform

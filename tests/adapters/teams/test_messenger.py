@@ -9,7 +9,8 @@ from datetime import UTC, datetime, timedelta
 import aiohttp
 import pytest
 
-from adapters.teams.reference import CLOUDS, GCC, PUBLIC, Reference
+from adapters.teams.clouds import CLOUDS, GCC, PUBLIC
+from adapters.teams.reference import Reference
 from bot.ports import Deferred, Gone, Messenger, Missing, Severed, Spoilt, Throttled, Uncertain
 from bot.views import Card, Moment, Person, Text
 from tests.adapters.teams.messenger_rig import World, with_world

@@ -14,7 +14,8 @@ from hypothesis import strategies as st
 
 from adapters.teams.buttons import LONGEST_LABEL
 from adapters.teams.render import LARGEST_CARD, LONGEST_SUMMARY, render_view, summarise_view
-from adapters.teams.spans import LINE, Reader, Writing
+from adapters.teams.spans import Reader, Writing
+from adapters.teams.tables import LINE
 from adapters.text.times import format_moment
 from bot.views import (
     Actions,

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.text.wording import cut_text
+from adapters.text.card_text import cut_text
 
 
 @pytest.mark.parametrize(

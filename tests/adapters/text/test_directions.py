@@ -7,12 +7,12 @@ import json
 import pytest
 
 from adapters.mail.render import Writer
-from adapters.slack.plain_text import Place
 from adapters.slack.render import render_message
+from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.catalogues import load_speeches
-from adapters.text.wording import isolate_names, isolate_spans
+from adapters.text.directions import isolate_names, isolate_spans
 from bot.views import Card, Chart, Element, Fields, Person, Strong, Table, Text
 from tests.adapters.web.rendered import of
 

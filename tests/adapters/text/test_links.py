@@ -7,12 +7,12 @@ import json
 import pytest
 
 from adapters.mail.render import Writer
-from adapters.slack.plain_text import Place
 from adapters.slack.render import render_message
+from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
+from adapters.text.card_text import link_addresses
 from adapters.text.catalogues import load_speeches
-from adapters.text.wording import link_addresses
 from bot.views import Card, Link, Spans, Strong, Style, Text
 from tests.adapters.web.rendered import of
 

@@ -18,7 +18,7 @@ from bot.domain.votes.rule import Option, draft_rule
 from bot.domain.votes.votes import Ballot, Vote
 from bot.meetings.minutes import draft_note
 from bot.ports import Transaction
-from bot.service.duties import AFTER_VOTE
+from bot.service.after_vote import AFTER_VOTE
 from bot.votes.closing import close_vote
 from bot.votes.opening import open_vote
 from tests.adapters.web.rig import WORDS

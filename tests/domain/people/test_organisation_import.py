@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters import files
 from adapters.community import find, read_community
 from adapters.text.catalogues import load_speeches
+from adapters.text_files import read_table_text
 from bot.domain import spelling
 from bot.domain.community import OrganisationRow
 from bot.domain.people import organisation_import
@@ -53,7 +53,7 @@ def said(words: Phrase) -> str:
 def read(source: bytes, known: Sequence[str] = ()) -> tuple[OrganisationRow, ...]:
     """Reads a list from a file, like the page and the command line."""
     return organisation_import.read_list(
-        files.read_table_text(source).text, COMMUNITY.kinds, NAMES, tuple(known), languages=LANGUAGES
+        read_table_text(source).text, COMMUNITY.kinds, NAMES, tuple(known), languages=LANGUAGES
     ).rows
 
 

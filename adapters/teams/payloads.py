@@ -13,10 +13,11 @@ from hashlib import sha256
 from typing import Any
 
 from adapters.chat.asgi import Refused
+from adapters.chat.fields import is_storable
 from adapters.chat.ranking import is_place, parse_entry
 from adapters.teams import TeamsConnection
 from adapters.teams.reference import PERSONAL, Posted, Reference
-from adapters.text.wording import is_storable, replace_emoji_names
+from adapters.text.emoji_names import replace_emoji_names
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import Args, ConversationKey, Hints, Request
 

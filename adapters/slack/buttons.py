@@ -1,0 +1,85 @@
+"""Renders buttons, in rows that fit on a phone or as a menu."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterable
+
+from adapters.slack.acts import write_button
+from adapters.slack.shortening import BUTTONS_A_BLOCK, LONGEST_LABEL
+from adapters.slack.spans import Json, Place, plain_text, render_lines
+from bot.views import Actions, Button, Style
+
+LONGEST_OPTION_VALUE = 150
+MOST_IN_MENU = 100
+MOST_IN_OVERFLOW = 5
+AT_ONCE = 3  # buttons, on a phone
+_STYLES = {Style.PRIMARY: "primary", Style.DANGER: "danger"}
+
+
+def render_actions(actions: Actions, place: Place, name: str) -> list[Json]:
+    buttons = actions.buttons
+    if actions.menu:
+        select = {"type": "actions", "elements": [_render_menu(buttons, actions.menu, f"{name}:menu")]}
+        return [*render_lines([(actions.above,)], place), select] if actions.above else [select]
+    return [
+        {"type": "actions", "elements": _render_row(buttons[start : start + BUTTONS_A_BLOCK], f"{name}:{n}")}
+        for n, start in enumerate(range(0, len(buttons), BUTTONS_A_BLOCK))
+    ]
+
+
+def _render_row(buttons: tuple[Button, ...], action: str) -> list[Json]:
+    """Renders the first buttons and a menu with the others, unless their values are too long for a menu."""
+    first = _buttons_per_row(buttons)
+    pressed = (button for button in buttons[first:] if not button.url)
+    behind = [b for b in pressed if len(write_button(b.command, b.args)) <= LONGEST_OPTION_VALUE]
+    behind = behind[-MOST_IN_OVERFLOW:]
+    made = [_render_button(b, f"{action}:{n}") for n, b in enumerate(buttons) if b not in behind]
+    if behind:
+        made.append({"type": "overflow", "action_id": f"{action}:more", "options": _render_options(behind)})
+    return made
+
+
+def _render_menu(buttons: tuple[Button, ...], name: str, action: str) -> Json:
+    """One menu of all buttons."""
+    return {
+        "type": "static_select",
+        "action_id": action,
+        "placeholder": plain_text(name, LONGEST_OPTION_VALUE),
+        "options": _render_options(buttons)[:MOST_IN_MENU],
+    }
+
+
+def _render_options(buttons: Iterable[Button]) -> list[Json]:
+    return [
+        {"text": plain_text(b.label, LONGEST_LABEL), "value": write_button(b.command, b.args)}
+        for b in buttons
+    ]
+
+
+def _buttons_per_row(buttons: tuple[Button, ...]) -> int:
+    """The number of buttons next to each other: three, or all answers to a question and one more.
+
+    Answers only differ in their last argument. All of them must be equally easy to choose. Buttons that few
+    people need are always in the menu.
+    """
+    buttons = tuple(itertools.takewhile(lambda button: button.style is not Style.MUTED, buttons))
+    if not buttons:
+        return 0
+    question = (buttons[0].command, buttons[0].args[:-1])
+    answers = sum((b.command, b.args[:-1]) == question for b in buttons) if question[1] else 0
+    return min(max(AT_ONCE, answers + 1), len(buttons))
+
+
+def _render_button(button: Button, action: str) -> Json:
+    made: Json = {
+        "type": "button",
+        "action_id": action,
+        "text": plain_text(button.label, LONGEST_LABEL),
+        "value": write_button(button.command, () if button.url else button.args),
+    }
+    if button.url:
+        made["url"] = button.url
+    if button.style in _STYLES:
+        made["style"] = _STYLES[button.style]
+    return made

@@ -1,0 +1,164 @@
+"""Renders the inputs of a form."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import assert_never
+
+from adapters.chat import ranking
+from adapters.slack.buttons import LONGEST_OPTION_VALUE
+from adapters.slack.pickers import build_typed_line, pickers
+from adapters.slack.rich_text import write_input
+from adapters.slack.shortening import LONGEST_LABEL
+from adapters.slack.spans import NOTHING, Json, bold, context, plain_text
+from adapters.text.card_text import add_limit, cut_text
+from bot.phrases import Speech
+from bot.views import NO_OPINION, Choice, Input, Line, Paragraph, Ranking, Several, ranking_field
+
+LONGEST_INPUT_LABEL = 2000
+LONGEST_INPUT = 3000
+LONGEST_ID = 255
+MOST_SHOWN = 10  # radio buttons or checkboxes
+MOST_IN_GROUP = 100
+MOST_GROUPS = 10
+MOST_CHOSEN = 100  # selected options in a list when it is shown
+MOST_LISTED = 20  # options of a ranking with lists; each list contains every place
+
+
+def is_cut(field: Input) -> bool:
+    """Whether the text to edit is longer than a plain input, so that saving it would lose its end."""
+    is_plain = isinstance(field, Line) or (isinstance(field, Paragraph) and not field.shaped)
+    return is_plain and len(getattr(field, "value", "")) > LONGEST_INPUT
+
+
+def is_offered(field: Input) -> bool:
+    """Whether Slack accepts every option of the input, and all that are already selected."""
+    match field:
+        case Several(options=options, values=values):
+            return len(_render_options(options)) == len(options) and len(values) <= MOST_CHOSEN
+        case Ranking(name=name, options=options):
+            return all(len(ranking_field(name, value)) <= LONGEST_ID for value, _ in options)
+        case Line() | Paragraph() | Choice():
+            return True
+        case _:
+            assert_never(field)
+
+
+def render_input(field: Input, speech: Speech) -> list[Json]:
+    """The blocks of an input; none for a choice without options."""
+    match field:
+        case Line() if field.holds:
+            chosen = [_render_block(*each) for each in pickers(field, speech)]
+            return [*chosen, *render_input(build_typed_line(field, speech), speech)]
+        case Line():
+            element: Json = {"type": "plain_text_input"}
+            value = field.value
+        case Paragraph(shaped=True):  # a plain input takes 3,000 characters, and has no lists
+            lines = speech.prose(field.value).lines
+            element = {"type": "rich_text_input", **({"initial_value": write_input(lines)} if lines else {})}
+            return [_render_block(replace(field, hint=add_limit(field, speech)), element)]
+        case Paragraph():
+            most = min(max(field.limit, len(field.value), 1), LONGEST_INPUT)
+            element = {"type": "plain_text_input", "multiline": True, "max_length": most}
+            value = field.value
+        case Choice() | Several():
+            options = _render_options(field.options)
+            return [_render_block(field, _render_choice(field, options))] if options else []
+        case Ranking():
+            return _render_ranking(field, speech)
+        case _:
+            assert_never(field)
+    if value:
+        element["initial_value"] = value
+    return [_render_block(field, element)]
+
+
+def _render_block(field: Input, element: Json) -> Json:
+    made: Json = {
+        "type": "input",
+        "block_id": field.name,
+        "label": plain_text(field.label, LONGEST_INPUT_LABEL),
+        "element": {**element, "action_id": field.name},
+        "optional": field.optional,
+    }
+    if field.hint.strip():
+        made["hint"] = plain_text(field.hint, LONGEST_INPUT_LABEL)
+    return made
+
+
+def _render_options(options: Iterable[tuple[str, str]]) -> list[Json]:
+    """Removes duplicate values and those that are too long for Slack."""
+    offered = {value: label for value, label in options if 0 < len(value) <= LONGEST_OPTION_VALUE}
+    return [_render_option(*each) for each in offered.items()][: MOST_GROUPS * MOST_IN_GROUP]
+
+
+def _render_option(value: str, label: str) -> Json:
+    """Continues a long label in the description below it."""
+    made: Json = {"text": plain_text(label, LONGEST_LABEL), "value": value}
+    if len(label) > LONGEST_LABEL:
+        rest = label[len(made["text"]["text"]) - 1 :].strip()
+        made["description"] = plain_text(f"…{rest}", LONGEST_LABEL)
+    return made
+
+
+def _render_choice(field: Choice | Several, options: list[Json]) -> Json:
+    """Shows a few options as buttons or boxes, and many as a list, if necessary in groups.
+
+    A choice that is already made is a list too, because most people keep it.
+    """
+    is_single = isinstance(field, Choice)
+    if len(options) <= MOST_SHOWN and not (isinstance(field, Choice) and field.value):
+        element: Json = {"type": "radio_buttons" if is_single else "checkboxes", "options": options}
+    else:
+        element = {"type": "static_select" if is_single else "multi_static_select", **_option_list(options)}
+    values = (field.value,) if isinstance(field, Choice) else field.values
+    if chosen := [option for option in options if option["value"] in values]:
+        element |= {"initial_option": chosen[0]} if is_single else {"initial_options": chosen}
+    return element
+
+
+def _option_list(options: list[Json]) -> Json:
+    if len(options) <= MOST_IN_GROUP:
+        return {"options": options}
+    groups = [options[at : at + MOST_IN_GROUP] for at in range(0, len(options), MOST_IN_GROUP)]
+    return {"option_groups": [_render_group(group) for group in groups]}
+
+
+def _render_ranking(field: Ranking, speech: Speech) -> list[Json]:
+    """Shows a list of places for each option, or number fields if there are many options."""
+    lists, places = len(field.options) <= MOST_LISTED, ranking.placed_options(field)
+    hint = field.hint if lists else ranking.numbers_hint(field, speech)
+    options = _render_options(ranking.list_places(field, speech)) if lists else []
+    made = [bold(field.label), *([context(hint)] if hint.strip() else [])]
+    for value, label in field.options:
+        place = places.get(value, ranking.NO_PLACE)
+        element = _render_list(options, place) if lists else _render_number(field, place)
+        # A list has a value for “no place”; a number field can stay empty.
+        made.append(_render_block(Line(ranking_field(field.name, value), label, optional=not lists), element))
+    return made
+
+
+def _render_list(options: list[Json], place: str) -> Json:
+    chosen = next(option for option in options if option["value"] == place)
+    return {"type": "static_select", "options": options, "initial_option": chosen}
+
+
+def _render_number(field: Ranking, place: str) -> Json:
+    least = ranking.ZERO if field.no_opinion else "1"
+    element: Json = {
+        "type": "number_input",
+        "is_decimal_allowed": False,
+        "min_value": least,
+        "max_value": str(len(field.options)),
+    }
+    if place != ranking.NO_PLACE:
+        element["initial_value"] = ranking.ZERO if place == NO_OPINION else place
+    return element
+
+
+def _render_group(options: list[Json]) -> Json:
+    """Labels a group of options with its first and last label."""
+    half = LONGEST_LABEL // 2 - 2
+    first, last = (cut_text(options[at]["text"]["text"], half) for at in (0, -1))
+    return {"label": plain_text(f"{first} {NOTHING} {last}", LONGEST_LABEL), "options": options}

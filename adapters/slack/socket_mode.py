@@ -1,0 +1,63 @@
+"""Receives payloads over Socket Mode, if Slack cannot reach us over HTTP."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Mapping
+
+import orjson
+from slack_sdk.socket_mode.aiohttp import SocketModeClient
+from slack_sdk.socket_mode.async_client import AsyncBaseSocketModeClient
+from slack_sdk.socket_mode.request import SocketModeRequest
+from slack_sdk.socket_mode.response import SocketModeResponse
+from slack_sdk.web.async_client import AsyncWebClient
+
+from adapters.chat.asgi import Refused, internal_error
+from adapters.slack import SlackConnection
+from adapters.slack.api import get_quiet_logger
+from adapters.slack.gate import Route
+
+log = logging.getLogger("plenary.slack")
+
+
+class SocketMode:
+    """The socket of an app for all its workspaces. Slack sends each payload over any of the app's sockets.
+
+    The app token authenticates payloads, as signatures do over HTTP.
+    """
+
+    def __init__(
+        self, app_token: str, api: AsyncWebClient, teams: Mapping[str, SlackConnection], route: Route
+    ) -> None:
+        self._app_token = app_token
+        self._api = api
+        self._teams = teams
+        self._route = route
+        self._client: SocketModeClient | None = None
+        self._opening: asyncio.Task[None] | None = None
+
+    def start(self) -> None:
+        """Opens the socket in the background, and again whenever the connection is lost."""
+        self._client = SocketModeClient(self._app_token, logger=get_quiet_logger(), web_client=self._api)
+        self._client.socket_mode_request_listeners.append(self._receive)
+        # It repeats this until it succeeds, so that an outage of Slack does not delay other platforms.
+        self._opening = asyncio.create_task(self._client.connect())  # type: ignore[no-untyped-call]
+
+    async def close(self) -> None:
+        """Closes the socket. Slack sends unacknowledged payloads again or to another socket."""
+        if self._client is not None and self._opening is not None:
+            self._opening.cancel()
+            await self._client.close()  # type: ignore[no-untyped-call]
+
+    async def _receive(self, client: AsyncBaseSocketModeClient, request: SocketModeRequest) -> None:
+        """Acknowledges successful requests only. Slack then shows the person that a request has failed."""
+        try:
+            answer = await self._route(self._teams, request.payload)
+        except Refused as refusal:
+            answer = refusal.answer(log)
+        except Exception as error:  # noqa: BLE001 - the SDK would log its message
+            answer = internal_error(error, log)
+        if answer.status == 200:
+            payload = orjson.loads(answer.body) if answer.body else None
+            await client.send_socket_mode_response(SocketModeResponse(request.envelope_id, payload))

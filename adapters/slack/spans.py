@@ -1,0 +1,159 @@
+"""Renders spans as Slack's rich text.
+
+Rich text is literal: members cannot add mentions or styles, and only complete addresses become links.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import Any, assert_never
+from zoneinfo import ZoneInfo
+
+from adapters.slack import COMMAND
+from adapters.slack.shortening import MOST_LINES, MOST_PARTS
+from adapters.text.card_text import cut_text, prepare_paragraph
+from adapters.text.directions import isolate_names
+from adapters.text.prose import draw_lines, show_hosts
+from bot.domain.people.people import Platform
+from bot.domain.prose import Run
+from bot.phrases import Speeches
+from bot.views import Code, Language, Link, Moment, Person, Prose, Span, Spans, Strong, Typed
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """The workspace in which a card appears, and the time zone for plain text."""
+
+    team: str
+    speeches: Speeches
+    zone: str = "UTC"
+    command: str = COMMAND
+
+    def typed(self, words: str) -> str:
+        """What people type for the command `words`."""
+        return f"{self.command} {words}"
+
+    def colon(self, language: Language) -> str:
+        """The separator between a label and its value."""
+        return self.speeches(language).words(": ")
+
+
+NOTHING = "–"
+
+
+def format_instant(at: datetime, zone: str) -> str:
+    """Formats a time in an IANA zone, or in UTC if the zone is unknown."""
+    try:
+        local = at.astimezone(ZoneInfo(zone))
+    except (KeyError, ValueError, OSError, OverflowError):
+        local = at.astimezone(UTC)
+    return f"{local:%Y-%m-%d %H:%M} {local.tzname()}"
+
+
+Json = dict[str, Any]
+LONGEST_CONTEXT = 2000
+LONGEST_PART = 3000
+LONGEST_URL = 3000
+LAST_TIMESTAMP = 10**11
+DATE = "{date_short_pretty}, {time}"
+BOLD, CODE = {"bold": True}, {"code": True}
+_ADDRESS = re.compile(r"(?:https?://|mailto:)[^\s<>]+")
+
+
+def plain_text(text: str, most: int) -> Json:
+    """A text object that shows its text literally, including emoji names."""
+    return {
+        "type": "plain_text",
+        "text": cut_text(isolate_names(text), most) if text.strip() else NOTHING,
+        "emoji": False,
+    }
+
+
+def context(text: str) -> Json:
+    """A note in small type."""
+    return {"type": "context", "elements": [plain_text(text, LONGEST_CONTEXT)]}
+
+
+def bold(words: str) -> Json:
+    """A line that labels what follows."""
+    parts = _render_literal(words if words.strip() else NOTHING, BOLD)
+    return {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": parts}]}
+
+
+def render_prose(prose: Prose) -> list[Json]:
+    """Lists are lines with their markers, because Slack's own lists would number the items again."""
+    parts = [
+        part
+        for runs in draw_lines(prose.lines)
+        for run in (Run("\n"), *show_hosts(runs))
+        for part in write_run(run)
+    ]
+    sections = [{"type": "rich_text_section", "elements": parts[1:]}]
+    return [{"type": "rich_text", "elements": sections}] if parts else []
+
+
+def write_run(run: Run) -> list[Json]:
+    style = {name: True for name, is_set in (("bold", run.bold), ("italic", run.italic)) if is_set}
+    link = {"type": "link", "url": run.url} if run.url else {}
+    return [part | link for part in _render_literal(run.text, style)]
+
+
+def render_lines(lines: list[Spans], place: Place, kind: str = "rich_text_section") -> list[Json]:
+    """Renders a rich text with a section for each line."""
+    parts = [parts for line in lines if (parts := render_spans(line, place))]
+    sections = [{"type": kind, "elements": each} for each in parts[: MOST_LINES + 1]]
+    return [{"type": "rich_text", "elements": sections}] if sections else []
+
+
+def render_spans(spans: Spans, place: Place) -> list[Json]:
+    parts: list[Json] = []
+    for span in prepare_paragraph(spans):
+        parts += _render_span(span, place)
+    return parts[:MOST_PARTS]
+
+
+def _render_span(span: Span, place: Place) -> list[Json]:
+    match span:
+        case str():
+            return _render_literal(span)
+        case Strong():
+            return _render_literal(span.text, BOLD)
+        case Code():
+            return _render_literal(span.text, CODE)
+        case Typed():
+            return _render_literal(place.typed(span.text), CODE)
+        case Link(text=text, url=url):
+            if len(url) > LONGEST_URL or not _ADDRESS.fullmatch(url):
+                return _render_literal(text)
+            return [{"type": "link", "url": url, "text": cut_text(text or url, LONGEST_PART)}]
+        case Person(name=name, references=references):
+            here = (
+                user
+                for platform, team, user in references
+                if (platform, team) == (Platform.SLACK, place.team)
+            )
+            user = next(here, None)
+            return [{"type": "user", "user_id": user}] if user else _render_literal(name)
+        case Moment():
+            return [_render_date(span.at, place)]
+        case _:
+            assert_never(span)
+
+
+def _render_literal(text: str, style: Json | None = None) -> list[Json]:
+    part: Json = {"type": "text", "text": text}
+    if style:
+        part["style"] = style
+    if 0 < len(text) <= LONGEST_PART:
+        return [part]
+    return [part | {"text": text[at : at + LONGEST_PART]} for at in range(0, len(text), LONGEST_PART)]
+
+
+def _render_date(at: datetime, place: Place) -> Json:
+    """A time that Slack shows in each reader's zone, unless its year is out of Slack's range."""
+    timestamp, words = int(at.timestamp()), format_instant(at, place.zone)
+    if not 0 <= timestamp < LAST_TIMESTAMP:
+        return {"type": "text", "text": words}
+    return {"type": "date", "timestamp": timestamp, "format": DATE, "fallback": words}

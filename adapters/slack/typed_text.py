@@ -1,0 +1,47 @@
+"""Reads the text of a message or command, in which Slack encodes links and mentions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from adapters.chat.fields import join_name
+from adapters.text.emoji_names import replace_emoji_names
+
+_LINK = re.compile(r"<(?:mailto:)?([^<>|@#!][^<>|]*)(?:\|[^<>]*)?>")
+_CALLED = re.compile(r"<(#)\w+(?:\|([^<>]*))?>|<!(\w+)[^<>|]*(?:\|@?([^<>]*))?>")
+_UNNAMED = re.compile(r"<@(\w+)>")
+
+
+def decode_text(text: str) -> str:
+    """Returns links, channels and emoji as people see them, and people as <@U123|name> for the core."""
+    bare = replace_emoji_names(_CALLED.sub(_name_mention, _LINK.sub(r"\1", text)))
+    return bare.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&").replace("\0", "")
+
+
+def _name_mention(match: re.Match[str]) -> str:
+    """A channel's name, or the name of a group such as @here."""
+    is_channel, channel, everybody, group = match.groups()
+    if is_channel:
+        return f"#{channel or '…'}"
+    return f"@{group or ('…' if everybody == 'subteam' else everybody)}"
+
+
+def list_unnamed(text: str) -> tuple[str, ...]:
+    """The ids of people who are mentioned without their names."""
+    return tuple(dict.fromkeys(_UNNAMED.findall(text)))
+
+
+def insert_names(text: str, names: Mapping[str, str]) -> str:
+    """Adds the names of mentioned people, each as one word: <@U123|Ana_Reyes>."""
+    for user, name in names.items():
+        text = text.replace(f"<@{user}>", f"<@{user}|{join_name(name)}>")
+    return text
+
+
+def drop_mention(text: str, bot: object) -> str:
+    """Returns the text after the mention of the bot. Slack does not always say the bot's id."""
+    match = re.search(
+        rf"<@{re.escape(bot)}(?:\|[^<>]*)?>" if isinstance(bot, str) else r"<@\w+(?:\|[^<>]*)?>", text
+    )
+    return text[match.end() :] if match else text

@@ -1,0 +1,53 @@
+"""The kinds of timers, and a timer that is due."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+
+from bot.domain.community import Community
+from bot.domain.meetings.sessions import Occurrence
+
+
+class TimerKind(StrEnum):
+    ABSENCE_BEGINS = "absence-begins"
+    AGENDA_FREEZE = "agenda-freeze"
+    CALL_STEP = "call-step"
+    CONNECTION_CUT = "connection-cut"
+    ENDORSEMENT_END = "endorsement-end"
+    GROUP_LIFE = "group-life"
+    MEETING_OVER = "meeting-over"
+    NOMINATIONS_CLOSE = "nominations-close"
+    NOTE_DRAFT = "note-draft"
+    PROMPTS = "prompts"
+    QUICK_POLL_CLOSE = "quick-poll-close"
+    RETENTION = "retention"
+    SECRET_EXPIRES = "secret-expires"  # noqa: S105 - a name
+    STANDING_SETTLE = "standing-settle"
+    STANDING_WARN = "standing-warn"
+    TERM_ENDING = "term-ending"
+    TERMS_BEGIN = "terms-begin"
+    UNREPRESENTED = "unrepresented"
+    VOTE_CERTIFY = "vote-certify"
+    VOTE_CLOSE = "vote-close"
+    VOTE_LOT = "vote-lot"
+    VOTE_OPEN = "vote-open"
+    VOTE_REQUESTS = "vote-requests"
+    VOTE_TIE = "vote-tie"
+
+
+@dataclass(frozen=True, slots=True)
+class Timer:
+    """A due timer. Moving a timer keeps its `key`, so there is never a second one."""
+
+    key: str
+    kind: str
+    """a `TimerKind`, or the name of one from a newer version"""
+    subject_id: int
+    due_at: datetime
+
+
+Occurrences = Callable[[Community, datetime], Iterable[Occurrence]]
+"""Lists meetings of the calendar rule that end after an instant, in order and possibly without end."""

@@ -1,0 +1,30 @@
+"""What happens in elections, groups and meetings when a vote ends."""
+
+from __future__ import annotations
+
+from bot.commands.context import AfterVote
+from bot.domain.votes.votes import Vote
+from bot.elections.seating import apply_result, handle_no_result, keep_winners
+from bot.groups.lifecycle import close_if_over
+from bot.meetings.announcements import renew_outcome
+from bot.meetings.minutes import ask_next_step
+from bot.ports import Transaction
+from bot.ports.votes import Seals
+
+
+def _follow_end(tx: Transaction, vote: Vote) -> None:
+    close_if_over(tx, vote.group_id)
+    renew_outcome(tx, vote)
+
+
+def _follow_final(tx: Transaction, vote: Vote, _: Seals) -> None:
+    ask_next_step(tx, vote)
+    renew_outcome(tx, vote)
+
+
+AFTER_VOTE = AfterVote(
+    keep_outcome=keep_winners,
+    ended=_follow_end,
+    without_result=handle_no_result,
+    final=(apply_result, _follow_final),
+)
