@@ -23,7 +23,7 @@ from yarl import URL
 
 from adapters.encryption import Locked, Vault
 from bot.domain.tools.webhooks import Trouble, Webhook, can_connect, find_objection, sign_message
-from bot.ports.people import CallFailed
+from bot.ports.webhooks import CallFailed
 
 TIMEOUT = ClientTimeout(total=15, sock_connect=5)
 READ = 4096

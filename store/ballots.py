@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import Select, Table, bindparam, delete, exists, func, insert, select, update
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.votes import Ballot, VoteState
 from bot.ports.votes import CastingFacts, Turnout

@@ -7,7 +7,7 @@ from functools import partial
 
 from sqlalchemy import delete, select
 
-from bot.domain.people.people import Claim
+from bot.domain.people.organisations import Claim
 from store.schema.people import claims
 from store.statements.queries import read_row
 from store.statements.subject import Subject

@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam, delete, or_, select, update
 
-from bot.domain.people.people import Delegation, Rank
+from bot.domain.people.delegations import Delegation, Rank
 from store.schema.people import delegations, members, successions
 from store.statements.queries import read_row
 from store.statements.subject import Subject

@@ -7,7 +7,8 @@ from typing import Any
 from sqlalchemy import delete, exists, select, update
 
 from bot.domain.elections.elections import Consent
-from bot.domain.people.people import Member, Rank, merge_profiles
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Member, merge_profiles
 from bot.domain.spelling import fold_text
 from store.people import member_of, with_roles
 from store.quick_polls import drop_counts

@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from store.schema.votes import remarks
 from store.statements.queries import insert_or, read_row

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from sqlalchemy import delete, select
 
-from bot.domain.groups.publications import Statement
+from bot.domain.groups.updates import Statement
 from store.schema.groups import report_drafts
 from store.statements.subject import Subject
 from store.updates import read_details, write_details

@@ -6,7 +6,7 @@ from functools import partial
 
 from sqlalchemy import select
 
-from bot.domain.groups.publications import UpdateDraft
+from bot.domain.groups.updates import UpdateDraft
 from store.schema.groups import update_drafts
 from store.statements.queries import read_row
 from store.statements.subject import Subject

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import Select, bindparam, delete, func, select
 
 from bot.domain.tools.webhooks import News, Webhook
-from bot.ports.people import Call, RecordEntry
+from bot.ports.webhooks import Call, RecordEntry
 from store.schema.record import NEWS, events, webhooks
 from store.statements.queries import is_free, read_row, update_leased
 from store.statements.subject import Subject

@@ -24,7 +24,7 @@ from pydantic import (
 from pydantic_core import PydanticCustomError, PydanticKnownError
 
 from adapters.file_problems import suggest_word
-from bot.domain.groups.publications import is_public
+from bot.domain.links import is_public
 from bot.domain.profiles import Share
 from bot.domain.spelling import LANGUAGE, clean_text, find_nearest, fold_text, is_printable, quote_text
 

@@ -8,7 +8,8 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from adapters.web.session import Session
-from bot.domain.people.people import IdentityKey, Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Speeches
 from bot.requests import ConversationKey
 

@@ -11,7 +11,7 @@ from adapters.demo.cast import CHANNELS, LEAD, NEWCOMER, Persona
 from adapters.demo.chats import Chat
 from adapters.demo.stage import Stage
 from adapters.demo.story import PRESENT, Line
-from bot.domain.groups.publications import ReportState
+from bot.domain.groups.updates import ReportState
 from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Member
 from bot.facts.meetings import find_own_answer, read_meeting

@@ -15,7 +15,7 @@ from adapters.program import mark_files
 from adapters.program.client_secrets import find_expiring_secrets
 from adapters.program.connection_checks import check_connections
 from adapters.program.settings import Settings
-from bot.domain.people.retention import HighWater, is_older
+from bot.domain.high_water import HighWater, is_older
 from bot.ports import Store, Transaction
 from bot.service.diagnosis import Diagnosis, Problem, find_problems
 from store import (

@@ -14,7 +14,7 @@ from pathlib import Path
 from adapters.program import mark_files
 from adapters.program.scheduler import Scheduler
 from adapters.text.catalogues import load_speeches
-from bot.domain.people.retention import find_highest, is_older, list_forgotten
+from bot.domain.high_water import find_highest, is_older, list_forgotten
 from bot.people import leaving
 from bot.ports import Store
 from bot.service.erasure import forget_due

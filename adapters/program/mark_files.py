@@ -10,7 +10,7 @@ from datetime import datetime
 from pathlib import Path
 
 from adapters.files import replace_private
-from bot.domain.people.retention import HighWater, join_marks
+from bot.domain.high_water import HighWater, join_marks
 
 _FILE = re.compile(r"numbers-([0-9a-f]+)\.json")
 

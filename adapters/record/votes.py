@@ -10,7 +10,7 @@ from typing import Any
 
 from bot.domain.counting.figures import Contest
 from bot.domain.keys import Key, split_key
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.votes.ballots import receipt_code
 from bot.domain.votes.history import awaits_lot

@@ -23,8 +23,8 @@ from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Wan
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.endorsements import SubjectKind
 from bot.domain.votes.votes import LIVE_STATES
+from bot.facts.news import find_last_visit
 from bot.facts.page_parts import render_part
-from bot.facts.people import find_last_visit
 from bot.facts.votes import find_endorsement, list_endorsed_versions
 from bot.meetings.cards import archive, minutes
 from bot.phrases import Speech, Speeches, marked

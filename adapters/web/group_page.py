@@ -22,7 +22,8 @@ from bot.domain.groups.groups import (
     represented_organisations,
 )
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, deliverable_progress, ends_at
-from bot.domain.groups.publications import Output, Update
+from bot.domain.groups.outputs import Output
+from bot.domain.groups.updates import Update
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.drafts import Door
 from bot.domain.votes.endorsements import Subject

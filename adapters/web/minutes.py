@@ -14,7 +14,7 @@ from adapters.documents import MEDIA, Document, write_document
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
-from bot.domain.groups.publications import ReportState
+from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Note, NoteState, NoteStep, Part, Version, can_take
 from bot.facts.meetings import find_current_note_state

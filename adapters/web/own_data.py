@@ -15,7 +15,7 @@ from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
-from bot.facts.people import collect_own_data
+from bot.facts.own_data import collect_own_data
 from bot.home.cards import start
 from bot.people.cards import own_data as cards
 from bot.ports import Transaction

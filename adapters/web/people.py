@@ -12,9 +12,11 @@ from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
-from bot.domain.people.people import Claim, Member, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.organisations import Claim
+from bot.domain.people.people import Member
 from bot.domain.spelling import read_number
-from bot.facts.people import name_voting_rights
+from bot.facts.organisations import name_voting_rights
 from bot.people.cards import claims, directory
 from bot.people.directory import Entry, find_delegate, list_entries, search_entries
 from bot.ports import Transaction

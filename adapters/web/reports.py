@@ -8,8 +8,8 @@ from adapters.text.times import format_weekday
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group, represented_organisations
-from bot.domain.groups.publications import ReportState, Update
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST
+from bot.domain.groups.updates import ReportState, Update
 from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.facts import reports

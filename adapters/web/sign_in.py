@@ -20,8 +20,9 @@ from adapters.web.visits import LANGUAGE_COOKIE, Content, Visit, own_path
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import can_be_joined
 from bot.domain.people.mail import read_address
-from bot.facts.people import describe_affiliation, list_waiting_votes
+from bot.facts.people import describe_affiliation
 from bot.facts.prompts import list_secretary_ids
+from bot.facts.to_do import list_waiting_votes
 from bot.groups.cards.joining import find_purpose
 from bot.home.cards.start import explain_plenary
 from bot.people.commands.accounts import sign_in

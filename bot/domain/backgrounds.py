@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from urllib.parse import unquote, urlsplit
 
-from bot.domain.groups.publications import checked_link
+from bot.domain.links import check_link
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import check_length
 
@@ -50,7 +50,7 @@ class Background:
 
 def check_paper(title: str, link: str) -> Paper:
     too_long = phrase("The title is too long: {length} characters of {limit}.")
-    return Paper(checked_link(link), check_length(" ".join(title.split()), LONGEST_TITLE, too_long))
+    return Paper(check_link(link), check_length(" ".join(title.split()), LONGEST_TITLE, too_long))
 
 
 def check_papers(papers: Iterable[Paper]) -> tuple[Paper, ...]:

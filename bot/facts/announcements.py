@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.meetings.agenda import OVERRUN, Entry, EntryKind
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Body
 from bot.domain.votes.history import chair_decides_until
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState

@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.domain.backgrounds import About, Background
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.groups.groups import LEADING, Group
-from bot.domain.groups.publications import Update
+from bot.domain.groups.updates import Update
 from bot.domain.meetings.agenda import Item, Source, SourceKind, schedule_items
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member

@@ -1,16 +1,12 @@
-"""Questions about groups: their state, their people, and which owe an update."""
+"""Questions about groups: their state, their people, and which owe a report."""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Container, Mapping
+from dataclasses import replace
 from datetime import datetime
-from typing import TypeVar
 
 from bot.domain.community import GroupKind, Objective
-from bot.domain.expecting import expect
-from bot.domain.groups import standing as rules
 from bot.domain.groups.groups import (
     ACTIVE_STATES,
     ENDED_STATES,
@@ -25,20 +21,10 @@ from bot.domain.groups.groups import (
 )
 from bot.domain.groups.lifecycle import IDLE_FOR, GroupLife
 from bot.domain.groups.mandates import ends_at, is_outdated, version_at
-from bot.domain.meetings.attendance import Mark, list_present
-from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.delegations import organisation_unit, represent_self
-from bot.domain.people.people import Member, Organisation
-from bot.domain.profiles import Body, Secrecy
-from bot.domain.votes.rolls import unit_of
-from bot.domain.votes.votes import COUNTED_STATES, Vote
+from bot.domain.meetings.attendance import list_present
+from bot.domain.people.people import Member
 from bot.facts.prompts import list_secretary_ids
-from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Spans, Strong, Style, Text
-
-K = TypeVar("K")
-T = TypeVar("T")
 
 
 def list_reporting_groups(tx: Transaction) -> list[Group]:
@@ -170,164 +156,3 @@ def _find_end_of_lead(tx: Transaction, group: Group) -> datetime | None:
         return None
     ended = (m.until for m in tx.memberships.list_ended(group.id, group.founded_at) if m.role in LEADING)
     return max((at for at in ended if at is not None), default=group.founded_at)
-
-
-LOOKED_BACK = 2
-"""How many times the period of the rule counts and charts look back."""
-
-
-@dataclass(frozen=True, slots=True)
-class Period:
-    """The period between the ends of two meetings."""
-
-    ends_at: datetime
-    meeting: Meeting | None = None
-    """None if no meeting is planned"""
-
-
-def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, rules.Engagement]:
-    organisations = tx.organisations.by_id()
-    representatives = (m for m in tx.memberships.of_group(group_id) if m.role is Role.REPRESENTATIVE)
-    since = tx.now - LOOKED_BACK * tx.community.standing.within
-    acts = (*tx.standings.list_acts(group_id, since), *_list_attendances(tx, since, tx.attendance.of_meeting))
-    done = _group_by(acts, lambda act: act.unit)
-    steps = _group_by(tx.standings.steps(group_id), lambda step: step.organisation_id)
-    absences = tx.absences.of_group(group_id)
-    return {
-        organisation_id: _build_engagement(
-            members, _list_units(members, organisations), done, steps[organisation_id], absences
-        )
-        for organisation_id, members in _group_by(representatives, lambda m: m.organisation_id).items()
-    }
-
-
-def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> rules.Engagement | None:
-    """The same for one organisation, without reading the others. None if it is not represented."""
-    members = tx.memberships.list_representatives(group_id, organisation_id)
-    if not members:
-        return None
-    ancestors: dict[int, Organisation] = {}
-    above: int | None = organisation_id
-    while above is not None and above not in ancestors:
-        ancestors[above] = tx.organisations.get(above)
-        above = ancestors[above].parent_id
-    units = _list_units(members, ancestors)
-    since = tx.now - LOOKED_BACK * tx.community.standing.within
-    attended = _list_attendances(
-        tx, since, lambda meeting_id: tx.attendance.of_organisation(meeting_id, organisation_id)
-    )
-    done = _group_by((*tx.standings.list_acts(group_id, since, units), *attended), lambda act: act.unit)
-    steps = tx.standings.steps(group_id, organisation_id)
-    return _build_engagement(members, units, done, steps, tx.absences.of_group(group_id))
-
-
-def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Group, rules.Engagement]:
-    groups = filter(rules.has_standing, tx.groups.all())
-    engagements = ((group, find_engagement(tx, group.id, organisation.id)) for group in groups)
-    return {group: engagement for group, engagement in engagements if engagement}
-
-
-def _group_by(values: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[T]]:
-    grouped = defaultdict(list)
-    for value in values:
-        grouped[key(value)].append(value)
-    return grouped
-
-
-def _list_attendances(
-    tx: Transaction, since: datetime, read_marks: Callable[[int], Iterable[Mark]]
-) -> Iterator[rules.Act]:
-    """The organisations at each meeting that has begun. An attendance is dated by the meeting's start."""
-    coming = tx.meetings.next()
-    under_way = (coming,) if coming and coming.starts_at <= tx.now else ()
-    for meeting in (*tx.meetings.list_ended(since), *under_way):
-        for organisation in list_present(read_marks(meeting.id)):
-            yield rules.Act(organisation_unit(organisation), rules.Deed.ATTENDANCE, meeting.starts_at)
-
-
-def _list_units(members: Sequence[Membership], organisations: Mapping[int, Organisation]) -> set[str]:
-    """The units whose ballots count for an organisation: itself, its voting unit and its representatives."""
-    own = members[0].organisation_id
-    top = unit_of(own, organisations).id
-    return {*map(organisation_unit, (own, top)), *(represent_self(m.member_id).unit for m in members)}
-
-
-def _build_engagement(
-    members: Sequence[Membership],
-    units: Iterable[str],
-    done: Mapping[str, Sequence[rules.Act]],
-    steps: Iterable[rules.StandingStep],
-    absences: Sequence[rules.Absence],
-) -> rules.Engagement:
-    own = members[0].organisation_id
-    unit = organisation_unit(own)
-    acts = (a for u in units for a in done.get(u, ()) if a.deed is rules.Deed.BALLOT or u == unit)
-    return rules.Engagement(
-        own,
-        min(m.since for m in members),
-        tuple(sorted(acts, key=lambda act: act.at)),
-        tuple(steps),
-        rules.common_absences(absences, {m.member_id for m in members}) if absences else (),
-    )
-
-
-def find_standing(tx: Transaction, engagement: rules.Engagement) -> rules.Standing:
-    return rules.current_standing(engagement, tx.community.standing, tx.meetings.next(), tx.now)
-
-
-def list_inactive(tx: Transaction, group_id: int) -> dict[int, rules.Engagement]:
-    """The organisations that are inactive in a group, and therefore not on its roll."""
-    if not any(step.standing is rules.Standing.INACTIVE for step in tx.standings.steps(group_id)):
-        return {}
-    known = find_group_engagements(tx, group_id)
-    return {
-        organisation_id: e
-        for organisation_id, e in known.items()
-        if find_standing(tx, e) is rules.Standing.INACTIVE
-    }
-
-
-def list_left_off(tx: Transaction, vote: Vote) -> dict[int, rules.Engagement]:
-    """The organisations missing on the roll of a group's vote because they are inactive."""
-    return list_inactive(tx, vote.group_id) if vote.rule.body in (Body.GROUP, Body.PERSONS) else {}
-
-
-def list_periods(tx: Transaction) -> tuple[Period, ...]:
-    """The periods up to each recent meeting and up to the next one, or up to now if none is planned."""
-    coming = tx.meetings.next()
-    ended = tx.meetings.list_ended(tx.now - LOOKED_BACK * tx.community.standing.within)
-    last = Period(coming.ends_at, coming) if coming else Period(tx.now)
-    return (*(Period(meeting.ends_at, meeting) for meeting in ended), last)
-
-
-def list_disclosed_votes(tx: Transaction, known: Iterable[rules.Engagement]) -> frozenset[int]:
-    """The votes among these acts whose results show who voted."""
-    numbers = {act.vote_id for engagement in known for act in engagement.acts if act.vote_id is not None}
-    votes = (tx.votes.get(number) for number in numbers)
-    return frozenset(
-        v.id for v in votes if v and v.rule.secrecy is Secrecy.OPEN and v.state in COUNTED_STATES
-    )
-
-
-def describe_last_act(engagement: rules.Engagement, speech: Speech) -> Spans:
-    if not engagement.acts:
-        return speech.say("It has no update, vote or meeting so far.")
-    last = engagement.acts[-1]
-    return speech.say("Its latest activity: {deed}, {at}.", deed=speech.name("deed", last.deed), at=last.at)
-
-
-def explain_standing(tx: Transaction, engagement: rules.Engagement, speech: Speech) -> tuple[Text, ...]:
-    """Explains a standing: who set it, until when it lasts, or what the organisation did last."""
-    if override := rules.current_override(engagement, tx.now):
-        return (
-            speech.text(
-                "{person} has decided this until {at}: {reason}",
-                person=Strong(tx.people.member(expect(override.member_id)).name),
-                at=override.until or tx.now,
-                reason=override.reason,
-            ),
-        )
-    if find_standing(tx, engagement) is rules.Standing.ACTIVE:
-        at = rules.lapses_at(engagement, tx.community.standing)
-        return (speech.text("Its latest activity counts until {at}.", Style.MUTED, at=at),)
-    return (speech.paragraph(*describe_last_act(engagement, speech)),)

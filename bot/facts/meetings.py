@@ -17,7 +17,8 @@ from bot.domain.meetings.meetings import Attendance, Meeting, Phase, schedule_ph
 from bot.domain.meetings.minutes import Note, NoteState
 from bot.domain.meetings.sessions import Room, Session, list_rooms
 from bot.domain.people.delegations import read_unit_id
-from bot.domain.people.people import Member, Organisation
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.prompts.prompts import EVER, Matter
 from bot.domain.votes.history import StepKind, is_final

@@ -16,8 +16,9 @@ from bot.domain.groups.groups import (
     represented_organisations,
 )
 from bot.domain.groups.mandates import deliverable_progress, version_at
-from bot.domain.groups.publications import Output, Update
+from bot.domain.groups.outputs import Output
 from bot.domain.groups.reports import sort_by_need
+from bot.domain.groups.updates import Update
 from bot.domain.meetings.archive import PieceKind, Wanted
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member

@@ -10,12 +10,13 @@ from bot.domain.counting import figures as counting
 from bot.domain.counting.figures import Choices, Circumstances, Figures
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING, Group, Role
-from bot.domain.groups.publications import Output
+from bot.domain.groups.outputs import Output
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.delegations import organisation_unit
-from bot.domain.people.people import Member, Organisation, Rank
+from bot.domain.people.delegations import Rank, organisation_unit
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
 from bot.domain.policy import Target
 from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.prompts.prompts import LAST_DAY

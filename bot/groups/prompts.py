@@ -12,9 +12,9 @@ from bot.domain.groups.lifecycle import review_due
 from bot.domain.groups.mandates import ends_at
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import AHEAD, EVER, MOST_UNANSWERED, Matter, Prompt, list_occasions
-from bot.facts import groups as facts
 from bot.facts import meetings as meeting_facts
 from bot.facts import reports
+from bot.facts.groups import list_reporting_groups, list_vacant_roles
 from bot.facts.prompts import (
     History,
     Planned,
@@ -62,7 +62,7 @@ def _holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
 
 def _updates(tx: Transaction) -> Iterator[Matter]:
     for meeting in meeting_facts.list_coming_meetings(tx):
-        for group in facts.list_reporting_groups(tx):
+        for group in list_reporting_groups(tx):
             yield Matter(group.id, EVER, meeting.starts_at)
 
 
@@ -123,7 +123,7 @@ UPDATE_HIDDEN = PromptKind("update-hidden", news_requests.render_hidden)
 
 
 def _active_groups(tx: Transaction) -> list[Group]:
-    return [group for group in facts.list_reporting_groups(tx) if group.state in ACTIVE_STATES]
+    return [group for group in list_reporting_groups(tx) if group.state in ACTIVE_STATES]
 
 
 def _reviews(tx: Transaction) -> Iterator[Matter]:
@@ -172,7 +172,7 @@ MANDATE_EXPIRING = Planned(
 
 def _vacancies(tx: Transaction) -> Iterator[Matter]:
     """Groups without a lead or focal point, before the next meeting."""
-    lacking = [group for group in _active_groups(tx) if facts.list_vacant_roles(tx, group)]
+    lacking = [group for group in _active_groups(tx) if list_vacant_roles(tx, group)]
     for meeting in meeting_facts.list_coming_meetings(tx)[:1]:
         yield from (Matter(group.id, EVER, meeting.starts_at) for group in lacking)
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from bot.commands.context import AGAIN, Context
 from bot.domain.groups.groups import IN_CHARGE, Group, Role
-from bot.domain.groups.publications import Statement, Update, UpdateKind
 from bot.domain.groups.reports import TROUBLED
+from bot.domain.groups.updates import Statement, Update, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal

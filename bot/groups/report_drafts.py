@@ -6,8 +6,8 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.groups.groups import Group, Membership
-from bot.domain.groups.publications import Statement, Update
 from bot.domain.groups.reports import LONGEST_REPORT, MOST_UPDATES
+from bot.domain.groups.updates import Statement, Update
 from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import BULLET, DEEPEST, Run, write_markdown

@@ -9,7 +9,8 @@ from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
 from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.people.people import Member, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.domain.votes.votes import Vote
 from bot.facts import announcements as facts

@@ -10,7 +10,7 @@ from bot.domain.backgrounds import About, Background, Paper
 from bot.domain.community import choose_name
 from bot.domain.elections.elections import Election
 from bot.domain.groups.groups import Group
-from bot.domain.groups.publications import ReportState, Update, UpdateKind
+from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.domain.instants import wall
 from bot.domain.meetings.agenda import ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting

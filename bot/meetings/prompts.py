@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.facts import meetings as facts
-from bot.facts.people import has_owner
 from bot.facts.prompts import Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
+from bot.facts.to_do import has_owner
 from bot.meetings.cards import decisions, meetings, minutes, missing, rescheduling
 from bot.phrases import Speech
 from bot.ports import Transaction

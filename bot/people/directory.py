@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.domain.groups.groups import Group
-from bot.domain.people.people import Member, Organisation
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text
 from bot.ports import Transaction
 

@@ -8,11 +8,10 @@ from dataclasses import replace
 
 from bot.domain import zones
 from bot.domain.keys import Key, join_key
-from bot.domain.people.delegations import represent_self
-from bot.domain.people.mail import INVITATION
+from bot.domain.people.codes import INVITATION
+from bot.domain.people.delegations import Delegation, represent_self
+from bot.domain.people.organisations import Claim
 from bot.domain.people.people import (
-    Claim,
-    Delegation,
     IdentityKey,
     Likeness,
     Member,
@@ -23,7 +22,8 @@ from bot.domain.people.people import (
 )
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.votes import LIVE_STATES, Vote
-from bot.facts.people import find_account_owner, find_claim, list_people_of
+from bot.facts.organisations import list_people_of
+from bot.facts.people import find_account_owner, find_claim
 from bot.facts.prompts import list_secretary_ids, renew_requests, replan_prompts, tell
 from bot.groups.joining import grant_wishes
 from bot.people.prompts import CLAIM, DELEGATE, HANDOVER_ORGANISATION, MAIL_INVITATION, SAME_PERSON

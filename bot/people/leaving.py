@@ -11,13 +11,15 @@ from bot.domain.groups.groups import IN_CHARGE
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.delegations import organisation_unit
-from bot.domain.people.people import Member, Organisation, Unlisted
+from bot.domain.people.organisations import Organisation, Unlisted
+from bot.domain.people.people import Member
 from bot.domain.people.retention import COOLING, WARNING, Kept
 from bot.domain.refusal import Refusal, phrase
 from bot.elections.prompts import SEAT_VACANT
 from bot.elections.stages import leave_elections
-from bot.facts.people import list_own_actions, list_people_of
+from bot.facts.organisations import list_people_of
 from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.to_do import list_own_actions
 from bot.groups.joining import leave_group
 from bot.people.absences import begin_absence
 from bot.people.identities import end_claim

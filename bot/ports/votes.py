@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import Ballot, Unit, Vote
 
 

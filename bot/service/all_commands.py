@@ -41,6 +41,7 @@ from bot.people.commands import (
     accounts,
     admission,
     claims,
+    corrections,
     delegates,
     directory,
     enquiries,
@@ -48,7 +49,6 @@ from bot.people.commands import (
     mail,
     own_data,
 )
-from bot.people.commands import corrections as register
 from bot.phrases import Speech
 from bot.prompts.commands import briefing, desk
 from bot.tools.commands import tools
@@ -76,8 +76,8 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         mandates, mandate_drafts, proposals, lifecycle, standing, channels, meetings, sessions, attendance,
         agenda_items, decisions, calendar_feeds, minutes, minutes_corrections, motions, quick_polls,
         message_menu, drafts, consensus, elections, nominations, candidacies, closing, restoring, results,
-        recusing, settings, register, desk, briefing, leaving, mail, accounts, delegates, admission, own_data,
-        tools, seats, why, sign_ups, joining, links, claims, directory, backgrounds, calls, enquiries,
-        new_update, reports,
+        recusing, settings, corrections, desk, briefing, leaving, mail, accounts, delegates, admission,
+        own_data, tools, seats, why, sign_ups, joining, links, claims, directory, backgrounds, calls,
+        enquiries, new_update, reports,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -19,8 +19,9 @@ from bot.people.cards.enquiries import offer_secretariat
 from bot.people.identities import identify_sender
 from bot.phrases import Speech, Speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
-from bot.ports.people import Caller, KnownPerson, NotIntroduced
+from bot.ports.people import KnownPerson, NotIntroduced
 from bot.ports.votes import Seals
+from bot.ports.webhooks import Caller
 from bot.reading.messages import read_edit, read_overheard
 from bot.reading.reader import read_line
 from bot.requests import LONGEST_LINE, Args, Reply, Request, decode_reply, split_command

@@ -12,7 +12,7 @@ from bot.domain.keys import split_key
 from bot.domain.tools.webhooks import KINDS, News, schedule_retry
 from bot.domain.votes.endorsements import gives_endorsement
 from bot.ports import Store, Transaction
-from bot.ports.people import Call, Caller, CallFailed
+from bot.ports.webhooks import Call, Caller, CallFailed
 from bot.sending import PatientStore, log_failure
 
 log = logging.getLogger("plenary.tools")

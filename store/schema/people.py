@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, text
 
-from bot.domain.people.people import Platform, Rank, Unlisted
+from bot.domain.people.delegations import Rank
+from bot.domain.people.organisations import Unlisted
+from bot.domain.people.people import Platform
 from store.schema.types import (
     Choice,
     Flag,

@@ -16,7 +16,7 @@ from adapters.encryption import Vault
 from adapters.webhooks import CheckedResolver, Webhooks
 from bot.domain.tools.webhooks import News, Trouble, Webhook, sign_message
 from bot.ports import Transaction
-from bot.ports.people import CallFailed
+from bot.ports.webhooks import CallFailed
 from bot.tools.webhook_calls import WebhookCaller
 from tests.rigs.office import Office
 from tests.rigs.room import Room

@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.groups.calls import Call
 from bot.domain.groups.standing import Deed
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.tools.webhooks import News
 from bot.meetings.cards import calendar_feeds
 from bot.ports import Transaction

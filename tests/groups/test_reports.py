@@ -7,7 +7,7 @@ from collections.abc import Mapping
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.groups.publications import ReportState, Update, UpdateKind
+from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.facts.meetings import find_missing, list_agenda_items
 from bot.facts.reports import list_reports
 from bot.ports import Transaction

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.ports import Transaction
 from tests.meetings.planning import DAY, HOUR, ROME
 from tests.rigs.office import NOW, Office

@@ -7,11 +7,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.domain.backgrounds import About, Background, Paper, read_papers
-from bot.domain.groups.publications import ReportState, Statement, UpdateKind
+from bot.domain.groups.updates import ReportState, Statement, UpdateKind
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.sessions import Session, Sitting
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.refusal import Refusal
 from bot.facts.meetings import list_agenda_items, suggest_items
 from bot.meetings.briefing import Briefing, collect_briefing

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.ports import Transaction
 from bot.requests import Args, split_command
 from bot.views import Card, Form

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from bot.domain.people.people import IdentityKey, Platform, Rank
-from bot.facts import people as facts
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import IdentityKey, Platform
+from bot.facts.organisations import find_unit_vacancy, list_related
+from bot.facts.people import list_accounts_in
+from bot.facts.to_do import list_waiting_votes
 from bot.ports import Transaction
 from bot.requests import Hints
 from tests.rigs.office import HOME, Office
@@ -19,12 +22,12 @@ def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(
         second = tx.organisations.add("Blue Ridge Peru", "ngo", True, top.id)
         tx.delegations.appoint(first.id, kenya.id, Rank.DELEGATE, None)
 
-        assert [o.name for o in facts.list_related(tx, second)] == [HOME, first.name, second.name]
-        vacancy = facts.find_unit_vacancy(tx, second)
+        assert [o.name for o in list_related(tx, second)] == [HOME, first.name, second.name]
+        vacancy = find_unit_vacancy(tx, second)
         assert vacancy is not None
         assert (vacancy.unit, vacancy.namers) == (top, (kenya.id,))
         tx.delegations.appoint(top.id, peru.id, Rank.DELEGATE, None)
-        assert facts.find_unit_vacancy(tx, second) is None
+        assert find_unit_vacancy(tx, second) is None
 
     office.do(found)
 
@@ -33,7 +36,7 @@ def test_a_vote_waits_for_the_delegate_and_the_alternate_until_each_has_cast(roo
     def waiting() -> list[str]:
         def found(tx: Transaction) -> list[str]:
             people = [tx.people.find_by_name(name)[0] for name in ("ana", "bob", "lead")]
-            return [person.name for person in people if facts.list_waiting_votes(tx, person)]
+            return [person.name for person in people if list_waiting_votes(tx, person)]
 
         return room.office.do(found)
 
@@ -61,6 +64,6 @@ def test_accounts_in_an_organisations_own_workspace_are_told_from_all_others(off
         accounts = tx.accounts.of_member(ana.id)
 
         assert len(accounts) == 3
-        assert [a.key.tenant for a in facts.list_accounts_in(tx, accounts, home)] == ["T-OWN"]
+        assert [a.key.tenant for a in list_accounts_in(tx, accounts, home)] == ["T-OWN"]
 
     office.do(found)

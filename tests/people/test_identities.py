@@ -8,7 +8,8 @@ import pytest
 
 from bot.domain.community import OrganisationRow
 from bot.domain.expecting import expect
-from bot.domain.people.people import Member, Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.people.commands.accounts import sign_in
 from bot.people.founding import load_organisations

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from adapters.community import read_community
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.ports import Transaction
 from tests.rigs.timely import Timely
 

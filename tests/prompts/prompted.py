@@ -6,7 +6,8 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Platform
 from bot.ports import Transaction
 from tests.rigs.office import Office, add_person, find_group
 from tests.rigs.recorder import Recorder, Sent

@@ -8,7 +8,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from bot.domain.people.people import Hours, IdentityKey, Member, Platform, Rank, Unreachable
+from bot.domain.people.delegations import Rank
+from bot.domain.people.hours import Hours
+from bot.domain.people.people import IdentityKey, Member, Platform, Unreachable
 from bot.facts.prompts import tell
 from bot.people.prompts import MAIL_INVITATION
 from bot.people.workspaces import find_obstacle, list_unreached

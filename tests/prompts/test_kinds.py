@@ -15,10 +15,11 @@ from adapters.text.catalogues import languages
 from bot.domain.elections.elections import Consent, ElectionState
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
-from bot.domain.groups.publications import ReportState, Statement, UpdateKind
 from bot.domain.groups.standing import Standing, StandingStep
+from bot.domain.groups.updates import ReportState, Statement, UpdateKind
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.people.people import Member, Organisation, Platform
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member, Platform
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.history import StepKind

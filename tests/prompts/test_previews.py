@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Form

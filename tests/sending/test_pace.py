@@ -12,7 +12,8 @@ from pathlib import Path
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import IdentityKey, Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address, Throttled, Transaction
 from bot.ports.messenger import Call
 from bot.requests import ConversationKey, Hints

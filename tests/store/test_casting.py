@@ -9,7 +9,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy.exc import IntegrityError
 
-from bot.domain.people.people import Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Platform
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.votes import Ballot, Result, Unit, Vote
 from bot.ports import Transaction

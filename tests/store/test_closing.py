@@ -13,7 +13,7 @@ from itertools import count
 import psycopg
 import pytest
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.votes import Ballot, Result, Vote
 from bot.ports import Transaction

@@ -7,7 +7,8 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.elections.elections import Consent, ElectionState, Term
-from bot.domain.people.people import Member, Organisation
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
 from tests.store.scene import (
     DAY,
     QUESTION,

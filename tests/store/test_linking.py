@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from tests.store.scene import (
     DAY,
     START,

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy.exc import IntegrityError
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Body, Kind, Secrecy
 from bot.domain.votes.history import Step, StepKind
 from bot.domain.votes.votes import Result, Vote, VoteState

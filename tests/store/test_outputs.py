@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.groups.publications import OutputVersion
+from bot.domain.groups.outputs import OutputVersion
 from tests.store.scene import DAY, START, Database, group_id, person
 
 

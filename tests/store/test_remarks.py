@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Vote
 from bot.ports import Transaction

@@ -14,7 +14,7 @@ from adapters.web.api.resources import RESOURCES, Found, Narrowing
 from bot.domain.tools.webhooks import KINDS, News, TokenScope, Webhook
 from bot.domain.votes.votes import Result
 from bot.ports import Transaction
-from bot.ports.people import Call
+from bot.ports.webhooks import Call
 from store.schema.meetings import minutes
 from store.schema.record import NEWS, archive
 from tests.store.scene import DAY, START, Database, open_vote, organisation, person, unit_of

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.domain.groups.publications import ReportState, Statement
+from bot.domain.groups.updates import ReportState, Statement
 from bot.domain.text_limits import Wording
 from tests.rigs.room import add_report
 from tests.store.scene import DAY, START, Database, group_id, organisation, person

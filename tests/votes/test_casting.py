@@ -7,7 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.people.people import IdentityKey, Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.votes.ballots import RESEND_WINDOW, number_with_stamp, receipt_code
 from bot.domain.votes.rule import Option

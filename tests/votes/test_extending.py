@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.groups.groups import Role
 from bot.domain.instants import put_off
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
 from bot.requests import Args, split_command

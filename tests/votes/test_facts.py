@@ -13,7 +13,8 @@ import pytest
 from bot.domain.counting.figures import count_figures
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import Member, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import LAST_DAY
 from bot.domain.votes.endorsements import Subject

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import Result, VoteState
 from bot.ports import Transaction
 from tests.rigs.office import HOME

@@ -8,7 +8,8 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Platform
 from bot.domain.profiles import Secrecy
 from bot.ports import Transaction
 from bot.ports.outgoing import Slot

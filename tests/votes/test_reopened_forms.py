@@ -23,7 +23,7 @@ from adapters.web.render import Keys, Renderer
 from adapters.web.render import Reader as WebReader
 from adapters.web.templating import make_environment
 from bot.domain.counting.choices import option_key
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.requests import Args, Reply
 from bot.views import Form
 from tests.rigs.office import WORDS, Office

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
 from bot.requests import Args, encode_reply

@@ -10,7 +10,7 @@ from enum import StrEnum
 from bot.domain.community import Names, SeatEntry
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Seat
-from bot.domain.people.people import Organisation
+from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import ElectionRules, Unopposed
 from bot.domain.votes.votes import UNOPENED_STATES, VoteState
 

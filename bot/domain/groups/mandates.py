@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 from enum import StrEnum
 
 from bot.domain.community import Charter, Deliverable, Names, Source, choose_name
-from bot.domain.groups.publications import Update
+from bot.domain.groups.updates import Update
 from bot.domain.instants import end_of
 
 EXPIRES_SOON = timedelta(weeks=26)

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import timedelta
 
-from bot.domain.groups.publications import ReportState, Update, checked_link
+from bot.domain.groups.updates import ReportState, Update
+from bot.domain.links import check_link
 from bot.domain.refusal import Refusal
 
 LONGEST_REPORT, LONGEST_REQUEST = 6000, 500
@@ -20,7 +21,7 @@ TROUBLED = (ReportState.NEEDS_HELP, ReportState.STALLED)
 
 def check_links(text: str) -> tuple[str, ...]:
     """The addresses in a text that has nothing else, each once."""
-    links = tuple(dict.fromkeys(map(checked_link, text.split())))
+    links = tuple(dict.fromkeys(map(check_link, text.split())))
     if len(links) > MOST_LINKS:
         raise Refusal("Too many links: {length} of {limit}.", length=len(links), limit=MOST_LINKS)
     return links

@@ -5,8 +5,36 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import datetime
+from enum import StrEnum
 
-from bot.domain.people.people import Delegation, Organisation, Rank
+from bot.domain.people.organisations import Organisation
+
+
+class Rank(StrEnum):
+    """Whose ballot it is. The delegate's counts; the alternate's is a reserve."""
+
+    DELEGATE = "delegate"
+    ALTERNATE = "alternate"
+
+
+@dataclass(frozen=True, slots=True)
+class Delegation:
+    """A member's mandate to vote for an organisation, in the plenary (`group_id` is None) or in one group."""
+
+    id: int
+    organisation_id: int
+    member_id: int
+    rank: Rank
+    group_id: int | None
+    since: datetime
+    until: datetime | None = None
+    reference: str = ""
+    awaited: bool = False
+    """whether they have no account yet, so that the present holder goes on until they come"""
+
+    @property
+    def is_plenary_delegate(self) -> bool:
+        return self.group_id is None and self.rank is Rank.DELEGATE
 
 
 @dataclass(frozen=True, slots=True)

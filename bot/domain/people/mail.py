@@ -1,4 +1,4 @@
-"""Mail addresses and invitations. An address must be proven by a code before it gets anything else."""
+"""Mail addresses, and how far the invitations by mail have come. A code must first prove an address."""
 
 from __future__ import annotations
 
@@ -6,20 +6,15 @@ import re
 import unicodedata
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 
+from bot.domain.people.codes import BETWEEN_CODES, INVITATION
 from bot.domain.people.people import Member
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import clean_text
 
 _LETTER = r"[^@\s,;:.<>\"“”„«»‹›()\[\]\\|?!/*]"
 _ADDRESS = re.compile(rf"(?:{_LETTER}|\.){{1,64}}@(?:{_LETTER}{{1,63}}\.){{1,9}}{_LETTER}{{2,63}}")
-
-BETWEEN_CODES = timedelta(minutes=2)
-"""Time between two codes that one member requests, because the address may belong to somebody else."""
-CODE = timedelta(hours=1)
-SIGN_IN = timedelta(minutes=10)
-"""How long a link to sign in is valid, from a mail or from a chat."""
 
 
 def is_address(text: str) -> bool:
@@ -73,10 +68,6 @@ class Mailbox:
         """When another code can be sent; None for now."""
         at = self.asked_at + BETWEEN_CODES if self.asked_at else None
         return at if at and at > now else None
-
-
-INVITATION = timedelta(days=7)
-"""How long an invitation is valid. Afterwards it can be sent again."""
 
 
 @dataclass(frozen=True, slots=True)

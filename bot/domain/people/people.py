@@ -1,15 +1,15 @@
-"""Members, their identities, organisations, claims and delegations (RULES §2)."""
+"""Members, their accounts and profiles, and whether two are the same person (RULES §2)."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime, time
+from datetime import datetime
 from enum import Enum, StrEnum
 
+from bot.domain.people.hours import DEFAULT_HOURS, Hours
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import clean_text, fold_text, is_printable
-from bot.domain.tables import FORMULA
 
 
 class Platform(StrEnum):
@@ -31,45 +31,6 @@ class IdentityKey:
     user: str
 
 
-class Rank(StrEnum):
-    """Whose ballot it is. The delegate's counts; the alternate's is a reserve."""
-
-    DELEGATE = "delegate"
-    ALTERNATE = "alternate"
-
-
-class Unlisted(StrEnum):
-    """Why an organisation is not a member of the community."""
-
-    NAMED = "named"
-    """a newcomer has named it, and the secretariat has not added it"""
-    ENDED = "ended"
-
-
-@dataclass(frozen=True, slots=True)
-class Organisation:
-    """An organisation. `votes` says whether it votes in the plenary."""
-
-    id: int
-    name: str
-    kind: str
-    votes: bool
-    parent_id: int | None = None
-    constituency: str = ""
-    unlisted: Unlisted | None = None
-    former_names: tuple[str, ...] = ()
-
-
-@dataclass(frozen=True, slots=True)
-class Hours:
-    """The hours in which somebody wants messages, in their own zone. The end is not included."""
-
-    start: time = time(8)
-    end: time = time(19)
-    weekends: bool = True
-    """whether messages may come on Saturdays and Sundays"""
-
-
 @dataclass(frozen=True, slots=True)
 class Member:
     """A person. `organisation_id` is None until a claim is confirmed."""
@@ -80,7 +41,7 @@ class Member:
     zone: str
     organisation_id: int | None = None
     mail: str = ""
-    hours: Hours = Hours()
+    hours: Hours = DEFAULT_HOURS
     away_until: datetime | None = None
     community_roles: frozenset[str] = frozenset()
     snoozed_until: datetime | None = None
@@ -127,57 +88,6 @@ class Identity:
     unreachable: Unreachable | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Claim:
-    """An unconfirmed claim to work for an organisation. `hints` (tenant, mail domain) prove nothing."""
-
-    id: int
-    member_id: int
-    organisation_id: int
-    made_at: datetime
-    hints: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class Delegation:
-    """A member's mandate to vote for an organisation, in the plenary (`group_id` is None) or in one group."""
-
-    id: int
-    organisation_id: int
-    member_id: int
-    rank: Rank
-    group_id: int | None
-    since: datetime
-    until: datetime | None = None
-    reference: str = ""
-    awaited: bool = False
-    """whether they have no account yet, so that the present holder goes on until they come"""
-
-    @property
-    def is_plenary_delegate(self) -> bool:
-        return self.group_id is None and self.rank is Rank.DELEGATE
-
-
-Organisations = Mapping[int, Organisation]
-
-
-def find_ancestors(organisation_id: int, organisations: Organisations) -> tuple[Organisation, ...]:
-    """The organisation and its parents, the topmost last."""
-    line = [organisations[organisation_id]]
-    while (parent := line[-1].parent_id) is not None and parent not in {o.id for o in line}:
-        line.append(organisations[parent])
-    return tuple(line)
-
-
-def find_subtree(organisation_id: int, organisations: Organisations) -> frozenset[int]:
-    """The organisation and all below it. People of any of them may act for it."""
-    return frozenset(
-        o
-        for o in organisations
-        if any(above.id == organisation_id for above in find_ancestors(o, organisations))
-    )
-
-
 PROFILE = ("name", "mail", "language", "zone")
 """Fields that come from a platform, and that the person or the secretariat can set."""
 
@@ -219,14 +129,6 @@ def check_name(words: str) -> str:
             "I cannot show this name.",
             remedy=phrase("Write it on one line, in at most {limit} characters.", limit=LONGEST_NAME),
         )
-    return name
-
-
-def check_organisation_name(words: str) -> str:
-    """The same for an organisation, whose name also goes into spreadsheets."""
-    name = check_name(words)
-    if name.startswith(FORMULA):
-        raise Refusal("I cannot show this name.", remedy="Begin it with a letter or a digit.")
     return name
 
 

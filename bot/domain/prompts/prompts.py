@@ -13,7 +13,8 @@ from zoneinfo import ZoneInfo
 
 from bot.domain.community import Milestone, PromptRule
 from bot.domain.keys import join_key
-from bot.domain.people.people import Hours, Unreachable
+from bot.domain.people.hours import Hours
+from bot.domain.people.people import Unreachable
 
 
 @dataclass(frozen=True, slots=True)

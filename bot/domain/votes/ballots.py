@@ -9,7 +9,8 @@ from datetime import datetime, timedelta
 from enum import Enum, StrEnum, auto
 from operator import mul
 
-from bot.domain.people.people import Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Platform
 from bot.domain.spelling import read_number
 from bot.domain.votes.votes import Ballot, Vote
 

@@ -8,7 +8,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from bot.domain.groups.groups import Group
-from bot.domain.groups.publications import Output
+from bot.domain.groups.outputs import Output
 from bot.domain.instants import end_of
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.text_limits import check_text
 from bot.domain.votes.rule import Rule

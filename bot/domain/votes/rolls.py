@@ -12,7 +12,7 @@ from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Meeting, Move, Registration
 from bot.domain.meetings.minutes import Note, NoteState
 from bot.domain.people.delegations import represent_self
-from bot.domain.people.people import Organisation, find_ancestors
+from bot.domain.people.organisations import Organisation, find_ancestors
 from bot.domain.profiles import Quorum, QuorumOf
 from bot.domain.votes.votes import UNOPENED_STATES, Result, Unit, Vote, VoteState
 

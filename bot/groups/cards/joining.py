@@ -8,7 +8,8 @@ from textwrap import shorten
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
-from bot.domain.people.people import Claim, Member
+from bot.domain.people.organisations import Claim
+from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Prompt
 from bot.facts.groups import find_lead
 from bot.facts.people import list_confirmers, mention

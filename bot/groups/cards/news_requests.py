@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.groups.groups import Group, Role
-from bot.domain.groups.publications import UpdateDraft
 from bot.domain.groups.reports import MOST_UPDATES, TROUBLED
+from bot.domain.groups.updates import UpdateDraft
 from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.people.people import Member, Platform

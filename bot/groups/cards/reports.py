@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
-from bot.domain.groups.publications import ReportState, Statement, Update, UpdateKind
 from bot.domain.groups.reports import LONGEST_REPORT, LONGEST_REQUEST
+from bot.domain.groups.updates import ReportState, Statement, Update, UpdateKind
 from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.reports import GroupFacts, collect_facts

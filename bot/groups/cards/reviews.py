@@ -11,7 +11,13 @@ from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts import groups as facts
+from bot.facts.groups import (
+    find_group_life,
+    list_last_representatives,
+    list_people_in_charge,
+    list_roles,
+    list_vacant_roles,
+)
 from bot.facts.reports import list_groups_without_report
 from bot.groups.cards import overview as overview_cards
 from bot.groups.cards import updates
@@ -24,7 +30,7 @@ from bot.votes.lookup import is_private
 
 def render_rest_proposal(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
-    proposed = facts.find_group_life(tx, group).rest_proposal(tx.now)
+    proposed = find_group_life(tx, group).rest_proposal(tx.now)
     if proposed is None:
         return None
     why = (
@@ -43,7 +49,7 @@ def render_rest_proposal(tx: Transaction, prompt: Prompt, _: Member, speech: Spe
 
 def render_renewal_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
-    life = facts.find_group_life(tx, group)
+    life = find_group_life(tx, group)
     if life.mandate is None or group.state not in rules.ACTIVE_STATES or not life.is_to_be_renewed(tx.now):
         return None
     day = Strong(speech.day(life.mandate.charter.end))
@@ -61,7 +67,7 @@ def render_renewal_request(tx: Transaction, prompt: Prompt, member: Member, spee
 
 
 def _renewals(tx: Transaction, group: rules.Group, member: Member, speech: Speech) -> list[Button]:
-    held = facts.list_roles(tx, group, member)
+    held = list_roles(tx, group, member)
     buttons = [speech.button("Show the mandate", "mandate", group.slug)]
     if held - {rules.Role.FOCAL_POINT}:
         buttons.insert(0, speech.button("Draft a new version", "amend", group.slug, style=Style.PRIMARY))
@@ -75,7 +81,7 @@ def _renewals(tx: Transaction, group: rules.Group, member: Member, speech: Speec
 
 def render_review_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
-    due = facts.find_group_life(tx, group).unreviewed_since(tx.now)
+    due = find_group_life(tx, group).unreviewed_since(tx.now)
     if due is None:
         return None
     title = speech.words("A review is due: {group}", group=group)
@@ -89,7 +95,7 @@ def render_review_request(tx: Transaction, prompt: Prompt, _: Member, speech: Sp
 
 def render_vacancy(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
-    vacant = facts.list_vacant_roles(tx, group)
+    vacant = list_vacant_roles(tx, group)
     if not vacant:
         return None
     title = speech.words("A role is vacant: {group}", group=group)
@@ -109,7 +115,7 @@ def render_unrepresented(tx: Transaction, prompt: Prompt, member: Member, speech
     organisation = tx.organisations.get(read_unit_id(prompt.unit))
     if organisation.id in rules.represented_organisations(tx.memberships.of_group(group.id)):
         return None
-    lapsed = [m for m in facts.list_last_representatives(tx, group) if m.organisation_id == organisation.id]
+    lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
     names = {"organisation": organisation.name, "group": called}
     buttons = [speech.button("Show {group}", "show", group.slug, group=called)]
     if member.organisation_id == organisation.id:
@@ -195,7 +201,7 @@ def _roles(tx: Transaction, group: rules.Group, member: Member) -> set[rules.Rol
 
 
 def _whom_to_ask(tx: Transaction, group: rules.Group, reader: Member, speech: Speech) -> Text:
-    names = [person.name for person in facts.list_people_in_charge(tx, group) if person.id != reader.id]
+    names = [person.name for person in list_people_in_charge(tx, group) if person.id != reader.id]
     return speech.text("Whom to ask: {names}.", names=", ".join(names) or "—")
 
 

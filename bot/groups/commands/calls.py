@@ -16,9 +16,9 @@ from bot.domain.community import GroupKind
 from bot.domain.dates import shorten_units
 from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call, check_topic
 from bot.domain.groups.groups import Group, GroupState, require_active
-from bot.domain.groups.publications import checked_link
 from bot.domain.instants import instant, is_exact, length, shift, wall, write_moment
 from bot.domain.keys import Key
+from bot.domain.links import check_link
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.votes.votes import VoteState
@@ -80,7 +80,7 @@ def plan_call(ctx: Context) -> Reply:
     if not (group and starts_at) or (ctx.request.args.pressed and not ctx.text("link")):
         return _ask_for_plan(ctx, group, starts_at)
     with name_parameter("link"):
-        link = checked_link(ctx.text("link"))
+        link = check_link(ctx.text("link"))
     lasts = _read_length(ctx, USUAL)
     return _show_planned(
         ctx, _add_call(ctx, group, starts_at, lasts, link, ctx.text("topic"), ctx.member.zone)
@@ -257,7 +257,7 @@ def _read_change(ctx: Context, before: Call) -> Call:
         for name, kept in (("link", before.link), ("topic", before.topic))
     )
     with name_parameter("link"):
-        link = checked_link(link)
+        link = check_link(link)
     ends_at = starts_at + _read_length(ctx, before.length)
     return replace(before, starts_at=starts_at, ends_at=ends_at, link=link, topic=check_topic(topic))
 

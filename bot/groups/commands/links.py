@@ -10,8 +10,9 @@ from bot.commands.forms import show_form
 from bot.commands.params import GROUP
 from bot.commands.registry import Router
 from bot.domain.groups.groups import MOST_LINKS, Group, GroupLink
-from bot.domain.groups.publications import checked_link, checked_title
+from bot.domain.groups.outputs import checked_title
 from bot.domain.keys import Key
+from bot.domain.links import check_link
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.groups.cards.joining import render_links
@@ -72,6 +73,6 @@ def _read_link(line: str) -> GroupLink:
             line=line.strip()[:60],
             remedy=phrase("Write a title, then the whole address, one link per line."),
         )
-    url = checked_link(addresses[0])
+    url = check_link(addresses[0])
     title = " ".join(word for word in words if word not in addresses).strip(" :-–•")
     return GroupLink(checked_title(title or urlsplit(url).netloc), url)

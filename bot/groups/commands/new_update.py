@@ -15,7 +15,7 @@ from bot.commands.rich_text import refuse_edit
 from bot.commands.values import resolve_values
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import Group, find_group
-from bot.domain.groups.publications import Statement, Update, UpdateDraft, checked_objective
+from bot.domain.groups.updates import Statement, Update, UpdateDraft, check_objective
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text, read_number
@@ -205,7 +205,7 @@ def is_nothing(ctx: Context, text: str) -> bool:
 
 def read_update(ctx: Context, group: Group, text: str, objective: str) -> tuple[str, int | None]:
     """The text, empty for "nothing to report", and the objective's number."""
-    number = checked_objective(objective, find_objectives(ctx.tx, group, ctx.now).keys())
+    number = check_objective(objective, find_objectives(ctx.tx, group, ctx.now).keys())
     return ("" if is_nothing(ctx, text) else check_text(text)), number
 
 

@@ -8,8 +8,8 @@ from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, Group
-from bot.domain.groups.publications import ReportState, Statement
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST, check_links
+from bot.domain.groups.updates import ReportState, Statement
 from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target

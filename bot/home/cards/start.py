@@ -15,7 +15,8 @@ from bot.domain.prompts.prompts import EVER
 from bot.domain.votes.votes import Vote
 from bot.elections.cards import nominations
 from bot.facts.page_parts import render_part
-from bot.facts.people import describe_affiliation, find_claim, has_a_vote, list_waiting_votes
+from bot.facts.people import describe_affiliation, find_claim, has_a_vote
+from bot.facts.to_do import list_waiting_votes
 from bot.groups.cards import joining
 from bot.groups.cards.updates import shorten_update
 from bot.meetings.cards import meetings

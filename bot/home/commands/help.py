@@ -16,7 +16,8 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
 from bot.facts.meetings import list_coming_meetings
-from bot.facts.people import find_claim, find_voted_for, list_waiting_votes
+from bot.facts.people import find_claim, find_voted_for
+from bot.facts.to_do import list_waiting_votes
 from bot.home.commands.start import explain_admission
 from bot.phrases import Speech, marked
 from bot.requests import Reply

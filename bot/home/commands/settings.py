@@ -14,13 +14,15 @@ from bot.commands.params import read_language
 from bot.commands.registry import Router
 from bot.domain.instants import instant, write_moment
 from bot.domain.keys import Key
-from bot.domain.people.mail import SIGN_IN
-from bot.domain.people.people import Hours, check_name
+from bot.domain.people.codes import SIGN_IN
+from bot.domain.people.hours import Hours
+from bot.domain.people.people import check_name
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import FRIDAY, SATURDAY, SUNDAY, THURSDAY, weekend
 from bot.domain.refusal import Refusal
 from bot.domain.zones import zone_called
-from bot.facts.people import name_account, name_voting_rights
+from bot.facts.organisations import name_voting_rights
+from bot.facts.people import name_account
 from bot.facts.prompts import replan_prompts
 from bot.people.cards import delegates
 from bot.phrases import Cell, marked

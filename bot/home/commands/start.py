@@ -14,8 +14,9 @@ from bot.domain.groups.groups import LEADING
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import read_number
+from bot.facts.news import find_last_visit
 from bot.facts.page_parts import render_part
-from bot.facts.people import find_claim, find_last_visit
+from bot.facts.people import find_claim
 from bot.home.cards import start as start_cards
 from bot.home.commands.settings import LANGUAGE, language
 from bot.phrases import Speech

@@ -11,7 +11,7 @@ from bot.commands.forms import name_form
 from bot.commands.params import EVERYTHING
 from bot.commands.registry import Router
 from bot.domain.community import Milestone, PromptRule
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.policy import ANYTHING, Action, Target, is_allowed
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import Prompt, Stage

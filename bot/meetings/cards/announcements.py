@@ -20,7 +20,7 @@ from bot.facts.meetings import (
     list_agenda_items,
     read_meeting,
 )
-from bot.facts.people import list_related
+from bot.facts.organisations import list_related
 from bot.facts.reports import list_reports
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards import agenda, briefing, meetings, minutes

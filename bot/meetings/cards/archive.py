@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from bot.domain.groups.calls import Call
-from bot.domain.groups.publications import Output, Update
+from bot.domain.groups.outputs import Output
+from bot.domain.groups.updates import Update
 from bot.domain.meetings.agenda import Entry
 from bot.domain.meetings.archive import (
     EXCERPT,

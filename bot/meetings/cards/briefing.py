@@ -8,8 +8,8 @@ from dataclasses import replace
 from bot.domain.backgrounds import About
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
-from bot.domain.groups.publications import Update
 from bot.domain.groups.reports import TROUBLED
+from bot.domain.groups.updates import Update
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.facts.briefing import list_news_for, list_nominating, list_presentations, list_votes_to_read

@@ -10,7 +10,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
 from bot.facts.meetings import has_declined, number_sessions
-from bot.facts.people import list_own_actions, list_own_votes
+from bot.facts.to_do import list_own_actions, list_own_votes
 from bot.facts.votes import list_extensions
 from bot.groups.cards import calls
 from bot.meetings.cards import sessions

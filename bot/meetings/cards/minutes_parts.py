@@ -9,13 +9,13 @@ from operator import attrgetter
 
 from bot.domain.community import choose_name
 from bot.domain.elections.elections import Election
-from bot.domain.groups.publications import Update
+from bot.domain.groups.updates import Update
 from bot.domain.meetings import attendance
 from bot.domain.meetings.agenda import Entry, EntryKind, Item, Source, SourceKind
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Part
-from bot.domain.people.people import Organisation
+from bot.domain.people.organisations import Organisation
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards import elections
 from bot.facts import elections as election_facts

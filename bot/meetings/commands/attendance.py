@@ -10,7 +10,7 @@ from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Presence, list_coming, list_unmarked
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
-from bot.domain.people.people import Organisation
+from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text

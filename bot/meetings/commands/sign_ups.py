@@ -12,12 +12,13 @@ from bot.domain.keys import Key, join_key
 from bot.domain.meetings.attendance import PRESENCES
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
-from bot.domain.people.people import Organisation, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.spelling import read_number
 from bot.facts.meetings import find_session_number, is_signed_up, list_attendees
-from bot.facts.people import list_related
+from bot.facts.organisations import list_related
 from bot.facts.prompts import renew_requests, tell
 from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings

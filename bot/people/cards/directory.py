@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.groups.groups import Group, Role
-from bot.domain.people.people import Member, Organisation
-from bot.facts.people import describe_class
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
+from bot.facts.organisations import describe_class
 from bot.people.directory import Entry
 from bot.phrases import Speech
 from bot.ports import Transaction

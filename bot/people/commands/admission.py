@@ -15,9 +15,11 @@ from bot.commands.params import ORGANISATION, suggest_example
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.mail import INVITATION, check_address, split_address
+from bot.domain.people.codes import INVITATION
+from bot.domain.people.mail import check_address, split_address
 from bot.domain.people.organisation_import import COLUMNS, Chosen, OrganisationList
-from bot.domain.people.people import IdentityKey, Member, Organisation, Platform
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text

@@ -12,10 +12,11 @@ from bot.commands.registry import Router
 from bot.domain.community import OrganisationRow
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.people import Member, Organisation, check_organisation_name
+from bot.domain.people.organisations import Organisation, check_organisation_name
+from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.people import describe_class, list_votes_open_to
+from bot.facts.organisations import describe_class, list_votes_open_to
 from bot.facts.votes import find_voting_unit
 from bot.people.cards import directory as cards
 from bot.people.directory import Entry, list_entries, search_entries

@@ -11,7 +11,7 @@ from bot.domain.people.people import Member, Platform
 from bot.domain.people.retention import COOLING
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.people import collect_own_data
+from bot.facts.own_data import collect_own_data
 from bot.people import leaving as leaving_steps
 from bot.people.cards import leaving
 from bot.people.cards import own_data as cards

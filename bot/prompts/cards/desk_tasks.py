@@ -17,7 +17,8 @@ from bot.facts.client_secrets import list_expiring_secrets
 from bot.facts.groups import list_outdated_groups
 from bot.facts.meetings import read_meeting
 from bot.facts.page_parts import render_part
-from bot.facts.people import describe_member, has_owner
+from bot.facts.people import describe_member
+from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes
 from bot.meetings.cards.missing import Gap, list_gaps
 from bot.people.cards import claims, unreachable

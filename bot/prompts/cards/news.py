@@ -7,14 +7,13 @@ from datetime import datetime
 from textwrap import shorten
 from typing import TypeVar
 
-from bot.domain.groups.publications import Update
+from bot.domain.groups.updates import Update
 from bot.domain.meetings.agenda import ActionPoint, Entry
 from bot.domain.meetings.meetings import Move
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
-from bot.facts.news import Week
-from bot.facts.people import collect_news
+from bot.facts.news import Week, collect_news
 from bot.meetings.cards import decisions
 from bot.meetings.cards.rescheduling import describe_moved
 from bot.phrases import Speech

@@ -9,7 +9,7 @@ from bot import views
 from bot.domain.counting.choices import read_ranking, shuffle_options
 from bot.domain.counting.motion import ABSTAIN, NO
 from bot.domain.expecting import expect
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Kind, Secrecy
 from bot.domain.votes import ballots as ballot_rules
 from bot.domain.votes.remarks import takes_reasons

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.votes.ballots import number_with_stamp
 from bot.domain.votes.remarks import Remark, RemarkKind, is_discussed, reasons_that_count

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.stv import commitment
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Secrecy
 from bot.domain.votes.history import awaits_lot
 from bot.domain.votes.votes import Ballot, Vote

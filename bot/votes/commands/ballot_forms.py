@@ -10,7 +10,7 @@ from bot.commands.context import Context, Effect
 from bot.commands.params import VOTE
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal

@@ -13,7 +13,7 @@ from bot.domain.backgrounds import About
 from bot.domain.expecting import expect
 from bot.domain.instants import end_of, put_off, write_moment
 from bot.domain.keys import Key, join_key
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.ballots import parse_vote_number

@@ -7,7 +7,7 @@ from bot.commands.params import VOTE, offer_names
 from bot.commands.registry import Router
 from bot.domain.counting.motion import NO, YES
 from bot.domain.keys import Key
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.votes import history as rules

@@ -11,7 +11,8 @@ from bot.domain.groups.groups import Role
 from bot.domain.meetings.agenda import EntryKind, ItemKind
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.people.people import Member, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Member
 from bot.domain.profiles import Body
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.rule import Option, draft_rule

@@ -7,7 +7,7 @@ from io import BytesIO
 
 import docx
 
-from bot.domain.groups.publications import ReportState, Statement, UpdateKind
+from bot.domain.groups.updates import ReportState, Statement, UpdateKind
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Result
 from bot.facts.groups import list_reporting_groups

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page
 
 from adapters.chat.rate_limits import Limits
 from adapters.web.live_updates import WebMessenger
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.ports import Transaction
 from bot.sending.buckets import Rate
 from tests.adapters.web.browsers import assert_accessible, context, signed_in

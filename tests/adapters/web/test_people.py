@@ -6,7 +6,7 @@ import pytest
 
 from adapters.web.people import PER_PAGE
 from bot.domain.community import OrganisationRow
-from bot.domain.people.people import Unlisted
+from bot.domain.people.organisations import Unlisted
 from bot.ports import Transaction
 from tests.adapters.web.rig import Website
 

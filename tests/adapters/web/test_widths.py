@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Page
 
 from adapters.encryption import KeyFolder
 from adapters.text.catalogues import languages
-from bot.domain.people.people import Rank
+from bot.domain.people.delegations import Rank
 from bot.ports import Transaction
 from tests.adapters.web.browsers import context, signed_in
 from tests.adapters.web.crowd import READER, crowd

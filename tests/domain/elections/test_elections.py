@@ -34,7 +34,7 @@ from bot.domain.elections.elections import (
     unfilled_seats,
 )
 from bot.domain.people.delegations import Seat
-from bot.domain.people.people import Organisation
+from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import ElectionRules, Unopposed
 from bot.domain.votes.votes import VoteState
 from tests.domain.elections.examples import CANDIDATE, DAY, ELECTION, NOW

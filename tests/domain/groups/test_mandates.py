@@ -14,7 +14,7 @@ from bot.domain.groups.mandates import (
     latest_updates,
     version_at,
 )
-from bot.domain.groups.publications import Update
+from bot.domain.groups.updates import Update
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
 EARLY, LATE = (

@@ -6,14 +6,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.groups.publications import (
-    LONGEST_LINK,
-    LONGEST_TITLE,
-    Output,
-    OutputVersion,
-    checked_link,
-    checked_title,
-)
+from bot.domain.groups.outputs import LONGEST_TITLE, Output, OutputVersion, checked_title
+from bot.domain.links import LONGEST_LINK, check_link
 from tests.domain.refusals import refusal_of
 
 NOW = datetime(2026, 4, 21, 12, tzinfo=UTC)
@@ -47,11 +41,11 @@ def test_a_title_that_is_too_long_is_refused_with_its_length() -> None:
     ],
 )
 def test_a_public_address_is_kept_as_it_was_written(link: str) -> None:
-    assert checked_link(f" {link} ") == link
+    assert check_link(f" {link} ") == link
 
 
 def test_a_capital_at_its_beginning_is_not_meant() -> None:
-    assert checked_link("Https://Example.org/A") == "https://Example.org/A"
+    assert check_link("Https://Example.org/A") == "https://Example.org/A"
 
 
 @pytest.mark.parametrize(
@@ -77,7 +71,7 @@ def test_a_capital_at_its_beginning_is_not_meant() -> None:
     ],
 )
 def test_anything_else_is_no_link(link: str) -> None:
-    refusal = refusal_of(checked_link, link)
+    refusal = refusal_of(check_link, link)
 
     assert refusal.phrase.values == {"link": link[:80]}
     assert refusal.remedy is not None

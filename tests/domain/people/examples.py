@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 from hypothesis import strategies as st
 
-from bot.domain.people.people import Delegation, Rank
+from bot.domain.people.delegations import Delegation, Rank
 
 SINCE = datetime(2026, 1, 1, tzinfo=UTC)
 GROUP = 7

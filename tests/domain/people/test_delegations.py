@@ -6,7 +6,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.people.delegations import (
+    Delegation,
     Place,
+    Rank,
     Seat,
     Vacancy,
     Voter,
@@ -18,7 +20,7 @@ from bot.domain.people.delegations import (
     represent_self,
     seat_unit,
 )
-from bot.domain.people.people import Delegation, Organisation, Rank
+from bot.domain.people.organisations import Organisation
 from tests.domain.people.examples import GROUP, delegation, delegations, members
 
 seats = st.lists(

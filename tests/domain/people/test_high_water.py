@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from bot.domain.people.retention import HighWater, find_highest, is_older, join_marks
+from bot.domain.high_water import HighWater, find_highest, is_older, join_marks
 
 AT = datetime(2026, 11, 24, 9, tzinfo=UTC)
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from bot.domain.people.mail import INVITATION, sort_invitations
+from bot.domain.people.codes import INVITATION
+from bot.domain.people.mail import sort_invitations
 from bot.domain.people.people import Member
 
 NOW = datetime(2027, 1, 4, 9, tzinfo=UTC)

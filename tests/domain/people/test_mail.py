@@ -6,7 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.domain.people.mail import BETWEEN_CODES, Mailbox, check_address, is_address, split_address
+from bot.domain.people.codes import BETWEEN_CODES
+from bot.domain.people.mail import Mailbox, check_address, is_address, split_address
 from bot.domain.refusal import Refusal
 
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)

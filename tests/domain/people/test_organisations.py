@@ -5,8 +5,15 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.people.delegations import find_voters, find_voting_units, has_delegate, organisation_unit
-from bot.domain.people.people import Delegation, Organisation, Rank, find_ancestors, find_subtree
+from bot.domain.people.delegations import (
+    Delegation,
+    Rank,
+    find_voters,
+    find_voting_units,
+    has_delegate,
+    organisation_unit,
+)
+from bot.domain.people.organisations import Organisation, find_ancestors, find_subtree
 from bot.domain.votes.rolls import unit_of
 from tests.domain.people.examples import GROUP, delegation, delegations
 

@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.community import Milestone, PromptRule
-from bot.domain.people.people import Hours
+from bot.domain.people.hours import Hours
 from bot.domain.prompts.prompts import (
     Due,
     Matter,

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.people.people import Hours
+from bot.domain.people.hours import Hours
 from bot.domain.prompts.prompts import choose_send_time, find_latest_decent, find_next_decent, is_decent
 
 FROM, UNTIL = datetime(2026, 1, 1, tzinfo=UTC), datetime(2027, 12, 31, tzinfo=UTC)

@@ -9,7 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.people.people import Platform, Rank
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Platform
 from bot.domain.votes.ballots import (
     RESEND_WINDOW,
     CastOutcome,

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from bot.domain.groups.groups import Membership, Role
 from bot.domain.meetings.meetings import Attendance, Registration
-from bot.domain.people.people import Organisation
+from bot.domain.people.organisations import Organisation
 from bot.domain.votes import rolls
 from bot.domain.votes.votes import Unit
 

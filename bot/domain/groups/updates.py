@@ -1,84 +1,16 @@
-"""What groups publish: updates, reports, and outputs in versions, which can be endorsed."""
+"""A group's updates. A report is stored as an update of its own kind."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from urllib.parse import urlsplit
 
 from bot.domain.prose import quote_plain
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.domain.text_limits import Wording, check_title
-
-LONGEST_TITLE = 120
-LONGEST_LINK = 2000
-"""In code points."""
-
-_NOT_IN_A_LINK = re.compile(r"""[\s<>"'`\\^{}|]""")
-
-
-@dataclass(frozen=True, slots=True)
-class OutputVersion:
-    """One version; `url` is empty if it has not been published."""
-
-    number: int
-    url: str
-    member_id: int
-    at: datetime
-
-
-@dataclass(frozen=True, slots=True)
-class Output:
-    """An output of a group with its versions, oldest first."""
-
-    id: int
-    group_id: int
-    title: str
-    versions: tuple[OutputVersion, ...]
-
-    @property
-    def latest(self) -> OutputVersion:
-        return self.versions[-1]
-
-    def version(self, number: int) -> OutputVersion:
-        """The version with this number. Raises LookupError if there is none."""
-        for version in self.versions:
-            if version.number == number:
-                return version
-        raise LookupError(f"output {self.id} has no version {number}")
-
-
-def checked_title(text: str) -> str:
-    """The title as it will be stored. Refuses an empty one or one that is too long."""
-    return check_title(text, LONGEST_TITLE, Refusal("An output needs a title."))
-
-
-def checked_link(text: str) -> str:
-    """The link as it will be stored, or "". Refuses anything except a public web address."""
-    scheme, mark, rest = text.strip().partition("://")
-    link = f"{scheme.casefold()}{mark}{rest}"  # phones write the first letter as a capital
-    if link and not is_public(link):
-        raise Refusal(
-            "“{link}” is not a link that members could open.",
-            link=link[:80],
-            remedy="Write the whole address, as a browser shows it. Put a long title in quotation marks.",
-        )
-    return link
-
-
-def is_public(link: str) -> bool:
-    """Whether a link is an http(s) address with a host and without user name and password."""
-    if len(link) > LONGEST_LINK or _NOT_IN_A_LINK.search(link) or not link.isprintable():
-        return False
-    try:
-        parts = urlsplit(link)
-        return parts.scheme in ("http", "https") and bool(parts.hostname) and "@" not in parts.netloc
-    except ValueError:
-        return False
+from bot.domain.text_limits import Wording
 
 
 class UpdateKind(StrEnum):
@@ -170,7 +102,7 @@ class UpdateDraft:
     """the update that it has become"""
 
 
-def checked_objective(number: str, objectives: Collection[int]) -> int | None:
+def check_objective(number: str, objectives: Collection[int]) -> int | None:
     """The number of one of the group's objectives; None if nothing was typed."""
     word = number.strip().lstrip("#")
     if not word:

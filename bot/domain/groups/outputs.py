@@ -1,0 +1,47 @@
+"""A group's outputs, in versions that can be endorsed."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from bot.domain.refusal import Refusal
+from bot.domain.text_limits import check_title
+
+LONGEST_TITLE = 120
+
+
+@dataclass(frozen=True, slots=True)
+class OutputVersion:
+    """One version; `url` is empty if it has not been published."""
+
+    number: int
+    url: str
+    member_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Output:
+    """An output of a group with its versions, oldest first."""
+
+    id: int
+    group_id: int
+    title: str
+    versions: tuple[OutputVersion, ...]
+
+    @property
+    def latest(self) -> OutputVersion:
+        return self.versions[-1]
+
+    def version(self, number: int) -> OutputVersion:
+        """The version with this number. Raises LookupError if there is none."""
+        for version in self.versions:
+            if version.number == number:
+                return version
+        raise LookupError(f"output {self.id} has no version {number}")
+
+
+def checked_title(text: str) -> str:
+    """The title as it will be stored. Refuses an empty one or one that is too long."""
+    return check_title(text, LONGEST_TITLE, Refusal("An output needs a title."))

@@ -1,0 +1,17 @@
+"""How long codes, links to sign in and invitations are valid."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+BETWEEN_CODES = timedelta(minutes=2)
+"""Time between two codes that one member requests, because the address may belong to somebody else."""
+CODE = timedelta(hours=1)
+"""How long the code that proves a mail address is valid."""
+SIGN_IN = timedelta(minutes=10)
+"""How long a link to sign in is valid, from a mail or from a chat."""
+INVITATION = timedelta(days=7)
+"""How long an invitation is valid. Afterwards it can be sent again."""
+
+LINK_CODE = timedelta(minutes=10)
+"""How long the code that links two accounts is valid."""

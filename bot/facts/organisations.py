@@ -1,0 +1,72 @@
+"""Questions about organisations: their class, their voting unit and their people."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from bot.domain.community import OrganisationRow, choose_name
+from bot.domain.people.delegations import Vacancy, find_vacancy
+from bot.domain.people.organisations import Organisation, find_subtree
+from bot.domain.people.people import Member
+from bot.domain.spelling import fold_text
+from bot.domain.votes.rolls import unit_of
+from bot.domain.votes.votes import Unit, Vote, VoteState
+from bot.phrases import Speech
+from bot.ports import Transaction
+
+
+def name_voting_rights(tx: Transaction, organisation: Organisation | OrganisationRow, speech: Speech) -> str:
+    """Where an organisation votes."""
+    if organisation.votes:
+        return speech.words("votes in groups and at the meeting")
+    if tx.community.has_group_vote(organisation):
+        return speech.words("votes in groups only")
+    return speech.words("has no vote")
+
+
+def describe_class(tx: Transaction, organisation: Organisation | OrganisationRow, speech: Speech) -> str:
+    """“NGO · votes in groups only”."""
+    name = choose_name(tx.community.kind(organisation.kind).names, speech.language)
+    return f"{name} · {name_voting_rights(tx, organisation, speech)}"
+
+
+def list_classes(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
+    """The classes of the community, each with its description."""
+    rows = (OrganisationRow("", kind.slug, kind.votes) for kind in tx.community.kinds)
+    return [(row.kind, describe_class(tx, row, speech)) for row in rows]
+
+
+def list_related(tx: Transaction, organisation: Organisation) -> tuple[Organisation, ...]:
+    """The organisations of its voting unit. The first is the topmost, whose delegate votes for all."""
+    unit = tx.organisations.of_unit(organisation.id)
+    top = unit_of(organisation.id, unit)
+    return (top, *(other for other in unit.values() if other != top and not other.unlisted))
+
+
+def list_people_of(tx: Transaction, organisation: Organisation) -> list[Member]:
+    known = tx.organisations.of_unit(organisation.id)
+    return [
+        member
+        for organisation_id in sorted(find_subtree(organisation.id, known))
+        for member in tx.people.list_confirmed(organisation_id)
+    ]
+
+
+def find_unit_vacancy(tx: Transaction, organisation: Organisation) -> Vacancy | None:
+    """The vacancy of an organisation's voting unit, or None if it has a delegate."""
+    unit, *others = list_related(tx, organisation)
+    return find_vacancy(unit, [d for o in (unit, *others) for d in tx.delegations.of_organisation(o.id)])
+
+
+def select_new_rows(tx: Transaction, rows: Iterable[OrganisationRow]) -> list[OrganisationRow]:
+    """The rows of a list whose organisations are not registered yet."""
+    known = {
+        fold_text(name)
+        for organisation in tx.organisations.all()
+        for name in (organisation.name, *organisation.former_names)
+    }
+    return [row for row in rows if fold_text(row.name) not in known]
+
+
+def list_votes_open_to(tx: Transaction, unit: Unit) -> list[Vote]:
+    return [vote for vote in tx.votes.list_in_state(states=(VoteState.OPEN,)) if unit.id in vote.rule.units]

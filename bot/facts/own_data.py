@@ -1,0 +1,30 @@
+"""Everything that is stored about a member, as they may see it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from bot.domain.people.people import Member
+from bot.domain.people.retention import Kept
+from bot.domain.profiles import Secrecy
+from bot.ports import Transaction
+from bot.ports.people import StoredRow
+
+
+def collect_own_data(tx: Transaction, member: Member) -> Mapping[Kept, Sequence[StoredRow]]:
+    """All data about a member by kind, in the order of the kinds. Empty kinds are left out."""
+    by_kind: dict[Kept, list[StoredRow]] = {kept: [] for kept in Kept}
+    for row in tx.personal_data.list_rows(member.id):
+        by_kind[row.kept].append(_without_sealed(tx, row))
+    return {kept: rows for kept, rows in by_kind.items() if rows}
+
+
+def _without_sealed(tx: Transaction, row: StoredRow) -> StoredRow:
+    """Removes the choice in a sealed vote, which nobody may see, not even the voter."""
+    if "choice" not in row.values:
+        return row
+    vote = tx.votes.get(row.values["vote_id"])
+    if vote and vote.rule.secrecy is not Secrecy.SEALED:
+        return row
+    return replace(row, values={name: value for name, value in row.values.items() if name != "choice"})
