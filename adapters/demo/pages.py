@@ -22,9 +22,9 @@ from adapters.demo.panes import build_pane, find_page, number_chat
 from adapters.demo.stage import YEAR, Stage, find_close
 from adapters.demo.tour import BRIEFING, CHATS, MEETING, STEPS, VOTE, Tour
 from adapters.web import session
-from adapters.web.decisions import build_board
+from adapters.web.pages.decisions import build_board
+from adapters.web.pages.sign_in import A_YEAR
 from adapters.web.render import Reader
-from adapters.web.sign_in import A_YEAR
 from adapters.web.site import Site
 from adapters.web.visits import LANGUAGE_COOKIE, Visit, own_path, preferred_language
 from bot.domain.people.people import Platform
@@ -78,7 +78,7 @@ class Demo:
         content = await site.store.read(lambda tx: self._read_tour(tx, visit))
         task = content["task"] if has_arrived else None
         panes = [await build_pane(self.stage.chats, chats, task) for chats in CHATS.values()]
-        response = await self._draw(site, visit, "tour.html", panes=panes, version=version, **content)
+        response = await self._draw(site, visit, "demo/tour.html", panes=panes, version=version, **content)
         if not has_arrived:
             response.headers["refresh"] = "0"  # works without a script
         return response
@@ -106,7 +106,7 @@ class Demo:
         if (persona := _find_persona(visit)) is None:
             return site.redirect("/")
         pane = await build_pane(self.stage.chats, [_find_chat(persona, request.query_params)])
-        return await self._draw(site, visit, "demo.html", pane=pane, channels=CHANNELS)
+        return await self._draw(site, visit, "demo/chat.html", pane=pane, channels=CHANNELS)
 
     async def _draw(self, site: Site, visit: Visit, template: str, **content: Any) -> Response:  # noqa: ANN401
         def write_time(at: str | int, persona: Persona) -> str:

@@ -93,7 +93,7 @@ STEPS = (
     Step(datetime(2026, 10, 21, 8, tzinfo=UTC), BALLOTS),
     Step(datetime(2026, 10, 30, 14, tzinfo=UTC)),
 )
-"""Their texts are in `tour.html`."""
+"""Their texts are in `templates/demo/tour.html`."""
 
 CHATS = {
     persona: (

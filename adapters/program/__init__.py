@@ -1,1 +1,1 @@
-"""Runs the program: command line, settings, server and maintenance. Start with `serving`."""
+"""Runs the program: command line, settings, server and maintenance. Start with `startup`."""

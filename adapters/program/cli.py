@@ -1,4 +1,4 @@
-"""The command line for operators. `serving` carries out most commands."""
+"""The command line for operators. `startup.Program` carries out most commands."""
 
 from __future__ import annotations
 
@@ -17,9 +17,7 @@ from bot.domain.counting.methods import Method
 from manifest import verify
 
 if TYPE_CHECKING:
-    from adapters.program import startup
-
-    Root = startup.Operation
+    from adapters.program.startup import Program
 
 
 class What(StrEnum):
@@ -64,17 +62,17 @@ Progress = Callable[[int, int], None]
 """Called with the amount done and the total."""
 
 
-def build(root: Root) -> typer.Typer:
+def build(program: Program) -> typer.Typer:
     app = typer.Typer(no_args_is_help=True, add_completion=False, pretty_exceptions_enable=False,
                       rich_markup_mode=None,  # loading Rich takes longer than everything else in --help
                       help="Working groups and formal votes across Slack, Teams and the web.")  # fmt: skip
     _add_about(app)
-    setup_questions.add_command(app, lambda file: root.set_up(file))  # noqa: PLW0108 - loads the bot only when the command runs
-    _add_running(app, root)
-    _add_data(app, root)
-    _add_people(app, root)
-    _add_upkeep(app, root)
-    _add_record(app, root)
+    setup_questions.add_command(app, lambda file: program.set_up(file))  # noqa: PLW0108 - loads the bot only when the command runs
+    _add_running(app, program)
+    _add_data(app, program)
+    _add_people(app, program)
+    _add_database(app, program)
+    _add_record(app, program)
     _add_platforms(app)
     _add_counts(app)
     for command in app.registered_commands:  # otherwise the list cuts each summary after one line
@@ -94,41 +92,41 @@ def _print_version(asked: bool) -> None:
         raise typer.Exit
 
 
-def _add_running(app: typer.Typer, root: Root) -> None:
+def _add_running(app: typer.Typer, program: Program) -> None:
     @app.command()
     def serve(host: HostOption = "127.0.0.1", port: PortOption = 3978) -> None:
         """Run Plenary: the website, Slack, Teams, mail and reminders."""
-        root.serve(host, port)
+        program.serve(host, port)
 
     @app.command()
     def demo(port: PortOption = 3978) -> None:
         """Run a demonstration with invented people, open votes and a clock that you can move."""
-        root.demo(port)
+        program.demo(port)
 
     @app.command()
     def tick() -> None:
         """Do once what is due now (timers, reminders, messages), then end."""
-        root.tick()
+        program.tick()
 
     @app.command()
     def report(weeks: WeeksOption = 4, json: LinesOption = False) -> None:
         """List the coming reminders, and what will be erased; changes nothing."""
-        from adapters.program import previews
+        from adapters.program import forecasts
 
-        prompts = root.report(weeks)
-        typer.echo(previews.write_json(prompts) if json else previews.describe_prompts(prompts))
+        prompts = program.report(weeks)
+        typer.echo(forecasts.write_json(prompts) if json else forecasts.describe_prompts(prompts))
         if not json:
-            typer.echo(previews.describe_ending(root.ending(weeks)))
+            typer.echo(forecasts.describe_ending(program.ending(weeks)))
 
     @app.command()
     def doctor(json: DiagnosisOption = False) -> None:
         """List every problem and its remedy; changes nothing. Exit code 1 if there are any."""
-        diagnosis = root.doctor()
+        diagnosis = program.doctor()
         typer.echo(diagnosis.as_json() if json else diagnosis.as_text())
         raise typer.Exit(1 if diagnosis.problems else 0)
 
 
-def _add_data(app: typer.Typer, root: Root) -> None:
+def _add_data(app: typer.Typer, program: Program) -> None:
     community = typer.Typer(no_args_is_help=True, help="The community file.")
     app.add_typer(community, name="community")
 
@@ -144,7 +142,7 @@ def _add_data(app: typer.Typer, root: Root) -> None:
         require_spoken(source, label)
         checked = read_community(source, label)
         typer.echo(f"{file}: {len(checked.groups)} groups, {len(checked.profiles)} vote profiles, no errors.")
-        for line in root.compare_community(source, label):
+        for line in program.compare_community(source, label):
             typer.echo(line)
 
     @community.command("load")
@@ -154,7 +152,7 @@ def _add_data(app: typer.Typer, root: Root) -> None:
 
         source, label = find(file)
         require_spoken(source, label)
-        typer.echo(root.load_community(source, label))
+        typer.echo(program.load_community(source, label))
 
     @community.command("export")
     def export_(file: str) -> None:
@@ -164,7 +162,7 @@ def _add_data(app: typer.Typer, root: Root) -> None:
         typer.echo(write_community(read_community(*find(file))), nl=False)
 
 
-def _add_people(app: typer.Typer, root: Root) -> None:
+def _add_people(app: typer.Typer, program: Program) -> None:
     organisations = typer.Typer(no_args_is_help=True, help="The organisations on the list.")
     app.add_typer(organisations, name="organisations")
 
@@ -175,7 +173,7 @@ def _add_people(app: typer.Typer, root: Root) -> None:
         from bot.domain.tables import ListRefused
 
         try:
-            typer.echo(root.load_organisations(file))
+            typer.echo(program.load_organisations(file))
         except ListRefused as refused:
             for problem in refused.problems:
                 typer.echo(str(place_problem(file.name, problem)), err=True)
@@ -195,24 +193,24 @@ def _add_people(app: typer.Typer, root: Root) -> None:
     @app.command("invite-secretary")
     def invite_secretary(name: str) -> None:
         """Print a code for a new secretary, valid for 24 hours."""
-        typer.echo(root.invite_secretary(name))
+        typer.echo(program.invite_secretary(name))
 
 
-def _add_upkeep(app: typer.Typer, root: Root) -> None:
+def _add_database(app: typer.Typer, program: Program) -> None:
     @app.command()
     def migrate() -> None:
         """Update the database to this version; `serve` also does it."""
-        typer.echo(root.migrate())
+        typer.echo(program.migrate())
 
     @app.command()
     def backup(file: Path) -> None:
         """Write a backup of the database to a new FILE, also while Plenary runs."""
-        typer.echo(root.backup(file, _make_progress()))
+        typer.echo(program.backup(file, _make_progress()))
 
     @app.command()
     def restore(file: FileArgument, replace: ReplaceOption = False) -> None:
         """Replace the database by a backup, while Plenary is stopped."""
-        typer.echo(root.restore(file, replace, _make_progress()))
+        typer.echo(program.restore(file, replace, _make_progress()))
 
 
 def _make_progress() -> Progress:
@@ -228,13 +226,13 @@ def _make_progress() -> Progress:
     return show
 
 
-def _add_record(app: typer.Typer, root: Root) -> None:
+def _add_record(app: typer.Typer, program: Program) -> None:
     @app.command()
     def export(to: FolderOption, what: WhatArgument = What.COMMUNITY, number: NumberArgument = 0) -> None:
         """Write the signed record of votes, with which anybody can check them."""
         if to.exists():
             raise typer.BadParameter(f"{to} already exists; name a new folder")
-        confirmation = root.export(what, number, to)
+        confirmation = program.export(what, number, to)
         if not confirmation:
             raise typer.BadParameter(f"there is no {what} {number} to export")
         typer.echo(confirmation)

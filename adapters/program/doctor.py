@@ -11,7 +11,7 @@ from pathlib import Path
 from adapters import community
 from adapters.clock import Clock
 from adapters.encryption import KeyFolder, KeysFolderUnusable
-from adapters.program import mark_files
+from adapters.program import highwater
 from adapters.program.client_secrets import find_expiring_secrets
 from adapters.program.connection_checks import check_connections
 from adapters.program.settings import Settings
@@ -142,7 +142,7 @@ async def _check_stored_state(
     store: Store, seals: KeyFolder | None, settings: Settings
 ) -> tuple[int, list[Problem]]:
     keys = settings.keys_folder
-    marks = mark_files.read_marks(keys)  # read before the database, which may grow in the meantime
+    marks = highwater.read_marks(keys)  # read before the database, which may grow in the meantime
     before = Clock().now()
     epoch, waiting, now = await store.read(_read_epoch)
     problems = await store.read(lambda tx: find_problems(tx, seals))
@@ -221,7 +221,7 @@ def _check_fonts(letters: Mapping[str, str]) -> Iterator[Problem]:
 
 
 def _check_numbers(
-    keys: Path, marks: mark_files.Marks, reached: HighWater, now: datetime
+    keys: Path, marks: highwater.Marks, reached: HighWater, now: datetime
 ) -> Iterator[Problem]:
     for file in marks.unreadable:
         yield Problem("numbers", str(file), f"{file} cannot be read.", NOTED_AT_THE_START)

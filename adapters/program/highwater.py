@@ -6,15 +6,19 @@ The highest numbers are stored next to the keys of sealed votes, which no backup
 from __future__ import annotations
 
 import asyncio
+import json
 import logging
-from collections.abc import AsyncIterator
+import re
+from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 
-from adapters.program import mark_files
+from adapters.files import replace_private
 from adapters.program.scheduler import Scheduler
 from adapters.text.catalogues import load_speeches
-from bot.domain.high_water import find_highest, is_older, list_forgotten
+from bot.domain.high_water import HighWater, find_highest, is_older, join_marks, list_forgotten
 from bot.people import leaving
 from bot.ports import Store
 from bot.service.erasure import forget_due
@@ -27,6 +31,7 @@ LONGEST_NOTE = 5.0
 NOT_KNOWN = (
     "If an older copy of the database was put in place, nobody can tell, and numbers may be given twice."
 )
+_FILE = re.compile(r"numbers-([0-9a-f]+)\.json")
 
 log = logging.getLogger("plenary")
 
@@ -37,7 +42,7 @@ async def continue_numbering(store: Store, folder: Path) -> Restored | None:
     Without a note, an older copy cannot be recognised. That is logged, but the bot starts.
     """
     # The notes first, because they may grow while the database is read.
-    marks = await asyncio.to_thread(mark_files.read_marks, folder)
+    marks = await asyncio.to_thread(read_marks, folder)
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     for file in marks.unreadable:
         log.warning("%s cannot be read. %s", file, NOT_KNOWN)
@@ -56,7 +61,7 @@ async def continue_numbering(store: Store, folder: Path) -> Restored | None:
 
 async def forget_again(store: Store, folder: Path) -> None:
     """Erases people again who are still in a copy or backup."""
-    marks = await asyncio.to_thread(mark_files.read_marks, folder)
+    marks = await asyncio.to_thread(read_marks, folder)
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     gone = list_forgotten(marks.known.values(), reached.birth)
     if await store.run(lambda tx: leaving.reschedule_erased(tx, gone)):
@@ -74,7 +79,7 @@ async def note_progress(store: Store, folder: Path) -> AsyncIterator[None]:
             async with asyncio.timeout(LONGEST_NOTE):
                 reached = await store.read(lambda tx: tx.epochs.read_progress())
                 if reached.entries:
-                    await asyncio.to_thread(mark_files.raise_mark, folder, reached)
+                    await asyncio.to_thread(raise_mark, folder, reached)
             has_failed = False
         except Exception as error:  # noqa: BLE001 - whatever it is, the next note comes in a second
             if not has_failed:
@@ -89,3 +94,61 @@ async def note_progress(store: Store, folder: Path) -> AsyncIterator[None]:
     finally:
         await scheduler.stop()
         await note()
+
+
+@dataclass(frozen=True, slots=True)
+class Marks:
+    """The marks in a folder by `HighWater.life`, and files that cannot be read."""
+
+    known: Mapping[str, HighWater]
+    unreadable: tuple[Path, ...] = ()
+
+
+def read_marks(folder: Path) -> Marks:
+    """Reads all marks. A missing folder has none."""
+    known: dict[str, HighWater] = {}
+    unreadable = []
+    for file in sorted(folder.iterdir()) if folder.is_dir() else ():
+        if name := _FILE.fullmatch(file.name):
+            try:
+                known[name[1]] = _parse_mark(name[1], file.read_text("utf-8"))
+            except (OSError, ValueError, LookupError, TypeError):
+                unreadable.append(file)
+    return Marks(known, tuple(unreadable))
+
+
+def raise_mark(folder: Path, reached: HighWater) -> None:
+    """Raises a database's mark, but never lowers it.
+
+    Does nothing without the folder, which is created together with the first key. Raises OSError if the file
+    cannot be written; the old mark then stays.
+    """
+    if not folder.is_dir():
+        return
+    before = read_marks(folder).known.get(reached.life)
+    mark = join_marks(reached, before) if before else reached
+    if mark == before:
+        return
+    file = folder / f"numbers-{mark.life}.json"
+    content = {
+        "entries": mark.entries,
+        "at": mark.at and mark.at.isoformat(),
+        "numbers": {**mark.numbers},
+        "birth": mark.birth,
+        "forgotten": sorted(mark.forgotten),
+    }
+    replace_private(file, json.dumps(content, indent=1).encode())
+
+
+def _parse_mark(life: str, text: str) -> HighWater:
+    content = json.loads(text)
+    numbers = {str(name): int(number) for name, number in content["numbers"].items()}
+    gone = frozenset(map(int, content.get("forgotten", ())))
+    return HighWater(
+        life,
+        int(content["entries"]),
+        datetime.fromisoformat(content["at"]),
+        numbers,
+        content.get("birth", ""),
+        gone,
+    )

@@ -100,7 +100,7 @@ def _require_community(tx: Transaction, settings: Settings) -> None:
         founding.load_community(tx, community.read_community(source, label), source)
 
 
-class Upkeep:
+class Maintenance:
     """The commands for operators, except running the bot. Each opens what it needs and closes it again."""
 
     def load_community(self, source: str, label: str) -> str:

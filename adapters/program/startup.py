@@ -13,11 +13,12 @@ from adapters.clock import Clock, list_occurrences
 from adapters.community import CommunityErrors
 from adapters.encryption import KeyFolder, KeysFolderUnusable, Vault
 from adapters.program import client_secrets, metrics
+from adapters.program.connections import Platforms, open_platforms
 from adapters.program.logs import configure_logging
-from adapters.program.maintenance import NotRestored, Upkeep, open_checked_store
-from adapters.program.platforms import Platforms, open_platforms
+from adapters.program.maintenance import Maintenance, NotRestored, open_checked_store
+from adapters.program.readiness import Readiness
 from adapters.program.scheduler import Scheduler
-from adapters.program.server import Front, Readiness, count_inherited, require_free, run
+from adapters.program.server import Front, count_inherited, require_free, run
 from adapters.program.server import serve as serve_http
 from adapters.program.settings import Settings, SettingsErrors, read_settings
 from adapters.text.catalogues import languages, load_speeches
@@ -66,8 +67,8 @@ ANTICIPATED = (
 """Errors that an operator can repair. The command line shows their text without a traceback."""
 
 
-class Operation(Upkeep):
-    """Everything that the command line can ask for (`adapters.program.cli.Root`); here, running the bot."""
+class Program(Maintenance):
+    """Everything that the command line can ask for. It adds the commands that run the bot."""
 
     def serve(self, host: str, port: int) -> None:
         configure_logging()
@@ -123,7 +124,7 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
         sender = Sender(patient, messengers, stage.seconds if stage else time.monotonic)
         duties = Duties(store, seals, sender, words, list_occurrences, url, web.changed, calling)
         store.listen(web.changed)
-        _repeat_upkeep(scheduler, store, platforms, words, url)
+        _repeat_background_work(scheduler, store, platforms, words, url)
         if stage:
             await stack.enter_async_context(stage.perform(duties.tick))
 
@@ -147,7 +148,7 @@ async def _do_duties(duties: Duties) -> None:
     metrics.ROUND.set_to_current_time()
 
 
-def _repeat_upkeep(
+def _repeat_background_work(
     scheduler: Scheduler, store: Store, platforms: Platforms, words: Speeches, url: str
 ) -> None:
     scheduler.repeat(partial(forget_due, store, words, url), is_final=True)

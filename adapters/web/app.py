@@ -21,28 +21,27 @@ from adapters.chat.asgi import App, Disconnected, Refused
 from adapters.chat.installing import Installing
 from adapters.chat.rate_limits import Limits
 from adapters.encryption import Signer
-from adapters.web import (
+from adapters.web import calendars, live_updates
+from adapters.web.api import routes as api_routes
+from adapters.web.live_updates import Hub
+from adapters.web.pages import (
+    answer,
     briefing,
-    calendars,
     decisions,
     desk,
-    groups,
+    group_list,
     home,
-    installing,
-    live_updates,
-    meetings,
+    meeting,
     minutes,
     new_vote,
     own_data,
     people,
     record,
-    replies,
     screen,
     sign_in,
-    votes,
+    slack_install,
+    vote,
 )
-from adapters.web.api import routes as serving
-from adapters.web.live_updates import Hub
 from adapters.web.retrying import RetryingStore, retry_requests
 from adapters.web.session import DONE, Compressed, Guard
 from adapters.web.site import VISITOR, BoardFor, Demo, NoSuchPage, Site
@@ -74,7 +73,7 @@ Handler = Callable[[HttpRequest, Exception], Awaitable[Response]]
 
 
 def make_handlers(site: Site) -> dict[Any, Handler]:
-    async def answer(request: HttpRequest, error: Exception) -> Response:
+    async def answer_error(request: HttpRequest, error: Exception) -> Response:
         done = request.query_params.get(DONE)
         match error:
             case Refused(status=403 | 404) if done and request.method == "GET":
@@ -92,7 +91,7 @@ def make_handlers(site: Site) -> dict[Any, Handler]:
             case _:
                 return await _refuse(site, request, 500, "page failed", error=error)
 
-    return dict.fromkeys((Refused, HTTPException, Disconnected, Overloaded, Exception), answer)
+    return dict.fromkeys((Refused, HTTPException, Disconnected, Overloaded, Exception), answer_error)
 
 
 async def _refuse(
@@ -125,14 +124,14 @@ async def _show_error(site: Site, request: HttpRequest, status: int, reference: 
     sentence = visit.speech.words(_FAILURES.get(status, _NOT_UNDERSTOOD))
     if request.method == "GET":
         sentence = visit.speech.words(_FAILED_LOOKS.get(status, _NOT_UNDERSTOOD))
-    return await site.page(visit, "refused.html", status=status, said=sentence, reference=reference)
+    return await site.page(visit, "error.html", status=status, said=sentence, reference=reference)
 
 
 PAGES: tuple[Callable[[Site], Sequence[BaseRoute]], ...] = (
-    serving.routes, replies.routes, decisions.routes, desk.routes, groups.routes,
-    home.routes, installing.privacy_routes, meetings.routes, calendars.routes,
+    api_routes.routes, answer.routes, decisions.routes, desk.routes, group_list.routes,
+    home.routes, slack_install.privacy_routes, meeting.routes, calendars.routes,
     minutes.routes, own_data.routes, people.routes, record.routes, sign_in.letters_routes,
-    sign_in.routes, sign_in.welcome_routes, new_vote.routes, votes.routes,
+    sign_in.routes, sign_in.welcome_routes, new_vote.routes, vote.routes,
     briefing.routes, screen.routes,
 )  # fmt: skip
 FOR_EVER = "public, max-age=31536000, immutable"
@@ -175,7 +174,7 @@ class WebApp:
         own = (
             *live_updates.routes(site, self._hub),
             _route_assets(site),
-            *(installing.routes(site, installs) if installs else ()),
+            *(slack_install.routes(site, installs) if installs else ()),
         )
         routes = [*(demo.routes(site) if demo else ()), *pages, *own]
         self.asgi: App = Guard(Compressed(Starlette(routes=routes, exception_handlers=make_handlers(site))))

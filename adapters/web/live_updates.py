@@ -14,9 +14,10 @@ from starlette.responses import Response, StreamingResponse
 from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
-from adapters.web import hall, session
-from adapters.web.ballots import fingerprint_home, format_turnout
-from adapters.web.home import find_latest_time
+from adapters.web import session
+from adapters.web.pages.home import find_latest_time
+from adapters.web.parts import hall
+from adapters.web.parts.vote_panel import fingerprint_home, format_turnout
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect

@@ -82,7 +82,7 @@ class Renderer:
     """Renders the views of one page. All results are safe HTML."""
 
     def __init__(self, environment: Environment, reader: Reader, keys: Keys | None, root: str) -> None:
-        self._macros = environment.get_template("elements.html").module
+        self._macros = environment.get_template("parts/elements.html").module
         self._reader = reader
         self.keys = keys
         self._root = root

@@ -51,7 +51,7 @@ def make_environment() -> Environment:
         trim_blocks=True, lstrip_blocks=True,
     )  # fmt: skip
     environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host, prose=render_prose)
-    environment.globals["ui"] = environment.get_template("ui.html").module
+    environment.globals["ui"] = environment.get_template("parts/ui.html").module
     return environment
 
 

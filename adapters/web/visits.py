@@ -11,9 +11,9 @@ from typing import Any
 from babel import negotiate_locale
 from starlette.requests import Request as HttpRequest
 
-from adapters.web.form_answers import Answer
 from adapters.web.render import Reader
 from adapters.web.session import Session
+from adapters.web.stored_answers import Answer
 from bot.commands.access import Asker, find_actor
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member

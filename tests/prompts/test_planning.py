@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from adapters.program.previews import describe_prompts, write_json
+from adapters.program.forecasts import describe_prompts, write_json
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.votes.ballots import parse_vote_number

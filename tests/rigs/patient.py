@@ -13,7 +13,7 @@ LIMITS: dict[str, object] = {
     "adapters.mail.messenger.LONGEST_CALL": SECONDS,
     "adapters.mail.messenger.ANSWER_SECONDS": SECONDS,
     "adapters.chat.answer_cache.LONGEST_LOOKUP": SECONDS,
-    "adapters.program.server.DATABASE_SECONDS": SECONDS,
+    "adapters.program.readiness.DATABASE_SECONDS": SECONDS,
     "adapters.slack.app.DRAIN_SECONDS": SECONDS,
     "adapters.slack.handlers.WAITS": SECONDS,
     "adapters.slack.people.LONGEST_LOOKUP": SECONDS,

@@ -117,11 +117,11 @@ def test_a_restored_backup_is_no_older_copy(
 ) -> None:
     monkeypatch.setattr("adapters.program.maintenance.read_settings", lambda: bot.settings)
     bot.drafts()
-    maintenance.Upkeep().backup(tmp_path / "backup", lambda *_: None)
+    maintenance.Maintenance().backup(tmp_path / "backup", lambda *_: None)
     bot.does(lambda tx: tx.epochs.skip_numbers({"votes": 5 * SKIPPED_NUMBERS}))
     lost = bot.drafts()
 
-    told = maintenance.Upkeep().restore(tmp_path / "backup", True, lambda *_: None)
+    told = maintenance.Maintenance().restore(tmp_path / "backup", True, lambda *_: None)
 
     assert "epoch 2 begins" in told
     assert bot.drafts() == lost + 1
@@ -174,7 +174,7 @@ def test_marks_that_cannot_be_written_keep_nobody_from_anything(
     def full(folder: Path, reached: object) -> None:
         raise OSError("no space left")
 
-    monkeypatch.setattr("adapters.program.mark_files.raise_mark", full)
+    monkeypatch.setattr("adapters.program.highwater.raise_mark", full)
 
     assert [bot.drafts(), bot.drafts()] == [1, 2]
     assert "no space left" in caplog.messages[0]
@@ -202,7 +202,7 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
         async with maintenance.open_checked_store(bot.settings, Clock()) as store:
             before, number = mark.read_text(), await store.run(drafted)
             await asyncio.to_thread(until, lambda: mark.read_text() != before)
-            monkeypatch.setattr("adapters.program.mark_files.raise_mark", lambda *_: None)
+            monkeypatch.setattr("adapters.program.highwater.raise_mark", lambda *_: None)
         return number
 
     number = asyncio.run(killed())
@@ -218,7 +218,7 @@ def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
     monkeypatch.setattr("adapters.program.maintenance.read_settings", lambda: bot.settings)
     bot.drafts()
     ana = bot.does(lambda tx: tx.people.add("Ana Reyes", "en", "UTC").id)
-    maintenance.Upkeep().backup(tmp_path / "backup", lambda *_: None)
+    maintenance.Maintenance().backup(tmp_path / "backup", lambda *_: None)
     shutil.copy(bot.file, tmp_path / "copy")
 
     def gone(tx: Transaction) -> None:
@@ -228,7 +228,7 @@ def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
     bot.does(gone)
     bot.drafts()
 
-    maintenance.Upkeep().restore(tmp_path / "backup", True, lambda *_: None)
+    maintenance.Maintenance().restore(tmp_path / "backup", True, lambda *_: None)
     assert bot.does(lambda tx: tx.people.member(ana).name) == "Former member"
     assert b"Ana Reyes" not in bot.file.read_bytes()
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.program.mark_files import raise_mark, read_marks
+from adapters.program.highwater import raise_mark, read_marks
 from bot.domain.high_water import HighWater
 
 AT = datetime(2026, 11, 24, 9, 0, 0, 5, tzinfo=UTC)

@@ -14,9 +14,10 @@ from typing import Any
 import pytest
 from prometheus_client import REGISTRY
 
-from adapters.program import metrics, server
+from adapters.program import metrics, readiness
 from adapters.program.metrics import count_messages, measure_backlog
-from adapters.program.server import LATE, SILENT, Readiness, require_free
+from adapters.program.readiness import LATE, SILENT, Readiness
+from adapters.program.server import require_free
 from adapters.program.settings import SettingsErrors
 from bot.domain.people.people import Platform
 from bot.ports import Gone, Throttled, Uncertain
@@ -74,7 +75,7 @@ def test_a_database_that_hangs_is_said_to_and_asked_no_more_meanwhile(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     store, clock = Asked(database, hangs=True), Hand()
-    monkeypatch.setattr(server, "DATABASE_SECONDS", 0.05)
+    monkeypatch.setattr(readiness, "DATABASE_SECONDS", 0.05)
 
     async def answers() -> list[str]:
         ready = Readiness(store, clock)  # type: ignore[arg-type]

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser
 
-from adapters.web.decisions import AT_ONCE
+from adapters.web.pages.decisions import AT_ONCE
 from bot.domain.meetings.agenda import EntryKind
 from bot.ports import Transaction
 from tests.adapters.web.browsers import context, signed_in

@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 import pytest
 
 from adapters.chat.rate_limits import Limits
-from adapters.web import home
+from adapters.web.pages import home
 from bot.ports import Overloaded
 from bot.requests import Reply, Request
 from bot.sending.buckets import Rate
@@ -188,7 +188,7 @@ def test_what_fails_is_told_with_a_reference_and_nothing_else(
     def fail(*_: object) -> None:
         raise ValueError("a secret")
 
-    monkeypatch.setattr("adapters.web.home.build_home", fail)
+    monkeypatch.setattr("adapters.web.pages.home.build_home", fail)
     page = ana.get("/chat")
 
     assert page.status == 500
@@ -207,7 +207,7 @@ def test_who_is_recorded_is_told_so_though_the_rest_of_the_page_fails(
         raise error
 
     monkeypatch.setattr("adapters.web.retrying.LONGEST", 0)
-    monkeypatch.setattr("adapters.web.home.build_home", fail)
+    monkeypatch.setattr("adapters.web.pages.home.build_home", fail)
     page = ana.post("/chat", fields)
 
     assert page.status == 200
@@ -247,7 +247,7 @@ def test_a_page_waits_for_a_busy_store(site: Website, monkeypatch: pytest.Monkey
             raise busy.pop()
         return built(*args)
 
-    monkeypatch.setattr("adapters.web.home.build_home", built_later)
+    monkeypatch.setattr("adapters.web.pages.home.build_home", built_later)
 
     assert ana.get("/chat").status == 200
 

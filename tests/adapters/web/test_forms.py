@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 
 import pytest
 
-from adapters.web import form_answers
+from adapters.web import unsent_forms
 from tests.adapters.web.rig import Browser, Page, Website
 
 
@@ -149,7 +149,7 @@ def test_what_was_written_when_the_session_had_ended_comes_back(site: Website) -
     assert 'value="training" selected' in page.html
     sent_at_last = other.post(again.action, again.fields | {"field-group": "training"})
     assert "Thank you: update posted" in sent_at_last.text
-    assert form_answers.COOKIE not in other.cookies
+    assert unsent_forms.COOKIE not in other.cookies
     assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) == text
 
 
@@ -185,7 +185,7 @@ def test_a_text_too_long_for_a_cookie_keeps_its_beginning(site: Website) -> None
     text = "".join(chr(0x4E00 + (7919 * at) % 20000) for at in range(3000))
     visitor.post("/chat", {"text": text})
 
-    assert len(visitor.cookies[form_answers.COOKIE]) <= form_answers.LARGEST
+    assert len(visitor.cookies[unsent_forms.COOKIE]) <= unsent_forms.LARGEST
     enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
     kept = visitor.post(enter.action, enter.fields).form("text").fields["text"]
     assert len(kept) > 500
@@ -198,5 +198,5 @@ def test_a_made_up_draft_is_nothing(site: Website) -> None:
     ]
     for made_up in ("x", "e30=", "eJwDAAAAAAE=", "a" * 3000, *packed):
         ana = site.member("Ana Reyes")
-        ana.cookies[form_answers.COOKIE] = made_up
+        ana.cookies[unsent_forms.COOKIE] = made_up
         assert "to do" in ana.get("/chat").text

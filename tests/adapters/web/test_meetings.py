@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import vobject
 
-from adapters.web.meetings import find_day_around
+from adapters.web.pages.meeting import find_day_around
 from bot.domain.meetings.sessions import Session, Sitting
 from tests.adapters.web.rig import Page, Website, website
 from tests.adapters.web.story import CAST

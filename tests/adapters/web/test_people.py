@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.web.people import PER_PAGE
+from adapters.web.pages.people import PER_PAGE
 from bot.domain.community import OrganisationRow
 from bot.domain.people.organisations import Unlisted
 from bot.ports import Transaction

@@ -1,0 +1,99 @@
+"""The secretariat's desk: urgent tasks first, and a form to load a list of organisations."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import datetime
+from http import HTTPStatus
+
+from starlette.datastructures import UploadFile
+from starlette.formparsers import MultiPartException
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.chat.asgi import Refused, read_body
+from adapters.text.times import format_length, format_near
+from adapters.text_files import read_table_text
+from adapters.web import forms, session
+from adapters.web.pages import answer
+from adapters.web.site import Site
+from adapters.web.visits import Visit
+from bot.domain.people.organisation_import import COLUMNS, LARGEST, TOO_LARGE
+from bot.domain.tables import ListRefused
+from bot.people.cards import organisation_import
+from bot.people.commands.admission import PAGE
+from bot.prompts.cards import desk as cards
+from bot.prompts.commands.desk import build_desk
+from bot.requests import Args, Reply
+from bot.views import Spans, Strong
+
+
+def routes(site: Site) -> list[Route]:
+    async def desk(_: HttpRequest, visit: Visit) -> Response:
+        _refuse_others(visit)
+        now, shown = await site.store.read(
+            lambda tx: (tx.now, build_desk(tx, visit.speech, mails=site.mails))
+        )
+        return await site.page(
+            visit, "desk.html", desk=shown, cards=cards,
+            ends=lambda at: _time_left(at, now, visit), header=",".join(COLUMNS),
+        )  # fmt: skip
+
+    async def upload(request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        session.refuse_foreign(request.headers, site.url)
+        if visit.session is None:
+            return site.ask_to_sign_in(request)
+        _refuse_others(visit)
+        try:
+            form, content = await read_upload(request)
+            session.refuse_forged(form.get("token", ""), visit.token)
+            saved = await asyncio.to_thread(read_table_text, content)
+        except ListRefused as refused:
+            wrong = organisation_import.problems(refused.problems, visit.speech)
+            card = visit.speech.card(visit.speech.words("Load a list"), *wrong)
+            return await answer.show_reply(site, visit, Reply(card, refused=True))
+        args = Args.from_form({"list": forms.clean_text(saved.text), PAGE: "yes"})
+        asked = visit.request(forms.request_id(form), "load", args)
+        return await answer.show_answer(site, request, visit, asked)
+
+    return [Route("/desk", site.for_members(desk)), Route("/desk", upload, methods=["POST"])]
+
+
+def _time_left(at: datetime, now: datetime, visit: Visit) -> Spans:
+    """The time until a deadline and the deadline itself; only the latter if it has passed."""
+    language = visit.speech.language
+    if at <= now:
+        return visit.speech.say("It was due {at}", at=format_near(at, visit.zone, language))
+    left, until = format_length(at - now, language), format_near(at, visit.zone, language)
+    return visit.speech.say("{time} left, until {at}", time=Strong(left), at=until)
+
+
+def _refuse_others(visit: Visit) -> None:
+    if not visit.runs:
+        raise Refused(403, "only the secretariat has a desk")
+
+
+async def read_upload(request: HttpRequest) -> tuple[dict[str, str], bytes]:
+    """Returns the fields of a form and its file; raises ListRefused if the file is too large."""
+    try:
+        body = await read_body(request.scope, request.receive, LARGEST)
+    except Refused as error:
+        if error.status == HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
+            raise ListRefused([TOO_LARGE]) from None
+        raise
+
+    async def again() -> dict[str, object]:
+        return {"type": "http.request", "body": body}
+
+    whole = HttpRequest(request.scope, again)
+    try:
+        async with whole.form(max_files=1, max_fields=5) as form:
+            file = form.get("list")
+            if not isinstance(file, UploadFile):
+                raise Refused(400, "no file")
+            fields = {name: value for name, value in form.items() if isinstance(value, str)}
+            return fields, await file.read()
+    except MultiPartException:
+        raise Refused(400, "not a form with a file") from None

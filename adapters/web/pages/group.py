@@ -1,0 +1,204 @@
+"""The page of a working group: the box for an update, its news, its next call, its report and its people."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime, time, timedelta
+from itertools import islice
+from zoneinfo import ZoneInfo
+
+from adapters.text.times import format_day, format_day_of, format_distance
+from adapters.web.pages.new_vote import list_doors
+from adapters.web.pages.report import TONES, describe_progress, find_working_group
+from adapters.web.parts.vote_panel import build_panel
+from adapters.web.visits import HERE, Content, Visit
+from bot.domain.groups.groups import (
+    ACTIVE_STATES,
+    IN_CHARGE,
+    LEADING,
+    Group,
+    Membership,
+    can_be_joined,
+    represented_organisations,
+)
+from bot.domain.groups.mandates import DeliverableProgress, Mandate, deliverable_progress, ends_at
+from bot.domain.groups.outputs import Output
+from bot.domain.groups.updates import Update
+from bot.domain.text_limits import LIMIT
+from bot.domain.votes.drafts import Door
+from bot.domain.votes.endorsements import Subject
+from bot.facts.votes import list_open_votes
+from bot.groups.cards import overview, updates
+from bot.groups.cards.joining import find_purpose
+from bot.groups.cards.mandates import text_or_original
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Prose, plain
+from bot.votes.cards import endorsements
+
+MOST_NEWS, MOST_OUTPUTS, MOST_FACES = 6, 3, 5
+LINES, CHARACTERS = 12, 900
+"""How much of an update the page shows."""
+RECENT = timedelta(days=7)
+"""Newer posts say how long ago they were written, older ones on which day."""
+
+Measure = tuple[str, int, int]
+"""A bar: its meaning in words, and its done and late parts in per cent of its length."""
+
+
+def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) -> Content | None:
+    """None if there is no such group. Only members see names, votes, and the news `before` an update."""
+    group = find_working_group(tx, slug)
+    if group is None:
+        return None
+    speech, mandate = visit.speech, tx.mandates.get_current(group.id)
+    people = tx.memberships.of_group(group.id)
+    purpose = find_purpose(tx, group, speech)
+    objectives = mandate.charter.objectives[1:] if mandate else ()  # the first is the purpose
+    subject = Subject.of_mandate(group, mandate.version) if mandate else None
+    page: Content = {
+        "slug": group.slug,
+        "name": group.title_in(speech.language),
+        "state": "" if group.state in ACTIVE_STATES else speech.name("group state", group.state.value),
+        "purpose": purpose,
+        "objectives": [plain(text_or_original(objective.texts, speech)) for objective in objectives],
+        "units": speech.count(
+            "{count} organisation", "{count} organisations", len(represented_organisations(people))
+        ),
+        "mandate": _measure_mandate(tx, mandate, speech) if mandate else (),
+        "about": [endorsements.subject_line(tx, subject, speech, HERE)] if subject else [],
+        "can_be_joined": can_be_joined(group),
+    }
+    if not visit.sees or visit.member is None:
+        return page
+    roles = {held.role for held in people if held.member_id == visit.member.id}
+    runs = visit.runs or not LEADING.isdisjoint(roles)
+    doors = {door for door, groups in list_doors(tx, visit).items() if group.id in groups}
+    call = tx.calls.get_next(group.id)
+    return page | {
+        "about": [*page["about"], *overview.render_gaps(tx, group, speech)],
+        "is_in": bool(roles),
+        "runs": runs,
+        "limit": LIMIT,
+        "channels": len(tx.conversations.followers(group.id)),
+        "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
+        **_list_news(tx, group, visit, before, runs=runs),
+        "call": call,
+        "call_is_in": format_distance(call.starts_at, tx.now, speech.language) if call else "",
+        "call_is_live": bool(call and call.is_live(tx.now)),
+        "report": describe_progress(tx, group, visit),
+        **_describe_people(tx, people, speech),
+        "everybody": overview.render_people(tx, group, speech),
+        "links": tx.groups.links(group.id),
+        "starts": bool(doors - {Door.ASK}),
+        "asks": Door.ASK in doors,
+    }
+
+
+def _list_news(tx: Transaction, group: Group, visit: Visit, before: int, *, runs: bool) -> Content:
+    """A page of updates, newest first. The first page also has the latest outputs."""
+    latest = tx.updates.list_latest(group.id, MOST_NEWS + 1, before or None)
+    shown = (
+        u for u in latest[:MOST_NEWS] if u.hidden or (u.withdrawn_at is None and (u.text or u.is_report))
+    )
+    outputs = () if before else tx.outputs.list_latest(group.id)[:MOST_OUTPUTS]
+    news = [
+        *(_describe_update(tx, update, visit, runs=runs) for update in shown),
+        *(_describe_output(tx, output, visit) for output in outputs),
+    ]
+    return {
+        "news": sorted(news, key=lambda post: post["at"], reverse=True),
+        "older": latest[MOST_NEWS - 1].id if len(latest) > MOST_NEWS else 0,
+    }
+
+
+def _describe_update(tx: Transaction, update: Update, visit: Visit, *, runs: bool) -> Content:
+    speech, is_shown = visit.speech, update.withdrawn_at is None
+    is_own = visit.member is not None and update.member_id == visit.member.id
+    content = updates.render_content(tx, update, speech)
+    excerpt = [
+        part.cut(lines=LINES, characters=CHARACTERS) if isinstance(part, Prose) else part for part in content
+    ]
+    about = (
+        tx.organisations.get(update.organisation_id).name,
+        _format_age(update.posted_at, tx.now, visit),
+        speech.words("edited") if update.version > 1 else "",
+    )
+    return {
+        "at": update.posted_at,
+        "number": update.id,
+        "author": tx.people.member(update.member_id).name,
+        "about": " · ".join(filter(None, about)),
+        "report": updates.name_update(tx, update, speech) if update.is_report else "",
+        "tone": TONES.get(update.state, "") if is_shown else "",
+        "content": excerpt,
+        "has_more": is_shown and (excerpt != content or update.is_report),
+        "edits": is_shown and is_own,
+        "hides": is_shown and runs and not is_own,
+    }
+
+
+def _describe_output(tx: Transaction, output: Output, visit: Visit) -> Content:
+    return {
+        "at": output.latest.at,
+        "about": _format_age(output.latest.at, tx.now, visit),
+        "content": endorsements.output_lines(tx, output, visit.speech, HERE),
+    }
+
+
+def _format_age(at: datetime, now: datetime, visit: Visit) -> str:
+    language = visit.speech.language
+    if now - at < timedelta(minutes=1):
+        return visit.speech.words("just now")
+    return (
+        format_distance(at, now, language) if now - at < RECENT else format_day_of(at, visit.zone, language)
+    )
+
+
+def _describe_people(tx: Transaction, people: Sequence[Membership], speech: Speech) -> Content:
+    """Those in charge with their roles, the first few others, and how many there are."""
+    in_charge = [held for held in people if held.role in IN_CHARGE]
+    everybody = dict.fromkeys(held.member_id for held in people)
+    others = (member_id for member_id in everybody if member_id not in {held.member_id for held in in_charge})
+    return {
+        "in_charge": [
+            (
+                tx.people.member(held.member_id).name,
+                speech.name("role", held.role.value).capitalize(),
+                tx.organisations.get(held.organisation_id).name,
+            )
+            for held in in_charge
+        ],
+        "faces": [tx.people.member(member_id).name for member_id in islice(others, MOST_FACES)],
+        "people": speech.count("{count} person", "{count} people", len(everybody)),
+    }
+
+
+def _measure_mandate(tx: Transaction, mandate: Mandate, speech: Speech) -> list[Measure]:
+    """Two bars: how many deliverables are done, and how much of the time has passed."""
+    zone = tx.community.zone
+    come = deliverable_progress(mandate, tx.now, zone)
+    time_over = _measure_time(mandate, tx.now, zone, speech)
+    return [_measure_deliverables(come, speech), time_over] if come.total else [time_over]
+
+
+def _measure_deliverables(come: DeliverableProgress, speech: Speech) -> Measure:
+    done, late = len(come.done), len(come.overdue)
+    words = (
+        speech.words("{done} of {of} deliverables done, {late} overdue", done=done, of=come.total, late=late)
+        if late
+        else speech.words("{done} of {of} deliverables done", done=done, of=come.total)
+    )
+    return words, 100 * done // come.total, 100 * late // come.total
+
+
+def _measure_time(mandate: Mandate, now: datetime, zone: str, speech: Speech) -> Measure:
+    begins = datetime.combine(mandate.charter.start, time(), ZoneInfo(zone))
+    ends = ends_at(mandate.charter, zone)
+    share = min(max((now - begins) / (ends - begins), 0), 1)
+    words = (
+        speech.words("Its mandate ended {ago}", ago=format_distance(ends, now, speech.language))
+        if now >= ends
+        else speech.words("Its mandate ends {ahead}", ahead=format_distance(ends, now, speech.language))
+    )
+    return f"{words} ({format_day(mandate.charter.end, speech.language)})", int(100 * share), 0

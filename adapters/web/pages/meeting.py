@@ -1,0 +1,244 @@
+"""The page of a meeting before, during and after it."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.text.times import format_days, format_distance
+from adapters.web.parts.hall import build_hall, fingerprint_hall, list_decided, may_lead
+from adapters.web.parts.preparation import build_preparation
+from adapters.web.site import Site
+from adapters.web.visits import HERE, Content, Visit
+from bot.domain.instants import wall
+from bot.domain.meetings.agenda import (
+    Item,
+    ItemState,
+    Progress,
+    find_progress,
+    is_under_way,
+)
+from bot.domain.meetings.meetings import Attendance, Meeting, Phase
+from bot.domain.meetings.sessions import Room, Session, Span, find_nights
+from bot.facts.briefing import read_background
+from bot.facts.meetings import (
+    find_own_answer,
+    find_phases,
+    find_rooms,
+    is_next_meeting,
+    is_signed_up,
+    list_agenda_items,
+    list_unregistered,
+    number_sessions,
+)
+from bot.facts.page_parts import render_part
+from bot.facts.to_do import find_open_duties
+from bot.meetings.cards import agenda, minutes, sessions
+from bot.meetings.cards import meetings as cards
+from bot.meetings.cards.briefing import describe_tasks, summarise
+from bot.ports import Transaction
+from bot.views import Actions, Style
+
+DAY = timedelta(days=1)
+WIDE = 1000
+"""Width of a timeline in units."""
+
+MOST_CHANGEABLE = 20
+"""Items whose buttons fit on the page. A longer agenda is changed with the command."""
+
+Bar = tuple[int, int]
+"""The start and width of a bar in a timeline."""
+
+
+def routes(site: Site) -> list[Route]:
+    async def current(request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        latest = await site.store.read(lambda tx: tx.meetings.next() or tx.meetings.last())
+        if latest:
+            return site.redirect(f"/meetings/{latest.id}")
+        speech = visit.speech
+        card = speech.card(speech.words("Meeting"), speech.text("No meeting is planned yet."))
+        return await site.page(visit, "card.html", page=card)
+
+    async def meeting(request: HttpRequest, visit: Visit) -> Response:
+        number = request.path_params["number"]
+        return await site.show(visit, "meeting.html", lambda tx: build_meeting_page(tx, number, visit))
+
+    return [
+        Route("/meetings", current),
+        Route("/meetings/{number:int}", site.for_members(meeting, visitors=True)),
+    ]
+
+
+def build_meeting_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
+    """The page of a meeting. Names, agenda and the link to take part are only for members."""
+    meeting = tx.meetings.get(number)
+    if meeting is None:
+        return None
+    speech, sees, is_held = visit.speech, visit.sees, meeting.dropped_at is None
+    is_coming = meeting.starts_at > tx.now and is_held
+    is_closed = tx.agenda.get_freeze(meeting.id) is not None
+    hall = build_hall(tx, meeting, visit) if sees else None
+    panels = (hall["vote"], *hall["votes"]) if hall else ()
+    taking_part = (
+        cards.render_participation(tx, visit.member, meeting, speech) if hall and visit.member else []
+    )
+    buttons = [button for part in taking_part if isinstance(part, Actions) for button in part.buttons]
+    is_next = sees and is_next_meeting(tx, meeting.starts_at)
+    papers_at = find_phases(tx, meeting)[Phase.PAPERS]
+    days = format_days(meeting.starts_at, meeting.ends_at, visit.zone, speech.language, has_year=True)
+    return {
+        "number": meeting.id,
+        "title": speech.title(meeting),
+        "dates": ", ".join((days, *(site.name for site in tx.sites.of_meeting(meeting.id)))),
+        "away": format_distance(meeting.starts_at, tx.now, speech.language) if is_coming else "",
+        "is_ahead": meeting.is_ahead(tx.now),
+        "is_cancelled": not is_held,
+        "is_closed": is_closed,
+        "hall": hall,
+        "own": build_own_part(tx, meeting, visit),
+        "owed": find_open_duties(tx, visit.member).updates if visit.member and is_next and is_coming else (),
+        "preparation": build_preparation(tx, meeting, visit) if visit.runs and is_held else None,
+        "summary": render_part(lambda: list(summarise(tx, meeting, speech)), []) if sees and is_held else (),
+        "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees else (),
+        "may_propose": is_next and is_held and (visit.runs or bool(visit.organisation and not is_closed)),
+        "papers_due": speech.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
+        "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
+        "note": _name_record(tx, meeting, visit),
+        "to_vote": next((panel["number"] for panel in panels if panel and panel["waiting"]), 0),
+        "leads": may_lead(tx, visit),
+        "shown": fingerprint_hall(tx, meeting) if sees else "",
+        "link": meeting.link if hall else "",
+        "online": meeting.link if sees else "",
+        "facts": cards.facts(meeting, speech, link=False)[-1:],
+        "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
+        "there": render_part(lambda: sessions.render_attendance(tx, meeting, speech, names=sees), []),
+        "signed_up": _count_signed_up(tx, meeting, visit),
+        "registered": render_part(lambda: sessions.render_registrations(tx, meeting, speech, names=sees), []),
+        "phases": (cards.render_deadlines(tx, meeting, speech),),
+        "taking_part": taking_part,
+        "should_check_in": any(button.style is Style.PRIMARY for button in buttons),
+    }
+
+
+def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:
+    """The card “For you”; None once the meeting is over, and for people without an organisation."""
+    member, speech = visit.member, visit.speech
+    if member is None or member.organisation_id is None or not meeting.is_ahead(tx.now):
+        return None
+    answer = find_own_answer(tx, meeting, member)
+    question, *status, buttons = cards.render_registration(tx, member, meeting, speech)
+    is_safe = is_signed_up(tx, meeting, member.organisation_id) and answer not in (None, Attendance.NO)
+    tasks = describe_tasks(tx, meeting, member, speech) if answer is not Attendance.NO else ()
+    clocks = [speech.words("Local time: {place}", place=visit.clock)]
+    if wall(meeting.starts_at, meeting.zone) != wall(meeting.starts_at, visit.zone):
+        place = replace(visit, zone=meeting.zone).clock
+        clocks.append(f"{place} {wall(meeting.starts_at, meeting.zone):%H:%M}")
+    return {
+        "begins": visit.reader.time(meeting.starts_at),
+        "clocks": " · ".join(clocks),
+        "lines": (question, *(() if is_safe else status), *tasks),
+        "has_answered": answer is not None,
+        "comes": answer is not Attendance.NO,
+        "buttons": buttons.buttons if isinstance(buttons, Actions) else (),
+        "calendar": f"/calendar/meetings/{meeting.id}.ics",
+    }
+
+
+def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
+    answers = Counter(registration.attendance for registration in tx.sign_ups.registrations(meeting.id))
+    silent = list_unregistered(tx, meeting)
+    ways = (
+        f"{answers[how]} {visit.speech.name('attendance', how.value)}" for how in Attendance if answers[how]
+    )
+    return {
+        "coming": answers.total() - answers[Attendance.NO],
+        "all": answers.total() + len(silent),
+        "ways": ", ".join(ways),
+        "silent": [organisation.name for organisation in silent if visit.runs and meeting.is_ahead(tx.now)],
+    }
+
+
+def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:
+    """The items, each with buttons for what the reader can change."""
+    items, speech = list_agenda_items(tx, meeting), visit.speech
+    where = find_progress(items) if is_under_way(meeting, tx.now) else Progress(None, None, frozenset())
+    states = dict.fromkeys(where.done, speech.words("finished"))
+    states |= {where.next.id: speech.words("next")} if where.next else {}
+    states |= {where.now.id: speech.words("now")} if where.now else {}
+    reader, can_change = visit.find_asker(tx), meeting.is_ahead(tx.now) and len(items) <= MOST_CHANGEABLE
+    return [
+        {
+            "item": item,
+            "title": agenda.title(tx, item, speech),
+            "papers": len(read_background(tx, item).papers),
+            "state": states.get(item.id, ""),
+            "is_now": item == where.now,
+            "is_proposed": _is_proposed(item, visit) and meeting.starts_at > tx.now,
+            "buttons": agenda.build_item_buttons(tx, reader, item, (place, len(items)), speech)
+            if can_change
+            else (),
+        }
+        for place, item in enumerate(items, 1)
+    ]
+
+
+def _is_proposed(item: Item, visit: Visit) -> bool:
+    """Reports and votes are on the agenda by themselves, so only the secretariat sees them as proposed."""
+    return item.state is ItemState.PROPOSED and (visit.runs or item.source is None)
+
+
+def _name_record(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
+    """The title of the meeting's record, if the reader may see it. Visitors only see published records."""
+    note = tx.notes.get(meeting.id)
+    return minutes.title(tx, note, visit.speech) if note and (visit.sees or note.number) else ""
+
+
+def _list_timelines(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:
+    """Each session on the timeline of every site."""
+    rooms = find_rooms(tx, meeting)
+    return [
+        {
+            "name": sessions.name_session(session, number, visit.speech),
+            "when": _format_period(session, visit),
+            "asleep": sessions.render_night(session, rooms, visit.speech),
+            "file": f"{HERE}/calendar/sessions/{session.id}.ics",
+            "rows": [_draw_day(session, room, visit) for room in rooms],
+        }
+        for number, session in number_sessions(tx, meeting)
+    ]
+
+
+def _format_period(session: Session, visit: Visit) -> str:
+    """The start and end in the reader's zone. The date appears once if the session is short."""
+    ends = session.ends_at
+    short = ends - session.starts_at < DAY
+    until = f"{wall(ends, visit.zone):%H:%M}" if short else visit.reader.time(ends)
+    return f"{visit.reader.time(session.starts_at)}–{until}"
+
+
+def _draw_day(session: Session, room: Room, visit: Visit) -> Content:
+    """A site's day around a session, in words and as bars."""
+    begins, ends = find_day_around(session)
+    return {
+        "where": sessions.name_site(room, visit.speech),
+        "words": sessions.local_time(session, room.zone, visit.speech),
+        "nights": [_measure_bar(dark, begins, ends) for dark in find_nights(begins, ends, room.zone)],
+        "session": _measure_bar((session.starts_at, session.ends_at), begins, ends),
+    }
+
+
+def find_day_around(session: Session) -> Span:
+    """The 24 hours around the middle of a session, or the whole session if it is longer."""
+    margin = max(DAY - (session.ends_at - session.starts_at), timedelta(0)) / 2
+    return session.starts_at - margin, session.ends_at + margin
+
+
+def _measure_bar(span: Span, begins: datetime, ends: datetime) -> Bar:
+    first, last = (round(WIDE * ((at - begins) / (ends - begins))) for at in span)
+    return first, max(last - first, 1)

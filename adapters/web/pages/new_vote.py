@@ -1,0 +1,191 @@
+"""The pages to ask quickly or start a vote: three short forms, drafts, and earlier votes to repeat."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterator, Mapping
+from dataclasses import replace
+from datetime import datetime
+from urllib.parse import urlencode
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.web import stored_answers
+from adapters.web.refused_forms import Fault, explain_refusal
+from adapters.web.site import Site
+from adapters.web.visits import Content, Visit
+from bot.commands.access import build_refusal
+from bot.domain.expecting import expect
+from bot.domain.groups.groups import LEADING
+from bot.domain.instants import instant, wall
+from bot.domain.people.people import Member
+from bot.domain.policy import ANYTHING, Action
+from bot.domain.refusal import Refusal
+from bot.domain.votes.ballots import parse_vote_number
+from bot.domain.votes.drafts import Door, door_of
+from bot.domain.votes.votes import COUNTED_STATES, Vote
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.requests import Reply
+from bot.views import Card, Fields, Form, Input, Line, Spans
+from bot.votes import drafting
+from bot.votes.cards.drafts import MEANS, TITLES
+from bot.votes.cards.votes import question_words
+
+MOST_PAST = 3
+LOOKED_AT = 30
+"""Number of recent votes among which to look for some that can be repeated."""
+_FORM = re.compile(r"start/(?P<door>ask|decide|choose)|drafts/(?P<draft>\d{1,9})/change")
+
+
+def routes(site: Site) -> list[Route]:
+    async def start(request: HttpRequest, visit: Visit) -> Response:
+        group = request.query_params.get("group", "")
+        return await site.show(visit, "new_vote.html", lambda tx: build_start_page(tx, visit, group))
+
+    async def begin(request: HttpRequest, visit: Visit) -> Response:
+        at = visit.path.strip("/")
+        page = await site.store.read(lambda tx: _build_form_page(tx, at, request.query_params, visit))
+        if page is None:
+            return site.redirect("/start")
+        return await site.page(
+            visit, "new_vote_form.html", site.renderer(replace(visit, back="/chat"), at=at), page=page
+        )
+
+    return [
+        Route("/start", site.for_members(start)),
+        Route("/start/{door}", site.for_members(begin)),
+        Route("/drafts/{number:int}/change", site.for_members(begin)),
+    ]
+
+
+def is_form(at: str) -> bool:
+    """Whether `at` is a page with one of these forms."""
+    return _FORM.fullmatch(at) is not None
+
+
+def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] | None = None) -> Form | None:
+    """The form on one of these pages; None on other pages, or if the reader may not fill it in."""
+    address = _FORM.fullmatch(at)
+    if address is None:
+        return None
+    if address["door"]:
+        return drafting.start_form(tx, visit.find_asker(tx), Door(address["door"]), visit.speech, values)
+    vote = tx.votes.get(int(address["draft"]))
+    if vote is None or not drafting.can_be_changed(tx, visit.find_asker(tx), vote):
+        return None
+    return drafting.draft_form(tx, vote, visit.speech, visit.zone)
+
+
+def find_draft_number(reply: Reply) -> int:
+    """The number of the draft in an answer; 0 if it contains none."""
+    buttons = reply.view.buttons if isinstance(reply.view, Card) and not reply.refused else ()
+    return next((parse_vote_number(button.args[0]) for button in buttons if button.command == "discard"), 0)
+
+
+def list_doors(tx: Transaction, visit: Visit) -> dict[Door, set[int]]:
+    """The groups in which the reader may start a vote, for each form that they may use."""
+    who = visit.find_asker(tx)
+    groups = {door: {offer.group.id for offer in drafting.list_offers(tx, who, door)} for door in Door}
+    return {door: offered for door, offered in groups.items() if offered}
+
+
+def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Container[int]]) -> str:
+    """The address of a form filled in from an earlier vote; empty if the reader may not start one there."""
+    door = door_of(vote.rule)
+    fits = vote.group_id in open_to.get(door, ()) and drafting.can_be_repeated(tx, vote)
+    return f"/start/{door}?like={vote.id}" if fits else ""
+
+
+def build_start_page(tx: Transaction, visit: Visit, group: str) -> Content:
+    """Everything that the reader can start, and their drafts. The forms keep the `group` they come from."""
+    member, speech, open_to = expect(visit.member), visit.speech, list_doors(tx, visit)
+    decides = not open_to.keys().isdisjoint({Door.DECIDE, Door.CHOOSE})
+    come_from = f"?{urlencode({'group': group})}" if group else ""
+    closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True) if open_to else ()
+    leads = () if decides else tuple(_list_leads(tx, member, speech))
+    past = ((vote, find_repeat_address(tx, vote, open_to)) for vote in closed)
+    return {
+        "doors": [
+            (f"/start/{door}{come_from}", speech.words(TITLES[door]), speech.words(MEANS[door]))
+            for door in open_to
+        ],
+        "who": () if decides else _who_may_start(tx, visit),
+        "leads": (Fields(leads, speech.language),) if leads else (),
+        "drafts": [
+            _list_item(tx, vote, f"/drafts/{vote.id}", speech)
+            | {"can_be_changed": drafting.can_be_changed(tx, visit.find_asker(tx), vote)}
+            for vote in drafting.list_drafts(tx, member.id)
+        ],
+        "past": [_list_item(tx, vote, address, speech) for vote, address in past if address][:MOST_PAST],
+    }
+
+
+def _list_item(tx: Transaction, vote: Vote, address: str, speech: Speech) -> Content:
+    group, door = tx.groups.get(vote.group_id).title_in(speech.language), door_of(vote.rule)
+    return {
+        "number": vote.id,
+        "over": f"{speech.words(TITLES[door])} · {group}",
+        "question": question_words(vote.rule, speech),
+        "address": address,
+    }
+
+
+def _who_may_start(tx: Transaction, visit: Visit) -> Spans:
+    action = Action.DRAFT_GROUP_VOTE
+    return visit.speech.phrase(
+        build_refusal(action, ANYTHING, visit.find_asker(tx), tx, visit.speech.language).phrase
+    )
+
+
+def _list_leads(tx: Transaction, member: Member, speech: Speech) -> Iterator[tuple[str, Spans]]:
+    for group_id in sorted({membership.group_id for membership in tx.memberships.of_member(member.id)}):
+        leading = (held.member_id for held in tx.memberships.of_group(group_id) if held.role in LEADING)
+        if names := [tx.people.member(lead).name for lead in dict.fromkeys(leading)]:
+            yield tx.groups.get(group_id).name_in(speech.language), (", ".join(names),)
+
+
+def _build_form_page(tx: Transaction, at: str, asked: Mapping[str, str], visit: Visit) -> Content | None:
+    """The refused form with its errors, or an empty form with the values from the page's address."""
+    answer = stored_answers.find_answer(tx, asked.get("answer", ""), visit)
+    vote = tx.votes.get(parse_vote_number(asked.get("like", "")))
+    values = {"group": asked.get("group", "")}
+    if vote and find_repeat_address(tx, vote, list_doors(tx, visit)):
+        values = drafting.repeated_values(tx, vote, visit.speech)
+    form = answer.form if answer and answer.form else find_form(tx, at, visit, values)
+    if form is None:
+        return None
+    fault = explain_refusal(form, answer.reply, visit.reader) if answer else Fault({}, ())
+    folded = [field.name for field in form.inputs if field.name in drafting.FOLDED]
+    return {
+        "at": at,
+        "form": _fill_pickers(form, tx.now, visit),
+        "fault": fault,
+        "draft": dict(form.args).get("vote", ""),
+        "stays_private": form.command != "askgroup",
+        "folded": folded,
+        "unfolds": any(name in fault.beside for name in folded),
+    }
+
+
+def _fill_pickers(form: Form, now: datetime, visit: Visit) -> Form:
+    """Converts times to the reader's zone and to the format of date pickers."""
+    clock = visit.speech.words("Your time: {zone}.", zone=visit.clock)
+
+    def pick(field: Input) -> Input:
+        if not isinstance(field, Line) or field.holds != "moment":
+            return field
+        return replace(
+            field, value=_localise_time(field.value, now, visit.zone), hint=f"{clock} {field.hint}".strip()
+        )
+
+    return replace(form, inputs=tuple(map(pick, form.inputs)))
+
+
+def _localise_time(words: str, now: datetime, zone: str) -> str:
+    try:
+        return f"{wall(instant(words, now, zone), zone):%Y-%m-%dT%H:%M}"
+    except Refusal:
+        return words

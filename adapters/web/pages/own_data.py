@@ -1,0 +1,146 @@
+"""Everything stored about a member, on a page and as files to download; and their profile."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.visits import Content, Visit
+from bot.domain.community import GroupKind
+from bot.domain.expecting import expect
+from bot.facts.own_data import collect_own_data
+from bot.home.cards import start
+from bot.people.cards import own_data as cards
+from bot.ports import Transaction
+from bot.ports.people import StoredRow
+from bot.views import Moment, Spans, Table, plain
+
+
+def routes(site: Site) -> list[Route]:
+    async def page(_: HttpRequest, visit: Visit) -> Response:
+        return await site.show(visit, "own_data.html", lambda tx: _build_page(tx, visit))
+
+    async def file(request: HttpRequest, visit: Visit) -> Response:
+        match request.path_params["ending"]:
+            case "html":
+                page = await site.show(visit, "own_data_file.html", lambda tx: _build_page(tx, visit))
+                page.headers["content-disposition"] = 'attachment; filename="my-data.html"'
+                return page
+            case "json":
+                content = await site.store.read(lambda tx: _write_data(tx, visit))
+                return attach_file(content.encode(), "application/json", "my-data.json")
+            case _:
+                raise NoSuchPage
+
+    async def me(_: HttpRequest, visit: Visit) -> Response:
+        return await site.show(visit, "profile.html", lambda tx: build_profile(tx, visit))
+
+    return [
+        Route("/my-data", site.for_members(page)),
+        Route("/my-data.{ending}", site.for_members(file)),
+        Route("/me", site.for_members(me)),
+    ]
+
+
+def _build_page(tx: Transaction, visit: Visit) -> Content:
+    member, speech = expect(visit.member), visit.speech
+    return {
+        "sections": [
+            {
+                "title": cards.title(kept, speech),
+                "why": cards.why(kept, speech),
+                "until": plain(cards.until(tx, kept, speech)),
+                "table": _render_table(tx, rows, visit),
+            }
+            for kept, rows in collect_own_data(tx, member).items()
+        ],
+        "exports": (cards.exports(tx, member, speech),),
+        "forget": (speech.button("Forget me", "forget"),),
+    }
+
+
+def _render_table(tx: Transaction, rows: Sequence[StoredRow], visit: Visit) -> Table:
+    speech = visit.speech
+    written = sorted(
+        ((_find_time(row), row) for row in rows), key=lambda pair: (pair[0] is None, pair[0]), reverse=True
+    )
+    lines = tuple(
+        ((Moment(at),) if at else ("–",), _name_place(tx, row, visit), (_describe_row(row),))
+        for at, row in written
+    )
+    return Table((speech.words("When"), speech.words("Where"), speech.words("What")), lines, speech.language)
+
+
+def _find_time(row: StoredRow) -> datetime | None:
+    return next((value for value in row.values.values() if isinstance(value, datetime)), None)
+
+
+def _name_place(tx: Transaction, row: StoredRow, visit: Visit) -> Spans:
+    """The group, organisation, meeting or vote to which an entry belongs."""
+    values, speech = row.values, visit.speech
+    places = []
+    if "vote_id" in values:
+        places.append(speech.words("vote {number}", number=values["vote_id"]))
+    if "group_id" in values:
+        places.append(tx.groups.get(values["group_id"]).name_in(speech.language))
+    if "organisation_id" in values:
+        places.append(tx.organisations.get(values["organisation_id"]).name)
+    if meeting := tx.meetings.get(values["meeting_id"]) if "meeting_id" in values else None:
+        places.append(speech.title(meeting))
+    return (", ".join(places) or "–",)
+
+
+def _describe_row(row: StoredRow) -> str:
+    """All other values, with the names of their columns."""
+    values = {
+        name: value
+        for name, value in row.values.items()
+        if not name.endswith("id") and not isinstance(value, datetime)
+    }
+    return " · ".join(
+        (row.table.replace("_", " "), *(f"{name}: {_write_value(value)}" for name, value in values.items()))
+    )
+
+
+def _write_value(value: Any) -> str:  # noqa: ANN401 - the value of any column
+    return json.dumps(value, ensure_ascii=False) if isinstance(value, dict | list) else str(value)
+
+
+def _write_data(tx: Transaction, visit: Visit) -> str:
+    """The same data as JSON. Each kind has its purpose and the date of its erasure."""
+    member, speech = expect(visit.member), visit.speech
+    kept = [
+        {
+            "kind": kind.value,
+            "what": cards.title(kind, speech),
+            "why": cards.why(kind, speech),
+            "until": plain(cards.until(tx, kind, speech)),
+            "entries": [{"table": row.table, **_write_times(row.values)} for row in rows],
+        }
+        for kind, rows in collect_own_data(tx, member).items()
+    ]
+    return json.dumps({"at": tx.now.isoformat(), "kept": kept}, ensure_ascii=False, indent=1)
+
+
+def _write_times(values: Mapping[str, Any]) -> dict[str, Any]:
+    return {
+        name: value.isoformat() if isinstance(value, datetime) else value for name, value in values.items()
+    }
+
+
+def build_profile(tx: Transaction, visit: Visit) -> Content:
+    """The member's profile without its heading, and the names of their groups by address."""
+    member = expect(visit.member)
+    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
+    groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
+    return {
+        "about": start.about(tx, member, visit.speech)[1:],
+        "groups": [(f"/groups/{group.slug}", group.name_in(visit.speech.language)) for group in groups],
+    }

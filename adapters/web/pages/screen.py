@@ -1,0 +1,125 @@
+"""The screen in the room: the current item, the time left, a vote or its result, and a QR code."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+from functools import lru_cache
+from math import ceil
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.text.times import format_distance
+from adapters.web.parts.hall import build_hall, fingerprint_hall
+from adapters.web.site import Site
+from adapters.web.visits import HERE, Content, Visit
+from bot.domain.expecting import expect
+from bot.domain.instants import wall
+from bot.domain.meetings.agenda import Item, SourceKind
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import Kind
+from bot.domain.votes.votes import Result, Vote
+from bot.facts.briefing import read_background
+from bot.facts.votes import find_shown_figures
+from bot.meetings.briefing import Topic, build_report
+from bot.ports import Transaction
+from bot.views import plain
+from bot.votes.cards.results import outcome_line, outcome_name, result_chart
+from bot.votes.cards.votes import question_words
+
+MOST_BARS = 6
+MINUTE = timedelta(minutes=1)
+_TONES = {Result.PASSED: "good", Result.AGREED: "good", Result.DECIDED: "good", Result.NOT_PASSED: "wrong"}
+_KINDS = {"no": "against", "abstain": "none"}
+
+
+def routes(site: Site) -> list[Route]:
+    async def screen(request: HttpRequest, visit: Visit) -> Response:
+        number = request.path_params["number"]
+        return await site.show(visit, "screen.html", lambda tx: _build_screen(tx, number, visit))
+
+    return [Route("/meetings/{number:int}/screen", site.for_members(screen, confirmed=True))]
+
+
+def _build_screen(tx: Transaction, number: int, visit: Visit) -> Content | None:
+    """Times are in the meeting's own zone."""
+    meeting = tx.meetings.get(number)
+    if meeting is None:
+        return None
+    visit = replace(visit, zone=meeting.zone)
+    hall = build_hall(tx, meeting, visit)
+    item, vote, counted = (hall["item"], hall["vote"], hall["counted"]) if hall else (None, None, None)
+    address = visit.url + (f"/votes/{vote['number']}" if vote else f"/meetings/{meeting.id}")
+    is_coming = meeting.starts_at > tx.now and meeting.dropped_at is None
+    return {
+        "number": meeting.id,
+        "title": visit.speech.title(meeting),
+        "away": format_distance(meeting.starts_at, tx.now, visit.speech.language) if is_coming else "",
+        "hall": hall,
+        "shown": fingerprint_hall(tx, meeting),
+        "clock": f"{wall(tx.now, meeting.zone):%H:%M}",
+        "left": _describe_time_left(tx, item, visit) if item else "",
+        "topic": _build_topic(tx, meeting, item, visit) if item else None,
+        "result": _build_result(tx, counted, visit) if counted else None,
+        "address": address.partition("://")[2],
+        "code": _draw_code(address),
+    }
+
+
+def _describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
+    if item.minutes is None or item.begun_at is None:
+        return ""
+    left = ceil(item.minutes - (tx.now - item.begun_at) / MINUTE)
+    if left > 0:
+        return plain(visit.speech.count("{count} minute left", "{count} minutes left", left))
+    return plain(visit.speech.count("{count} minute over", "{count} minutes over", 1 - left))
+
+
+def _build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> Topic:
+    """The report that an item is about; otherwise the item's background."""
+    is_group = item.source and item.source.kind is SourceKind.GROUP
+    report = tx.updates.find_report(item.source.id, meeting.id) if item.source and is_group else None
+    if report:
+        return build_report(tx, report, meeting, visit.speech, HERE)
+    return Topic("", "", background=read_background(tx, item))
+
+
+def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
+    """A result with the figures that the vote's secrecy allows."""
+    speech, outcome, figures = visit.speech, expect(vote.result), find_shown_figures(tx, vote)
+    is_motion = vote.rule.kind is Kind.MOTION
+    result: Content = {
+        "question": question_words(vote.rule, speech),
+        "outcome": plain(outcome_name(outcome, speech) if figures else outcome_line(tx, vote, speech)),
+        "tone": _TONES.get(outcome, ""),
+        "winners": outcome_line(tx, vote, speech) if figures and not is_motion else (),
+        "caption": "",
+        "bars": (),
+        "turnout": "",
+    }
+    if figures is None:
+        return result
+    chart = result_chart(vote.rule, figures, speech)
+    most = max(1, *(count for _, count in chart.bars))
+    kinds = [_KINDS.get(option.key, "bar") if is_motion else "bar" for option in vote.rule.options]
+    bars = [
+        (label, count, 100 * count // most, kind)
+        for (label, count), kind in zip(chart.bars, kinds, strict=False)
+    ]
+    return result | {
+        "caption": "" if is_motion else chart.title,
+        "bars": bars[:MOST_BARS],
+        "turnout": speech.words(
+            "{cast} of {eligible} have voted", cast=figures.cast, eligible=figures.eligible
+        ),
+    }
+
+
+@lru_cache(maxsize=8)
+def _draw_code(address: str) -> str:
+    """A QR code as SVG."""
+    import segno  # noqa: PLC0415 - most processes never need it
+
+    return segno.make_qr(address, error="m").svg_inline(omitsize=True, border=3)

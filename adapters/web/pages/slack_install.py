@@ -1,0 +1,92 @@
+"""The pages that install our Slack app in a workspace, and the privacy page."""
+
+from __future__ import annotations
+
+import hashlib
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.chat.installing import WAITS, Failure, Installing, NotInstalled
+from adapters.web import session
+from adapters.web.site import Site
+from adapters.web.visits import Visit
+from bot.domain.people.people import Platform
+from bot.phrases import marked
+
+BACK = "/slack/oauth_redirect"
+"""The address to which Slack sends people back. The app's manifest contains it too."""
+_KIND = "installing"
+_WHY = {
+    Failure.CANCELLED: marked("Nothing was installed."),
+    Failure.EXPIRED: marked("That took too long, or was used before."),
+    Failure.WHOLE_ORGANISATION: marked(
+        "I cannot be installed for a whole organisation. Choose one workspace."
+    ),
+    Failure.UNREACHABLE: marked("Slack cannot install me right now. Try again later."),
+    Failure.MISCONFIGURED: marked("Slack does not accept this app. Its operator must check the settings."),
+    Failure.FORBIDDEN: marked("Your workspace does not allow this. Ask one of its administrators."),
+    Failure.ACCOUNT: marked(
+        "Your Slack account needs a confirmed mail address or two-factor authentication first."
+    ),
+}
+
+
+def routes(site: Site, installing: Installing) -> list[Route]:
+    async def begin(request: HttpRequest) -> Response:
+        return await _show_link(site, installing, await site.visit(request))
+
+    async def back(request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        given = request.query_params
+        try:
+            if "error" in given:
+                raise NotInstalled(Failure.CANCELLED, given["error"][:60])
+            await _check_state(site, given.get("state", ""), visit)
+            await installing.install(Platform.SLACK, given.get("code", ""), site.url + BACK)
+        except NotInstalled as failed:
+            return await _show_link(site, installing, visit, failed.why)
+        return site.redirect("/slack/installed")
+
+    async def finish(request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        return await site.page(visit, "slack_install_done.html")
+
+    return [Route("/slack/install", begin), Route(BACK, back), Route("/slack/installed", finish)]
+
+
+async def _show_link(
+    site: Site, installing: Installing, visit: Visit, why: Failure | None = None
+) -> Response:
+    """Shows the link to Slack. It works once, in this browser and for a limited time."""
+    state = session.new_token()
+    await site.store.run(
+        lambda tx: tx.codes.issue(state, _KIND, {"browser": _hash(visit.token)}, tx.now + WAITS)
+    )
+    agree = installing.installers[Platform.SLACK].page(state, site.url + BACK)
+    return await site.page(
+        visit, "slack_install.html", site.renderer(visit, forms=True), status=400 if why else 200,
+        agree=agree, why=visit.speech.words(_WHY[why]) if why else "",
+    )  # fmt: skip
+
+
+async def _check_state(site: Site, state: str, visit: Visit) -> None:
+    """Refuses links that were made for another browser, used before or have expired."""
+    known = await site.store.run(lambda tx: tx.codes.use(state, _KIND)) if state else None
+    if known is None or known["browser"] != _hash(visit.token):
+        raise NotInstalled(Failure.EXPIRED)
+
+
+def _hash(token: str) -> str:
+    return hashlib.sha256(token.encode()).hexdigest()
+
+
+def privacy_routes(site: Site) -> list[Route]:
+    """The route of the privacy page. The app's package and its install page link to it."""
+
+    async def privacy(request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        return await site.page(visit, "privacy.html")
+
+    return [Route("/privacy", privacy)]

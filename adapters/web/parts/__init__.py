@@ -1,0 +1,1 @@
+"""Parts of pages. Their macros are in `templates/parts/`."""

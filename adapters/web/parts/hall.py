@@ -1,0 +1,179 @@
+"""A meeting while it takes place: its item, its votes, and who is there."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import timedelta
+
+from adapters.text.times import format_length
+from adapters.web.parts.vote_panel import build_panel
+from adapters.web.visits import Content, Visit
+from bot.domain.expecting import expect
+from bot.domain.instants import wall
+from bot.domain.meetings.agenda import (
+    EntryKind,
+    Item,
+    Source,
+    SourceKind,
+    find_progress,
+    is_under_way,
+)
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action, is_allowed
+from bot.domain.votes.rolls import Gathering
+from bot.domain.votes.votes import COUNTED_STATES, Vote
+from bot.facts import votes as facts
+from bot.facts.hall import is_complete, is_show_of_hands, list_marks_with_voters
+from bot.facts.meetings import list_agenda_items, list_votes_held, number_sessions
+from bot.meetings.cards import agenda, sessions
+from bot.ports import Transaction
+from bot.views import Button, Spans, Style, plain
+from bot.votes.cards.results import outcome_name
+from bot.votes.cards.votes import question_words
+
+MOST_VOTES = 3
+"""Number of open votes on the page. The others are on the reader's home page."""
+HOUR = timedelta(hours=1)
+
+
+Decided = tuple[Spans, Spans, int]
+"""A decision: how it was taken, the question, and the vote; 0 if the room decided without one."""
+
+
+def list_decided(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Decided]:
+    """The decisions of a meeting so far: first by vote, then in the room."""
+    in_the_room = visit.speech.say("Decided in the room, without a vote")
+    entries = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.kind is EntryKind.DECISION)
+    return [
+        *(_describe_result(vote, visit) for vote in _list_counted(tx, meeting)),
+        *((in_the_room, (entry.text,), 0) for entry in entries),
+    ]
+
+
+def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
+    return (vote for vote in list_votes_held(tx, meeting) if vote.state in COUNTED_STATES and vote.result)
+
+
+def _describe_result(vote: Vote, visit: Visit) -> Decided:
+    return outcome_name(expect(vote.result), visit.speech), question_words(vote.rule, visit.speech), vote.id
+
+
+def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:
+    """Describes a running meeting; None if it is not running."""
+    if not is_under_way(meeting, tx.now):
+        return None
+    speech, where = visit.speech, find_progress(list_agenda_items(tx, meeting))
+    held = [(number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)]
+    votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
+    first = _find_current_vote(votes, where.now)
+    results = [
+        v for v in _list_counted(tx, meeting) if _is_under(v, where.now) and v.ended_at > tx.now - HOUR
+    ]
+    last = max(results, key=lambda vote: vote.ended_at, default=None)
+    if first and last and last.opened_at and first.opened_at and first.opened_at < last.opened_at:
+        first = None  # a vote that is open for days does not hide the result of a show of hands
+    others = [vote for vote in votes if vote != first]
+    there = _count_present(tx, meeting)
+    return {
+        "session": " · ".join(sessions.name_session(session, number, speech) for number, session in held),
+        "now": agenda.title(tx, where.now, speech) if where.now else "",
+        "since": f"{wall(where.now.begun_at, visit.zone):%H:%M}" if where.now and where.now.begun_at else "",
+        "next": agenda.title(tx, where.next, speech) if where.next else "",
+        "vote": build_panel(tx, first, visit) if first else None,
+        "votes": [build_panel(tx, vote, visit) for vote in others[: MOST_VOTES - 1]],
+        "has_more": len(others) >= MOST_VOTES,
+        "item": where.now,
+        "counted": last,
+        "closable": [vote.id for vote in votes if may_lead(tx, visit) and is_complete(tx, vote)],
+        "there": there,
+        "here": _describe_presence(there, visit),
+        "enough": _describe_quorum(there, visit),
+        "lead": _list_chair_buttons(tx, meeting, visit),
+    }
+
+
+def _find_current_vote(votes: Sequence[Vote], item: Item | None) -> Vote | None:
+    """The vote on the current item. If there is none, the latest vote opened during this item."""
+    about = (vote for vote in votes if item and item.source == Source(SourceKind.VOTE, vote.id))
+    since = [vote for vote in votes if _is_under(vote, item)]
+    return next(about, None) or max(since, key=lambda vote: (vote.opened_at, vote.id), default=None)
+
+
+def _is_under(vote: Vote, item: Item | None) -> bool:
+    begun = item.begun_at if item else None
+    return begun is None or (vote.opened_at is not None and vote.opened_at >= begun)
+
+
+def _count_present(tx: Transaction, meeting: Meeting) -> Gathering:
+    """Counts who is at the current session; during a break, who was at any session."""
+    on = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
+    marks = list_marks_with_voters(tx, meeting)
+    there = facts.count_gathering(tx, meeting, [mark for mark in marks if not on or mark.session_id in on])
+    # A secret vote does not say who has voted, but at least so many are here.
+    shown = (
+        vote
+        for vote in list_votes_held(tx, meeting)
+        if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - HOUR
+    )
+    return replace(there, here=max([there.here, *(tx.ballots.turnout(vote.id).cast for vote in shown)]))
+
+
+def _describe_presence(there: Gathering, visit: Visit) -> str:
+    if not there.here:
+        return visit.speech.words("Nobody has checked in yet")
+    return plain(
+        visit.speech.count(
+            "{count} of {all} voting organisations is here",
+            "{count} of {all} voting organisations are here",
+            there.here,
+            all=there.eligible,
+        )
+    )
+
+
+def _describe_quorum(there: Gathering, visit: Visit) -> str:
+    if not there.needed:
+        return ""
+    if not there.missing:
+        return visit.speech.words("Enough to decide.")
+    return plain(
+        visit.speech.count(
+            "{count} more is needed to decide.", "{count} more are needed to decide.", there.missing
+        )
+    )
+
+
+def _list_chair_buttons(tx: Transaction, meeting: Meeting, visit: Visit) -> tuple[Button, ...]:
+    if not may_lead(tx, visit):
+        return ()
+    return tuple(replace(button, style=Style.NORMAL) for button in agenda.to_next(tx, meeting, visit.speech))
+
+
+def may_lead(tx: Transaction, visit: Visit) -> bool:
+    """Whether the reader may choose the meeting's current item."""
+    return visit.member is not None and is_allowed(visit.find_asker(tx), Action.DECIDE)
+
+
+def fingerprint_hall(tx: Transaction, meeting: Meeting) -> str:
+    """Changes when the meeting's page would show something new. Open pages compare it."""
+    votes = tx.votes.of_meeting(meeting.id)
+    closes = (vote.closes_at - tx.now for vote in votes if facts.is_open(tx, vote))
+    parts = (
+        is_under_way(meeting, tx.now),
+        [session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)],
+        [(item.id, item.state, item.begun_at, item.minutes) for item in tx.agenda.of_meeting(meeting.id)],
+        [(vote.id, vote.state, is_complete(tx, vote)) for vote in votes],
+        [format_length(left, "en") for left in closes if left < HOUR],
+        [(entry.id, entry.version) for entry in tx.decisions.of_meeting(meeting.id)],
+        _count_present(tx, meeting) if is_under_way(meeting, tx.now) else None,
+    )
+    return f"{meeting.id}.{hashlib.sha256(repr(parts).encode()).hexdigest()[:12]}"
+
+
+def find_meeting_of(tx: Transaction, shown: str) -> Meeting | None:
+    """The meeting to whose page a fingerprint belongs; None for other pages."""
+    number, dot, _ = shown.partition(".")
+    known = dot and number.isascii() and number.isdecimal() and len(number) < 10
+    return tx.meetings.get(int(number)) if known else None
