@@ -10,20 +10,20 @@ from sqlalchemy import (
     update,
 )
 
-from bot.domain.meetings.minutes import Note, Number, Version
+from bot.domain.meetings.minutes import Minutes, Number, Version
 from store.schema.groups import community
 from store.schema.meetings import meetings, note_calls, note_versions, notes
 from store.statements.subject import Subject
 
 
-class Notes(Subject):
-    def get(self, meeting_id: int) -> Note | None:
+class MinuteBook(Subject):
+    def get(self, meeting_id: int) -> Minutes | None:
         row = self._sql.execute(select(notes).where(notes.c.meeting_id == meeting_id)).first()
         if row is None:
             return None
         versions = select(note_versions).where(note_versions.c.meeting_id == meeting_id)
         calls = select(note_calls.c.vote_id).where(note_calls.c.meeting_id == meeting_id)
-        return Note(
+        return Minutes(
             meeting_id,
             tuple(
                 Version(row.version, row.content, row.at, row.member_id)
@@ -34,13 +34,13 @@ class Notes(Subject):
             row.published_at,
         )
 
-    def list_latest(self, limit: int = 20) -> Sequence[Note]:
+    def list_latest(self, limit: int = 20) -> Sequence[Minutes]:
         """The latest notes, by meeting."""
         latest = select(notes.c.meeting_id).join(meetings).order_by(meetings.c.starts_at.desc())
         meeting_ids = self._sql.execute(latest.order_by(meetings.c.id.desc()).limit(limit)).scalars().all()
         return [self._require(meeting_id) for meeting_id in meeting_ids]
 
-    def add(self, meeting_id: int, content: str, member_id: int | None) -> Note:
+    def add(self, meeting_id: int, content: str, member_id: int | None) -> Minutes:
         """Adds a version of the note, or its first, and locks it until the transaction ends."""
         self._sql.insert_if_new(notes, meeting_id=meeting_id)
         self._sql.execute(select(notes).where(notes.c.meeting_id == meeting_id).with_for_update())
@@ -52,12 +52,12 @@ class Notes(Subject):
     def add_call(self, meeting_id: int, vote_id: int) -> None:
         self._sql.insert(note_calls, vote_id=vote_id, meeting_id=meeting_id)
 
-    def find_by_call(self, vote_id: int) -> Note | None:
+    def find_by_call(self, vote_id: int) -> Minutes | None:
         query = select(note_calls.c.meeting_id).where(note_calls.c.vote_id == vote_id)
         meeting_id = self._sql.execute(query).scalar()
         return None if meeting_id is None else self._require(meeting_id)
 
-    def publish(self, meeting_id: int, year: int) -> Note:
+    def publish(self, meeting_id: int, year: int) -> Minutes:
         """Publishes the note with the next number of the year. A lock keeps numbers unique."""
         self._sql.execute(select(community.c.id).with_for_update())
         last = self._sql.execute(select(func.max(notes.c.place)).where(notes.c.year == year)).scalar()
@@ -68,8 +68,8 @@ class Notes(Subject):
         )
         return self._require(meeting_id)
 
-    def _require(self, meeting_id: int) -> Note:
-        note = self.get(meeting_id)
-        if note is None:
+    def _require(self, meeting_id: int) -> Minutes:
+        minutes = self.get(meeting_id)
+        if minutes is None:
             raise LookupError(f"no note of meeting {meeting_id}")
-        return note
+        return minutes

@@ -53,7 +53,7 @@ def find_scope(tx: Transaction, what: str, number: int = 0) -> Scope | None:
 
 def _build_scope(name: str, votes: Iterable[Vote], meetings: Iterable[int]) -> Scope:
     opened = sorted((vote for vote in votes if vote.opened_at), key=lambda vote: vote.id)
-    return Scope(name, tuple(opened), tuple(Key.NOTE.of(meeting) for meeting in meetings))
+    return Scope(name, tuple(opened), tuple(Key.MINUTES.of(meeting) for meeting in meetings))
 
 
 VERSION = 1

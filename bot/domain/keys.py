@@ -28,7 +28,7 @@ class Key(StrEnum):
     ITEM = "item"
     MEETING = "meeting"
     MEMBER = "member"
-    NOTE = "note"
+    MINUTES = "note"
     ORGANISATION = "organisation"
     OUTPUT = "output"
     POLL = "poll"

@@ -12,7 +12,7 @@ from bot.domain.profiles import Body
 from bot.domain.votes.history import chair_decides_until
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.meetings import find_phases
-from bot.facts.minutes import find_note_of
+from bot.facts.minutes import find_minutes_of
 from bot.ports import Transaction
 
 SHORT_NOTICE = timedelta(days=2)
@@ -60,7 +60,7 @@ def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
         for vote in tx.votes.of_meeting(meeting.id)
         if vote.rule.body == Body.PLENARY
         and vote.state not in (VoteState.DRAFT, VoteState.VOID)
-        and find_note_of(tx, vote) is None
+        and find_minutes_of(tx, vote) is None
     ]
 
 

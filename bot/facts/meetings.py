@@ -14,7 +14,7 @@ from bot.domain.groups.mandates import ends_at
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, Source, SourceKind, is_under_way
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase, schedule_phases
-from bot.domain.meetings.minutes import Note, NoteState
+from bot.domain.meetings.minutes import Minutes, MinutesState
 from bot.domain.meetings.sessions import Room, Session, list_rooms
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.organisations import Organisation
@@ -22,7 +22,7 @@ from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.prompts.prompts import EVER, Matter
 from bot.domain.votes.history import StepKind, is_final
-from bot.domain.votes.rolls import find_note_state, unit_of
+from bot.domain.votes.rolls import find_minutes_state, unit_of
 from bot.domain.votes.votes import UNOPENED_STATES, Ballot, Result, Vote, VoteState
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
 from bot.facts.reports import list_groups_without_report
@@ -147,7 +147,7 @@ def list_unopened_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
 def list_votes_held(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """The votes for the note of a meeting: all that have opened, except those about the note itself."""
     opened = (v for v in tx.votes.of_meeting(meeting.id) if v.state not in UNOPENED_STATES and v.opened_at)
-    return [vote for vote in opened if tx.notes.find_by_call(vote.id) is None]
+    return [vote for vote in opened if tx.minutes.find_by_call(vote.id) is None]
 
 
 def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
@@ -169,15 +169,15 @@ def read_meeting(tx: Transaction, meeting_id: int) -> Meeting:
     return expect(tx.meetings.get(meeting_id))
 
 
-def find_current_note_state(tx: Transaction, note: Note) -> NoteState:
+def find_current_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
     """The state of a note, by the result of its last consensus call."""
-    return find_note_state(note, map(_find_final_result, list_note_calls(tx, note)))
+    return find_minutes_state(minutes, map(_find_final_result, list_minutes_calls(tx, minutes)))
 
 
-def list_note_calls(tx: Transaction, note: Note) -> list[Vote]:
+def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:
     """The last consensus call about a note, followed by the motion made from it and its repetitions."""
     calls: list[Vote] = []
-    number = note.calls[-1] if note.calls else None
+    number = minutes.calls[-1] if minutes.calls else None
     while number is not None:
         vote = expect(tx.votes.get(number))
         calls.append(vote)
@@ -210,7 +210,7 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
 
 def put_on_agenda(tx: Transaction, vote: Vote) -> None:
     """Puts a motion of the global meeting on its agenda. Only its mover sees a draft before that."""
-    is_motion = vote.rule.body == Body.PLENARY and tx.notes.find_by_call(vote.id) is None
+    is_motion = vote.rule.body == Body.PLENARY and tx.minutes.find_by_call(vote.id) is None
     if vote.meeting_id is not None and is_motion:
         source = Source(SourceKind.VOTE, vote.id)
         tx.agenda.suggest(vote.meeting_id, source, ItemKind.DECISION, vote.group_id, vote.mover_id)

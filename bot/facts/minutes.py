@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Note
+from bot.domain.meetings.minutes import Minutes
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.facts.meetings import list_votes_held, read_meeting
 from bot.ports import Transaction
@@ -12,12 +12,12 @@ from bot.ports import Transaction
 MOST_ELECTIONS = 100
 
 
-def find_note_of(tx: Transaction, vote: Vote) -> Note | None:
+def find_minutes_of(tx: Transaction, vote: Vote) -> Minutes | None:
     """The minutes that a vote is about: as their consensus call, or as a vote that follows from it."""
     first = vote.id
     while before := tx.vote_history.rerun_of(first):
         first = before
-    return tx.notes.find_by_call(first)
+    return tx.minutes.find_by_call(first)
 
 
 def list_open_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
@@ -31,8 +31,8 @@ def list_minuted_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
 
 
 def _is_about_own_minutes(tx: Transaction, vote: Vote) -> bool:
-    note = find_note_of(tx, vote)
-    return note is not None and note.meeting_id == vote.meeting_id
+    minutes = find_minutes_of(tx, vote)
+    return minutes is not None and minutes.meeting_id == vote.meeting_id
 
 
 def list_minuted_elections(tx: Transaction, meeting: Meeting) -> list[Election]:
@@ -49,9 +49,9 @@ def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
     return sorted(votes + [f"seat {c.seat}: {c.key}" for c in candidates if c.seat])
 
 
-def has_changed_result(tx: Transaction, note: Note) -> bool:
+def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
     """Whether a result differs from the latest version. Early versions only have their time to go by."""
-    meeting, version = read_meeting(tx, note.meeting_id), note.latest
+    meeting, version = read_meeting(tx, minutes.meeting_id), minutes.latest
     if version.results is not None:
         return version.results != list_results(tx, meeting)
     return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))

@@ -343,9 +343,9 @@ OUTCOME = Planned(
 
 
 def _list_published(tx: Transaction) -> Iterator[Matter]:
-    for note in tx.notes.list_latest(3):
-        if note.published_at and tx.now < note.published_at + NEWS_FOR:
-            yield Matter(note.meeting_id, note.published_at, note.published_at + NEWS_FOR)
+    for minutes in tx.minutes.list_latest(3):
+        if minutes.published_at and tx.now < minutes.published_at + NEWS_FOR:
+            yield Matter(minutes.meeting_id, minutes.published_at, minutes.published_at + NEWS_FOR)
 
 
 def _list_minutes_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:

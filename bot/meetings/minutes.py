@@ -6,61 +6,67 @@ from datetime import datetime
 
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.meetings.minutes import Note
+from bot.domain.meetings.minutes import Minutes
 from bot.domain.profiles import Kind
 from bot.domain.votes.history import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
-from bot.facts.meetings import find_phases, list_note_calls
-from bot.facts.minutes import find_note_of
+from bot.facts.meetings import find_phases, list_minutes_calls
+from bot.facts.minutes import find_minutes_of
 from bot.facts.prompts import tell
 from bot.meetings.cards.minutes_versions import Content, draft_content
-from bot.meetings.prompts import NOTE, NOTE_CORRECTED
+from bot.meetings.prompts import MINUTES_CORRECTED, MINUTES_STEP
 from bot.phrases import Speeches
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.votes.prompts import certifiers
 
 
-def draft_note(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Note:
+def draft_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
     """Drafts the note from what is recorded now. Corrections of the secretariat stay."""
-    content = draft_content(tx, meeting, tx.notes.get(meeting.id), map(speeches, tx.community.languages))
+    content = draft_content(tx, meeting, tx.minutes.get(meeting.id), map(speeches, tx.community.languages))
     return keep_version(tx, meeting.id, content, by)
 
 
-def keep_version(tx: Transaction, meeting_id: int, content: Content, by: int | None) -> Note:
+def keep_version(tx: Transaction, meeting_id: int, content: Content, by: int | None) -> Minutes:
     """Stores a version if it differs. During a consensus call, everybody on the roll gets a message."""
-    before, frozen = tx.notes.get(meeting_id), content.to_json()
+    before, frozen = tx.minutes.get(meeting_id), content.to_json()
     if before and before.latest.content == frozen:
         return before
-    note = tx.notes.add(meeting_id, frozen, by)
+    minutes = tx.minutes.add(meeting_id, frozen, by)
     tx.log.append(
-        "note-drafted", Key.NOTE.of(meeting_id), {"version": note.latest.number, "hash": note.latest.hash}, by
+        "note-drafted",
+        Key.MINUTES.of(meeting_id),
+        {"version": minutes.latest.number, "hash": minutes.latest.hash},
+        by,
     )
-    tx.slots.touch(Key.NOTE.of(meeting_id))
-    for vote in list_note_calls(tx, note)[-1:]:
+    tx.slots.touch(Key.MINUTES.of(meeting_id))
+    for vote in list_minutes_calls(tx, minutes)[-1:]:
         if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
-            _circulate_again(tx, note, vote)
-    return note
+            _circulate_again(tx, minutes, vote)
+    return minutes
 
 
-def _circulate_again(tx: Transaction, note: Note, vote: Vote) -> None:
+def _circulate_again(tx: Transaction, minutes: Minutes, vote: Vote) -> None:
     """Gives everybody at least 48 hours to object to a correction, as after an objection."""
     call = vote_facts.find_call(tx, vote)
     if not call.objections and call.closes_at < tx.now + LEFT:
         tx.votes.extend(vote.id, tx.now + LEFT)
         tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + LEFT)
-    key = join_key("note-corrected", note.meeting_id, note.latest.number)
+    key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
     everybody = vote_facts.list_people_on_roll(tx, vote)
-    tell(tx, key, NOTE_CORRECTED, note.meeting_id, (m.id for m in everybody))
+    tell(tx, key, MINUTES_CORRECTED, minutes.meeting_id, (m.id for m in everybody))
 
 
-def plan_note(tx: Transaction, meeting: Meeting) -> None:
+def plan_minutes(tx: Transaction, meeting: Meeting) -> None:
     """Plans when the note is drafted, unless somebody does it earlier. It can run again without harm."""
     due = find_phases(tx, meeting)[Phase.RECORD]
     # Each time has its own key, because a timer that has fired cannot be set again.
     tx.timers.set(
-        Key.MEETING.of(meeting.id, "note", f"{due:%Y-%m-%dT%H:%M:%S}"), TimerKind.NOTE_DRAFT, meeting.id, due
+        Key.MEETING.of(meeting.id, "note", f"{due:%Y-%m-%dT%H:%M:%S}"),
+        TimerKind.MINUTES_DRAFT,
+        meeting.id,
+        due,
     )
 
 
@@ -69,18 +75,18 @@ def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches:
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at is not None or find_phases(tx, meeting)[Phase.RECORD] != due_at:
         return
-    if tx.notes.get(meeting_id) is None:
-        draft_note(tx, meeting, speeches, None)
+    if tx.minutes.get(meeting_id) is None:
+        draft_minutes(tx, meeting, speeches, None)
         ask_secretariat(tx, meeting_id, "drafted")
 
 
 def ask_next_step(tx: Transaction, vote: Vote) -> None:
     """Asks the secretariat for the next step after a vote about a note has ended."""
-    if note := find_note_of(tx, vote):
-        tx.slots.touch(Key.NOTE.of(note.meeting_id))
-        ask_secretariat(tx, note.meeting_id, f"vote-{vote.id}")
+    if minutes := find_minutes_of(tx, vote):
+        tx.slots.touch(Key.MINUTES.of(minutes.meeting_id))
+        ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
 
 
 def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
     """Asks the secretariat for the next step, once for each occasion."""
-    tell(tx, Key.NOTE.of(meeting_id, occasion), NOTE, meeting_id, (m.id for m in certifiers(tx)))
+    tell(tx, Key.MINUTES.of(meeting_id, occasion), MINUTES_STEP, meeting_id, (m.id for m in certifiers(tx)))

@@ -86,10 +86,10 @@ LINK_CHANGED = PromptKind(
 )
 OPEN_AT_MOVE = PromptKind("open-at-move", meetings.render_open_at_move)
 
-NOTE = PromptKind("note", minutes.render_next_step)
-NOTE_CORRECTED = PromptKind("note-corrected", linked=minutes.render_corrected)
+MINUTES_STEP = PromptKind("note", minutes.render_next_step)
+MINUTES_CORRECTED = PromptKind("note-corrected", linked=minutes.render_corrected)
 
 KINDS: tuple[PromptKind, ...] = (
-    REGISTRATION, MISSING, ACTION_GIVEN, ACTION_DUE, MEETING_MOVED, MEETING_DROPPED, OPEN_AT_MOVE, NOTE,
-    NOTE_CORRECTED, SIGNED_OFF, SESSION_CHANGED, LINK_CHANGED,
+    REGISTRATION, MISSING, ACTION_GIVEN, ACTION_DUE, MEETING_MOVED, MEETING_DROPPED, OPEN_AT_MOVE,
+    MINUTES_STEP, MINUTES_CORRECTED, SIGNED_OFF, SESSION_CHANGED, LINK_CHANGED,
 )  # fmt: skip

@@ -20,7 +20,7 @@ class TimerKind(StrEnum):
     GROUP_LIFE = "group-life"
     MEETING_OVER = "meeting-over"
     NOMINATIONS_CLOSE = "nominations-close"
-    NOTE_DRAFT = "note-draft"
+    MINUTES_DRAFT = "note-draft"
     PROMPTS = "prompts"
     QUICK_POLL_CLOSE = "quick-poll-close"
     RETENTION = "retention"

@@ -10,7 +10,8 @@ from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
 from bot.groups.cards import calls, updates
-from bot.meetings.cards import agenda, briefing, decisions, minutes
+from bot.meetings.cards import agenda, briefing, decisions
+from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.announcements import render_briefing, render_session
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
@@ -51,7 +52,7 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
         Key.UPDATE: _chain(tx.updates.get, lambda update: updates.render_notice(tx, update, speech, url)),
         Key.AGENDA: _chain(tx.meetings.get, lambda meeting: agenda.card(tx, meeting, speech, url)),
         Key.DECISION: _chain(tx.decisions.get_by_id, lambda entry: decisions.card(tx, entry, speech)),
-        Key.NOTE: _chain(tx.notes.get, lambda note: minutes.summary(tx, note, speech, url)),
+        Key.MINUTES: _chain(tx.minutes.get, lambda minutes: minutes_cards.summary(tx, minutes, speech, url)),
         "digest": _chain(tx.meetings.get, lambda meeting: briefing.render_digest(tx, meeting, speech, url)),
         "briefing": _chain(tx.meetings.get, lambda meeting: render_briefing(tx, meeting, speech, url)),
         "session": _chain(tx.sessions.get, lambda session: render_session(tx, session, None, speech)),

@@ -246,7 +246,7 @@ def list_drafts(tx: Transaction, member_id: int) -> list[Vote]:
 
 def can_be_repeated(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote can be the template for a new one. Votes of elections and notes cannot."""
-    is_own = tx.elections.of_vote(vote.id) is None and tx.notes.find_by_call(vote.id) is None
+    is_own = tx.elections.of_vote(vote.id) is None and tx.minutes.find_by_call(vote.id) is None
     return is_own and vote.state is not VoteState.DRAFT
 
 

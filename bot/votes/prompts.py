@@ -186,7 +186,7 @@ def mail_result(tx: Transaction, vote: Vote) -> None:
     Votes held at a meeting are in its outcome, so they are only sent when an endorsement becomes final.
     """
     is_endorsement = vote.rule.endorses and vote.state is not VoteState.VOID and is_final(vote)
-    if vote.opened_at is None or tx.notes.find_by_call(vote.id):
+    if vote.opened_at is None or tx.minutes.find_by_call(vote.id):
         return
     if is_endorsement or not _is_in_outcome(tx, vote):
         voters = (reader for reader in tx.mailboxes.list_readers() if tx.voters.find_unit_of(vote, reader))

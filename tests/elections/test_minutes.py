@@ -30,7 +30,7 @@ def part(harbour: Harbour) -> Card:
 
     def drafted(tx):  # type: ignore[no-untyped-def]
         meeting = next(m for m in tx.meetings.all() if m.title == "soon")
-        return minutes_parts.render_note_part(tx, meeting, Part.ELECTIONS, WORDS("en"))
+        return minutes_parts.render_minutes_part(tx, meeting, Part.ELECTIONS, WORDS("en"))
 
     return harbour.do(drafted)
 

@@ -13,12 +13,12 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.meetings.minutes import Edition, NoteState, Part
+from bot.domain.meetings.minutes import Edition, MinutesState, Part
 from bot.domain.votes.votes import Result, VoteState
-from bot.facts.meetings import find_current_note_state
+from bot.facts.meetings import find_current_minutes_state
 from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_versions import read_content
-from bot.meetings.minutes import ask_next_step, draft_note
+from bot.meetings.minutes import ask_next_step, draft_minutes
 from bot.ports import Transaction
 from bot.views import Button
 from bot.votes.opening import open_vote
@@ -41,9 +41,9 @@ def meeting(held: Meeting, tmp_path: Path) -> Iterator[Meeting]:
         yield made
 
 
-def state(meeting: Meeting) -> NoteState:
+def state(meeting: Meeting) -> MinutesState:
     note = meeting.note()
-    return meeting.office.do(lambda tx: find_current_note_state(tx, note))
+    return meeting.office.do(lambda tx: find_current_minutes_state(tx, note))
 
 
 def test_it_says_what_was_recorded_and_decided_in_every_language(meeting: Meeting) -> None:
@@ -193,7 +193,7 @@ def test_the_form_of_a_correction_offers_the_words_without_names(meeting: Meetin
 )
 def test_what_cannot_be_noted_is_refused(meeting: Meeting, words: str, refused: str) -> None:
     assert refused in meeting.says("clerk", words)
-    assert meeting.office.do(lambda tx: tx.notes.list_latest()) == []
+    assert meeting.office.do(lambda tx: tx.minutes.list_latest()) == []
 
 
 @pytest.mark.parametrize(
@@ -215,18 +215,18 @@ def test_what_cannot_be_corrected_or_published_is_refused(meeting: Meeting, word
 def test_silence_agrees_and_the_published_note_has_a_number_for_good(meeting: Meeting) -> None:
     meeting.says("clerk", "note 1 draft")
     assert "agreed 2026-10-23" in meeting.says("clerk", "note 1 circulate")
-    assert state(meeting) is NoteState.CIRCULATED
+    assert state(meeting) is MinutesState.CIRCULATED
     assert meeting.told("called") == {"Alba", "Beni", "Cora", "Dede"}
     assert "It has already been sent out" in meeting.says("clerk", "note 1 circulate")
 
     meeting.passes(days=10)
 
-    assert state(meeting) is NoteState.AGREED
+    assert state(meeting) is MinutesState.AGREED
     assert meeting.told("note") == {"clerk"}
     assert "It is agreed as it is: version 1" in meeting.says("clerk", "correct 1 agenda en No")
     question = meeting.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
     assert "can no longer change" in str(question)
-    assert state(meeting) is NoteState.AGREED
+    assert state(meeting) is MinutesState.AGREED
     assert "Published as NFR 2026/1." in meeting.says("clerk", "note 1 publish")
     assert "Minutes NFR 2026/1: Rome" in read(meeting.edition())
     assert "It is published as NFR 2026/1 and cannot change" in meeting.says("clerk", "note 1 draft")
@@ -243,16 +243,16 @@ def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objec
     meeting.passes(days=9)
     meeting.says("Dede", f"object {call} We were online.")
     meeting.passes(days=2)
-    assert state(meeting) is NoteState.CIRCULATED
+    assert state(meeting) is MinutesState.CIRCULATED
 
     meeting.says("clerk", "correct 1 attendance en Dede Aid was online on the second day.")
     assert meeting.told("note-corrected") == {"Alba", "Beni", "Cora", "Dede"}
     meeting.says("Dede", f"retract {call}")
     meeting.passes(days=1)
-    assert state(meeting) is NoteState.CIRCULATED
+    assert state(meeting) is MinutesState.CIRCULATED
     meeting.passes(days=1)
 
-    assert state(meeting) is NoteState.AGREED
+    assert state(meeting) is MinutesState.AGREED
     assert "Published as NFR 2026/1." in meeting.says("clerk", "note 1 publish")
     assert "Dede Aid was online on the second day." in read(meeting.edition(Edition.PUBLIC))
 
@@ -264,10 +264,10 @@ def test_a_late_correction_leaves_two_days_to_object_to_it(meeting: Meeting) -> 
 
     meeting.says("clerk", "correct 1 agenda en Fuel was discussed.")
     meeting.passes(hours=47)
-    assert state(meeting) is NoteState.CIRCULATED
+    assert state(meeting) is MinutesState.CIRCULATED
     meeting.passes(hours=1)
 
-    assert state(meeting) is NoteState.AGREED
+    assert state(meeting) is MinutesState.AGREED
 
 
 def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(meeting: Meeting) -> None:
@@ -276,7 +276,7 @@ def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(mee
     meeting.says("Dede", f"object {meeting.note().calls[-1]} We were online.")
     meeting.passes(days=7)
 
-    assert state(meeting) is NoteState.DRAFT
+    assert state(meeting) is MinutesState.DRAFT
     assert meeting.told("note") == {"clerk"}
     meeting.says("clerk", "correct 1 attendance en Dede Aid was online.")
     meeting.says("chair", "decide 1 “We meet in Dakar as well.”")
@@ -286,7 +286,7 @@ def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(mee
     assert "Sent round" in meeting.says("clerk", "note 1 circulate")
     assert len(meeting.note().calls) == 2
     meeting.passes(days=10)
-    assert state(meeting) is NoteState.AGREED
+    assert state(meeting) is MinutesState.AGREED
 
 
 def objected_and_moved(meeting: Meeting) -> int:
@@ -313,12 +313,12 @@ def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(mee
     motion = objected_and_moved(meeting)
     assert "This is version 2." in meeting.says("clerk", "correct 1 agenda en Fuel was discussed.")
     opens(meeting, motion)
-    assert state(meeting) is NoteState.CIRCULATED
+    assert state(meeting) is MinutesState.CIRCULATED
 
     assert f"vote {motion}" in meeting.says("clerk", "correct 1 agenda en Prices were discussed.")
     assert f"vote {motion}" in meeting.says("clerk", "note 1 draft")
     meeting.passes(days=5)
-    assert state(meeting) is NoteState.DRAFT
+    assert state(meeting) is MinutesState.DRAFT
     assert "This is version 3." in meeting.says("clerk", "correct 1 agenda en Prices were discussed.")
 
 
@@ -326,12 +326,12 @@ def test_a_motion_that_passes_agrees_the_note_once_it_is_certified(meeting: Meet
     motion = objected_and_moved(meeting)
     opens(meeting, motion)
     meeting.office.do(lambda tx: tx.votes.close(motion, tx.now, Result.PASSED))
-    assert state(meeting) is NoteState.CIRCULATED
+    assert state(meeting) is MinutesState.CIRCULATED
 
     meeting.office.do(lambda tx: tx.votes.set_state(motion, VoteState.CERTIFIED))
     meeting.office.do(lambda tx: ask_next_step(tx, tx.votes.get(motion)))  # type: ignore[arg-type]
 
-    assert state(meeting) is NoteState.AGREED
+    assert state(meeting) is MinutesState.AGREED
     assert meeting.told("note") == {"clerk"}
 
 
@@ -355,7 +355,7 @@ def test_the_log_has_number_and_hash(meeting: Meeting) -> None:
 
     def drafted(tx: Transaction) -> None:
         tx.log.append = lambda *entry, **_: logged.append(entry)  # type: ignore[method-assign]
-        draft_note(tx, meeting.first, WORDS, None)
+        draft_minutes(tx, meeting.first, WORDS, None)
 
     meeting.office.do(drafted)
 

@@ -29,7 +29,7 @@ from bot.domain.votes.votes import Result, Unit, VoteState
 from bot.facts.announcements import find_briefing_time, find_outcome_time
 from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.prompts import REWRITTEN, Planned
-from bot.meetings.minutes import draft_note
+from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from bot.prompts.cards.request_outcomes import ENDINGS
 from bot.prompts.kinds import KINDS, LETTERS, QUESTIONS, render_answer, render_prompt
@@ -178,9 +178,9 @@ class World:
 
     def note(self, **call: Any) -> int:
         """The note of the meeting. With a `call` it has been sent to the members."""
-        draft_note(self.tx, self.meeting, WORDS, None)
+        draft_minutes(self.tx, self.meeting, WORDS, None)
         if call:
-            self.tx.notes.add_call(self.meeting.id, self.vote(VoteState.OPEN, **call))
+            self.tx.minutes.add_call(self.meeting.id, self.vote(VoteState.OPEN, **call))
         return self.meeting.id
 
     def past_note(self) -> int:
@@ -294,7 +294,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "eve": lambda w: w.coming(),
     "session": lambda w: w.tx.sessions.of_meeting(w.coming())[0].id,
     "outcome": lambda w: w.outcome(),
-    "minutes": lambda w: w.tx.notes.publish(w.note(), 2027).meeting_id,
+    "minutes": lambda w: w.tx.minutes.publish(w.note(), 2027).meeting_id,
     "missing": lambda w: w.meeting.id,
     "signed-off": World.sign_off,
     "meeting-moved": World.move,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from bot.domain.meetings.minutes import NoteStep
+from bot.domain.meetings.minutes import MinutesStep
 from bot.requests import Args
 from tests.rights.world import GROUPS, World
 
@@ -160,7 +160,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "meetings": {"-": Row((), EVERYONE)},
         "note": {
             "see": Row((str(world.meeting),), SEEING),
-            **{s: Row((str(world.meeting), s), frozenset({"secretary"})) for s in map(str, NoteStep)},
+            **{s: Row((str(world.meeting), s), frozenset({"secretary"})) for s in map(str, MinutesStep)},
         },
         "correct": {
             "a part": Row((str(world.meeting), "agenda", "en", "Words"), frozenset({"secretary"})),

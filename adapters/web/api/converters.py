@@ -111,7 +111,7 @@ def _describe_mandate(reader: Reader, group: Group) -> schemas.Mandate | None:
 
 def describe_meeting(reader: Reader, meeting: Meeting) -> schemas.Meeting:
     """A meeting. Only members get the link to take part."""
-    note = reader.tx.notes.get(meeting.id)
+    minutes = reader.tx.minutes.get(meeting.id)
     return schemas.Meeting(
         id=meeting.id,
         title=meeting.title,
@@ -129,7 +129,7 @@ def describe_meeting(reader: Reader, meeting: Meeting) -> schemas.Meeting:
             for session in reader.tx.sessions.of_meeting(meeting.id)
         ],
         online_url=(meeting.link or None) if reader.is_member else None,
-        note_url=f"{reader.url}/notes/{meeting.id}" if note and note.number else None,
+        note_url=f"{reader.url}/notes/{meeting.id}" if minutes and minutes.number else None,
         url=f"{reader.url}/meetings/{meeting.id}",
     )
 

@@ -38,8 +38,9 @@ from bot.facts.meetings import (
 )
 from bot.facts.page_parts import render_part
 from bot.facts.to_do import find_open_duties
-from bot.meetings.cards import agenda, minutes, sessions
+from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
+from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.briefing import describe_tasks, summarise
 from bot.ports import Transaction
 from bot.views import Actions, Style
@@ -195,8 +196,10 @@ def _is_proposed(item: Item, visit: Visit) -> bool:
 
 def _name_record(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
     """The title of the meeting's record, if the reader may see it. Visitors only see published records."""
-    note = tx.notes.get(meeting.id)
-    return minutes.title(tx, note, visit.speech) if note and (visit.sees or note.number) else ""
+    minutes = tx.minutes.get(meeting.id)
+    return (
+        minutes_cards.title(tx, minutes, visit.speech) if minutes and (visit.sees or minutes.number) else ""
+    )
 
 
 def _list_timelines(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:

@@ -16,10 +16,10 @@ from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Edition, Note, NoteState, NoteStep, Part, Version, can_take
-from bot.facts.meetings import find_current_note_state
+from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Part, Version, can_take
+from bot.facts.meetings import find_current_minutes_state
 from bot.groups.cards.reports import name_state
-from bot.meetings.cards import minutes as notes
+from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_summary, minutes_versions
 from bot.meetings.cards.minutes_corrections import digest_text, write_part
 from bot.meetings.cards.minutes_parts import MinutedItem, list_minuted_items
@@ -31,21 +31,21 @@ CONTENT = "content.json"
 """The file with the exact bytes that are hashed."""
 _FORMATS = {"pdf": "PDF", "docx": "Word", "md": "Markdown"}
 _STATES = {
-    NoteState.DRAFT: (marked("Draft"), "soon"),
-    NoteState.CIRCULATED: (marked("Sent round"), "info"),
-    NoteState.AGREED: (marked("Agreed"), "good"),
-    NoteState.PUBLISHED: (marked("Published"), "good"),
+    MinutesState.DRAFT: (marked("Draft"), "soon"),
+    MinutesState.CIRCULATED: (marked("Sent round"), "info"),
+    MinutesState.AGREED: (marked("Agreed"), "good"),
+    MinutesState.PUBLISHED: (marked("Published"), "good"),
 }
 _FOLDED = (Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE, Part.MEETING)
 
 
 @dataclass(frozen=True, slots=True)
-class Minutes:
+class MinutesPage:
     """The minutes that an address names, as far as the reader may have them."""
 
     meeting: Meeting
-    note: Note
-    state: NoteState
+    minutes: Minutes
+    state: MinutesState
     version: Version | None
     """None for a draft, which follows the facts"""
     editions: tuple[Edition, ...]
@@ -58,7 +58,7 @@ class Minutes:
         if self.version:
             return minutes_versions.read_content(self.version.content)
         return minutes_versions.draft_content(
-            tx, self.meeting, self.note if self.note.versions else None, (speech,)
+            tx, self.meeting, self.minutes if self.minutes.versions else None, (speech,)
         )
 
 
@@ -68,12 +68,12 @@ def routes(site: Site) -> list[Route]:
         name = path.get("file", "")
 
         def read(tx: Transaction) -> Content | Document | bytes | None:
-            minutes = _find_minutes(tx, path["meeting"], path.get("version"), site, visit)
-            if minutes is None:
+            wanted = _find_minutes(tx, path["meeting"], path.get("version"), site, visit)
+            if wanted is None:
                 return None
             if name == "downloads":
-                return _build_downloads(tx, minutes, site, visit)
-            return _find_file(tx, minutes, name, site) if name else _build_page(tx, minutes, visit)
+                return _build_downloads(tx, wanted, site, visit)
+            return _find_file(tx, wanted, name, site) if name else _build_page(tx, wanted, visit)
 
         shown = await site.store.read(read)
         if shown is None and visit.session is None:
@@ -93,22 +93,22 @@ def routes(site: Site) -> list[Route]:
 
 def _find_minutes(
     tx: Transaction, meeting_id: int, number: int | None, site: Site, visit: Visit
-) -> Minutes | None:
+) -> MinutesPage | None:
     """The secretariat has a draft from the meeting's start. Visitors only get what is published."""
-    meeting, note = tx.meetings.get(meeting_id), tx.notes.get(meeting_id)
-    if meeting is None or (note is None and not (visit.runs and meeting.starts_at <= tx.now)):
+    meeting, minutes = tx.meetings.get(meeting_id), tx.minutes.get(meeting_id)
+    if meeting is None or (minutes is None and not (visit.runs and meeting.starts_at <= tx.now)):
         return None
-    note = note or Note(meeting_id, ())
-    state = find_current_note_state(tx, note)
-    version = next((version for version in note.versions if version.number == number), None)
+    minutes = minutes or Minutes(meeting_id, ())
+    state = find_current_minutes_state(tx, minutes)
+    version = next((version for version in minutes.versions if version.number == number), None)
     if number and version is None:
         return None
-    if not number and state is not NoteState.DRAFT:
-        version = note.latest
+    if not number and state is not MinutesState.DRAFT:
+        version = minutes.latest
     if visit.sees:
-        return Minutes(meeting, note, state, version, (Edition.MEMBERS, Edition.PUBLIC))
-    is_public = state is NoteState.PUBLISHED and version is note.latest and site.board == "public"
-    return Minutes(meeting, note, state, version, (Edition.PUBLIC,)) if is_public else None
+        return MinutesPage(meeting, minutes, state, version, (Edition.MEMBERS, Edition.PUBLIC))
+    is_public = state is MinutesState.PUBLISHED and version is minutes.latest and site.board == "public"
+    return MinutesPage(meeting, minutes, state, version, (Edition.PUBLIC,)) if is_public else None
 
 
 @dataclass(slots=True)
@@ -120,22 +120,24 @@ class Section:
     body: list[Element] = field(default_factory=list)
 
 
-def _build_page(tx: Transaction, minutes: Minutes, visit: Visit) -> Content:
-    speech, note, edition = visit.speech, minutes.note, minutes.editions[0]
-    written = minutes.read_content(tx, speech)
-    is_present = minutes.version is None or (
-        minutes.version is note.latest and minutes.state is not NoteState.DRAFT
+def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
+    speech, minutes, edition = visit.speech, wanted.minutes, wanted.editions[0]
+    written = wanted.read_content(tx, speech)
+    is_present = wanted.version is None or (
+        wanted.version is minutes.latest and wanted.state is not MinutesState.DRAFT
     )
-    edits = visit.runs and minutes.version is None
-    corrects = visit.runs and is_present and bool(note.versions) and can_take(NoteStep.DRAFT, minutes.state)
+    edits = visit.runs and wanted.version is None
+    corrects = (
+        visit.runs and is_present and bool(minutes.versions) and can_take(MinutesStep.DRAFT, wanted.state)
+    )
     overview = written.find_outcomes(speech.language)
-    summary, *decided = notes.show_persons(tx, overview, edition) if overview else (None,)
-    items: list[MinutedItem] = list_minuted_items(tx, minutes.meeting, speech) if edits else []
-    word, tone = _STATES[minutes.state] if is_present else (marked("Earlier version"), "")
+    summary, *decided = cards.show_persons(tx, overview, edition) if overview else (None,)
+    items: list[MinutedItem] = list_minuted_items(tx, wanted.meeting, speech) if edits else []
+    word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
     return {
-        "minutes": minutes,
-        "title": notes.title(tx, note, speech),
-        "heading": f"{notes.name_notes(tx, speech)} {notes.write_number(tx, note)}".strip(),
+        "minutes": wanted,
+        "title": cards.title(tx, minutes, speech),
+        "heading": f"{cards.name_minutes(tx, speech)} {cards.write_number(tx, minutes)}".strip(),
         "badge": (speech.words(word), tone),
         "summary": summary,
         "decided": [row for table in decided if isinstance(table, Table) for row in table.rows],
@@ -144,7 +146,7 @@ def _build_page(tx: Transaction, minutes: Minutes, visit: Visit) -> Content:
             {
                 "name": part.value,
                 "card": card,
-                "sections": list(_split_part(part, card, notes.show_persons(tx, card, edition))),
+                "sections": list(_split_part(part, card, cards.show_persons(tx, card, edition))),
                 "is_folded": part in _FOLDED,
                 "text": (text := write_part(card)),
                 "began": {f"{part}-was": digest_text(text)},
@@ -152,12 +154,14 @@ def _build_page(tx: Transaction, minutes: Minutes, visit: Visit) -> Content:
             for part, card in written.list_parts(speech.language)
         ],
         "items": {minuted.heading: minuted for minuted in items},
-        "decisions": [e for e in tx.decisions.of_meeting(note.meeting_id) if e.is_decision] if edits else (),
+        "decisions": [e for e in tx.decisions.of_meeting(minutes.meeting_id) if e.is_decision]
+        if edits
+        else (),
         "edits": edits,
         "corrects": corrects,
-        "step": notes.find_next_step(tx, minutes.meeting, speech) if visit.runs and is_present else None,
-        "call": note.calls[-1] if visit.sees and minutes.state is NoteState.CIRCULATED else None,
-        "files": f"{minutes.address}/{edition}.{_choose_language(visit)}",
+        "step": cards.find_next_step(tx, wanted.meeting, speech) if visit.runs and is_present else None,
+        "call": minutes.calls[-1] if visit.sees and wanted.state is MinutesState.CIRCULATED else None,
+        "files": f"{wanted.address}/{edition}.{_choose_language(visit)}",
     }
 
 
@@ -188,25 +192,25 @@ def _split_part(part: Part, card: Card, body: tuple[Element, ...]) -> Iterator[S
     yield section
 
 
-def _build_downloads(tx: Transaction, minutes: Minutes, site: Site, visit: Visit) -> Content:
+def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Visit) -> Content:
     speech = visit.speech
     return {
-        "minutes": minutes,
-        "title": notes.title(tx, minutes.note, speech),
-        "editions": [(edition.value, notes.edition_name(edition, speech)) for edition in minutes.editions],
+        "minutes": wanted,
+        "title": cards.title(tx, wanted.minutes, speech),
+        "editions": [(edition.value, cards.edition_name(edition, speech)) for edition in wanted.editions],
         "languages": [(code, site.speeches(code).name("language", code)) for code in visit.languages],
         "formats": _FORMATS,
-        "versions": _list_versions(tx, minutes.note, speech)
-        if visit.sees and minutes.note.versions
+        "versions": _list_versions(tx, wanted.minutes, speech)
+        if visit.sees and wanted.minutes.versions
         else None,
     }
 
 
-def _list_versions(tx: Transaction, note: Note, speech: Speech) -> Table:
+def _list_versions(tx: Transaction, minutes: Minutes, speech: Speech) -> Table:
     rows: list[tuple[Spans, ...]] = []
-    for version in note.versions:
+    for version in minutes.versions:
         by = tx.people.member(version.member_id).name if version.member_id is not None else "–"
-        link = Link(str(version.number), f"/notes/{note.meeting_id}/{version.number}")
+        link = Link(str(version.number), f"/notes/{minutes.meeting_id}/{version.number}")
         rows.append(((link,), (Moment(version.at),), (by,), (Code(version.hash[:16]),)))
     header = (
         speech.words("Version"),
@@ -217,20 +221,20 @@ def _list_versions(tx: Transaction, note: Note, speech: Speech) -> Table:
     return speech.table(header, rows)
 
 
-def _find_file(tx: Transaction, minutes: Minutes, name: str, site: Site) -> Document | bytes | None:
-    if name == CONTENT and minutes.version:
-        return minutes.version.content.encode()
-    for edition in minutes.editions:
+def _find_file(tx: Transaction, wanted: MinutesPage, name: str, site: Site) -> Document | bytes | None:
+    if name == CONTENT and wanted.version:
+        return wanted.version.content.encode()
+    for edition in wanted.editions:
         for language in tx.community.languages:
             if name in (f"{edition}.{language}.{ending}" for ending in MEDIA):
-                return _build_document(tx, minutes, edition, site.speeches(language))
+                return _build_document(tx, wanted, edition, site.speeches(language))
     return None
 
 
-def _build_document(tx: Transaction, minutes: Minutes, edition: Edition, speech: Speech) -> Document:
-    note, version = minutes.note, minutes.version
-    written = minutes.read_content(tx, speech)
-    card = notes.render_edition(tx, note, written, version, edition, speech)
+def _build_document(tx: Transaction, wanted: MinutesPage, edition: Edition, speech: Speech) -> Document:
+    minutes, version = wanted.minutes, wanted.version
+    written = wanted.read_content(tx, speech)
+    card = cards.render_edition(tx, minutes, written, version, edition, speech)
     # The details begin a new page, and the hash follows them. Early versions have no such order.
     details = {part.title for which, part in written.list_parts(speech.language) if which in _FOLDED}
     headings = [part for part in card.body if isinstance(part, Text) and part.style is Style.HEADING]
@@ -238,6 +242,6 @@ def _build_document(tx: Transaction, minutes: Minutes, edition: Edition, speech:
         (heading for heading in headings if written.outcomes and plain(heading.spans) in details),
         headings[-1],
     )
-    at = note.published_at or (version.at if version else tx.now)
+    at = minutes.published_at or (version.at if version else tx.now)
     author = choose_name(tx.community.names, speech.language)
-    return Document(card, minutes.meeting.zone, at, author, card.title, annex)
+    return Document(card, wanted.meeting.zone, at, author, card.title, annex)

@@ -8,9 +8,9 @@ from adapters.text.times import format_days, format_weekday
 from adapters.web.visits import Content, Visit
 from bot.domain.groups.groups import Group, Role
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.meetings.minutes import NoteState
+from bot.domain.meetings.minutes import MinutesState
 from bot.facts.groups import list_reporting_groups
-from bot.facts.meetings import find_current_note_state, find_phases, is_next_meeting, list_votes_held
+from bot.facts.meetings import find_current_minutes_state, find_phases, is_next_meeting, list_votes_held
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards.preparation import list_tasks
 from bot.ports import Transaction
@@ -46,7 +46,7 @@ def _describe_sending(sending: Sending, visit: Visit) -> tuple[str, str, str]:
 
 
 def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]:
-    speech, phases, note = visit.speech, find_phases(tx, meeting), tx.notes.get(meeting.id)
+    speech, phases, minutes = visit.speech, find_phases(tx, meeting), tx.minutes.get(meeting.id)
 
     def write(*days: datetime) -> str:
         return format_days(days[0], days[-1], visit.zone, speech.language)
@@ -57,7 +57,7 @@ def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]
     briefed_at = closed.at if closed else phases[Phase.FREEZE]
     counted_at = max([meeting.ends_at, *(vote.ended_at for vote in list_votes_held(tx, meeting))])
     counted_at = phases[Phase.VOTING] if tx.now < meeting.starts_at else counted_at
-    is_published = note is not None and find_current_note_state(tx, note) is NoteState.PUBLISHED
+    is_published = minutes is not None and find_current_minutes_state(tx, minutes) is MinutesState.PUBLISHED
     stages = (
         (
             speech.words("Sign-up"),

@@ -29,7 +29,7 @@ class Edition(StrEnum):
     PUBLIC = "public"
 
 
-class NoteState(StrEnum):
+class MinutesState(StrEnum):
     DRAFT = "draft"
     CIRCULATED = "circulated"
     """its consensus call is open, or the vote that follows an objection"""
@@ -37,7 +37,7 @@ class NoteState(StrEnum):
     PUBLISHED = "published"
 
 
-class NoteStep(StrEnum):
+class MinutesStep(StrEnum):
     """A step that the secretariat can take, as it is typed."""
 
     DRAFT = "draft"
@@ -46,14 +46,14 @@ class NoteStep(StrEnum):
     PUBLISH = "publish"
 
 
-def can_take(step: NoteStep, state: NoteState) -> bool:
+def can_take(step: MinutesStep, state: MinutesState) -> bool:
     match step:
-        case NoteStep.DRAFT:
-            return state in (NoteState.DRAFT, NoteState.CIRCULATED)
-        case NoteStep.CIRCULATE:
-            return state is NoteState.DRAFT
-        case NoteStep.PUBLISH:
-            return state is NoteState.AGREED
+        case MinutesStep.DRAFT:
+            return state in (MinutesState.DRAFT, MinutesState.CIRCULATED)
+        case MinutesStep.CIRCULATE:
+            return state is MinutesState.DRAFT
+        case MinutesStep.PUBLISH:
+            return state is MinutesState.AGREED
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +97,7 @@ class Number:
 
 
 @dataclass(frozen=True, slots=True)
-class Note:
+class Minutes:
     """The note of a meeting, with its versions and consensus calls, oldest first."""
 
     meeting_id: int

@@ -10,7 +10,7 @@ from typing import Protocol
 from bot.domain.groups.groups import Membership, Role
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Meeting, Move, Registration
-from bot.domain.meetings.minutes import Note, NoteState
+from bot.domain.meetings.minutes import Minutes, MinutesState
 from bot.domain.people.delegations import represent_self
 from bot.domain.people.organisations import Organisation, find_ancestors
 from bot.domain.profiles import Quorum, QuorumOf
@@ -159,14 +159,14 @@ def ends_too_early(vote: Vote, meeting: Meeting) -> bool:
     return vote.state is VoteState.OPEN and vote.closes_at <= meeting.starts_at
 
 
-def find_note_state(note: Note, results: Iterable[Result | None]) -> NoteState:
+def find_minutes_state(minutes: Minutes, results: Iterable[Result | None]) -> MinutesState:
     """The state of a note. `results` are those of its last call and later motions, None for an open one."""
-    if note.number is not None:
-        return NoteState.PUBLISHED
+    if minutes.number is not None:
+        return MinutesState.PUBLISHED
     last = Result.VOID
     for result in results:
         if result is None:
-            return NoteState.CIRCULATED
+            return MinutesState.CIRCULATED
         last = result
-    is_agreed = last in (Result.AGREED, Result.PASSED) and note.latest.overturns not in note.calls[-1:]
-    return NoteState.AGREED if is_agreed else NoteState.DRAFT
+    is_agreed = last in (Result.AGREED, Result.PASSED) and minutes.latest.overturns not in minutes.calls[-1:]
+    return MinutesState.AGREED if is_agreed else MinutesState.DRAFT

@@ -23,7 +23,8 @@ from bot.facts.meetings import (
 from bot.facts.organisations import list_related
 from bot.facts.reports import list_reports
 from bot.groups.cards.reports import name_state
-from bot.meetings.cards import agenda, briefing, meetings, minutes
+from bot.meetings.cards import agenda, briefing, meetings
+from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -206,11 +207,11 @@ def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, speech:
 
 
 def render_published(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
-    note = tx.notes.get(prompt.subject_id)
-    if note is None or note.published_at is None:
+    minutes = tx.minutes.get(prompt.subject_id)
+    if minutes is None or minutes.published_at is None:
         return None
     return speech.card(
         speech.words("The minutes of {meeting} are published", meeting=tx.groups.plenary),
-        speech.paragraph(minutes.title(tx, note, speech)),
-        speech.button("Read the minutes", "web", f"notes/{note.meeting_id}", style=Style.PRIMARY),
+        speech.paragraph(minutes_cards.title(tx, minutes, speech)),
+        speech.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY),
     )

@@ -109,7 +109,7 @@ TITLES = {
 }
 
 
-def render_note_part(tx: Transaction, meeting: Meeting, which: Part, speech: Speech) -> Card:
+def render_minutes_part(tx: Transaction, meeting: Meeting, which: Part, speech: Speech) -> Card:
     """A part of the minutes from current data; it may be empty. People are stored by id."""
     return speech.card(speech.words(TITLES[which]), *_PARTS[which](tx, meeting, speech))
 

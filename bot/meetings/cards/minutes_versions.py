@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 
 from bot import requests
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Note, NoteState, Part
+from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.spelling import canonical_json
-from bot.facts.meetings import find_current_note_state
+from bot.facts.meetings import find_current_minutes_state
 from bot.facts.minutes import list_results
 from bot.meetings.cards.minutes_corrections import apply_correction, follow_facts
-from bot.meetings.cards.minutes_parts import render_note_part
+from bot.meetings.cards.minutes_parts import render_minutes_part
 from bot.meetings.cards.minutes_summary import render_outcomes
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -90,21 +90,21 @@ def read_content(content: str) -> Content:
 
 
 def draft_content(
-    tx: Transaction, meeting: Meeting, note: Note | None, speeches: Iterable[Speech]
+    tx: Transaction, meeting: Meeting, minutes: Minutes | None, speeches: Iterable[Speech]
 ) -> Content:
     """The minutes by the present facts, in the languages of `speeches`. The note's corrections stay."""
     spoken = tuple(speeches)
-    parts = {which: [render_note_part(tx, meeting, which, speech) for speech in spoken] for which in Part}
+    parts = {which: [render_minutes_part(tx, meeting, which, speech) for speech in spoken] for which in Part}
     outcomes = [render_outcomes(tx, meeting, speech) for speech in spoken]
     content = Content(parts, {}, outcomes, list_results(tx, meeting))
-    if note is None:
+    if minutes is None:
         return content
-    before = read_content(note.latest.content)
+    before = read_content(minutes.latest.content)
     corrections = dict(before.corrections)
     for (which, language), text in before.corrections.items():
         was, now = _choose_card(before.parts[which], language), _choose_card(parts[which], language)
         if now.language == language and now != was:
             corrections[which, language] = follow_facts(text, was, now)
-    is_agreed = find_current_note_state(tx, note) is NoteState.AGREED
-    overturns = note.calls[-1] if is_agreed else before.overturns
+    is_agreed = find_current_minutes_state(tx, minutes) is MinutesState.AGREED
+    overturns = minutes.calls[-1] if is_agreed else before.overturns
     return replace(content, corrections=corrections, overturns=overturns)

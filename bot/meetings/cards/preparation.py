@@ -7,13 +7,13 @@ from dataclasses import dataclass
 
 from bot.domain.meetings.agenda import Item, ItemState, is_under_way
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.meetings.minutes import NoteState, NoteStep
+from bot.domain.meetings.minutes import MinutesState, MinutesStep
 from bot.domain.votes.history import Certificate, certificate_state
 from bot.domain.votes.votes import LIVE_STATES, VoteState
 from bot.facts.briefing import list_votes_to_read
 from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import (
-    find_current_note_state,
+    find_current_minutes_state,
     find_phases,
     is_asked_for,
     is_next_meeting,
@@ -23,7 +23,8 @@ from bot.facts.meetings import (
     waits_for_meeting,
 )
 from bot.facts.reports import list_groups_without_report
-from bot.meetings.cards import agenda, minutes
+from bot.meetings.cards import agenda
+from bot.meetings.cards import minutes as minutes_cards
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Spans
@@ -127,15 +128,15 @@ def _lead_room(tx: Transaction, meeting: Meeting, speech: Speech) -> Task:
 
 
 _MINUTES = {
-    NoteState.DRAFT: marked("The minutes are a draft"),
-    NoteState.CIRCULATED: marked("The minutes are with the members"),
-    NoteState.AGREED: marked("The minutes are agreed"),
-    NoteState.PUBLISHED: marked("The minutes are published"),
+    MinutesState.DRAFT: marked("The minutes are a draft"),
+    MinutesState.CIRCULATED: marked("The minutes are with the members"),
+    MinutesState.AGREED: marked("The minutes are agreed"),
+    MinutesState.PUBLISHED: marked("The minutes are published"),
 }
 
 
 def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
-    votes, note = list_votes_held(tx, meeting), tx.notes.get(meeting.id)
+    votes, minutes = list_votes_held(tx, meeting), tx.minutes.get(meeting.id)
     if still_open := [vote for vote in votes if vote.state in LIVE_STATES]:
         title = speech.count_words(
             "{count} vote is still open", "{count} votes are still open", len(still_open)
@@ -148,12 +149,12 @@ def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Ta
             yield Task(
                 speech.words("A result is not final yet"), (question_title(vote.rule, speech),), (final,)
             )
-    if note is None:
-        draft = speech.button("Draft the minutes", "note", str(meeting.id), NoteStep.DRAFT.value)
+    if minutes is None:
+        draft = speech.button("Draft the minutes", "note", str(meeting.id), MinutesStep.DRAFT.value)
         due = speech.say("Due {at}.", at=find_phases(tx, meeting)[Phase.RECORD])
         yield Task(speech.words("There are no minutes yet"), due, (draft,))
     else:
-        steps = () if still_open else minutes.build_step_buttons(tx, note, speech)
-        forward = (step for step in steps if step.args[-1] in (NoteStep.CIRCULATE, NoteStep.PUBLISH))
-        state = find_current_note_state(tx, note)
+        steps = () if still_open else minutes_cards.build_step_buttons(tx, minutes, speech)
+        forward = (step for step in steps if step.args[-1] in (MinutesStep.CIRCULATE, MinutesStep.PUBLISH))
+        state = find_current_minutes_state(tx, minutes)
         yield Task(speech.words(_MINUTES[state]), buttons=tuple(forward))

@@ -12,7 +12,7 @@ from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Note, NoteState, NoteStep
+from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep
 from bot.domain.policy import Action
 from bot.domain.profiles import Body, Kind, Profile
 from bot.domain.refusal import Refusal
@@ -20,13 +20,13 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.votes import VoteState
 from bot.elections.stages import say_in_each
-from bot.facts.meetings import find_current_note_state, list_note_calls, read_meeting
+from bot.facts.meetings import find_current_minutes_state, list_minutes_calls, read_meeting
 from bot.facts.minutes import has_changed_result, list_open_votes
 from bot.facts.prompts import replan_prompts
 from bot.meetings.calendar import show_to_community
 from bot.meetings.cards import minutes as cards
 from bot.meetings.meeting_choice import find_meeting
-from bot.meetings.minutes import draft_note
+from bot.meetings.minutes import draft_minutes
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Text
@@ -39,10 +39,10 @@ MEETING = Param(
     Takes.MEETING,
     "Meeting",
     options=lambda ctx: [
-        (str(n.meeting_id), cards.title(ctx.tx, n, ctx.speech)) for n in ctx.tx.notes.list_latest()
+        (str(n.meeting_id), cards.title(ctx.tx, n, ctx.speech)) for n in ctx.tx.minutes.list_latest()
     ],
 )
-STEP = Param("step", Takes.WORD, "Step", optional=True, options=offer_names("note step", NoteStep))
+STEP = Param("step", Takes.WORD, "Step", optional=True, options=offer_names("note step", MinutesStep))
 
 
 @router.command(
@@ -55,45 +55,45 @@ STEP = Param("step", Takes.WORD, "Step", optional=True, options=offer_names("not
     params=(replace(MEETING, optional=True), STEP),
     title="Minutes",
 )
-def note(ctx: Context) -> Reply:
+def handle_minutes(ctx: Context) -> Reply:
     if not ctx.text("step"):
         ctx.authorise(Action.SEE)
-        return _show_note(ctx, find_note(ctx) if ctx.text("meeting") else _find_latest(ctx))
+        return _show_minutes(ctx, find_minutes(ctx) if ctx.text("meeting") else _find_latest(ctx))
     ctx.authorise(Action.ADMINISTER)
     unknown = marked("“{word}” is not a step of the minutes.")
-    return _STEPS[ctx.choose("note step", NoteStep, ctx.text("step"), unknown)](ctx)
+    return _STEPS[ctx.choose("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
 
 
-def _show_note(ctx: Context, shown: Note, *before: Text) -> Reply:
+def _show_minutes(ctx: Context, shown: Minutes, *before: Text) -> Reply:
     card = cards.summary(ctx.tx, shown, ctx.speech, ctx.url)
     private = ctx.muted("Names are in the members’ edition only: sign in to read it.")
     buttons = cards.build_step_buttons(ctx.tx, shown, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
     return ctx.show(card.title, *before, *card.body, private, *buttons, ctx.button("Private link", "web"))
 
 
-def _find_latest(ctx: Context) -> Note:
-    listed = ctx.tx.notes.list_latest(1)
+def _find_latest(ctx: Context) -> Minutes:
+    listed = ctx.tx.minutes.list_latest(1)
     if not listed:
         raise Refusal(
             "{note}: not written yet.",
-            note=cards.name_notes(ctx.tx, ctx.speech),
+            note=cards.name_minutes(ctx.tx, ctx.speech),
             remedy="You can draft it after the meeting.",
         )
     return listed[0]
 
 
-def find_note(ctx: Context) -> Note:
+def find_minutes(ctx: Context) -> Minutes:
     meeting = find_meeting(ctx, or_cancelled=False)
-    note = ctx.tx.notes.get(meeting.id)
-    if note is None:
+    handle_minutes = ctx.tx.minutes.get(meeting.id)
+    if handle_minutes is None:
         refusal = Refusal(
             "{note}, {meeting}: not written yet.",
-            note=cards.name_notes(ctx.tx, ctx.speech),
+            note=cards.name_minutes(ctx.tx, ctx.speech),
             meeting=meeting,
             remedy="You can draft it after the meeting.",
         )
-        raise refusal.offer("Write the draft", "note", str(meeting.id), NoteStep.DRAFT.value)
-    return note
+        raise refusal.offer("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
+    return handle_minutes
 
 
 def _draft(ctx: Context) -> Reply:
@@ -105,41 +105,41 @@ def _draft(ctx: Context) -> Reply:
             meeting=meeting,
             at=meeting.starts_at,
         )
-    before = ctx.tx.notes.get(meeting.id)
+    before = ctx.tx.minutes.get(meeting.id)
     if before:
         refuse_settled(ctx, before, may_follow=True)
-    made = draft_note(ctx.tx, meeting, ctx.speeches, ctx.member.id)
+    made = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
     headline = (
         ctx.speech.text("Nothing has changed since version {number}.", number=made.latest.number)
         if before and made.latest == before.latest
         else ctx.speech.text("Drafted from what is recorded: version {number}.", number=made.latest.number)
     )
-    return _show_note(ctx, made, headline)
+    return _show_minutes(ctx, made, headline)
 
 
-def refuse_settled(ctx: Context, settled: Note, *, may_follow: bool = False) -> None:
+def refuse_settled(ctx: Context, settled: Minutes, *, may_follow: bool = False) -> None:
     """Refuses to change an agreed note, unless it `may_follow` a result that has changed.
 
     Locks the last call about it until the change is stored.
     """
     for number in settled.calls[-1:]:
         ctx.tx.votes.lock(number)
-    stands = find_current_note_state(ctx.tx, settled)
-    if stands is NoteState.PUBLISHED:
+    stands = find_current_minutes_state(ctx.tx, settled)
+    if stands is MinutesState.PUBLISHED:
         raise Refusal(
             "It is published as {number} and cannot change.",
             number=cards.write_number(ctx.tx, settled),
             remedy="The next meeting can record a correction.",
         )
-    if stands is NoteState.AGREED and not may_follow:
+    if stands is MinutesState.AGREED and not may_follow:
         _refuse_changed_result(ctx, settled)
-    if stands is NoteState.AGREED and not has_changed_result(ctx.tx, settled):
+    if stands is MinutesState.AGREED and not has_changed_result(ctx.tx, settled):
         raise Refusal(
             "It is agreed as it is: version {number}.",
             number=settled.latest.number,
             remedy="Publish it. The next meeting can record a correction.",
-        ).offer("Publish", "note", str(settled.meeting_id), NoteStep.PUBLISH.value)
-    for vote in list_note_calls(ctx.tx, settled)[1:]:
+        ).offer("Publish", "note", str(settled.meeting_id), MinutesStep.PUBLISH.value)
+    for vote in list_minutes_calls(ctx.tx, settled)[1:]:
         if vote.state is VoteState.OPEN:
             raise Refusal(
                 "It is being voted on as it is: vote {number}.",
@@ -148,13 +148,13 @@ def refuse_settled(ctx: Context, settled: Note, *, may_follow: bool = False) -> 
             ).offer("See the vote", "vote", str(vote.id))
 
 
-def _refuse_changed_result(ctx: Context, note: Note) -> None:
-    if has_changed_result(ctx.tx, note):
+def _refuse_changed_result(ctx: Context, handle_minutes: Minutes) -> None:
+    if has_changed_result(ctx.tx, handle_minutes):
         raise Refusal(
             "A result has changed since version {number}.",
-            number=note.latest.number,
+            number=handle_minutes.latest.number,
             remedy="The minutes need a new version.",
-        ).offer("Draft it again", "note", str(note.meeting_id), NoteStep.DRAFT.value)
+        ).offer("Draft it again", "note", str(handle_minutes.meeting_id), MinutesStep.DRAFT.value)
 
 
 def _refuse_open_vote(ctx: Context, meeting: Meeting) -> None:
@@ -170,16 +170,16 @@ def _refuse_open_vote(ctx: Context, meeting: Meeting) -> None:
 def _circulate(ctx: Context) -> Reply:
     """Opens a consensus call about the note among the organisations registered for its meeting."""
     plenary = _lock_plenary(ctx)
-    draft = find_note(ctx)
+    draft = find_minutes(ctx)
     refuse_settled(ctx, draft)
-    if find_current_note_state(ctx.tx, draft) is NoteState.CIRCULATED:
+    if find_current_minutes_state(ctx.tx, draft) is MinutesState.CIRCULATED:
         raise Refusal(
             "It has already been sent out for corrections.",
             remedy="If you correct it, everybody who can vote gets a message.",
         )
     profile, meeting = _find_profile(ctx), read_meeting(ctx.tx, draft.meeting_id)
     _refuse_open_vote(ctx, meeting)
-    draft = draft_note(ctx.tx, meeting, ctx.speeches, ctx.member.id)
+    draft = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
     question = say_in_each(
         ctx.tx.community.languages, ctx.speeches, lambda speech: cards.write_question(ctx.tx, draft, speech)
     )
@@ -193,10 +193,10 @@ def _circulate(ctx: Context) -> Reply:
         chose_close=False,
     )
     ctx.tx.vote_history.add_step(call.id, StepKind.DRAFTED, ctx.member.id)
-    ctx.tx.notes.add_call(draft.meeting_id, call.id)
+    ctx.tx.minutes.add_call(draft.meeting_id, call.id)
     opened = open_vote(ctx.tx, call, ctx.seals, ctx.member.id)
-    ctx.log("note-circulated", Key.NOTE.of(draft.meeting_id), vote=call.id)
-    return _show_note(
+    ctx.log("note-circulated", Key.MINUTES.of(draft.meeting_id), vote=call.id)
+    return _show_minutes(
         ctx,
         replace(draft, calls=(*draft.calls, call.id)),
         ctx.speech.text(
@@ -222,29 +222,29 @@ def _find_profile(ctx: Context) -> Profile:
 
 def _publish(ctx: Context) -> Reply:
     _lock_plenary(ctx)
-    agreed = find_note(ctx)
-    match find_current_note_state(ctx.tx, agreed):
-        case NoteState.PUBLISHED:
+    agreed = find_minutes(ctx)
+    match find_current_minutes_state(ctx.tx, agreed):
+        case MinutesState.PUBLISHED:
             refuse_settled(ctx, agreed)
-        case NoteState.DRAFT | NoteState.CIRCULATED:
+        case MinutesState.DRAFT | MinutesState.CIRCULATED:
             raise Refusal("It is not agreed yet, so it cannot be published.", remedy="Send it round first.")
-        case NoteState.AGREED:
+        case MinutesState.AGREED:
             pass
     meeting = read_meeting(ctx.tx, agreed.meeting_id)
     _refuse_open_vote(ctx, meeting)
     _refuse_changed_result(ctx, agreed)
-    published = ctx.tx.notes.publish(meeting.id, meeting.starts_at.astimezone(ZoneInfo(meeting.zone)).year)
-    key, numbered = Key.NOTE.of(meeting.id), cards.write_number(ctx.tx, published)
+    published = ctx.tx.minutes.publish(meeting.id, meeting.starts_at.astimezone(ZoneInfo(meeting.zone)).year)
+    key, numbered = Key.MINUTES.of(meeting.id), cards.write_number(ctx.tx, published)
     ctx.log("note-published", key, number=numbered, hash=published.latest.hash)
     show_to_community(ctx.tx, key)
     replan_prompts(ctx.tx)  # for the link to the minutes
     if ctx.in_chat:  # a page has said it next to the button
         ctx.loses = ctx.speech.text("Published minutes get their number and can no longer change.")
-    return _show_note(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))
+    return _show_minutes(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))
 
 
-_STEPS: Mapping[NoteStep, Callable[[Context], Reply]] = {
-    NoteStep.DRAFT: _draft,
-    NoteStep.CIRCULATE: _circulate,
-    NoteStep.PUBLISH: _publish,
+_STEPS: Mapping[MinutesStep, Callable[[Context], Reply]] = {
+    MinutesStep.DRAFT: _draft,
+    MinutesStep.CIRCULATE: _circulate,
+    MinutesStep.PUBLISH: _publish,
 }

@@ -8,20 +8,20 @@ from dataclasses import replace
 from bot.commands.context import Context, Param, Takes
 from bot.commands.params import find_language, list_languages, offer_names
 from bot.commands.registry import Router
-from bot.domain.meetings.minutes import Note, NoteState, Part
+from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import check_length
-from bot.facts.meetings import find_current_note_state, read_meeting
+from bot.facts.meetings import find_current_minutes_state, read_meeting
 from bot.meetings.cards import minutes_names
 from bot.meetings.cards.minutes_corrections import digest_text, tidy_lines, write_part
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
-from bot.meetings.commands.minutes import MEETING, find_note, refuse_settled
+from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
 from bot.meetings.minutes import keep_version
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Element, Form, Paragraph, Style
-from bot.votes.cards.endorsements import note_link
+from bot.votes.cards.endorsements import link_minutes
 
 router = Router()
 
@@ -48,16 +48,16 @@ AS_DRAFTED = "-"
 )
 def correct(ctx: Context) -> Reply:
     """Takes one typed part, or a form with a field for each part."""
-    note = find_note(ctx)
-    refuse_settled(ctx, note)
+    minutes = find_minutes(ctx)
+    refuse_settled(ctx, minutes)
     unknown = marked("The minutes have no part called “{word}”.")
     part = ctx.choose("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
-    language, content = _read_language(ctx), _read_present(ctx, note)
+    language, content = _read_language(ctx), _read_present(ctx, minutes)
     if part and ctx.text("text"):
-        return _keep(ctx, note, content, language, {part: ctx.text("text")})
+        return _keep(ctx, minutes, content, language, {part: ctx.text("text")})
     if any(f"text-{which}" in ctx.request.args.fields for which in Part):
-        return _keep(ctx, note, content, language, _read_changes(ctx, content, language))
-    return Reply(_build_form(ctx, note, content, language, part))
+        return _keep(ctx, minutes, content, language, _read_changes(ctx, content, language))
+    return Reply(_build_form(ctx, minutes, content, language, part))
 
 
 def _read_language(ctx: Context) -> str:
@@ -73,18 +73,18 @@ def _read_language(ctx: Context) -> str:
     )
 
 
-def _read_present(ctx: Context, note: Note) -> Content:
-    if find_current_note_state(ctx.tx, note) is not NoteState.DRAFT:
-        return read_content(note.latest.content)
+def _read_present(ctx: Context, minutes: Minutes) -> Content:
+    if find_current_minutes_state(ctx.tx, minutes) is not MinutesState.DRAFT:
+        return read_content(minutes.latest.content)
     speeches = map(ctx.speeches, ctx.tx.community.languages)
-    return draft_content(ctx.tx, read_meeting(ctx.tx, note.meeting_id), note, speeches)
+    return draft_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), minutes, speeches)
 
 
 def _find_limit(text: str) -> int:
     return max(LONGEST, len(text) + GROWTH)
 
 
-def _build_form(ctx: Context, note: Note, content: Content, language: str, part: Part | None) -> Form:
+def _build_form(ctx: Context, minutes: Minutes, content: Content, language: str, part: Part | None) -> Form:
     """A box for one part, or for each part that has a text. Very long ones are corrected on the page."""
     if part:
         cards = [(part, content.part(part, language))]
@@ -94,9 +94,9 @@ def _build_form(ctx: Context, note: Note, content: Content, language: str, part:
     texts = [(which, card.title, write_part(card)) for which, card in cards]
     intro: list[Element] = [
         ctx.muted("Tables stay. Name organisations, not people. “-” restores the draft."),
-        note_link(note.meeting_id, ctx.speech, ctx.url),
+        link_minutes(minutes.meeting_id, ctx.speech, ctx.url),
     ]
-    if find_current_note_state(ctx.tx, note) is NoteState.CIRCULATED:
+    if find_current_minutes_state(ctx.tx, minutes) is MinutesState.CIRCULATED:
         intro.append(ctx.speech.text("If you correct it, everybody who can vote gets a message."))
     began = ((f"{which}-was", digest_text(text)) for which, _, text in texts)
     return Form(
@@ -108,7 +108,7 @@ def _build_form(ctx: Context, note: Note, content: Content, language: str, part:
         ),
         ctx.speech.words("Save"),
         ctx.language,
-        (("meeting", str(note.meeting_id)), ("language", language), *began),
+        (("meeting", str(minutes.meeting_id)), ("language", language), *began),
         tuple(intro),
     )
 
@@ -131,16 +131,18 @@ def _read_changes(ctx: Context, content: Content, language: str) -> dict[Part, s
     return changes
 
 
-def _keep(ctx: Context, note: Note, content: Content, language: str, changes: Mapping[Part, str]) -> Reply:
+def _keep(
+    ctx: Context, minutes: Minutes, content: Content, language: str, changes: Mapping[Part, str]
+) -> Reply:
     if not changes:
-        raise Refusal("Nothing has changed since version {number}.", number=note.latest.number)
+        raise Refusal("Nothing has changed since version {number}.", number=minutes.latest.number)
     too_long = phrase("The text is too long: {length} characters of {limit}.")
     corrections = dict(content.corrections)
     for part, text in changes.items():
         drafted = write_part(replace(content, corrections={}).part(part, language))
         corrections[part, language] = check_length(text, _find_limit(drafted), too_long)
     content = replace(content, corrections={k: text for k, text in corrections.items() if text != AS_DRAFTED})
-    kept = keep_version(ctx.tx, note.meeting_id, content, ctx.member.id)
+    kept = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
     shown: list[Element] = []
     if ctx.text("text"):  # a typed correction is shown as it reads now
         typed = content.part(next(iter(changes)), language)
@@ -149,7 +151,7 @@ def _keep(ctx: Context, note: Note, content: Content, language: str, changes: Ma
             *minutes_names.name_persons(ctx.tx, typed.body),
         ]
     others = {code: name for code, name in list_languages(ctx) if code != language}
-    rest, number = ", ".join(others.values()), str(note.meeting_id)
+    rest, number = ", ".join(others.values()), str(minutes.meeting_id)
     return ctx.done(
         "Corrected",
         ctx.speech.text("This is version {number}.", number=kept.latest.number),

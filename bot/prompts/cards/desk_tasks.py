@@ -19,7 +19,7 @@ from bot.facts.meetings import read_meeting
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_member
 from bot.facts.to_do import has_owner
-from bot.meetings.cards import minutes
+from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.missing import Gap, list_gaps
 from bot.people.cards import claims, unreachable
 from bot.phrases import Speech
@@ -217,11 +217,15 @@ def _list_results(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
 
 def _list_minutes(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
     """The next step for the minutes of the last meeting, once it is over, and for all that were begun."""
-    begun = [read_meeting(tx, note.meeting_id) for note in tx.notes.list_latest() if not note.number]
+    begun = [
+        read_meeting(tx, minutes.meeting_id) for minutes in tx.minutes.list_latest() if not minutes.number
+    ]
     last = tx.meetings.last()
     for meeting in dict.fromkeys([*([last] if last and last.ends_at <= tx.now else ()), *begun]):
-        if step := minutes.find_next_step(tx, meeting, speech):
-            name = speech.words("{note}: {meeting}", note=minutes.name_notes(tx, speech), meeting=meeting)
+        if step := minutes_cards.find_next_step(tx, meeting, speech):
+            name = speech.words(
+                "{note}: {meeting}", note=minutes_cards.name_minutes(tx, speech), meeting=meeting
+            )
             read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")
             yield NeedLine(
                 Need.MINUTES,

@@ -150,7 +150,7 @@ def context(tx: Transaction, vote: Vote, speech: Speech, url: str) -> tuple[Elem
         *votes.render_link(choose_name(vote.rule.question, speech.language), speech),
         *endorsements.render_subject(tx, vote, speech, url)[:1],
         *render_excerpt(tx, vote, speech, url),
-        *endorsements.render_circulated_note(tx, vote, speech, url),
+        *endorsements.link_circulated_minutes(tx, vote, speech, url),
         *remarks.render_doubts(tx, vote, speech),
     )
 

@@ -13,7 +13,7 @@ import pytest
 
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.meetings import Attendance
-from bot.meetings.minutes import draft_note
+from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from tests.adapters.web.rig import WORDS, Page, Website, website
 from tests.adapters.web.story import CAST
@@ -31,9 +31,9 @@ def noted(site: Website, *, publish: bool = False) -> str:
         assert ana.organisation_id is not None
         tx.sign_ups.register(meeting.id, ana.organisation_id, Attendance.IN, ana.id)
         tx.actions.add("Send the list", ana.id, ana.organisation_id, tx.now, ana.id, meeting.id)
-        note = draft_note(tx, meeting, WORDS, None)
+        note = draft_minutes(tx, meeting, WORDS, None)
         if publish:
-            tx.notes.publish(meeting.id, 2026)
+            tx.minutes.publish(meeting.id, 2026)
         site.note = f"/notes/{meeting.id}"  # type: ignore[attr-defined]
         return note.latest.hash
 
@@ -117,7 +117,7 @@ def test_the_board_leads_to_what_is_published(site: Website) -> None:
     noted(site)
     assert "Minutes of meetings" not in site.visitor().get("/decisions").text
 
-    site.run(lambda tx: tx.notes.publish(int(address(site).rpartition("/")[2]), 2026))
+    site.run(lambda tx: tx.minutes.publish(int(address(site).rpartition("/")[2]), 2026))
 
     page = site.visitor().get("/decisions")
     assert "Minutes of meetings Minutes NFR 2026/1: Dakar" in " ".join(page.text.split())
@@ -158,7 +158,7 @@ def test_earlier_versions_stay_readable_for_members(site: Website) -> None:
         meeting = next(m for m in tx.meetings.all() if m.title == "Dakar")
         (ana,) = tx.people.find_by_name(AUTHOR)
         tx.actions.add("Call back", ana.id, ana.organisation_id, tx.now, ana.id, meeting.id)
-        return draft_note(tx, meeting, WORDS, ana.id).latest.hash
+        return draft_minutes(tx, meeting, WORDS, ana.id).latest.hash
 
     second = site.run(again)
     ana = site.member(AUTHOR)

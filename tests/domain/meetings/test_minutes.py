@@ -8,12 +8,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.meetings.minutes import Note, NoteState, NoteStep, Number, Version, can_take
-from bot.domain.votes.rolls import find_note_state
+from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, Number, Version, can_take
+from bot.domain.votes.rolls import find_minutes_state
 from bot.domain.votes.votes import Result
 
 AT = datetime(2027, 5, 1, tzinfo=UTC)
-NOTE = Note(1, (Version(1, '{"a":"é"}', AT), Version(2, '{"a":"è"}', AT, 7)))
+NOTE = Minutes(1, (Version(1, '{"a":"é"}', AT), Version(2, '{"a":"è"}', AT, 7)))
 
 
 def test_a_version_is_known_by_the_hash_of_its_content_alone() -> None:
@@ -31,34 +31,34 @@ def test_a_number_is_quoted_with_the_series_of_the_community() -> None:
 @pytest.mark.parametrize(
     ("state", "steps"),
     [
-        (NoteState.DRAFT, "draft circulate"),
-        (NoteState.CIRCULATED, "draft"),
-        (NoteState.AGREED, "publish"),
-        (NoteState.PUBLISHED, ""),
+        (MinutesState.DRAFT, "draft circulate"),
+        (MinutesState.CIRCULATED, "draft"),
+        (MinutesState.AGREED, "publish"),
+        (MinutesState.PUBLISHED, ""),
     ],
 )
 def test_a_note_is_circulated_then_agreed_then_published_and_changes_no_more(
-    state: NoteState, steps: str
+    state: MinutesState, steps: str
 ) -> None:
-    assert [step.value for step in NoteStep if can_take(step, state)] == steps.split()
+    assert [step.value for step in MinutesStep if can_take(step, state)] == steps.split()
 
 
 @pytest.mark.parametrize(
     ("results", "state"),
     [
-        ((), NoteState.DRAFT),
-        ((None,), NoteState.CIRCULATED),
-        ((Result.AGREED,), NoteState.AGREED),
-        ((Result.NOT_AGREED,), NoteState.DRAFT),
-        ((Result.VOID,), NoteState.DRAFT),
-        ((Result.PUT_TO_VOTE, None), NoteState.CIRCULATED),
-        ((Result.PUT_TO_VOTE, Result.PASSED), NoteState.AGREED),
-        ((Result.PUT_TO_VOTE, Result.NOT_PASSED), NoteState.DRAFT),
-        ((Result.PUT_TO_VOTE, Result.NO_QUORUM, Result.PASSED), NoteState.AGREED),
+        ((), MinutesState.DRAFT),
+        ((None,), MinutesState.CIRCULATED),
+        ((Result.AGREED,), MinutesState.AGREED),
+        ((Result.NOT_AGREED,), MinutesState.DRAFT),
+        ((Result.VOID,), MinutesState.DRAFT),
+        ((Result.PUT_TO_VOTE, None), MinutesState.CIRCULATED),
+        ((Result.PUT_TO_VOTE, Result.PASSED), MinutesState.AGREED),
+        ((Result.PUT_TO_VOTE, Result.NOT_PASSED), MinutesState.DRAFT),
+        ((Result.PUT_TO_VOTE, Result.NO_QUORUM, Result.PASSED), MinutesState.AGREED),
     ],
 )
 def test_a_note_stands_where_its_call_and_the_votes_made_of_it_leave_it(
-    results: tuple[Result | None, ...], state: NoteState
+    results: tuple[Result | None, ...], state: MinutesState
 ) -> None:
-    assert find_note_state(NOTE, results) is state
-    assert find_note_state(replace(NOTE, number=Number(2027, 1)), results) is NoteState.PUBLISHED
+    assert find_minutes_state(NOTE, results) is state
+    assert find_minutes_state(replace(NOTE, number=Number(2027, 1)), results) is MinutesState.PUBLISHED
