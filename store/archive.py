@@ -19,7 +19,7 @@ from sqlalchemy import (
     update,
 )
 
-from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Term, Wanted, split_for_index
+from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Term, Wanted, split_for_index
 from bot.ports.record import Place
 from store.schema.record import archive
 from store.schema.types import Id

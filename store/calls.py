@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, bindparam, select
 
 from bot.domain.groups.calls import Call
-from bot.domain.meetings.archive import PieceKind
+from bot.domain.meetings.search import PieceKind
 from store.archive import Archive
 from store.schema.groups import call_presences, calls
 from store.statements.queries import read_row

@@ -30,7 +30,7 @@ from bot.elections.cards.elections import seat_names
 from bot.elections.prompts import ELECTION_DRAFTED, NOT_STANDING
 from bot.elections.seating import begin_terms, give_seats, remind_of_term, settle_election, settle_if_over
 from bot.facts import elections as facts
-from bot.facts.meetings import suggest_items
+from bot.facts.agenda import suggest_items
 from bot.facts.prompts import list_secretary_ids, tell
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction

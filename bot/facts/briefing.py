@@ -1,33 +1,21 @@
-"""Questions about what to read before a meeting: its votes, its timetable, and who may add papers."""
+"""Questions about the briefing of a meeting: what is in it, and when it is sent."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from dataclasses import dataclass
+from datetime import datetime, timedelta
 
-from bot.domain.backgrounds import About, Background
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.groups.groups import LEADING, Group
 from bot.domain.groups.updates import Update
-from bot.domain.meetings.agenda import Item, Source, SourceKind, schedule_items
-from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.agenda import Source, SourceKind
+from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.people.people import Member
-from bot.domain.policy import Action, Actor, Target, is_allowed
-from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
-from bot.facts.meetings import list_agenda_items
-from bot.facts.votes import read_vote
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import find_timetable, list_agenda_items
+from bot.facts.meetings import find_phases
 from bot.ports import Transaction
-
-
-def locate_background(item: Item) -> tuple[About, int]:
-    """Where an item's background is stored. An item for a vote has that of the vote."""
-    if item.source and item.source.kind is SourceKind.VOTE:
-        return About.VOTE, item.source.id
-    return About.ITEM, item.id
-
-
-def read_background(tx: Transaction, item: Item) -> Background:
-    return tx.backgrounds.get(*locate_background(item))
 
 
 def list_votes_to_read(tx: Transaction, meeting: Meeting) -> list[Vote]:
@@ -54,13 +42,6 @@ def list_news_for(tx: Transaction, meeting: Meeting) -> Mapping[int, Sequence[Up
     return news
 
 
-def find_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, datetime | None]]:
-    """The items on the agenda, with their planned start if it is known."""
-    items = list_agenda_items(tx, meeting)
-    starts = schedule_items(items, tx.sessions.of_meeting(meeting.id, dropped=meeting.dropped_at is not None))
-    return [(item, starts.get(item.id)) for item in items]
-
-
 def list_presentations(
     tx: Transaction, meeting: Meeting, member: Member
 ) -> list[tuple[Group, datetime | None]]:
@@ -74,19 +55,41 @@ def list_presentations(
     ]
 
 
-def can_handle(tx: Transaction, actor: Actor, item: Item) -> bool:
-    """Whether somebody may accept, order and drop an item. On a closed agenda only the secretariat may."""
-    if is_allowed(actor, Action.ADMINISTER):
-        return True
-    is_open = tx.agenda.get_freeze(item.meeting_id) is None
-    return is_open and is_allowed(actor, Action.RUN_GROUP, Target(group_id=item.group_id))
+SHORT_NOTICE = timedelta(days=2)
+"""How long before a meeting its briefing is sent, if the agenda stays open until it begins."""
+NOW = "briefing-now"
+"""The kind of the briefing for somebody who signs up late."""
+AGAIN = "briefing-again"
+"""The kind of the secretary's own copy, which also records when they sent the briefing."""
+SAME = timedelta(days=1)
+"""News whose time moves by less than this is not sent again."""
 
 
-def can_describe(tx: Transaction, actor: Actor, item: Item) -> bool:
-    """Whether somebody may describe an item. Its proposer may too, but nobody once its vote opens."""
-    about, subject_id = locate_background(item)
-    is_own = item.member_id is not None and item.member_id == actor.member_id
-    if about is About.VOTE:
-        is_fixed = read_vote(tx, subject_id).state not in UNOPENED_STATES
-        return not is_fixed and (is_own or is_allowed(actor, Action.OPEN_PLENARY_VOTE))
-    return can_handle(tx, actor, item) or (is_own and tx.agenda.get_freeze(item.meeting_id) is None)
+@dataclass(frozen=True, slots=True)
+class Round:
+    """One sending of a briefing. People who have got one `since` then do not get it."""
+
+    at: datetime
+    since: datetime
+
+
+def list_manual_briefings(tx: Transaction, meeting: Meeting) -> list[datetime]:
+    return [posted.prompt.due_at for posted in tx.deliveries.list_about([AGAIN], meeting.id)]
+
+
+def find_round(tx: Transaction, meeting: Meeting) -> Round | None:
+    """The latest sending of the briefing; None before the first."""
+    planned = find_briefing_time(tx, meeting)
+    rounds = [Round(planned, planned - SAME), *(Round(at, at) for at in list_manual_briefings(tx, meeting))]
+    return max(
+        (announcement for announcement in rounds if announcement.at <= tx.now),
+        key=lambda announcement: announcement.at,
+        default=None,
+    )
+
+
+def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:
+    closes_at = find_phases(tx, meeting)[Phase.FREEZE]
+    planned = closes_at if closes_at < meeting.starts_at else meeting.starts_at - SHORT_NOTICE
+    closed = tx.agenda.get_freeze(meeting.id)
+    return min(planned, closed.at) if closed else planned

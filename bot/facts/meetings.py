@@ -1,31 +1,22 @@
-"""Questions about meetings: which are next, their sessions and agenda, and the state of their notes."""
+"""Questions about meetings: which are next, their sessions and votes, and who comes."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping
 from datetime import datetime
 
-from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import Group, Role
-from bot.domain.groups.mandates import ends_at
-from bot.domain.meetings.agenda import Item, ItemKind, ItemState, Source, SourceKind, is_under_way
+from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase, schedule_phases
-from bot.domain.meetings.minutes import Minutes, MinutesState
 from bot.domain.meetings.sessions import Room, Session, list_rooms
-from bot.domain.people.delegations import read_unit_id
+from bot.domain.people.delegations import Rank, read_unit_id
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from bot.domain.profiles import Body, Secrecy
+from bot.domain.profiles import Secrecy
 from bot.domain.prompts.prompts import EVER, Matter
-from bot.domain.votes.history import StepKind, is_final
-from bot.domain.votes.rolls import find_minutes_state, unit_of
-from bot.domain.votes.votes import UNOPENED_STATES, Ballot, Result, Vote, VoteState
-from bot.facts.groups import list_reporting_groups, list_vacant_roles
-from bot.facts.reports import list_groups_without_report
+from bot.domain.votes.votes import UNOPENED_STATES, Ballot, Vote
 from bot.ports import Transaction
 
 
@@ -113,33 +104,6 @@ def has_declined(tx: Transaction, meeting: Meeting, member: Member) -> bool:
     return registration is not None and registration.attendance is Attendance.NO
 
 
-def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
-    """The items on the agenda, in order. Dropped items and those whose source is gone are left out."""
-    return [item for item in tx.agenda.of_meeting(meeting.id) if _is_on_agenda(tx, item, meeting)]
-
-
-def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting) -> bool:
-    if item.state is ItemState.DROPPED:
-        return False
-    if item.source is None:
-        return True
-    match item.source.kind:
-        case SourceKind.ACTIONS:
-            return bool(tx.actions.list_carried_over(meeting))
-        case SourceKind.VOTE:
-            vote = tx.votes.get(item.source.id)
-            return vote is not None and vote.state is not VoteState.VOID
-        case SourceKind.GROUP:
-            group = tx.groups.get(item.source.id)
-            return group.kind is GroupKind.ADVISORY or group.id in _list_presenting(tx, meeting.id)
-
-
-def _list_presenting(tx: Transaction, meeting_id: int) -> set[int]:
-    """The groups that have something to report. At meetings from before reports, any update was enough."""
-    reports = (report for report in tx.updates.list_reports(meeting_id) if report.withdrawn_at is None)
-    return {report.group_id for report in reports if report.text or not report.is_report}
-
-
 def list_unopened_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
     return [vote for vote in tx.votes.of_meeting(meeting.id) if vote.state in UNOPENED_STATES]
 
@@ -169,112 +133,13 @@ def read_meeting(tx: Transaction, meeting_id: int) -> Meeting:
     return expect(tx.meetings.get(meeting_id))
 
 
-def find_current_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
-    """The state of a note, by the result of its last consensus call."""
-    return find_minutes_state(minutes, map(_find_final_result, list_minutes_calls(tx, minutes)))
+def list_delegates(tx: Transaction, organisation_id: int, *ranks: Rank) -> list[int]:
+    """The ids of the people who hold these ranks for an organisation at the global meeting."""
+    held = tx.delegations.of_organisation(organisation_id)
+    return [mandate.member_id for mandate in held if mandate.group_id is None and mandate.rank in ranks]
 
 
-def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:
-    """The last consensus call about a note, followed by the motion made from it and its repetitions."""
-    calls: list[Vote] = []
-    number = minutes.calls[-1] if minutes.calls else None
-    while number is not None:
-        vote = expect(tx.votes.get(number))
-        calls.append(vote)
-        number = tx.vote_history.rerun_as(number)
-    return calls
-
-
-def _find_final_result(vote: Vote) -> Result | None:
-    """The final result of a vote; None while it can change."""
-    return (vote.result or Result.VOID) if is_final(vote) else None
-
-
-def suggest_items(tx: Transaction, meeting_id: int) -> None:
-    """Adds an item for each source to the agenda, until the agenda closes. It can run again without harm.
-
-    Sources are open actions of earlier meetings, the advisory group, groups with a report for the meeting,
-    and motions of the global meeting.
-    """
-    if tx.agenda.get_freeze(meeting_id) is not None:
-        return
-    tx.agenda.suggest(meeting_id, Source(SourceKind.ACTIONS), ItemKind.DISCUSSION)
-    posted = _list_presenting(tx, meeting_id)
-    for group in tx.groups.all():
-        if group.kind is GroupKind.ADVISORY or group.id in posted:
-            tx.agenda.suggest(meeting_id, Source(SourceKind.GROUP, group.id), ItemKind.INFORMATION, group.id)
-    for vote in tx.votes.of_meeting(meeting_id):
-        if vote.state is not VoteState.DRAFT or tx.elections.of_vote(vote.id) is not None:
-            put_on_agenda(tx, vote)
-
-
-def put_on_agenda(tx: Transaction, vote: Vote) -> None:
-    """Puts a motion of the global meeting on its agenda. Only its mover sees a draft before that."""
-    is_motion = vote.rule.body == Body.PLENARY and tx.minutes.find_by_call(vote.id) is None
-    if vote.meeting_id is not None and is_motion:
-        source = Source(SourceKind.VOTE, vote.id)
-        tx.agenda.suggest(vote.meeting_id, source, ItemKind.DECISION, vote.group_id, vote.mover_id)
-
-
-def was_on_agenda(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote is or was on the agenda of its meeting, so that others have seen it."""
-    items = tx.agenda.of_meeting(vote.meeting_id) if vote.meeting_id is not None else ()
-    return any(item.source == Source(SourceKind.VOTE, vote.id) for item in items)
-
-
-def waits_for_meeting(tx: Transaction, draft: Vote, meeting: Meeting) -> bool:
-    """Whether it is too early to open a motion, because it would begin at once and not with its meeting."""
-    return draft.opens_at is None and tx.now < meeting.starts_at and tx.elections.of_vote(draft.id) is None
-
-
-def was_discarded_unseen(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote was discarded while it was a draft that only its mover had seen."""
-    if vote.state is not VoteState.VOID or vote.opened_at is not None or was_on_agenda(tx, vote):
-        return False
-    steps = {step.kind for step in tx.vote_history.steps(vote.id)}
-    return StepKind.SCHEDULED not in steps and tx.elections.of_vote(vote.id) is None
-
-
-@dataclass(frozen=True, slots=True)
-class Missing:
-    registrations: Sequence[Organisation]
-    organisations: int
-    updates: Sequence[Group]
-    delegates: Sequence[Organisation]
-    """voting units without a delegate"""
-    units: int
-    roles: Mapping[Group, Sequence[Role]]
-    items: Sequence[Item]
-    """proposed, and neither accepted nor dropped"""
-    motions: Sequence[Vote]
-    """drafted, and not opened yet"""
-    mandates: Sequence[Group]
-    """groups whose mandate ends before the meeting"""
-
-
-def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
-    groups, organisations = list_reporting_groups(tx), tx.organisations.by_id()
-    units = {unit_of(o.id, organisations) for o in organisations.values() if o.votes}
-    mandates, represented = tx.mandates.all_current(), tx.delegations.list_represented()
-    return Missing(
-        registrations=list_unregistered(tx, meeting),
-        organisations=len(organisations),
-        updates=list_groups_without_report(tx, meeting),
-        delegates=[unit for unit in units if unit.id not in represented],
-        units=len(units),
-        roles={group: vacant for group in groups if (vacant := list_vacant_roles(tx, group))},
-        items=[item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED],
-        motions=[
-            vote
-            for vote in tx.votes.of_meeting(meeting.id)
-            if vote.state is VoteState.DRAFT and was_on_agenda(tx, vote)
-        ],
-        mandates=[
-            group
-            for group in groups
-            if group.id in mandates
-            and mandates[group.id].since
-            < ends_at(mandates[group.id].charter, tx.community.zone)
-            <= meeting.starts_at
-        ],
-    )
+def list_all_delegates(tx: Transaction) -> set[int]:
+    organisations = tx.organisations.all()
+    tx.read_people(organisations)
+    return {member for own in organisations for member in list_delegates(tx, own.id, Rank.DELEGATE)}

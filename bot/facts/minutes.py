@@ -1,11 +1,14 @@
-"""Questions about the minutes of a meeting: the results in them, and whether these still hold."""
+"""Questions about the minutes of a meeting: their state, their results, and whether these still hold."""
 
 from __future__ import annotations
 
 from bot.domain.elections.elections import Election, ElectionState
+from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes
-from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
+from bot.domain.meetings.minutes import Minutes, MinutesState
+from bot.domain.votes.history import is_final
+from bot.domain.votes.rolls import find_minutes_state
+from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
 from bot.facts.meetings import list_votes_held, read_meeting
 from bot.ports import Transaction
 
@@ -55,3 +58,24 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
     if version.results is not None:
         return version.results != list_results(tx, meeting)
     return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
+
+
+def find_current_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
+    """The state of a note, by the result of its last consensus call."""
+    return find_minutes_state(minutes, map(_find_final_result, list_minutes_calls(tx, minutes)))
+
+
+def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:
+    """The last consensus call about a note, followed by the motion made from it and its repetitions."""
+    calls: list[Vote] = []
+    number = minutes.calls[-1] if minutes.calls else None
+    while number is not None:
+        vote = expect(tx.votes.get(number))
+        calls.append(vote)
+        number = tx.vote_history.rerun_as(number)
+    return calls
+
+
+def _find_final_result(vote: Vote) -> Result | None:
+    """The final result of a vote; None while it can change."""
+    return (vote.result or Result.VOID) if is_final(vote) else None

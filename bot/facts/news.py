@@ -8,7 +8,8 @@ from datetime import datetime, timedelta
 
 from bot.domain.groups.groups import Group, Membership
 from bot.domain.groups.updates import Update
-from bot.domain.meetings.agenda import ActionPoint, Entry, sort_own_first
+from bot.domain.meetings.actions import ActionPoint, sort_own_first
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Move
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState

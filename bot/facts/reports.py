@@ -19,8 +19,8 @@ from bot.domain.groups.mandates import deliverable_progress, version_at
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.reports import sort_by_need
 from bot.domain.groups.updates import Update
-from bot.domain.meetings.archive import PieceKind, Wanted
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.search import PieceKind, Wanted
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
 from bot.facts.groups import list_reporting_groups

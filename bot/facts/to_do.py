@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from bot.domain.groups.groups import LEADING, Group
-from bot.domain.meetings.agenda import ActionPoint
+from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Claim

@@ -9,8 +9,9 @@ from bot.domain.groups.updates import Statement, Update, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal
+from bot.facts.agenda import suggest_items
 from bot.facts.groups import find_lead, list_roles
-from bot.facts.meetings import is_asked_for, list_coming_meetings, suggest_items
+from bot.facts.meetings import is_asked_for, list_coming_meetings
 from bot.facts.prompts import renew_requests, tell
 from bot.facts.reports import list_groups_without_report
 from bot.groups import prompts

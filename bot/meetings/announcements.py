@@ -1,9 +1,8 @@
-"""Who gets the messages around a meeting, from its briefing to its minutes."""
+"""Who gets the last call, the reminders of a meeting and its sessions, its outcome and its minutes."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from datetime import datetime
+from collections.abc import Iterator
 
 from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
@@ -13,11 +12,12 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.domain.votes.votes import Vote
-from bot.facts import announcements as facts
+from bot.facts import decisions as facts
+from bot.facts.briefing import SAME
 from bot.facts.meetings import (
     find_own_answer,
     list_attendees,
-    list_coming_meetings,
+    list_delegates,
     list_meeting_matters,
     list_unregistered,
     read_meeting,
@@ -28,172 +28,42 @@ from bot.facts.prompts import (
     Planned,
     PromptKind,
     Recipient,
-    is_switched_on,
     list_mail_readers,
     renew_requests,
     replan_prompts,
-    tell,
 )
+from bot.meetings.audience import (
+    explain_coming,
+    explain_delegate,
+    find_unmoved_meeting,
+    list_readers,
+    list_untold,
+    write_stamp,
+)
+from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW, list_briefed, send_late_briefing
 from bot.meetings.cards import announcements as cards
 from bot.meetings.cards import meetings
 from bot.meetings.cards.rescheduling import list_meeting_events
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.ports.outgoing import PromptState
-from bot.views import Card, Text
-
-
-def _stamp(at: datetime) -> str:
-    """Part of a prompt's key, so that a message whose time has changed is planned again."""
-    return f"{at:%Y%m%dT%H%M}"
-
-
-def _list_readers(tx: Transaction, ids: Iterable[int], unit: str = "") -> Iterator[Recipient]:
-    """Those who belong to the community and have an account. The others hear of it when they are invited."""
-    wanted = {*ids} - {member.id for member in tx.people.list_without_account()}
-    tx.read_people(wanted)
-    for member in map(tx.people.member, sorted(wanted)):
-        if member.is_in_community:
-            yield Recipient(member, unit)
-
-
-def _list_untold(
-    tx: Transaction, kinds: Iterable[PromptKind], matter: Matter, since: datetime, ids: Iterable[int]
-) -> Iterator[Recipient]:
-    told = {
-        posted.prompt.member_id
-        for posted in tx.deliveries.list_about([kind.name for kind in kinds], matter.subject_id)
-        if (posted.sent_at or EVER) >= since
-        or (posted.fate is PromptState.NEW and posted.prompt.kind in (BRIEFING_NOW.name, BRIEFING_AGAIN.name))
-    }
-    return _list_readers(tx, (member for member in ids if member not in told), _stamp(matter.begins))
-
-
-def _find_unmoved(tx: Transaction, prompt: Prompt) -> Meeting | None:
-    """The meeting of a prompt, unless it has begun, moved or been cancelled."""
-    meeting = read_meeting(tx, prompt.subject_id)
-    return meeting if meeting.dropped_at is None and tx.now < meeting.starts_at == prompt.deadline else None
-
-
-def _explain_coming(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
-    if member.id in list_attendees(tx, read_meeting(tx, prompt.subject_id), member.organisation_id or 0):
-        return speech.text("You get this because you have signed up.")
-    return _explain_delegate(tx, prompt, member, speech)
-
-
-def _explain_delegate(tx: Transaction, _: Prompt, member: Member, speech: Speech) -> Text:
-    name = tx.organisations.get(member.organisation_id).name if member.organisation_id else "—"
-    return speech.text("You get this because you speak for {organisation}.", organisation=name)
-
-
-def list_briefed(tx: Transaction, meeting: Meeting) -> set[int]:
-    return {*list_attendees(tx, meeting), *facts.list_all_delegates(tx)}
-
-
-def _list_briefings(tx: Transaction) -> Iterator[Matter]:
-    """The latest round of each briefing, and the planned one if it is still to come."""
-    for meeting in list_coming_meetings(tx):
-        if latest := facts.find_round(tx, meeting):
-            yield Matter(meeting.id, latest.at, meeting.starts_at)
-        if (planned := facts.find_briefing_time(tx, meeting)) > tx.now:
-            yield Matter(meeting.id, planned, meeting.starts_at)
-
-
-def _list_unbriefed(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    meeting = read_meeting(tx, matter.subject_id)
-    latest = facts.find_round(tx, meeting)
-    since = latest.since if latest and latest.at == matter.begins else matter.begins - facts.SAME
-    return _list_untold(tx, _BRIEFINGS, matter, since, list_briefed(tx, meeting))
-
-
-def _build_briefing_key(tx: Transaction, matter: Matter) -> str:
-    manual = facts.list_manual_briefings(tx, read_meeting(tx, matter.subject_id))
-    return join_key("briefing", matter.subject_id, f"{matter.begins:%Y%m%d}", len(manual))
-
-
-def _has_briefing(
-    tx: Transaction, meeting: Meeting, member: Member, since: datetime, *kinds: PromptKind
-) -> bool:
-    sent = tx.messages.list_sent_to(member.id, 3, [kind.name for kind in kinds])
-    return any(prompt.subject_id == meeting.id and at >= since for prompt, at in sent)
-
-
-def _render_due_briefing(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
-) -> Card | None:
-    meeting = _find_unmoved(tx, prompt)
-    latest = facts.find_round(tx, meeting) if meeting else None
-    if meeting is None or latest is None or prompt.unit != _stamp(latest.at):
-        return None
-    if _has_briefing(tx, meeting, member, latest.since, BRIEFING_NOW, BRIEFING_AGAIN):
-        return None
-    return cards.render_briefing(tx, meeting, speech, url)
-
-
-def _render_briefing(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str) -> Card | None:
-    meeting = read_meeting(tx, prompt.subject_id)
-    return None if meeting.dropped_at else cards.render_briefing(tx, meeting, speech, url)
-
-
-def _name_briefing(_: Transaction, __: Prompt, speech: Speech) -> str:
-    return speech.words("Briefing")
-
-
-BRIEFING = Planned(
-    "briefing",
-    linked=_render_due_briefing,
-    answered=_render_briefing,
-    topic=_name_briefing,
-    matters=_list_briefings,
-    asked=_list_unbriefed,
-    whom="participants",
-    why=_explain_coming,
-    calendar=list_meeting_events,
-    by_mail=cards.adapt_briefing,
-    notice=_build_briefing_key,
-    begins=True,
-    news=True,
-)
-BRIEFING_NOW = PromptKind(
-    "briefing-now",
-    linked=_render_briefing,
-    topic=_name_briefing,
-    why=_explain_coming,
-    calendar=list_meeting_events,
-    by_mail=cards.adapt_briefing,
-)
-"""For somebody who has just signed up, and is therefore awake."""
-BRIEFING_AGAIN = PromptKind(
-    "briefing-again",
-    linked=_render_briefing,
-    topic=_name_briefing,
-    why=_explain_coming,
-    calendar=list_meeting_events,
-    by_mail=cards.adapt_briefing,
-)
-"""The copy for the secretary who sends it; see `bot.facts.announcements.AGAIN`."""
-_BRIEFINGS = (BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN)
+from bot.views import Card
 
 
 def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
     """Sends the briefing to somebody who signs up late, and plans what else they get from now on."""
-    colleagues = facts.list_delegates(tx, member.organisation_id or 0, *Rank)
+    colleagues = list_delegates(tx, member.organisation_id or 0, *Rank)
     renew_requests(tx, LAST_CALL, meeting.id, {member.id, *colleagues})
     if find_own_answer(tx, meeting, member) is Attendance.NO:
         return
     replan_prompts(tx)
-    is_sent = tx.now < meeting.starts_at and is_switched_on(tx, BRIEFING)
-    latest = facts.find_round(tx, meeting) if is_sent else None
-    if latest and not _has_briefing(tx, meeting, member, latest.since, *_BRIEFINGS):
-        key = join_key("briefing-now", meeting.id, _stamp(latest.at))
-        tell(tx, key, BRIEFING_NOW, meeting.id, [member.id], deadline=meeting.starts_at)
+    send_late_briefing(tx, meeting, member)
 
 
 def _list_undecided(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     silent = list_unregistered(tx, read_meeting(tx, matter.subject_id))
     tx.read_people(silent)
-    asked = {member for own in silent for member in facts.list_delegates(tx, own.id, *Rank)}
-    return _list_readers(tx, asked - tx.sign_ups.answers(matter.subject_id).keys())
+    asked = {member for own in silent for member in list_delegates(tx, own.id, *Rank)}
+    return list_readers(tx, asked - tx.sign_ups.answers(matter.subject_id).keys())
 
 
 LAST_CALL = Planned(
@@ -204,20 +74,20 @@ LAST_CALL = Planned(
     matters=list_meeting_matters,
     asked=_list_undecided,
     whom="delegates",
-    why=_explain_delegate,
+    why=explain_delegate,
 )
 
 
 def _list_coming(tx: Transaction, matter: Matter, rule: PromptRule, _: History) -> Iterator[Recipient]:
     """Those who come. If the briefing or the last call has just told them when, they need no reminder."""
-    lately = matter.deadline - max(rule.before) - facts.SAME / 2
+    lately = matter.deadline - max(rule.before) - SAME / 2
     late = tx.deliveries.list_recent([BRIEFING_NOW.name, LAST_CALL.name], matter, lately)
     coming = list_attendees(tx, read_meeting(tx, matter.subject_id))
-    return _list_readers(tx, coming.keys() - {posted.prompt.member_id for posted in late})
+    return list_readers(tx, coming.keys() - {posted.prompt.member_id for posted in late})
 
 
 def _render_eve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
-    meeting = _find_unmoved(tx, prompt)
+    meeting = find_unmoved_meeting(tx, prompt)
     return cards.render_eve(tx, meeting, member, speech, url) if meeting else None
 
 
@@ -228,7 +98,7 @@ EVE = Planned(
     matters=list_meeting_matters,
     asked=_list_coming,
     whom="participants",
-    why=_explain_coming,
+    why=explain_coming,
     calendar=list_meeting_events,
     news=True,
 )
@@ -243,7 +113,7 @@ def _list_sessions(tx: Transaction) -> Iterator[Matter]:
 def _list_online(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     session = tx.sessions.get(matter.subject_id)
     coming = list_attendees(tx, read_meeting(tx, session.meeting_id)) if session else {}
-    return _list_readers(tx, (member for member, how in coming.items() if how is Attendance.ONLINE))
+    return list_readers(tx, (member for member, how in coming.items() if how is Attendance.ONLINE))
 
 
 def _render_coming_session(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
@@ -261,7 +131,7 @@ def _render_session(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
 
 
 def _build_session_key(matter: Matter) -> str:
-    return join_key("session", matter.subject_id, _stamp(matter.deadline))
+    return join_key("session", matter.subject_id, write_stamp(matter.deadline))
 
 
 def is_too_late(tx: Transaction, key: str) -> bool:
@@ -308,12 +178,12 @@ def _list_everybody(tx: Transaction, matter: Matter, *_: object) -> Iterator[Rec
     organisations = tx.organisations.all() if has_outcome else ()
     tx.read_people(organisations)
     people = (member.id for own in organisations for member in tx.people.list_confirmed(own.id))
-    return _list_untold(tx, (OUTCOME,), matter, matter.begins - facts.SAME, people)
+    return list_untold(tx, (OUTCOME,), matter, matter.begins - SAME, people)
 
 
 def _render_due_outcome(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
     at = facts.find_outcome_time(tx, read_meeting(tx, prompt.subject_id))
-    is_due = at <= tx.now and prompt.unit == _stamp(at)
+    is_due = at <= tx.now and prompt.unit == write_stamp(at)
     return _render_outcome(tx, prompt, member, speech, "") if is_due else None
 
 
@@ -352,7 +222,7 @@ def _list_minutes_readers(tx: Transaction, matter: Matter, *_: object) -> Iterat
     """Delegates and those who came. People who have only mail do not see it in a channel, and get it too."""
     briefed = list_briefed(tx, read_meeting(tx, matter.subject_id))
     present = list_people_present(tx.attendance.of_meeting(matter.subject_id))
-    return _list_readers(tx, {*briefed, *present, *list_mail_readers(tx, tx.groups.plenary.id)})
+    return list_readers(tx, {*briefed, *present, *list_mail_readers(tx, tx.groups.plenary.id)})
 
 
 MINUTES = Planned(

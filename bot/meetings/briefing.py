@@ -1,243 +1,118 @@
-"""The whole briefing of a meeting, in the parts that its page and its files both show."""
+"""Who gets the briefing of a meeting, and when."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator
 from datetime import datetime
 
-from bot.domain.backgrounds import About, Background, Paper
-from bot.domain.community import choose_name
-from bot.domain.elections.elections import Election
-from bot.domain.groups.groups import Group
-from bot.domain.groups.updates import ReportState, Update, UpdateKind
-from bot.domain.instants import wall
-from bot.domain.meetings.agenda import ItemState, SourceKind
+from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.profiles import Kind
-from bot.domain.votes.endorsements import Subject, SubjectKind
-from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.facts import briefing as facts
-from bot.facts.reports import collect_facts, list_groups_without_report, list_reports
-from bot.groups.cards.reports import describe_facts, name_state
-from bot.meetings.cards import agenda
-from bot.meetings.cards.briefing import summarise
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Matter, Prompt
+from bot.facts.briefing import AGAIN, NOW, SAME, find_briefing_time, find_round, list_manual_briefings
+from bot.facts.meetings import list_all_delegates, list_attendees, list_coming_meetings, read_meeting
+from bot.facts.prompts import Planned, PromptKind, Recipient, is_switched_on, tell
+from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
+from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing
+from bot.meetings.cards.rescheduling import list_meeting_events
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Element, Link, Spans, Strong, Style, plain
-from bot.votes.cards import endorsements
-from bot.votes.cards.backgrounds import render_background
-from bot.votes.cards.ballots import option_label
-from bot.votes.cards.results import outcome_line
-from bot.votes.cards.rule_words import vote_name
-from bot.votes.cards.votes import question_words
-
-WORDS_A_MINUTE = 200
+from bot.views import Card
 
 
-@dataclass(frozen=True, slots=True)
-class Topic:
-    """A vote, a report or an agenda item."""
-
-    anchor: str
-    title: str
-    path: str = ""
-    """the page that has all of it"""
-    label: str = ""
-    """its kind or state, in a word"""
-    state: ReportState | None = None
-    background: Background = Background()  # noqa: RUF009 - it is frozen
-    request: str = ""
-    notes: tuple[Element, ...] = ()
-    byline: Spans = ()
+def list_briefed(tx: Transaction, meeting: Meeting) -> set[int]:
+    return {*list_attendees(tx, meeting), *list_all_delegates(tx)}
 
 
-@dataclass(frozen=True, slots=True)
-class Slot:
-    """A line of the agenda. `anchor` is that of its topic, if there is something to read."""
-
-    title: str
-    at: datetime | None
-    anchor: str
-    papers: int
-
-
-@dataclass(frozen=True, slots=True)
-class Briefing:
-    words: Background
-    """from the secretariat"""
-    votes: Sequence[Topic]
-    reports: Sequence[Topic]
-    items: Sequence[Topic]
-    """other items that have a background"""
-    agenda: Sequence[Slot]
-
-    @property
-    def topics(self) -> tuple[Topic, ...]:
-        return (*self.votes, *self.reports, *self.items)
-
-    @property
-    def minutes(self) -> int:
-        """About how long it takes to read, without the papers."""
-        texts = (self.words.text, *(f"{t.title} {t.background.text} {t.request}" for t in self.topics))
-        return sum(len(text.split()) for text in texts) // WORDS_A_MINUTE + 1
-
-    def list_days(self, zone: str) -> list[tuple[datetime, list[tuple[str, Slot]]]]:
-        """The agenda by days, with the hour of each item. One without an hour stays with the one before."""
-        days: list[tuple[datetime, list[tuple[str, Slot]]]] = []
-        for slot in self.agenda:
-            if slot.at and not (days and wall(days[-1][0], zone).date() == wall(slot.at, zone).date()):
-                days.append((slot.at, []))
-            days[-1][1].append((f"{wall(slot.at, zone):%H:%M}" if slot.at else "", slot))
-        return days
+def _list_briefings(tx: Transaction) -> Iterator[Matter]:
+    """The latest round of each briefing, and the planned one if it is still to come."""
+    for meeting in list_coming_meetings(tx):
+        if latest := find_round(tx, meeting):
+            yield Matter(meeting.id, latest.at, meeting.starts_at)
+        if (planned := find_briefing_time(tx, meeting)) > tx.now:
+            yield Matter(meeting.id, planned, meeting.starts_at)
 
 
-def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Briefing:
-    votes = [
-        *(_build_vote(tx, vote, speech, url) for vote in facts.list_votes_to_read(tx, meeting)),
-        *(_build_election(election, speech) for election in facts.list_nominating(tx, meeting)),
-    ]
-    reports = list(_build_reports(tx, meeting, speech, url))
-    anchors = {topic.anchor: topic for topic in (*votes, *reports)}
-    items, slots = [], []
-    for item, at in facts.find_timetable(tx, meeting):
-        title, background = agenda.title(tx, item, speech), facts.read_background(tx, item)
-        if item.source is None and item.state is ItemState.PROPOSED:
-            title = speech.words("{title} (proposed for the agenda)", title=title)
-        topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None
-        if background and not (item.source and item.source.kind is SourceKind.VOTE):
-            items.append(Topic(f"item-{item.id}", title, background=background))
-            topic = topic or items[-1]
-        slots.append(Slot(title, at, topic.anchor if topic else "", len(background.papers)))
-    return Briefing(tx.backgrounds.get(About.MEETING, meeting.id), votes, reports, items, slots)
+def _list_unbriefed(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+    meeting = read_meeting(tx, matter.subject_id)
+    latest = find_round(tx, meeting)
+    since = latest.since if latest and latest.at == matter.begins else matter.begins - SAME
+    return list_untold(tx, _BRIEFINGS, matter, since, list_briefed(tx, meeting))
 
 
-def _build_vote(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Topic:
-    profile, rule = tx.community.profile(vote.rule.profile), vote.rule
-    background, notes = tx.backgrounds.get(About.VOTE, vote.id), []
-    if rule.subject and (paper := _find_paper(tx, Subject.parse(rule.subject), speech, url)):
-        background = replace(background, papers=(paper, *background.papers))
-    if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
-        options = " · ".join(option_label(rule, option.key, speech.language) for option in rule.options)
-        notes.append(speech.text("To choose from: {options}", options=options))
-    return Topic(
-        f"vote-{vote.id}",
-        plain(question_words(rule, speech)),
-        "" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
-        choose_name(profile.names, speech.language) if profile else vote_name(vote, speech),
-        background=background,
-        notes=tuple(notes),
-        byline=_describe_stage(tx, vote, speech),
-    )
+def _build_briefing_key(tx: Transaction, matter: Matter) -> str:
+    manual = list_manual_briefings(tx, read_meeting(tx, matter.subject_id))
+    return join_key("briefing", matter.subject_id, f"{matter.begins:%Y%m%d}", len(manual))
 
 
-def _find_paper(tx: Transaction, subject: Subject, speech: Speech, url: str) -> Paper | None:
-    """Where to read what a vote would endorse."""
-    title = speech.words(
-        "{title}, version {version}",
-        title=endorsements.subject_title(tx, subject, speech),
-        version=subject.version,
-    )
-    if subject.kind is SubjectKind.MANDATE:
-        return Paper(f"{url}/groups/{subject.key}", title)
-    output = tx.outputs.get(int(subject.key))
-    address = output.version(subject.version).url if output else ""
-    return Paper(address, title) if address else None
+def _has_briefing(
+    tx: Transaction, meeting: Meeting, member: Member, since: datetime, *kinds: PromptKind
+) -> bool:
+    sent = tx.messages.list_sent_to(member.id, 3, [kind.name for kind in kinds])
+    return any(prompt.subject_id == meeting.id and at >= since for prompt, at in sent)
 
 
-def _describe_stage(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
-    if vote.state in COUNTED_STATES:
-        return outcome_line(tx, vote, speech)
-    if vote.opened_at:
-        return speech.say("Voting closes {at}", at=vote.closes_at)
-    if vote.state is VoteState.SCHEDULED:
-        return speech.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
-    return speech.say("The chair or the secretariat opens this vote")
+def _render_due_briefing(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> Card | None:
+    meeting = find_unmoved_meeting(tx, prompt)
+    latest = find_round(tx, meeting) if meeting else None
+    if meeting is None or latest is None or prompt.unit != write_stamp(latest.at):
+        return None
+    if _has_briefing(tx, meeting, member, latest.since, BRIEFING_NOW, BRIEFING_AGAIN):
+        return None
+    return render_briefing(tx, meeting, speech, url)
 
 
-def _build_election(election: Election, speech: Speech) -> Topic:
-    return Topic(
-        f"election-{election.id}",
-        choose_name(election.question, speech.language),
-        label=speech.words("Election"),
-        byline=speech.say("Nominations close {at}", at=election.closes_at),
-    )
+def _render_briefing(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str) -> Card | None:
+    meeting = read_meeting(tx, prompt.subject_id)
+    return None if meeting.dropped_at else render_briefing(tx, meeting, speech, url)
 
 
-def _build_reports(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Iterator[Topic]:
-    """The reports, those of groups that need help first, and then the groups without one."""
-    reported = set()
-    for report in list_reports(tx, meeting):
-        anchor = f"update-{report.id}" if report.group_id in reported else f"group-{report.group_id}"
-        reported.add(report.group_id)
-        yield build_report(tx, report, meeting, speech, url, anchor)
-    news = facts.list_news_for(tx, meeting)
-    for group in list_groups_without_report(tx, meeting):
-        if group.id not in reported:
-            posted = [update for update in news.get(group.id, ()) if update.text and not update.withdrawn_at]
-            yield _build_missing(group, len(posted), speech, url)
+def _name_briefing(_: Transaction, __: Prompt, speech: Speech) -> str:
+    return speech.words("Briefing")
 
 
-def build_report(
-    tx: Transaction, report: Update, meeting: Meeting, speech: Speech, url: str, anchor: str = ""
-) -> Topic:
-    group, author = tx.groups.get(report.group_id), tx.people.member(report.member_id).name
-    done = describe_facts(tx, collect_facts(tx, group, meeting), speech, url) if report.is_report else ()
-    if report.kind is UpdateKind.ENTERED:
-        author = speech.words("Entered by {person} of the secretariat", person=author)
-    label = name_state(report.state, speech) if report.state else ""
-    return Topic(
-        anchor,
-        group.name_in(speech.language),
-        f"/updates/{report.id}",
-        label if report.text else speech.words("Nothing to report"),
-        report.state,
-        Background(report.markdown, tuple(map(Paper, report.links))),
-        report.request,
-        byline=(author, *(span for line in done for span in (" · ", *line))),
-    )
+BRIEFING = Planned(
+    "briefing",
+    linked=_render_due_briefing,
+    answered=_render_briefing,
+    topic=_name_briefing,
+    matters=_list_briefings,
+    asked=_list_unbriefed,
+    whom="participants",
+    why=explain_coming,
+    calendar=list_meeting_events,
+    by_mail=adapt_briefing,
+    notice=_build_briefing_key,
+    begins=True,
+    news=True,
+)
+BRIEFING_NOW = PromptKind(
+    NOW,
+    linked=_render_briefing,
+    topic=_name_briefing,
+    why=explain_coming,
+    calendar=list_meeting_events,
+    by_mail=adapt_briefing,
+)
+"""For somebody who has just signed up, and is therefore awake."""
+BRIEFING_AGAIN = PromptKind(
+    AGAIN,
+    linked=_render_briefing,
+    topic=_name_briefing,
+    why=explain_coming,
+    calendar=list_meeting_events,
+    by_mail=adapt_briefing,
+)
+"""The copy for the secretary who sends it."""
+_BRIEFINGS = (BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN)
 
 
-def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topic:
-    path = f"/groups/{group.slug}"
-    posted = speech.count_words("{count} update by its members", "{count} updates by its members", updates)
-    byline = (Link(posted, url + path),) if updates else ()
-    return Topic(
-        f"group-{group.id}", group.name_in(speech.language), path, speech.words("No report"), byline=byline
-    )
-
-
-def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str) -> Card:
-    """The briefing as a document. It may be sent on, so it has no link to take part."""
-    briefing = collect_briefing(tx, meeting, speech, url)
-    sites = ", ".join(site.name for site in tx.sites.of_meeting(meeting.id))
-    dates = speech.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
-    body: list[Element] = [
-        speech.paragraph(*dates, *((" · ", sites) if sites else ()), style=Style.MUTED),
-        *render_background(briefing.words, speech),
-        speech.text("In short", Style.HEADING),
-        *summarise(tx, meeting, speech),
-        *_render_topics(speech.words("To decide"), briefing.votes, speech),
-        *_render_topics(speech.words("Reports of the groups"), briefing.reports, speech),
-        *([endorsements.not_endorsed(speech)] if briefing.reports else ()),
-        *_render_topics(speech.words("Background and papers"), briefing.items, speech),
-    ]
-    for at, lines in briefing.list_days(zone):
-        day = speech.day(wall(at, zone).date())
-        body.append(speech.paragraph(f"{speech.words('Agenda')} · {day}", style=Style.HEADING))
-        body += (speech.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
-    return speech.card(speech.words("Briefing: {meeting}", meeting=meeting), *body)
-
-
-def _render_topics(heading: str, topics: Sequence[Topic], speech: Speech) -> Iterator[Element]:
-    if topics:
-        yield speech.paragraph(heading, style=Style.HEADING)
-    for topic in topics:
-        yield speech.paragraph(topic.title, style=Style.SUBHEADING)
-        if topic.label or topic.byline:
-            label = (Strong(topic.label), " · " if topic.byline else "") if topic.label else ()
-            yield speech.paragraph(*label, *topic.byline, style=Style.MUTED)
-        yield from render_background(topic.background, speech)
-        if topic.request:
-            yield speech.paragraph(Strong(speech.words("Asks the meeting for:")), " ", topic.request)
-        yield from topic.notes
+def send_late_briefing(tx: Transaction, meeting: Meeting, member: Member) -> None:
+    """Sends the briefing to a member who has signed up after the others got it."""
+    is_sent = tx.now < meeting.starts_at and is_switched_on(tx, BRIEFING)
+    latest = find_round(tx, meeting) if is_sent else None
+    if latest and not _has_briefing(tx, meeting, member, latest.since, *_BRIEFINGS):
+        key = join_key("briefing-now", meeting.id, write_stamp(latest.at))
+        tell(tx, key, BRIEFING_NOW, meeting.id, [member.id], deadline=meeting.starts_at)

@@ -11,8 +11,8 @@ from bot.domain.profiles import Kind
 from bot.domain.votes.history import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
-from bot.facts.meetings import find_phases, list_minutes_calls
-from bot.facts.minutes import find_minutes_of
+from bot.facts.meetings import find_phases
+from bot.facts.minutes import find_minutes_of, list_minutes_calls
 from bot.facts.prompts import tell
 from bot.meetings.cards.minutes_versions import Content, draft_content
 from bot.meetings.prompts import MINUTES_CORRECTED, MINUTES_STEP

@@ -8,7 +8,9 @@ from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.facts import meetings as facts
 from bot.facts.prompts import Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
 from bot.facts.to_do import has_owner
-from bot.meetings.cards import decisions, meetings, minutes, missing, rescheduling
+from bot.meetings.cards import meetings, minutes, missing, rescheduling
+from bot.meetings.cards.actions import render_due_action
+from bot.meetings.cards.minutes_steps import render_next_step
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -55,10 +57,10 @@ def _of_action(_: Transaction, __: Prompt, speech: Speech) -> str:
     return speech.words("An action of yours")
 
 
-ACTION_GIVEN = PromptKind("action-given", decisions.render_due_action, topic=_of_action)
+ACTION_GIVEN = PromptKind("action-given", render_due_action, topic=_of_action)
 ACTION_DUE = Planned(
     "action-due",
-    decisions.render_due_action,
+    render_due_action,
     topic=_of_action,
     matters=lambda tx: (Matter(a.id, EVER, a.due_at) for a in tx.actions.list_open() if a.due_at > tx.now),
     asked=_owner,
@@ -86,7 +88,7 @@ LINK_CHANGED = PromptKind(
 )
 OPEN_AT_MOVE = PromptKind("open-at-move", meetings.render_open_at_move)
 
-MINUTES_STEP = PromptKind("note", minutes.render_next_step)
+MINUTES_STEP = PromptKind("note", render_next_step)
 MINUTES_CORRECTED = PromptKind("note-corrected", linked=minutes.render_corrected)
 
 KINDS: tuple[PromptKind, ...] = (

@@ -12,8 +12,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.elections import prompts as elections
-from bot.facts.announcements import list_delegates
-from bot.facts.meetings import is_asked_for
+from bot.facts.meetings import is_asked_for, list_delegates
 from bot.facts.page_parts import render_part
 from bot.facts.prompts import RECENT, Planned, PromptKind, build_rewriting
 from bot.facts.to_do import find_open_duties

@@ -25,6 +25,7 @@ from bot.groups.commands import (
 from bot.home.commands import help as help_commands
 from bot.home.commands import settings, start, why
 from bot.meetings.commands import (
+    actions,
     agenda,
     agenda_items,
     attendance,
@@ -34,6 +35,7 @@ from bot.meetings.commands import (
     meetings,
     minutes,
     minutes_corrections,
+    search,
     sessions,
     sign_ups,
 )
@@ -74,10 +76,10 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
     subjects = (
         start, help_commands, ballots, ballot_forms, votes, remarks, updates, agenda, outputs, groups,
         mandates, mandate_drafts, proposals, lifecycle, standing, channels, meetings, sessions, attendance,
-        agenda_items, decisions, calendar_feeds, minutes, minutes_corrections, motions, quick_polls,
-        message_menu, drafts, consensus, elections, nominations, candidacies, closing, restoring, results,
-        recusing, settings, corrections, desk, briefing, leaving, mail, accounts, delegates, admission,
-        own_data, tools, seats, why, sign_ups, joining, links, claims, directory, backgrounds, calls,
-        enquiries, new_update, reports,
+        agenda_items, decisions, actions, search, calendar_feeds, minutes, minutes_corrections, motions,
+        quick_polls, message_menu, drafts, consensus, elections, nominations, candidacies, closing, restoring,
+        results, recusing, settings, corrections, desk, briefing, leaving, mail, accounts, delegates,
+        admission, own_data, tools, seats, why, sign_ups, joining, links, claims, directory, backgrounds,
+        calls, enquiries, new_update, reports,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -10,9 +10,10 @@ from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
 from bot.groups.cards import calls, updates
-from bot.meetings.cards import agenda, briefing, decisions
+from bot.meetings.cards import agenda, briefing_message, decisions
 from bot.meetings.cards import minutes as minutes_cards
-from bot.meetings.cards.announcements import render_briefing, render_session
+from bot.meetings.cards.announcements import render_session
+from bot.meetings.cards.briefing_message import render_briefing
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.service.bilingual_cards import join_languages
@@ -53,7 +54,9 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
         Key.AGENDA: _chain(tx.meetings.get, lambda meeting: agenda.card(tx, meeting, speech, url)),
         Key.DECISION: _chain(tx.decisions.get_by_id, lambda entry: decisions.card(tx, entry, speech)),
         Key.MINUTES: _chain(tx.minutes.get, lambda minutes: minutes_cards.summary(tx, minutes, speech, url)),
-        "digest": _chain(tx.meetings.get, lambda meeting: briefing.render_digest(tx, meeting, speech, url)),
+        "digest": _chain(
+            tx.meetings.get, lambda meeting: briefing_message.render_digest(tx, meeting, speech, url)
+        ),
         "briefing": _chain(tx.meetings.get, lambda meeting: render_briefing(tx, meeting, speech, url)),
         "session": _chain(tx.sessions.get, lambda session: render_session(tx, session, None, speech)),
     }

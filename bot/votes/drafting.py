@@ -19,8 +19,8 @@ from bot.domain.votes import drafts as rules
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
+from bot.facts.agenda import suggest_items, was_on_agenda
 from bot.facts.groups import list_groups_of
-from bot.facts.meetings import suggest_items, was_on_agenda
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Reply

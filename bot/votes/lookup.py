@@ -17,7 +17,7 @@ from bot.domain.votes import ballots
 from bot.domain.votes.ballots import StampMatch, number_with_stamp
 from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.meetings import was_discarded_unseen, was_on_agenda
+from bot.facts.agenda import was_discarded_unseen, was_on_agenda
 from bot.phrases import marked
 from bot.ports import Transaction
 from bot.votes.cards.votes import question_words

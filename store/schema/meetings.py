@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, text
 
-from bot.domain.meetings.agenda import EntryKind, ItemKind, ItemState
+from bot.domain.meetings.agenda import ItemKind, ItemState
 from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
 from store.schema.types import Id, Json, instant, instant_if_any, number, partial_index, table, words
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.meetings.minutes import Part
-from bot.meetings.cards import minutes_names, minutes_parts
+from bot.meetings.cards import minutes_parts, minutes_persons
 from bot.requests import Reply, encode_reply
 from bot.views import Card, Element
 from tests.elections.electing import Harbour
@@ -36,7 +36,7 @@ def part(harbour: Harbour) -> Card:
 
 
 def named(harbour: Harbour, body: tuple[Element, ...]) -> str:
-    shown = harbour.do(lambda tx: minutes_names.name_persons(tx, body))
+    shown = harbour.do(lambda tx: minutes_persons.name_persons(tx, body))
     return read(Card("", shown, "en"))
 
 
@@ -65,7 +65,7 @@ def test_a_count_is_kept_whole_and_without_a_name(harbour: Harbour) -> None:
     kept = part(harbour)
 
     assert not any(name in encode_reply(Reply(kept)) for name in NAMES.values())
-    public, members = read(Card("", minutes_names.hide_persons(kept.body), "en")), named(harbour, kept.body)
+    public, members = read(Card("", minutes_persons.hide_persons(kept.body), "en")), named(harbour, kept.body)
     assert "Seat | Elected\nPilot | Organisation a" in public
     assert "Seat | Elected\nPilot | Aline (Organisation a)" in members
     assert "A. Aline (Organisation a) | 2 | 3" in members
@@ -102,6 +102,6 @@ def test_whoever_is_confirmed_by_a_vote_is_no_name_in_its_question(harbour: Harb
 
     assert "Aline" not in encode_reply(Reply(kept))
     assert "Shall Organisation a, who is unopposed" in read(
-        Card("", minutes_names.hide_persons(kept.body), "en")
+        Card("", minutes_persons.hide_persons(kept.body), "en")
     )
     assert "Shall Aline (Organisation a), who is unopposed" in named(harbour, kept.body)

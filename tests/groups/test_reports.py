@@ -8,7 +8,8 @@ import pytest
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
-from bot.facts.meetings import find_missing, list_agenda_items
+from bot.facts.agenda import list_agenda_items
+from bot.facts.missing import find_missing
 from bot.facts.reports import list_reports
 from bot.ports import Transaction
 from bot.prompts.planning import forecast_prompts

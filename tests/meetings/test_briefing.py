@@ -13,8 +13,8 @@ from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.sessions import Session, Sitting
 from bot.domain.people.delegations import Rank
 from bot.domain.refusal import Refusal
-from bot.facts.meetings import list_agenda_items, suggest_items
-from bot.meetings.briefing import Briefing, collect_briefing
+from bot.facts.agenda import list_agenda_items, suggest_items
+from bot.meetings.cards.briefing import Briefing, collect_briefing
 from bot.ports import Transaction
 from tests.rigs.office import WORDS, find_group
 from tests.rigs.room import Room

@@ -15,7 +15,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.minutes import Edition, MinutesState, Part
 from bot.domain.votes.votes import Result, VoteState
-from bot.facts.meetings import find_current_minutes_state
+from bot.facts.minutes import find_current_minutes_state
 from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_versions import read_content
 from bot.meetings.minutes import ask_next_step, draft_minutes

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.groups.groups import Role
 from bot.domain.profiles import Body
-from bot.facts.meetings import Missing, find_missing
+from bot.facts.missing import Missing, find_missing
 from tests.rigs.office import HOME
 from tests.rigs.room import Room
 

@@ -26,8 +26,9 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.votes import Result, Unit, VoteState
-from bot.facts.announcements import find_briefing_time, find_outcome_time
+from bot.facts.briefing import find_briefing_time
 from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
+from bot.facts.decisions import find_outcome_time
 from bot.facts.prompts import REWRITTEN, Planned
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bot.domain.meetings.agenda import EntryKind, Freeze, ItemKind, ItemState, Source, SourceKind
+from bot.domain.meetings.agenda import Freeze, ItemKind, ItemState, Source, SourceKind
+from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.text_limits import Wording
 from bot.ports import Transaction

@@ -13,8 +13,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import create_engine, text
 
-from bot.domain.meetings.agenda import EntryKind
-from bot.domain.meetings.archive import Piece, PieceKind, Wanted, parse_terms, split_for_index
+from bot.domain.meetings.decisions import EntryKind
+from bot.domain.meetings.search import Piece, PieceKind, Wanted, parse_terms, split_for_index
 from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option
 from bot.domain.votes.votes import Result, VoteState

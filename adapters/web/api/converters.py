@@ -13,7 +13,7 @@ from bot.domain.counting.motion import Tally
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group, represented_organisations
 from bot.domain.groups.updates import Update
-from bot.domain.meetings.agenda import Entry
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
 from bot.domain.tools.webhooks import TokenScope

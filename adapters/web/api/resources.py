@@ -12,7 +12,7 @@ from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 from adapters.web.api import converters, schemas
 from adapters.web.api.converters import Reader
 from bot.domain.community import GroupKind
-from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
+from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
 from bot.facts.reports import list_reports
 from bot.ports.record import Place
 

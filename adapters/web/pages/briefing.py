@@ -13,7 +13,7 @@ from adapters.text.times import format_weekday
 from adapters.web.pages.meeting import build_own_part
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
-from bot.meetings.briefing import Briefing, collect_briefing, render_document
+from bot.meetings.cards.briefing import Briefing, collect_briefing, render_document
 from bot.ports import Transaction
 from bot.views import plain
 

@@ -19,14 +19,14 @@ from adapters.web.parts.vote_panel import list_panels
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
-from bot.domain.meetings.archive import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
 from bot.domain.votes.endorsements import SubjectKind
 from bot.domain.votes.votes import LIVE_STATES
 from bot.facts.news import find_last_visit
 from bot.facts.page_parts import render_part
 from bot.facts.votes import find_endorsement, list_endorsed_versions
-from bot.meetings.cards import archive, minutes
+from bot.meetings.cards import minutes, search
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Transaction
 from bot.prompts.cards import news
@@ -119,7 +119,7 @@ def find_decisions(tx: Transaction, asked: Asked, visit: Visit, speeches: Speech
         "asked": asked,
         "number": number,
         "summary": _describe_search(asked, number, speech),
-        "rows": list_rows(archive.hits(tx, listed, speech, HERE, wanted.terms), visit),
+        "rows": list_rows(search.hits(tx, listed, speech, HERE, wanted.terms), visit),
         "kinds": [(kind.value, speech.words(_KINDS[kind])) for kind in _KINDS],
         "groups": [(group.slug, group.title_in(speech.language)) for group in tx.groups.all()],
         "times": _list_periods(tx, speech),
@@ -145,7 +145,7 @@ def _read_search(tx: Transaction, asked: Asked, visit: Visit, speeches: Speeches
     only = None if visit.sees else list_public_pieces(tx)
     if asked.endorsed:
         only = _intersect(list_endorsed_pieces(tx), only)
-    wanted = replace(archive.read_search(tx, asked.q, speeches), only=only)
+    wanted = replace(search.read_search(tx, asked.q, speeches), only=only)
     if asked.kind:
         wanted = replace(wanted, kinds=(PieceKind(asked.kind),))
     if group := next((g for g in tx.groups.all() if g.slug == asked.group), None):
@@ -217,7 +217,7 @@ def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
 
 
 def _find_rows(tx: Transaction, pieces: Sequence[Piece], visit: Visit) -> list[Row]:
-    return list_rows(archive.hits(tx, pieces, visit.speech, HERE), visit)
+    return list_rows(search.hits(tx, pieces, visit.speech, HERE), visit)
 
 
 SEARCHED_VOTES = 1000
@@ -227,7 +227,7 @@ Numbers = Mapping[PieceKind, Collection[int]]
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    hit: archive.Hit
+    hit: search.Hit
     day: str
     path: str
     """the address of its page, if the reader may open it"""
@@ -249,10 +249,10 @@ def build_piece(tx: Transaction, piece: Piece, visit: Visit, *, board: bool) -> 
     """The card of one piece; None if it does not exist or the reader may not see it."""
     if not visit.sees and not (board and piece.number in list_public_pieces(tx).get(piece.kind, ())):
         return None
-    return archive.card(tx, piece, visit.speech, HERE)
+    return search.card(tx, piece, visit.speech, HERE)
 
 
-def list_rows(hits: Iterable[archive.Hit], visit: Visit) -> list[Row]:
+def list_rows(hits: Iterable[search.Hit], visit: Visit) -> list[Row]:
     """Rows for one reader. Visitors can only open final results."""
     return [
         Row(

@@ -25,14 +25,13 @@ from bot.domain.meetings.agenda import (
 )
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.sessions import Room, Session, Span, find_nights
-from bot.facts.briefing import read_background
+from bot.facts.agenda import list_agenda_items, read_background
 from bot.facts.meetings import (
     find_own_answer,
     find_phases,
     find_rooms,
     is_next_meeting,
     is_signed_up,
-    list_agenda_items,
     list_unregistered,
     number_sessions,
 )
@@ -41,7 +40,8 @@ from bot.facts.to_do import find_open_duties
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
 from bot.meetings.cards import minutes as minutes_cards
-from bot.meetings.cards.briefing import describe_tasks, summarise
+from bot.meetings.cards.briefing import summarise
+from bot.meetings.cards.briefing_message import describe_tasks
 from bot.ports import Transaction
 from bot.views import Actions, Style
 

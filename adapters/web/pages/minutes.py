@@ -17,12 +17,14 @@ from bot.domain.community import choose_name
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Part, Version, can_take
-from bot.facts.meetings import find_current_minutes_state
+from bot.facts.minutes import find_current_minutes_state
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_summary, minutes_versions
 from bot.meetings.cards.minutes_corrections import digest_text, write_part
 from bot.meetings.cards.minutes_parts import MinutedItem, list_minuted_items
+from bot.meetings.cards.minutes_persons import show_persons
+from bot.meetings.cards.minutes_steps import find_next_step
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Code, Element, Link, Moment, Spans, Style, Table, Text, plain
@@ -131,7 +133,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
         visit.runs and is_present and bool(minutes.versions) and can_take(MinutesStep.DRAFT, wanted.state)
     )
     overview = written.find_outcomes(speech.language)
-    summary, *decided = cards.show_persons(tx, overview, edition) if overview else (None,)
+    summary, *decided = show_persons(tx, overview, edition) if overview else (None,)
     items: list[MinutedItem] = list_minuted_items(tx, wanted.meeting, speech) if edits else []
     word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
     return {
@@ -146,7 +148,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
             {
                 "name": part.value,
                 "card": card,
-                "sections": list(_split_part(part, card, cards.show_persons(tx, card, edition))),
+                "sections": list(_split_part(part, card, show_persons(tx, card, edition))),
                 "is_folded": part in _FOLDED,
                 "text": (text := write_part(card)),
                 "began": {f"{part}-was": digest_text(text)},
@@ -159,7 +161,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
         else (),
         "edits": edits,
         "corrects": corrects,
-        "step": cards.find_next_step(tx, wanted.meeting, speech) if visit.runs and is_present else None,
+        "step": find_next_step(tx, wanted.meeting, speech) if visit.runs and is_present else None,
         "call": minutes.calls[-1] if visit.sees and wanted.state is MinutesState.CIRCULATED else None,
         "files": f"{wanted.address}/{edition}.{_choose_language(visit)}",
     }

@@ -21,9 +21,9 @@ from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import Result, Vote
-from bot.facts.briefing import read_background
+from bot.facts.agenda import read_background
 from bot.facts.votes import find_shown_figures
-from bot.meetings.briefing import Topic, build_report
+from bot.meetings.cards.briefing import Topic, build_report
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards.results import outcome_line, outcome_name, result_chart

@@ -20,7 +20,7 @@ from bot.domain.votes.drafts import MAY_OPEN, close_from
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.meetings import was_discarded_unseen
+from bot.facts.agenda import was_discarded_unseen
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Style, Text, plain
 from bot.votes import drafting

@@ -12,21 +12,16 @@ from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.instants import wall
-from bot.domain.meetings.agenda import (
-    EntryKind,
-    Item,
-    Source,
-    SourceKind,
-    find_progress,
-    is_under_way,
-)
+from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
+from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, is_allowed
 from bot.domain.votes.rolls import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
+from bot.facts.agenda import list_agenda_items
 from bot.facts.hall import is_complete, is_show_of_hands, list_marks_with_voters
-from bot.facts.meetings import list_agenda_items, list_votes_held, number_sessions
+from bot.facts.meetings import list_votes_held, number_sessions
 from bot.meetings.cards import agenda, sessions
 from bot.ports import Transaction
 from bot.views import Button, Spans, Style, plain

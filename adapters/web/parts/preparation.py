@@ -10,7 +10,8 @@ from bot.domain.groups.groups import Group, Role
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState
 from bot.facts.groups import list_reporting_groups
-from bot.facts.meetings import find_current_minutes_state, find_phases, is_next_meeting, list_votes_held
+from bot.facts.meetings import find_phases, is_next_meeting, list_votes_held
+from bot.facts.minutes import find_current_minutes_state
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards.preparation import list_tasks
 from bot.ports import Transaction

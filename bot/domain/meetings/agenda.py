@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -172,57 +172,3 @@ def find_progress(items: Sequence[Item]) -> Progress:
 def is_slip(item: Item, now: datetime) -> bool:
     """Whether the item was begun by mistake, if the meeting leaves it now."""
     return item.begun_at is not None and now - item.begun_at < SLIP
-
-
-class EntryKind(StrEnum):
-    DECISION = "decision"
-    DISCUSSION = "discussion"
-
-
-@dataclass(frozen=True, slots=True)
-class Entry:
-    """One entry in the minutes of a meeting. Entries of a kind are numbered from 1 in each meeting."""
-
-    id: int
-    meeting_id: int
-    kind: EntryKind
-    number: int
-    text: str
-    member_id: int
-    at: datetime
-    item_id: int | None = None
-    version: int = 1
-    """above 1 after a correction"""
-
-    @property
-    def is_decision(self) -> bool:
-        return self.kind is EntryKind.DECISION
-
-    @property
-    def reference(self) -> str:
-        """Its name when typed: "1.3" is number 3 of meeting 1."""
-        return f"{self.meeting_id}.{self.number}"
-
-
-@dataclass(frozen=True, slots=True)
-class ActionPoint:
-    """An action. Its owner is a member, with their organisation at the time."""
-
-    id: int
-    text: str
-    member_id: int
-    organisation_id: int | None
-    due_at: datetime
-    giver_id: int
-    given_at: datetime
-    meeting_id: int | None = None
-    done_at: datetime | None = None
-    done_by: int | None = None
-
-    def is_overdue(self, now: datetime) -> bool:
-        return self.done_at is None and self.due_at <= now
-
-
-def sort_own_first(actions: Iterable[ActionPoint], member_id: int) -> list[ActionPoint]:
-    """The member's own actions first, then by due date."""
-    return sorted(actions, key=lambda action: (action.member_id != member_id, action.due_at, action.id))

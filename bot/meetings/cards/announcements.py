@@ -1,4 +1,4 @@
-"""What Plenary sends before a meeting, before each session, and afterwards."""
+"""The messages around a meeting: last call, the day before, each session, its outcome and its minutes."""
 
 from __future__ import annotations
 
@@ -12,23 +12,21 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Vote
-from bot.facts import announcements as facts
-from bot.facts.meetings import (
-    find_own_answer,
-    find_session_number,
-    is_signed_up,
-    list_agenda_items,
-    read_meeting,
-)
+from bot.facts import decisions as facts
+from bot.facts.agenda import list_agenda_items
+from bot.facts.meetings import find_own_answer, find_session_number, is_signed_up, read_meeting
 from bot.facts.organisations import list_related
-from bot.facts.reports import list_reports
-from bot.groups.cards.reports import name_state
-from bot.meetings.cards import agenda, briefing, meetings
+from bot.meetings.cards import agenda, meetings
 from bot.meetings.cards import minutes as minutes_cards
+from bot.meetings.cards.briefing_message import (
+    build_briefing_button,
+    build_calendar_button,
+    describe_own_part,
+)
 from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Button, Card, Element, Moment, Strong, Style, Text, link_button
+from bot.views import Button, Card, Strong, Style, Text, link_button
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.results import outcome_line
 from bot.votes.cards.rule_words import join_sentences
@@ -50,41 +48,6 @@ def _count_days(tx: Transaction, at: datetime, member: Member) -> int:
 
 def _find_day(at: datetime, member: Member) -> date:
     return wall(at, member.zone).date()
-
-
-def build_briefing_button(meeting: Meeting, speech: Speech, style: Style = Style.NORMAL) -> Button:
-    return speech.button("Read the briefing", "web", f"meetings/{meeting.id}/briefing", style=style)
-
-
-def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
-    day = speech.weekday(wall(meeting.starts_at, meeting.zone).date())
-    return speech.card(
-        speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day),
-        *briefing.render_summary(tx, meeting, speech),
-        build_briefing_button(meeting, speech, Style.PRIMARY),
-        _build_calendar_button(meeting, speech, url),
-    )
-
-
-def _build_calendar_button(meeting: Meeting, speech: Speech, url: str) -> Button:
-    return link_button(speech.words("Add to calendar"), f"{url}/calendar/meetings/{meeting.id}.ics")
-
-
-def adapt_briefing(tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech) -> Card:
-    """A mail has room for the beginning of each report, and its calendar file is attached."""
-    meeting = read_meeting(tx, prompt.subject_id)
-    how = find_own_answer(tx, meeting, member)
-    part = _describe_part(tx, meeting, member, how, speech).spans if how else ()
-    body: list[Element] = [
-        speech.paragraph(*join_sentences((Moment(meeting.starts_at), "."), part)),
-        *briefing.render_summary(tx, meeting, speech),
-    ]
-    for report in [report for report in list_reports(tx, meeting) if report.text][: briefing.MOST_GROUPS]:
-        group = Strong(tx.groups.get(report.group_id).name_in(speech.language))
-        state = f" · {name_state(report.state, speech)}" if report.state else ""
-        opening = speech.prose(report.markdown).cut(lines=1, characters=160).words
-        body.append(speech.paragraph(group, state, "\n", opening))
-    return speech.card(card.title, *body, build_briefing_button(meeting, speech, Style.PRIMARY))
 
 
 def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
@@ -128,17 +91,10 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
     )
     return speech.card(
         title,
-        _describe_part(tx, meeting, member, how, speech),
+        describe_own_part(tx, meeting, member, how, speech),
         build_briefing_button(meeting, speech),
-        _build_calendar_button(meeting, speech, url),
+        build_calendar_button(meeting, speech, url),
     )
-
-
-def _describe_part(
-    tx: Transaction, meeting: Meeting, member: Member, how: Attendance, speech: Speech
-) -> Text:
-    part = (meetings.describe_own_answer(how, speech), *briefing.describe_tasks(tx, meeting, member, speech))
-    return speech.paragraph(*join_sentences(*(text.spans for text in part)))
 
 
 def render_session(tx: Transaction, session: Session, reader: Member | None, speech: Speech) -> Card:

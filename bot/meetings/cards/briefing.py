@@ -1,43 +1,252 @@
-"""The briefing in a message: its summary, the reader's own part, and the groups' reports."""
+"""The whole briefing of a meeting, in the parts that its page and its files both show."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from datetime import datetime
 
-from bot.domain.backgrounds import About
+from bot.domain.backgrounds import About, Background, Paper
 from bot.domain.community import choose_name
+from bot.domain.elections.elections import Election
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import TROUBLED
-from bot.domain.groups.updates import Update
+from bot.domain.groups.updates import ReportState, Update, UpdateKind
+from bot.domain.instants import wall
+from bot.domain.meetings.agenda import ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.people import Member
-from bot.facts.briefing import list_news_for, list_nominating, list_presentations, list_votes_to_read
-from bot.facts.meetings import is_signed_up
-from bot.facts.reports import list_groups_without_report, list_reports
-from bot.groups.cards.reports import name_state
-from bot.groups.cards.updates import render_body
+from bot.domain.profiles import Kind
+from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts import briefing as facts
+from bot.facts.agenda import find_timetable, read_background
+from bot.facts.briefing import list_nominating, list_votes_to_read
+from bot.facts.reports import collect_facts, list_groups_without_report, list_reports
+from bot.groups.cards.reports import describe_facts, name_state
+from bot.meetings.cards import agenda
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Element, Link, Prose, Strong, Style, Text
+from bot.views import Card, Element, Link, Spans, Strong, Style, Text, plain
 from bot.votes.cards import endorsements
-from bot.votes.cards.votes import question_title
+from bot.votes.cards.backgrounds import render_background
+from bot.votes.cards.ballots import option_label
+from bot.votes.cards.results import outcome_line
+from bot.votes.cards.rule_words import vote_name
+from bot.votes.cards.votes import question_title, question_words
+
+WORDS_A_MINUTE = 200
+
+
+@dataclass(frozen=True, slots=True)
+class Topic:
+    """A vote, a report or an agenda item."""
+
+    anchor: str
+    title: str
+    path: str = ""
+    """the page that has all of it"""
+    label: str = ""
+    """its kind or state, in a word"""
+    state: ReportState | None = None
+    background: Background = Background()  # noqa: RUF009 - it is frozen
+    request: str = ""
+    notes: tuple[Element, ...] = ()
+    byline: Spans = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Slot:
+    """A line of the agenda. `anchor` is that of its topic, if there is something to read."""
+
+    title: str
+    at: datetime | None
+    anchor: str
+    papers: int
+
+
+@dataclass(frozen=True, slots=True)
+class Briefing:
+    words: Background
+    """from the secretariat"""
+    votes: Sequence[Topic]
+    reports: Sequence[Topic]
+    items: Sequence[Topic]
+    """other items that have a background"""
+    agenda: Sequence[Slot]
+
+    @property
+    def topics(self) -> tuple[Topic, ...]:
+        return (*self.votes, *self.reports, *self.items)
+
+    @property
+    def minutes(self) -> int:
+        """About how long it takes to read, without the papers."""
+        texts = (self.words.text, *(f"{t.title} {t.background.text} {t.request}" for t in self.topics))
+        return sum(len(text.split()) for text in texts) // WORDS_A_MINUTE + 1
+
+    def list_days(self, zone: str) -> list[tuple[datetime, list[tuple[str, Slot]]]]:
+        """The agenda by days, with the hour of each item. One without an hour stays with the one before."""
+        days: list[tuple[datetime, list[tuple[str, Slot]]]] = []
+        for slot in self.agenda:
+            if slot.at and not (days and wall(days[-1][0], zone).date() == wall(slot.at, zone).date()):
+                days.append((slot.at, []))
+            days[-1][1].append((f"{wall(slot.at, zone):%H:%M}" if slot.at else "", slot))
+        return days
+
+
+def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Briefing:
+    votes = [
+        *(_build_vote(tx, vote, speech, url) for vote in facts.list_votes_to_read(tx, meeting)),
+        *(_build_election(election, speech) for election in facts.list_nominating(tx, meeting)),
+    ]
+    reports = list(_build_reports(tx, meeting, speech, url))
+    anchors = {topic.anchor: topic for topic in (*votes, *reports)}
+    items, slots = [], []
+    for item, at in find_timetable(tx, meeting):
+        title, background = agenda.title(tx, item, speech), read_background(tx, item)
+        if item.source is None and item.state is ItemState.PROPOSED:
+            title = speech.words("{title} (proposed for the agenda)", title=title)
+        topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None
+        if background and not (item.source and item.source.kind is SourceKind.VOTE):
+            items.append(Topic(f"item-{item.id}", title, background=background))
+            topic = topic or items[-1]
+        slots.append(Slot(title, at, topic.anchor if topic else "", len(background.papers)))
+    return Briefing(tx.backgrounds.get(About.MEETING, meeting.id), votes, reports, items, slots)
+
+
+def _build_vote(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Topic:
+    profile, rule = tx.community.profile(vote.rule.profile), vote.rule
+    background, notes = tx.backgrounds.get(About.VOTE, vote.id), []
+    if rule.subject and (paper := _find_paper(tx, Subject.parse(rule.subject), speech, url)):
+        background = replace(background, papers=(paper, *background.papers))
+    if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
+        options = " · ".join(option_label(rule, option.key, speech.language) for option in rule.options)
+        notes.append(speech.text("To choose from: {options}", options=options))
+    return Topic(
+        f"vote-{vote.id}",
+        plain(question_words(rule, speech)),
+        "" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
+        choose_name(profile.names, speech.language) if profile else vote_name(vote, speech),
+        background=background,
+        notes=tuple(notes),
+        byline=_describe_stage(tx, vote, speech),
+    )
+
+
+def _find_paper(tx: Transaction, subject: Subject, speech: Speech, url: str) -> Paper | None:
+    """Where to read what a vote would endorse."""
+    title = speech.words(
+        "{title}, version {version}",
+        title=endorsements.subject_title(tx, subject, speech),
+        version=subject.version,
+    )
+    if subject.kind is SubjectKind.MANDATE:
+        return Paper(f"{url}/groups/{subject.key}", title)
+    output = tx.outputs.get(int(subject.key))
+    address = output.version(subject.version).url if output else ""
+    return Paper(address, title) if address else None
+
+
+def _describe_stage(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    if vote.state in COUNTED_STATES:
+        return outcome_line(tx, vote, speech)
+    if vote.opened_at:
+        return speech.say("Voting closes {at}", at=vote.closes_at)
+    if vote.state is VoteState.SCHEDULED:
+        return speech.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
+    return speech.say("The chair or the secretariat opens this vote")
+
+
+def _build_election(election: Election, speech: Speech) -> Topic:
+    return Topic(
+        f"election-{election.id}",
+        choose_name(election.question, speech.language),
+        label=speech.words("Election"),
+        byline=speech.say("Nominations close {at}", at=election.closes_at),
+    )
+
+
+def _build_reports(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Iterator[Topic]:
+    """The reports, those of groups that need help first, and then the groups without one."""
+    reported = set()
+    for report in list_reports(tx, meeting):
+        anchor = f"update-{report.id}" if report.group_id in reported else f"group-{report.group_id}"
+        reported.add(report.group_id)
+        yield build_report(tx, report, meeting, speech, url, anchor)
+    news = facts.list_news_for(tx, meeting)
+    for group in list_groups_without_report(tx, meeting):
+        if group.id not in reported:
+            posted = [update for update in news.get(group.id, ()) if update.text and not update.withdrawn_at]
+            yield _build_missing(group, len(posted), speech, url)
+
+
+def build_report(
+    tx: Transaction, report: Update, meeting: Meeting, speech: Speech, url: str, anchor: str = ""
+) -> Topic:
+    group, author = tx.groups.get(report.group_id), tx.people.member(report.member_id).name
+    done = describe_facts(tx, collect_facts(tx, group, meeting), speech, url) if report.is_report else ()
+    if report.kind is UpdateKind.ENTERED:
+        author = speech.words("Entered by {person} of the secretariat", person=author)
+    label = name_state(report.state, speech) if report.state else ""
+    return Topic(
+        anchor,
+        group.name_in(speech.language),
+        f"/updates/{report.id}",
+        label if report.text else speech.words("Nothing to report"),
+        report.state,
+        Background(report.markdown, tuple(map(Paper, report.links))),
+        report.request,
+        byline=(author, *(span for line in done for span in (" · ", *line))),
+    )
+
+
+def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topic:
+    path = f"/groups/{group.slug}"
+    posted = speech.count_words("{count} update by its members", "{count} updates by its members", updates)
+    byline = (Link(posted, url + path),) if updates else ()
+    return Topic(
+        f"group-{group.id}", group.name_in(speech.language), path, speech.words("No report"), byline=byline
+    )
+
+
+def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str) -> Card:
+    """The briefing as a document. It may be sent on, so it has no link to take part."""
+    briefing = collect_briefing(tx, meeting, speech, url)
+    sites = ", ".join(site.name for site in tx.sites.of_meeting(meeting.id))
+    dates = speech.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
+    body: list[Element] = [
+        speech.paragraph(*dates, *((" · ", sites) if sites else ()), style=Style.MUTED),
+        *render_background(briefing.words, speech),
+        speech.text("In short", Style.HEADING),
+        *summarise(tx, meeting, speech),
+        *_render_topics(speech.words("To decide"), briefing.votes, speech),
+        *_render_topics(speech.words("Reports of the groups"), briefing.reports, speech),
+        *([endorsements.not_endorsed(speech)] if briefing.reports else ()),
+        *_render_topics(speech.words("Background and papers"), briefing.items, speech),
+    ]
+    for at, lines in briefing.list_days(zone):
+        day = speech.day(wall(at, zone).date())
+        body.append(speech.paragraph(f"{speech.words('Agenda')} · {day}", style=Style.HEADING))
+        body += (speech.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
+    return speech.card(speech.words("Briefing: {meeting}", meeting=meeting), *body)
+
+
+def _render_topics(heading: str, topics: Sequence[Topic], speech: Speech) -> Iterator[Element]:
+    if topics:
+        yield speech.paragraph(heading, style=Style.HEADING)
+    for topic in topics:
+        yield speech.paragraph(topic.title, style=Style.SUBHEADING)
+        if topic.label or topic.byline:
+            label = (Strong(topic.label), " · " if topic.byline else "") if topic.label else ()
+            yield speech.paragraph(*label, *topic.byline, style=Style.MUTED)
+        yield from render_background(topic.background, speech)
+        if topic.request:
+            yield speech.paragraph(Strong(speech.words("Asks the meeting for:")), " ", topic.request)
+        yield from topic.notes
+
 
 MOST_NAMED = 3
 """Votes and groups that a summary names."""
-MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
-"""What fits into one message on every platform: groups, updates of each, and characters of all texts."""
-
-
-def link_briefing(meeting: Meeting, speech: Speech, url: str) -> Text:
-    return speech.paragraph(Link(speech.words("Read the briefing"), f"{url}/meetings/{meeting.id}/briefing"))
-
-
-def render_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
-    """The briefing in a few lines. It always fits, because the texts are on the page."""
-    if words := tx.backgrounds.get(About.MEETING, meeting.id).text:
-        yield speech.prose(words).cut(lines=3, characters=300)
-    yield from summarise(tx, meeting, speech)
 
 
 def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Text]:
@@ -58,62 +267,3 @@ def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Tex
             groups = speech.join_some(names[:MOST_NAMED], len(names))
             spans += (" ", Strong(name_state(state, speech)), speech.words(": "), groups, ".")
     yield speech.paragraph(*spans) if reports else speech.text("No reports yet.")
-
-
-def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
-    """For whom a member votes at a meeting, and what they present."""
-    for delegation in tx.delegations.of_member(member.id):
-        organisation = tx.organisations.get(delegation.organisation_id)
-        if (
-            delegation.is_plenary_delegate
-            and organisation.votes
-            and is_signed_up(tx, meeting, organisation.id)
-        ):
-            yield speech.text("You vote for {organisation}.", organisation=Strong(organisation.name))
-    for group, at in list_presentations(tx, meeting, member):
-        if at:
-            yield speech.text("You present the report of {group}: {at}.", group=group, at=at)
-        else:
-            yield speech.text("You present the report of {group}.", group=group)
-
-
-def render_digest(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
-    """The groups' part of the briefing. Long texts are shortened, so that the last group fits too."""
-    shared: dict[Group, list[Update]] = {}
-    for report in list_reports(tx, meeting):
-        shared.setdefault(tx.groups.get(report.group_id), []).append(report)
-    news, without = list_news_for(tx, meeting), list_groups_without_report(tx, meeting)
-    shared |= {group: list(news[group.id]) for group in without if group.id in news and group not in shared}
-    shown = list(shared)[:MOST_GROUPS]
-    most = MOST_UPDATES if len(shown) <= MOST_GROUPS // 2 else 1
-    room = ROOM // max(sum(len(shared[group][-most:]) for group in shown), 1)
-    body: list[Element] = [
-        link_briefing(meeting, speech, url),
-        *endorsements.endorsed_mandates(tx, shown, speech, url),
-    ]
-    for group in shown:
-        body += _render_group(tx, group, shared[group], speech, most, room)
-    if more := [group.name_in(speech.language) for group in shared if group not in shown]:
-        body.append(speech.text("Also in the briefing: {groups}", groups=_join_groups(more, speech)))
-    if silent := [group.name_in(speech.language) for group in without if group not in shared]:
-        body.append(speech.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, speech)))
-    title = speech.words("Updates for {meeting}", meeting=meeting)
-    return speech.card(title, *body, endorsements.not_endorsed(speech))
-
-
-def _join_groups(names: Sequence[str], speech: Speech) -> str:
-    return speech.join_some(names[: 2 * MOST_GROUPS], len(names))
-
-
-def _render_group(
-    tx: Transaction, group: Group, updates: Sequence[Update], speech: Speech, most: int, room: int
-) -> Iterator[Element]:
-    state = updates[-1].state
-    name = group.name_in(speech.language)
-    yield speech.paragraph(f"{name} · {name_state(state, speech)}" if state else name, style=Style.HEADING)
-    for update in updates[-most:]:
-        for part in render_body(tx, replace(update, links=(), request=""), speech):
-            yield part.cut(lines=6, characters=room) if isinstance(part, Prose) else part
-    if earlier := len(updates[:-most]):
-        more = speech.count_words("and {count} earlier update", "and {count} earlier updates", earlier)
-        yield speech.paragraph(more, style=Style.MUTED)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from difflib import SequenceMatcher
 from hashlib import sha256
 
-from bot.meetings.cards.minutes_names import hide_persons
+from bot.meetings.cards.minutes_persons import hide_persons
 from bot.views import Card, Element, Prose, Style, Text, plain
 
 

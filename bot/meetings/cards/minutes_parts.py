@@ -11,20 +11,22 @@ from bot.domain.community import choose_name
 from bot.domain.elections.elections import Election
 from bot.domain.groups.updates import Update
 from bot.domain.meetings import attendance
-from bot.domain.meetings.agenda import Entry, EntryKind, Item, Source, SourceKind
+from bot.domain.meetings.agenda import Item, Source, SourceKind
 from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.decisions import Entry, EntryKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Part
 from bot.domain.people.organisations import Organisation
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards import elections
 from bot.facts import elections as election_facts
+from bot.facts.agenda import list_agenda_items
 from bot.facts.elections import seat_name
-from bot.facts.meetings import list_agenda_items, list_voters_in_hall
+from bot.facts.meetings import list_voters_in_hall
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.groups.cards.reports import name_state, render_statement
 from bot.meetings.cards import agenda, decisions
-from bot.meetings.cards.minutes_names import keep_person, mark_persons
+from bot.meetings.cards.minutes_persons import keep_person, mark_persons
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Element, Person, Strong, Style, Table, Text
@@ -295,3 +297,9 @@ _PARTS: Mapping[Part, Callable[[Transaction, Meeting, Speech], list[Element]]] =
     Part.ELECTIONS: render_elections,
     Part.ACTIONS: _render_actions,
 }
+
+
+ORDER = (
+    Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,
+    Part.MEETING,
+)  # fmt: skip

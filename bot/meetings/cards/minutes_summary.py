@@ -11,8 +11,8 @@ from bot.domain.votes.votes import Result, Vote
 from bot.elections.cards.elections import election_title
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.reports import list_reports
-from bot.meetings.cards.minutes_names import keep_person
 from bot.meetings.cards.minutes_parts import find_presences
+from bot.meetings.cards.minutes_persons import keep_person
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Spans, Strong, plain

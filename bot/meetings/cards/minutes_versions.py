@@ -10,21 +10,15 @@ from bot import requests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.spelling import canonical_json
-from bot.facts.meetings import find_current_minutes_state
-from bot.facts.minutes import list_results
+from bot.facts.minutes import find_current_minutes_state, list_results
 from bot.meetings.cards.minutes_corrections import apply_correction, follow_facts
-from bot.meetings.cards.minutes_parts import render_minutes_part
+from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
 from bot.meetings.cards.minutes_summary import render_outcomes
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Language, Text
 
 Corrections = Mapping[tuple[Part, Language], str]
-
-ORDER = (
-    Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,
-    Part.MEETING,
-)  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,21 +10,14 @@ from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState, MinutesStep
 from bot.domain.votes.history import Certificate, certificate_state
 from bot.domain.votes.votes import LIVE_STATES, VoteState
+from bot.facts.agenda import list_agenda_items, waits_for_meeting
 from bot.facts.briefing import list_votes_to_read
 from bot.facts.groups import list_reporting_groups
-from bot.facts.meetings import (
-    find_current_minutes_state,
-    find_phases,
-    is_asked_for,
-    is_next_meeting,
-    list_agenda_items,
-    list_unregistered,
-    list_votes_held,
-    waits_for_meeting,
-)
+from bot.facts.meetings import find_phases, is_asked_for, is_next_meeting, list_unregistered, list_votes_held
+from bot.facts.minutes import find_current_minutes_state
 from bot.facts.reports import list_groups_without_report
 from bot.meetings.cards import agenda
-from bot.meetings.cards import minutes as minutes_cards
+from bot.meetings.cards.minutes_steps import build_step_buttons
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Spans
@@ -154,7 +147,7 @@ def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Ta
         due = speech.say("Due {at}.", at=find_phases(tx, meeting)[Phase.RECORD])
         yield Task(speech.words("There are no minutes yet"), due, (draft,))
     else:
-        steps = () if still_open else minutes_cards.build_step_buttons(tx, minutes, speech)
+        steps = () if still_open else build_step_buttons(tx, minutes, speech)
         forward = (step for step in steps if step.args[-1] in (MinutesStep.CIRCULATE, MinutesStep.PUBLISH))
         state = find_current_minutes_state(tx, minutes)
         yield Task(speech.words(_MINUTES[state]), buttons=tuple(forward))

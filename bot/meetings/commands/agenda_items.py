@@ -15,8 +15,8 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.briefing import can_handle
-from bot.facts.meetings import find_current_meeting, list_agenda_items, read_meeting
+from bot.facts.agenda import can_handle, list_agenda_items
+from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned

@@ -14,8 +14,8 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, name_parameter
 from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
-from bot.facts.briefing import can_describe, locate_background
-from bot.facts.meetings import list_agenda_items, read_meeting
+from bot.facts.agenda import can_describe, list_agenda_items, locate_background
+from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
 from bot.meetings.cards import agenda
 from bot.meetings.commands.agenda_items import add_item, find_item, refuse_closed

@@ -20,11 +20,17 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.votes import VoteState
 from bot.elections.stages import say_in_each
-from bot.facts.meetings import find_current_minutes_state, list_minutes_calls, read_meeting
-from bot.facts.minutes import has_changed_result, list_open_votes
+from bot.facts.meetings import read_meeting
+from bot.facts.minutes import (
+    find_current_minutes_state,
+    has_changed_result,
+    list_minutes_calls,
+    list_open_votes,
+)
 from bot.facts.prompts import replan_prompts
 from bot.meetings.calendar import show_to_community
 from bot.meetings.cards import minutes as cards
+from bot.meetings.cards.minutes_steps import build_step_buttons
 from bot.meetings.meeting_choice import find_meeting
 from bot.meetings.minutes import draft_minutes
 from bot.phrases import marked
@@ -67,7 +73,7 @@ def handle_minutes(ctx: Context) -> Reply:
 def _show_minutes(ctx: Context, shown: Minutes, *before: Text) -> Reply:
     card = cards.summary(ctx.tx, shown, ctx.speech, ctx.url)
     private = ctx.muted("Names are in the members’ edition only: sign in to read it.")
-    buttons = cards.build_step_buttons(ctx.tx, shown, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
+    buttons = build_step_buttons(ctx.tx, shown, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
     return ctx.show(card.title, *before, *card.body, private, *buttons, ctx.button("Private link", "web"))
 
 

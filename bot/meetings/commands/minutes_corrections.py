@@ -12,8 +12,9 @@ from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import check_length
-from bot.facts.meetings import find_current_minutes_state, read_meeting
-from bot.meetings.cards import minutes_names
+from bot.facts.meetings import read_meeting
+from bot.facts.minutes import find_current_minutes_state
+from bot.meetings.cards import minutes_persons
 from bot.meetings.cards.minutes_corrections import digest_text, tidy_lines, write_part
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
 from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
@@ -148,7 +149,7 @@ def _keep(
         typed = content.part(next(iter(changes)), language)
         shown = [
             ctx.speech.paragraph(typed.title, style=Style.HEADING),
-            *minutes_names.name_persons(ctx.tx, typed.body),
+            *minutes_persons.name_persons(ctx.tx, typed.body),
         ]
     others = {code: name for code, name in list_languages(ctx) if code != language}
     rest, number = ", ".join(others.values()), str(minutes.meeting_id)

@@ -20,6 +20,7 @@ from bot.facts.page_parts import render_part
 from bot.facts.people import describe_member
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes as minutes_cards
+from bot.meetings.cards.minutes_steps import find_next_step
 from bot.meetings.cards.missing import Gap, list_gaps
 from bot.people.cards import claims, unreachable
 from bot.phrases import Speech
@@ -222,7 +223,7 @@ def _list_minutes(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
     ]
     last = tx.meetings.last()
     for meeting in dict.fromkeys([*([last] if last and last.ends_at <= tx.now else ()), *begun]):
-        if step := minutes_cards.find_next_step(tx, meeting, speech):
+        if step := find_next_step(tx, meeting, speech):
             name = speech.words(
                 "{note}: {meeting}", note=minutes_cards.name_minutes(tx, speech), meeting=meeting
             )

@@ -8,13 +8,14 @@ from textwrap import shorten
 from typing import TypeVar
 
 from bot.domain.groups.updates import Update
-from bot.domain.meetings.agenda import ActionPoint, Entry
+from bot.domain.meetings.actions import ActionPoint
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Move
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.news import Week, collect_news
-from bot.meetings.cards import decisions
+from bot.meetings.cards.actions import name_action
 from bot.meetings.cards.rescheduling import describe_moved
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -130,7 +131,7 @@ def _describe_action(tx: Transaction, action: ActionPoint, speech: Speech) -> Sp
         if action.done_at
         else speech.say("{owner}, until {at}", owner=name, at=action.due_at)
     )
-    return (*decisions.name_action(action, speech, _shorten(action.text)), " — ", *words)
+    return (*name_action(action, speech, _shorten(action.text)), " — ", *words)
 
 
 def _describe_update(tx: Transaction, update: Update, speech: Speech) -> Spans:

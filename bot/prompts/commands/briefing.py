@@ -8,10 +8,10 @@ from bot.commands.registry import Router
 from bot.domain.keys import join_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.announcements import list_manual_briefings
+from bot.facts.briefing import list_manual_briefings
 from bot.facts.prompts import is_switched_on, replan_prompts, tell
-from bot.meetings.announcements import BRIEFING, BRIEFING_AGAIN, list_briefed
-from bot.meetings.cards.announcements import render_briefing
+from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, list_briefed
+from bot.meetings.cards.briefing_message import render_briefing
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
 from bot.prompts import previews
 from bot.prompts.upcoming import count_audience

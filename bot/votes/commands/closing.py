@@ -21,8 +21,8 @@ from bot.domain.votes.drafts import MAY_CLOSE, OPEN_AT_LEAST, may_close_early
 from bot.domain.votes.history import StepKind, checked_reason, is_final, may_run_again
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
 from bot.facts import votes as facts
+from bot.facts.agenda import suggest_items
 from bot.facts.hall import count_silent, is_complete, is_show_of_hands
-from bot.facts.meetings import suggest_items
 from bot.facts.prompts import renew_requests, replan_prompts, tell
 from bot.facts.votes import lock_vote, read_vote
 from bot.ports import Transaction

@@ -20,8 +20,8 @@ from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN, door_of, keep_translati
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
+from bot.facts.agenda import put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
-from bot.facts.meetings import put_on_agenda, was_on_agenda
 from bot.facts.prompts import tell
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sqlalchemy as sa
 from alembic import op
 
-from bot.domain.meetings.archive import split_for_index
+from bot.domain.meetings.search import split_for_index
 from bot.domain.votes.rule import read_rule
 
 revision = "0025"

@@ -8,8 +8,9 @@ from adapters.encryption import KeyFolder
 from bot.domain.counting.choices import option_key
 from bot.domain.counting.motion import CHOICES
 from bot.domain.groups.groups import Role
-from bot.domain.meetings.agenda import EntryKind, ItemKind
+from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from adapters.web.api import routes
-from bot.domain.meetings.agenda import EntryKind
+from bot.domain.meetings.decisions import EntryKind
 from bot.domain.tools.webhooks import TokenScope
 from bot.ports import Transaction
 from bot.sending.buckets import Rate

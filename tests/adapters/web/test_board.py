@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.domain.meetings.agenda import EntryKind
+from bot.domain.meetings.decisions import EntryKind
 from tests.adapters.web.rig import Website, website
 from tests.adapters.web.story import CAST, ORGANISATIONS
 

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser
 
 from adapters.web.pages.decisions import AT_ONCE
-from bot.domain.meetings.agenda import EntryKind
+from bot.domain.meetings.decisions import EntryKind
 from bot.ports import Transaction
 from tests.adapters.web.browsers import context, signed_in
 from tests.adapters.web.rig import Page, Website, website

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from bot.domain.meetings.agenda import ActionPoint, sort_own_first
+from bot.domain.meetings.actions import ActionPoint, sort_own_first
 
 NOW = datetime(2026, 11, 24, tzinfo=UTC)
 DAY = timedelta(days=1)

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.meetings.archive import EXCERPT, Term, cut_excerpt, parse_terms, split_for_index
+from bot.domain.meetings.search import EXCERPT, Term, cut_excerpt, parse_terms, split_for_index
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Stores people in texts by id, and adds their names when a text is shown."""
+"""People in the minutes: they are stored by id, and only the members' edition shows their names."""
 
 from __future__ import annotations
 
@@ -6,10 +6,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import assert_never
 
+from bot.domain.meetings.minutes import Edition
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import (
     Actions,
+    Card,
     Chart,
     Divider,
     Element,
@@ -108,3 +110,7 @@ def _change_spans(element: Element, change: Change) -> Element:
             return element
         case _:
             assert_never(element)
+
+
+def show_persons(tx: Transaction, card: Card, which: Edition) -> tuple[Element, ...]:
+    return name_persons(tx, card.body) if which is Edition.MEMBERS else hide_persons(card.body)

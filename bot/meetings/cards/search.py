@@ -9,8 +9,8 @@ from datetime import datetime
 from bot.domain.groups.calls import Call
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
-from bot.domain.meetings.agenda import Entry
-from bot.domain.meetings.archive import (
+from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.search import (
     EXCERPT,
     Piece,
     PieceKind,

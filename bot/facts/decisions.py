@@ -1,0 +1,42 @@
+"""Questions about what a meeting has decided, by vote or in the room, and when that is known."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.decisions import Entry, EntryKind
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import Body
+from bot.domain.votes.history import chair_decides_until
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts.minutes import find_minutes_of
+from bot.ports import Transaction
+
+
+def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """The votes of the whole meeting that are planned, open or counted, without those about its minutes."""
+    return [
+        vote
+        for vote in tx.votes.of_meeting(meeting.id)
+        if vote.rule.body == Body.PLENARY
+        and vote.state not in (VoteState.DRAFT, VoteState.VOID)
+        and find_minutes_of(tx, vote) is None
+    ]
+
+
+def list_decisions(tx: Transaction, meeting: Meeting) -> list[Entry]:
+    return [entry for entry in tx.decisions.of_meeting(meeting.id) if entry.kind is EntryKind.DECISION]
+
+
+def find_outcome_time(tx: Transaction, meeting: Meeting) -> datetime:
+    """When the meeting is over, its last vote has a result, and something is recorded."""
+    ends = [_find_result_time(vote) for vote in list_motions(tx, meeting)]
+    recorded = ends or [entry.at for entry in list_decisions(tx, meeting)[:1]]
+    return max([meeting.ends_at + OVERRUN, *recorded])
+
+
+def _find_result_time(vote: Vote) -> datetime:
+    if vote.state not in COUNTED_STATES:
+        return vote.closes_at
+    return chair_decides_until(vote) or vote.ended_at

@@ -1,0 +1,64 @@
+"""What is still missing before a meeting: sign-ups, reports, delegates and leads."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from bot.domain.groups.groups import Group, Role
+from bot.domain.groups.mandates import ends_at
+from bot.domain.meetings.agenda import Item, ItemState
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.organisations import Organisation
+from bot.domain.votes.rolls import unit_of
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import list_agenda_items, was_on_agenda
+from bot.facts.groups import list_reporting_groups, list_vacant_roles
+from bot.facts.meetings import list_unregistered
+from bot.facts.reports import list_groups_without_report
+from bot.ports import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Missing:
+    registrations: Sequence[Organisation]
+    organisations: int
+    updates: Sequence[Group]
+    delegates: Sequence[Organisation]
+    """voting units without a delegate"""
+    units: int
+    roles: Mapping[Group, Sequence[Role]]
+    items: Sequence[Item]
+    """proposed, and neither accepted nor dropped"""
+    motions: Sequence[Vote]
+    """drafted, and not opened yet"""
+    mandates: Sequence[Group]
+    """groups whose mandate ends before the meeting"""
+
+
+def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
+    groups, organisations = list_reporting_groups(tx), tx.organisations.by_id()
+    units = {unit_of(o.id, organisations) for o in organisations.values() if o.votes}
+    mandates, represented = tx.mandates.all_current(), tx.delegations.list_represented()
+    return Missing(
+        registrations=list_unregistered(tx, meeting),
+        organisations=len(organisations),
+        updates=list_groups_without_report(tx, meeting),
+        delegates=[unit for unit in units if unit.id not in represented],
+        units=len(units),
+        roles={group: vacant for group in groups if (vacant := list_vacant_roles(tx, group))},
+        items=[item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED],
+        motions=[
+            vote
+            for vote in tx.votes.of_meeting(meeting.id)
+            if vote.state is VoteState.DRAFT and was_on_agenda(tx, vote)
+        ],
+        mandates=[
+            group
+            for group in groups
+            if group.id in mandates
+            and mandates[group.id].since
+            < ends_at(mandates[group.id].charter, tx.community.zone)
+            <= meeting.starts_at
+        ],
+    )

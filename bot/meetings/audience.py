@@ -1,0 +1,60 @@
+"""Who can get a message about a meeting, who has got it already, and why they get it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime
+
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import EVER, Matter, Prompt
+from bot.facts.briefing import AGAIN, NOW
+from bot.facts.meetings import list_attendees, read_meeting
+from bot.facts.prompts import PromptKind, Recipient
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.ports.outgoing import PromptState
+from bot.views import Text
+
+
+def write_stamp(at: datetime) -> str:
+    """Part of a prompt's key, so that a message whose time has changed is planned again."""
+    return f"{at:%Y%m%dT%H%M}"
+
+
+def list_readers(tx: Transaction, ids: Iterable[int], unit: str = "") -> Iterator[Recipient]:
+    """Those who belong to the community and have an account. The others hear of it when they are invited."""
+    wanted = {*ids} - {member.id for member in tx.people.list_without_account()}
+    tx.read_people(wanted)
+    for member in map(tx.people.member, sorted(wanted)):
+        if member.is_in_community:
+            yield Recipient(member, unit)
+
+
+def list_untold(
+    tx: Transaction, kinds: Iterable[PromptKind], matter: Matter, since: datetime, ids: Iterable[int]
+) -> Iterator[Recipient]:
+    told = {
+        posted.prompt.member_id
+        for posted in tx.deliveries.list_about([kind.name for kind in kinds], matter.subject_id)
+        if (posted.sent_at or EVER) >= since
+        or (posted.fate is PromptState.NEW and posted.prompt.kind in (NOW, AGAIN))
+    }
+    return list_readers(tx, (member for member in ids if member not in told), write_stamp(matter.begins))
+
+
+def find_unmoved_meeting(tx: Transaction, prompt: Prompt) -> Meeting | None:
+    """The meeting of a prompt, unless it has begun, moved or been cancelled."""
+    meeting = read_meeting(tx, prompt.subject_id)
+    return meeting if meeting.dropped_at is None and tx.now < meeting.starts_at == prompt.deadline else None
+
+
+def explain_coming(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
+    if member.id in list_attendees(tx, read_meeting(tx, prompt.subject_id), member.organisation_id or 0):
+        return speech.text("You get this because you have signed up.")
+    return explain_delegate(tx, prompt, member, speech)
+
+
+def explain_delegate(tx: Transaction, _: Prompt, member: Member, speech: Speech) -> Text:
+    name = tx.organisations.get(member.organisation_id).name if member.organisation_id else "—"
+    return speech.text("You get this because you speak for {organisation}.", organisation=name)

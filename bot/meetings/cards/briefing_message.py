@@ -1,0 +1,144 @@
+"""The briefing in a message: its summary, the reader's own part, and the groups' reports."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from bot.domain.backgrounds import About
+from bot.domain.groups.groups import Group
+from bot.domain.groups.updates import Update
+from bot.domain.instants import wall
+from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.briefing import list_news_for, list_presentations
+from bot.facts.meetings import find_own_answer, is_signed_up, read_meeting
+from bot.facts.reports import list_groups_without_report, list_reports
+from bot.groups.cards.reports import name_state
+from bot.groups.cards.updates import render_body
+from bot.meetings.cards import meetings
+from bot.meetings.cards.briefing import summarise
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Button, Card, Element, Link, Moment, Prose, Strong, Style, Text, link_button
+from bot.votes.cards import endorsements
+from bot.votes.cards.rule_words import join_sentences
+
+MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
+"""What fits into one message on every platform: groups, updates of each, and characters of all texts."""
+
+
+def link_briefing(meeting: Meeting, speech: Speech, url: str) -> Text:
+    return speech.paragraph(Link(speech.words("Read the briefing"), f"{url}/meetings/{meeting.id}/briefing"))
+
+
+def render_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
+    """The briefing in a few lines. It always fits, because the texts are on the page."""
+    if words := tx.backgrounds.get(About.MEETING, meeting.id).text:
+        yield speech.prose(words).cut(lines=3, characters=300)
+    yield from summarise(tx, meeting, speech)
+
+
+def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
+    """For whom a member votes at a meeting, and what they present."""
+    for delegation in tx.delegations.of_member(member.id):
+        organisation = tx.organisations.get(delegation.organisation_id)
+        if (
+            delegation.is_plenary_delegate
+            and organisation.votes
+            and is_signed_up(tx, meeting, organisation.id)
+        ):
+            yield speech.text("You vote for {organisation}.", organisation=Strong(organisation.name))
+    for group, at in list_presentations(tx, meeting, member):
+        if at:
+            yield speech.text("You present the report of {group}: {at}.", group=group, at=at)
+        else:
+            yield speech.text("You present the report of {group}.", group=group)
+
+
+def render_digest(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
+    """The groups' part of the briefing. Long texts are shortened, so that the last group fits too."""
+    shared: dict[Group, list[Update]] = {}
+    for report in list_reports(tx, meeting):
+        shared.setdefault(tx.groups.get(report.group_id), []).append(report)
+    news, without = list_news_for(tx, meeting), list_groups_without_report(tx, meeting)
+    shared |= {group: list(news[group.id]) for group in without if group.id in news and group not in shared}
+    shown = list(shared)[:MOST_GROUPS]
+    most = MOST_UPDATES if len(shown) <= MOST_GROUPS // 2 else 1
+    room = ROOM // max(sum(len(shared[group][-most:]) for group in shown), 1)
+    body: list[Element] = [
+        link_briefing(meeting, speech, url),
+        *endorsements.endorsed_mandates(tx, shown, speech, url),
+    ]
+    for group in shown:
+        body += _render_group(tx, group, shared[group], speech, most, room)
+    if more := [group.name_in(speech.language) for group in shared if group not in shown]:
+        body.append(speech.text("Also in the briefing: {groups}", groups=_join_groups(more, speech)))
+    if silent := [group.name_in(speech.language) for group in without if group not in shared]:
+        body.append(speech.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, speech)))
+    title = speech.words("Updates for {meeting}", meeting=meeting)
+    return speech.card(title, *body, endorsements.not_endorsed(speech))
+
+
+def _join_groups(names: Sequence[str], speech: Speech) -> str:
+    return speech.join_some(names[: 2 * MOST_GROUPS], len(names))
+
+
+def _render_group(
+    tx: Transaction, group: Group, updates: Sequence[Update], speech: Speech, most: int, room: int
+) -> Iterator[Element]:
+    state = updates[-1].state
+    name = group.name_in(speech.language)
+    yield speech.paragraph(f"{name} · {name_state(state, speech)}" if state else name, style=Style.HEADING)
+    for update in updates[-most:]:
+        for part in render_body(tx, replace(update, links=(), request=""), speech):
+            yield part.cut(lines=6, characters=room) if isinstance(part, Prose) else part
+    if earlier := len(updates[:-most]):
+        more = speech.count_words("and {count} earlier update", "and {count} earlier updates", earlier)
+        yield speech.paragraph(more, style=Style.MUTED)
+
+
+def build_briefing_button(meeting: Meeting, speech: Speech, style: Style = Style.NORMAL) -> Button:
+    return speech.button("Read the briefing", "web", f"meetings/{meeting.id}/briefing", style=style)
+
+
+def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
+    day = speech.weekday(wall(meeting.starts_at, meeting.zone).date())
+    return speech.card(
+        speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day),
+        *render_summary(tx, meeting, speech),
+        build_briefing_button(meeting, speech, Style.PRIMARY),
+        build_calendar_button(meeting, speech, url),
+    )
+
+
+def build_calendar_button(meeting: Meeting, speech: Speech, url: str) -> Button:
+    return link_button(speech.words("Add to calendar"), f"{url}/calendar/meetings/{meeting.id}.ics")
+
+
+def adapt_briefing(tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech) -> Card:
+    """A mail has room for the beginning of each report, and its calendar file is attached."""
+    meeting = read_meeting(tx, prompt.subject_id)
+    how = find_own_answer(tx, meeting, member)
+    part = describe_own_part(tx, meeting, member, how, speech).spans if how else ()
+    body: list[Element] = [
+        speech.paragraph(*join_sentences((Moment(meeting.starts_at), "."), part)),
+        *render_summary(tx, meeting, speech),
+    ]
+    for report in [report for report in list_reports(tx, meeting) if report.text][:MOST_GROUPS]:
+        group = Strong(tx.groups.get(report.group_id).name_in(speech.language))
+        state = f" · {name_state(report.state, speech)}" if report.state else ""
+        opening = speech.prose(report.markdown).cut(lines=1, characters=160).words
+        body.append(speech.paragraph(group, state, "\n", opening))
+    return speech.card(card.title, *body, build_briefing_button(meeting, speech, Style.PRIMARY))
+
+
+def describe_own_part(
+    tx: Transaction, meeting: Meeting, member: Member, how: Attendance, speech: Speech
+) -> Text:
+    part = (
+        meetings.describe_own_answer(how, speech),
+        *describe_tasks(tx, meeting, member, speech),
+    )
+    return speech.paragraph(*join_sentences(*(text.spans for text in part)))

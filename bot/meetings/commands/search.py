@@ -1,0 +1,62 @@
+"""Finds decisions, votes, outputs, updates and calls by their words."""
+
+from __future__ import annotations
+
+from textwrap import shorten
+from urllib.parse import urlencode
+
+from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.registry import Router
+from bot.domain.policy import Action
+from bot.meetings.cards.search import Hit, hits, read_search
+from bot.requests import Reply
+from bot.views import Element, Link, Style, plain
+
+router = Router()
+
+
+BEST = 5
+LONGEST, LONGEST_IN_LINK = 40, 200
+"""Longest search text in the answer and in a link, in code points."""
+
+
+@router.command(
+    "find",
+    Action.SEE,
+    effect=Effect.READS,
+    summary="Find a decision, a vote or an update by its words",
+    example="find portfolio",
+    params=(Param("text", Takes.TEXT, "Words", hint="The beginning of a word is enough."),),
+    title="Find",
+)
+def find(ctx: Context) -> Reply:
+    asked = ctx.request.args.source or ctx.text("text")  # as typed, with quotation marks
+    shown = shorten(ctx.text("text"), LONGEST, placeholder=" …")
+    wanted = read_search(ctx.tx, asked, ctx.speeches)
+    number = ctx.tx.archive.count(wanted)
+    if not number:
+        return ctx.show(
+            ctx.speech.words("Nothing found for “{text}”", text=shown),
+            ctx.speech.text("Try fewer words, or only how they begin."),
+            ctx.button("Decisions", "decisions"),
+        )
+    pieces = ctx.tx.archive.find(wanted, BEST)
+    listed = [
+        line for hit in hits(ctx.tx, pieces, ctx.speech, ctx.url, wanted.terms) for line in _lines(ctx, hit)
+    ]
+    every = Link(
+        ctx.speech.words("See all on one page"),
+        f"{ctx.url}/decisions?{urlencode({'q': asked[:LONGEST_IN_LINK]})}",
+    )
+    title = ctx.speech.count_words(
+        "{count} found for “{text}”", "{count} found for “{text}”", number, text=shown
+    )
+    return ctx.show(title, *listed, ctx.speech.paragraph(every))
+
+
+def _lines(ctx: Context, hit: Hit) -> tuple[Element, ...]:
+    at = ctx.speech.say("{at}", at=hit.at)
+    return (
+        ctx.speech.paragraph(Link(plain(hit.says), f"{ctx.url}{hit.path}")),
+        ctx.speech.paragraph(f"{hit.name}, {hit.whose}, ", *at, ". ", *hit.stands, style=Style.MUTED),
+    )
