@@ -20,7 +20,7 @@ from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_versions import read_content
 from bot.meetings.minutes import ask_next_step, draft_minutes
 from bot.ports import Transaction
-from bot.views import Button
+from bot.views import Button, Card, Form
 from bot.votes.opening import open_vote
 from tests.meetings.noting import Meeting, read
 from tests.rigs.office import WORDS, Office
@@ -415,3 +415,27 @@ def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new
     assert "Publish the minutes" in meeting.says("clerk", "secretariat")
     assert "Published as NFR 2026/1." in meeting.says("clerk", "note 1 publish")
     assert "Minutes: Rome" not in meeting.says("clerk", "secretariat")
+
+
+@pytest.mark.parametrize("is_typed", [False, True])
+def test_the_button_that_makes_a_result_final_asks_first_and_the_typed_command_does_not(
+    meeting: Meeting, *, is_typed: bool
+) -> None:
+    def is_final() -> bool:
+        return meeting.office.do(lambda tx: expect(tx.votes.get(1)).state) is VoteState.CERTIFIED
+
+    meeting.passes(days=6)
+    meeting.says("clerk", "note 1 draft")
+    card = meeting.office.chats_form("clerk", "note 1")
+    assert isinstance(card, Card)
+
+    question = meeting.office.presses("clerk", card, "Make it final")
+
+    assert isinstance(question, Form)
+    assert "A final result can no longer be challenged or changed." in str(question)
+    assert not is_final()
+    if is_typed:
+        meeting.office.chats_form("clerk", "certify 1")
+    else:
+        meeting.office.fills("clerk", question.command, dict(question.args))
+    assert is_final()

@@ -197,6 +197,7 @@ def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None
     example="make final 12",
     params=(VOTE,),
     title="Make a result final",
+    tells=True,
 )
 def certify(ctx: Context) -> Reply:
     """Makes a result final. Only now does a plenary vote endorse something."""
@@ -213,6 +214,8 @@ def certify(ctx: Context) -> Reply:
     certified = read_vote(ctx.tx, vote.id)
     announce(ctx.tx, certified, ctx.after)
     finalise(ctx.tx, certified, ctx.seals, ctx.after)
+    if ctx.in_chat:  # a page has said it next to the button
+        ctx.loses = ctx.speech.text("A final result can no longer be challenged or changed.")
     return _show_result(ctx, vote)
 
 
