@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlalchemy import delete, exists, select, update
 
-from bot.domain.elections.elections import Consent
+from bot.domain.elections.candidates import Consent
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, merge_profiles
 from bot.domain.spelling import fold_text

@@ -26,7 +26,7 @@ AVOIDED = {
     r"|mociones|moción|papeletas?|avalad[ao]s?|validad[ao]s?|\w+\(\w{1,4}\)|\w+[oa]/[oa]s?|\w*@s?",
 }
 """Words for which there are better ones for people who do not know our procedures."""
-COUNTS = frozenset({"results", "rule_words", "sheets"})
+COUNTS = frozenset({"count_stages", "result_sheet", "results", "rule_words"})
 """Cards of `bot/votes/cards/` with rules, counts and the record. Only these may use the word “ballot”."""
 ELIDED = re.compile(
     r"\b(?:de|que|ne) {(?:body|candidate|group|holder|meeting|names?|options?|organisation|people|person"

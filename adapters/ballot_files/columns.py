@@ -8,14 +8,11 @@ from dataclasses import dataclass, field
 from itertools import count, islice, pairwise, starmap, zip_longest
 from operator import add, eq
 
+from adapters.ballot_files.content import MOST_ERRORS
 from adapters.ballot_files.ranks import parse_rank
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import DASH, Row, clean_cell
 from bot.domain.typed_words import split_texts
-
-MOST = 20
-"""Number of errors that are shown for a file."""
-
 
 NUMBERS = frozenset(
     split_texts("""
@@ -103,7 +100,7 @@ def separate_votes(form: Form) -> Votes:
     columns = _Columns(top[1], [row for row in ballots if row[0] not in alone] if alone else ballots)
     notes = [form.note, f"{_name_lines(sums)} sums and is no ballot" if sums else ""]
     notes += columns.choose(form.candidates) if columns.ballots else ()
-    notes += [*columns.list_doubts(), *islice(columns.list_voter_doubts(), MOST)]
+    notes += [*columns.list_doubts(), *islice(columns.list_voter_doubts(), MOST_ERRORS)]
     # A text under a candidate stays, to be refused later. A number or a code alone is a blank ballot.
     headings = [
         row[0]
@@ -147,7 +144,7 @@ def _name_lines(lines: Sequence[int]) -> str:
 
 
 def _list_lines(lines: Sequence[int]) -> str:
-    return ", ".join(map(str, lines[:MOST])) + (" …" if len(lines) > MOST else "")
+    return ", ".join(map(str, lines[:MOST_ERRORS])) + (" …" if len(lines) > MOST_ERRORS else "")
 
 
 @dataclass(slots=True)

@@ -10,7 +10,7 @@ from typing import Any
 
 from adapters.ballot_files import BallotErrors, BallotFile, read_ballots
 from adapters.file_problems import Problem
-from bot.domain.counting import methods, stv
+from bot.domain.counting import lots, methods
 from bot.domain.counting.count import Count, SettledBy, Stage, Tie, TieOver, Transfer
 from bot.domain.counting.methods import Method
 
@@ -35,9 +35,9 @@ def count_file(file: Path, method: Method, seats: int | None, lot: str | None) -
     """
     read_file = read_ballots(file)
     ballots = read_file.ballots
-    key = lot or stv.make_key([[int(ballots.digest(), 16)]])
+    key = lot or lots.make_key([[int(ballots.digest(), 16)]])
     filled = _choose_seats(str(file), method, seats or read_file.seats)
-    return read_file, methods.count_ballots(ballots, filled, method, stv.Lot(key))
+    return read_file, methods.count_ballots(ballots, filled, method, lots.Lot(key))
 
 
 def _choose_seats(file: str, method: Method, seats: int | None) -> int:
@@ -49,7 +49,7 @@ def _choose_seats(file: str, method: Method, seats: int | None) -> int:
     return seats or 1
 
 
-def as_json(file: str, count: Count) -> str:
+def write_json(file: str, count: Count) -> str:
     """Writes the count of a file. Winners are in order of election, and votes are decimal strings."""
     stages = [_convert_stage(stage) for stage in count.stages]
     data = {
@@ -65,7 +65,7 @@ def as_json(file: str, count: Count) -> str:
     return json.dumps(data, ensure_ascii=False, separators=(",", ":"))
 
 
-def decimal(votes: Fraction) -> str:
+def write_votes(votes: Fraction) -> str:
     """Formats votes with five decimal places. The Scottish method is exact; others are rounded half up."""
     units = (abs(votes) * _SCALE * 2 + 1) // 2
     return f"{'-' if votes < 0 and units else ''}{units // _SCALE}.{units % _SCALE:0{DECIMALS}d}"
@@ -74,11 +74,11 @@ def decimal(votes: Fraction) -> str:
 def _convert_stage(stage: Stage) -> dict[str, Any]:
     moved = stage.transfer
     return {
-        "totals": {name: decimal(votes) for name, votes in stage.totals.items()},
+        "totals": {name: write_votes(votes) for name, votes in stage.totals.items()},
         "elected": stage.elected,
         "excluded": stage.excluded,
-        "non_transferable": decimal(stage.non_transferable),
-        "transfer": {"why": moved.why, "candidate": moved.candidate, "votes": decimal(moved.votes)}
+        "non_transferable": write_votes(stage.non_transferable),
+        "transfer": {"why": moved.why, "candidate": moved.candidate, "votes": write_votes(moved.votes)}
         if moved
         else None,
     }
@@ -111,13 +111,13 @@ def _convert_tie(tie: Tie, lot: str) -> dict[str, Any]:
     }
 
 
-def as_text(file: str, title: str, count: Count) -> str:
-    blocks = [_head(file, title, count), *_stages(count), *_matrices(count)]
-    blocks += [_ties(count), _chart(count), _winners(count)]
+def write_text(file: str, title: str, count: Count) -> str:
+    blocks = [_write_head(file, title, count), *_write_stages(count), *_write_matrices(count)]
+    blocks += [_write_ties(count), _write_chart(count), _write_winners(count)]
     return "\n\n".join("\n".join(block) for block in blocks if block)
 
 
-def _head(file: str, title: str, count: Count) -> list[str]:
+def _write_head(file: str, title: str, count: Count) -> list[str]:
     lines = [f"{title} ({file})" if title else file]
     lines.append(f"{count.method}: {len(count.candidates)} candidates, {_write_seats(count.seats)}")
     lines.append(f"{count.valid} valid ballots, {count.invalid} blank or invalid")
@@ -130,7 +130,7 @@ def _write_seats(seats: int) -> str:
     return "1 seat" if seats == 1 else f"{seats} seats"
 
 
-def _stages(count: Count) -> Iterator[list[str]]:
+def _write_stages(count: Count) -> Iterator[list[str]]:
     before = count.stages[0] if count.stages else None
     for number, stage in enumerate(count.stages, 1):
         title = (
@@ -138,15 +138,15 @@ def _stages(count: Count) -> Iterator[list[str]]:
             if stage.transfer
             else "Stage 1: votes cast"
         )
-        yield [title, *_rows(count, number, before or stage)]
+        yield [title, *_write_rows(count, number, before or stage)]
         before = stage
 
 
 def _describe_transfer(transfer: Transfer) -> str:
-    return f"{transfer.why} of {transfer.candidate}, {decimal(transfer.votes)} votes"
+    return f"{transfer.why} of {transfer.candidate}, {write_votes(transfer.votes)} votes"
 
 
-def _rows(count: Count, number: int, before: Stage) -> Iterator[str]:
+def _write_rows(count: Count, number: int, before: Stage) -> Iterator[str]:
     """One line per candidate: votes after the stage, the change, and whether they are elected or excluded."""
     stage = count.stages[number - 1]
     states = {name: "elected" for past in count.stages[:number] for name in past.elected}
@@ -158,17 +158,17 @@ def _rows(count: Count, number: int, before: Stage) -> Iterator[str]:
     width = max(map(len, votes))
     for name, total in votes.items():
         change = total - earlier[name]
-        shown = f"{'+' if change > 0 else ''}{decimal(change)}" if change else ""
-        yield f"  {name:<{width}} {decimal(total):>16} {shown:>16}  {states.get(name, '')}".rstrip()
+        shown = f"{'+' if change > 0 else ''}{write_votes(change)}" if change else ""
+        yield f"  {name:<{width}} {write_votes(total):>16} {shown:>16}  {states.get(name, '')}".rstrip()
 
 
-def _matrices(count: Count) -> Iterator[list[str]]:
+def _write_matrices(count: Count) -> Iterator[list[str]]:
     if count.pairs:
-        yield ["Ballots that prefer the candidate of the line", *_matrix(count, count.pairs.wins)]
-        yield ["Strongest paths from the candidate of the line", *_matrix(count, count.pairs.paths)]
+        yield ["Ballots that prefer the candidate of the line", *_write_matrix(count, count.pairs.wins)]
+        yield ["Strongest paths from the candidate of the line", *_write_matrix(count, count.pairs.paths)]
 
 
-def _matrix(count: Count, matrix: Mapping[tuple[str, str], int]) -> Iterator[str]:
+def _write_matrix(count: Count, matrix: Mapping[tuple[str, str], int]) -> Iterator[str]:
     numbers = range(1, len(count.candidates) + 1)
     name_width = max(map(len, count.candidates))
     width = max(len(str(votes)) for votes in (*numbers, *matrix.values())) + 1
@@ -180,16 +180,16 @@ def _matrix(count: Count, matrix: Mapping[tuple[str, str], int]) -> Iterator[str
         yield label + "".join(f"{cell:>{width}}" for cell in cells)
 
 
-def _ties(count: Count) -> list[str]:
+def _write_ties(count: Count) -> list[str]:
     if not count.ties:
         return []
-    lines = ["Ties", *(f"  Stage {tie.stage}: {_tie(tie)}" for tie in count.ties)]
+    lines = ["Ties", *(f"  Stage {tie.stage}: {_describe_tie(tie)}" for tie in count.ties)]
     if count.lot:
         lines.append(f"  Lots are drawn by RFC 3797 from {count.lot}")
     return lines
 
 
-def _tie(tie: Tie) -> str:
+def _describe_tie(tie: Tie) -> str:
     tied = f"{', '.join(tie.candidates)} were {_OVER[tie.over]}"
     match tie.settled:
         case SettledBy.STAGE:
@@ -200,7 +200,7 @@ def _tie(tie: Tie) -> str:
             return f"{tied}; the rules do not settle it"
 
 
-def _chart(count: Count) -> list[str]:
+def _write_chart(count: Count) -> list[str]:
     """Shows the votes cast, with a bar for the quota to compare."""
     if not count.stages:
         return []
@@ -210,15 +210,15 @@ def _chart(count: Count) -> list[str]:
     most, width = max(Fraction(1), *bars.values()), max(map(len, bars))
     return [
         "Votes cast",
-        *(f"  {name:<{width}} {_bar(votes, most)}".rstrip() for name, votes in bars.items()),
+        *(f"  {name:<{width}} {_write_bar(votes, most)}".rstrip() for name, votes in bars.items()),
     ]
 
 
-def _bar(votes: Fraction, most: Fraction) -> str:
-    return " ".join(filter(None, ("#" * int(votes * _BAR / most), decimal(votes))))
+def _write_bar(votes: Fraction, most: Fraction) -> str:
+    return " ".join(filter(None, ("#" * int(votes * _BAR / most), write_votes(votes))))
 
 
-def _winners(count: Count) -> list[str]:
+def _write_winners(count: Count) -> list[str]:
     if not count.winners:
         return ["Elected: nobody"]
     lines = ["Elected", *(f"  {place}. {name}" for place, name in enumerate(count.winners, 1))]

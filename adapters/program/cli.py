@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from adapters.program import setup_questions
-from bot.domain.counting import stv
+from bot.domain.counting import lots
 from bot.domain.counting.methods import Method
 from manifest import verify
 
@@ -291,9 +291,9 @@ def _add_counts(app: typer.Typer) -> None:
     ) -> None:
         """Count each file of ballots. Exit code 2 if one has mistakes; the others are still counted."""
         from adapters.ballot_files import BallotErrors
-        from adapters.ballot_files.counts import as_json, as_text, count_file
+        from adapters.ballot_files.counts import count_file, write_json, write_text
 
-        if lot and not stv.is_key(lot):
+        if lot and not lots.is_key(lot):
             raise typer.BadParameter("write numbers, each with a full stop, a slash after each source")
         refused = False
         for file in files:
@@ -305,7 +305,9 @@ def _add_counts(app: typer.Typer) -> None:
                 continue
             if ballots.note:
                 typer.echo(f"{file}: {ballots.note}", err=True)
-            typer.echo(as_json(str(file), result) if json else as_text(str(file), ballots.title, result))
+            typer.echo(
+                write_json(str(file), result) if json else write_text(str(file), ballots.title, result)
+            )
         raise typer.Exit(2 if refused else 0)
 
 

@@ -22,7 +22,7 @@ from bot.domain.high_water import HighWater, find_highest, is_older, join_marks,
 from bot.people import leaving
 from bot.ports import Store
 from bot.service.erasure import forget_due
-from bot.votes.commands.restoring import Restored, adopt_copy
+from bot.votes.restoring import Restored, adopt_copy
 
 NOTE_EVERY = 1.0
 """Seconds between two notes. A new epoch skips many more numbers than are used in this time."""

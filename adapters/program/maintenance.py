@@ -30,7 +30,7 @@ from bot.people.leaving import ErasureForecast, forecast_erasures
 from bot.ports import Store, Transaction
 from bot.prompts.planning import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis import Diagnosis
-from bot.votes.commands.restoring import Restored, begin_epoch
+from bot.votes.restoring import Restored, begin_epoch
 from store import DatabaseIsOlder, DatabaseUnusable, back_up, open_store
 
 T = TypeVar("T")

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 import json
-from bisect import bisect_right
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from bot.domain.counting.figures import Contest
-from bot.domain.keys import Key, split_key
+from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind, Secrecy
-from bot.domain.votes.ballots import receipt_code
 from bot.domain.votes.history import awaits_lot
+from bot.domain.votes.receipts import write_receipt
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
@@ -47,12 +46,12 @@ class VoteRecord:
         number = str(self.vote.id)
         if not self.openly:
             cast = (entry for entry in self.entries if entry.kind in CASTING and entry.canonical)
-            yield from ((number, "", "", "", str(entry.number), receipt_code(entry.nonce)) for entry in cast)
+            yield from ((number, "", "", "", str(entry.number), write_receipt(entry.nonce)) for entry in cast)
             return
-        counting = _counted_ballots(self.entries)
+        counting = _find_counted_ballots(self.entries)
         for unit in self.vote.rule.units:
             entry, choice = counting.get(unit, (None, ""))
-            receipt = (str(entry.number), receipt_code(entry.nonce)) if entry else ("", "")
+            receipt = (str(entry.number), write_receipt(entry.nonce)) if entry else ("", "")
             yield number, unit, self.line["roll"][unit], choice, *receipt
 
 
@@ -95,7 +94,7 @@ def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:
     figures, around = facts.find_shown_figures(tx, vote), facts.find_circumstances(tx, vote)
     count: dict[str, object] = {"cast": tx.ballots.turnout(vote.id).cast, "present": around.present}
     if figures and vote.rule.secrecy is not Secrecy.OPEN:
-        count["choices"] = dict(facts.choices(tx, vote))
+        count["choices"] = dict(facts.count_choices(tx, vote))
     if isinstance(figures, Contest):
         count["winners"] = figures.count.winners
     if around.lot and not awaits_lot(vote):
@@ -103,7 +102,7 @@ def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:
     return count
 
 
-def _counted_ballots(entries: Iterable[Entry]) -> Mapping[str, tuple[Entry, str]]:
+def _find_counted_ballots(entries: Iterable[Entry]) -> Mapping[str, tuple[Entry, str]]:
     """The last ballot of each unit. An alternate's only counts if the delegate has not voted."""
     latest: dict[tuple[str, bool], tuple[Entry, str]] = {}
     for entry in entries:
@@ -113,58 +112,3 @@ def _counted_ballots(entries: Iterable[Entry]) -> Mapping[str, tuple[Entry, str]
         elif entry.kind == "unit-recused":
             latest = {place: ballot for place, ballot in latest.items() if place[0] != payload["unit"]}
     return {unit: latest[unit, by_delegate] for unit, by_delegate in sorted(latest)}
-
-
-Over = Callable[[int, int], str]
-"""Returns the hash over a number of leaves. The arguments are the first leaf and the number."""
-
-
-def list_covering_subtrees(
-    size: int, shown: Collection[int], roots: Iterable[int]
-) -> Iterator[tuple[int, int]]:
-    """The fewest complete subtrees, as (first, size), that cover all leaves except those `shown`.
-
-    They do not cross the earlier tree sizes in `roots`, so that those roots can be calculated from them too.
-    """
-    marks = sorted({*roots, *shown, *(number + 1 for number in shown)})
-    known = frozenset(shown)
-
-    def parts(first: int, width: int) -> Iterator[tuple[int, int]]:
-        after = bisect_right(marks, first)
-        if after < len(marks) and marks[after] < first + width:
-            yield from parts(first, width // 2)
-            yield from parts(first + width // 2, width // 2)
-        elif first not in known:
-            yield first, width
-
-    first = 0
-    for digit in reversed(range(size.bit_length())):
-        if size >> digit & 1:
-            yield from parts(first, 1 << digit)
-            first += 1 << digit
-
-
-def prove_inclusion(number: int, size: int, over: Over) -> list[str]:
-    """The hashes that lead from a leaf up to the root of a tree of this size (RFC 6962, 2.1.1)."""
-    first, siblings = 0, []
-    while size > 1:
-        left = 1 << (size - 1).bit_length() - 1
-        if number - first < left:
-            siblings.append(over(first + left, size - left))
-            size = left
-        else:
-            siblings.append(over(first, left))
-            first, size = first + left, size - left
-    return siblings[::-1]
-
-
-def prove_receipt(tx: Transaction, entry: Entry) -> dict[str, object]:
-    """Proves that a ballot is in the record, up to the root shown with the result, or to the latest."""
-    seen = tx.record.witness(int(split_key(entry.subject)[1]))
-    size, root = (seen.size, seen.root) if seen else tx.log.root()
-    return {
-        "entry": entry.canonical,
-        "proof": prove_inclusion(entry.number, size, tx.record.hash_range),
-        "root": root,
-        "size": size,
-    }

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
-from adapters.spreadsheets.parts import TALLEST, WIDEST, NeverCalculated, Row, Sheet, TooLarge, events
+from adapters.spreadsheets.parts import TALLEST, WIDEST, NeverCalculated, Row, Sheet, TooLarge, read_events
 
 _OFFICE = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
 _STYLE = "{urn:oasis:names:tc:opendocument:xmlns:style:1.0}"
@@ -18,7 +18,9 @@ _GAPS = {f"{_TEXT}s": " ", f"{_TEXT}tab": "\t", f"{_TEXT}line-break": "\n"}
 
 def read_sheets(file: ZipFile) -> Iterator[Sheet]:
     """Yields the visible sheets."""
-    parsed = events(file, "content.xml", {"style", "table", "table-column", "table-row"}, ("start", "end"))
+    parsed = read_events(
+        file, "content.xml", {"style", "table", "table-column", "table-row"}, ("start", "end")
+    )
     hidden = set[str | None]()
     for event, element in parsed:
         if event == "end" and element.tag == f"{_STYLE}style":
@@ -47,7 +49,7 @@ def _read_rows(parsed: Iterator[tuple[str, Element]], sheet: Sheet) -> Iterator[
         column, cells = 1, dict[int, str]()
         for cell in element:
             repeated = int(cell.get(f"{_TABLE}number-columns-repeated", 1))
-            if value := _cell_text(cell):
+            if value := _read_cell(cell):
                 if column + repeated > WIDEST:
                     raise TooLarge
                 cells |= dict.fromkeys(range(column, column + repeated), value)
@@ -66,7 +68,7 @@ def _read_rows(parsed: Iterator[tuple[str, Element]], sheet: Sheet) -> Iterator[
         number += 0 if cells else repeated - 1
 
 
-def _cell_text(cell: Element) -> str:
+def _read_cell(cell: Element) -> str:
     match cell.get(f"{_OFFICE}value-type"):
         case "float":
             return cell.get(f"{_OFFICE}value", "")

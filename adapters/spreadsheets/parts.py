@@ -48,12 +48,12 @@ class NeverCalculated(Exception):
     """A program wrote formulas, but no spreadsheet program has calculated them yet."""
 
 
-def elements(file: ZipFile, part: str, *names: str) -> Iterator[Element]:
+def read_elements(file: ZipFile, part: str, *names: str) -> Iterator[Element]:
     """Yields the elements with these names."""
-    return (element for _, element in events(file, part, names, ("end",)))
+    return (element for _, element in read_events(file, part, names, ("end",)))
 
 
-def events(
+def read_events(
     file: ZipFile, part: str, names: Collection[str], which: Sequence[Literal["start", "end"]]
 ) -> Iterator[tuple[str, Element]]:
     """Yields the `start` or `end` of elements with these names. It keeps nothing that has ended."""

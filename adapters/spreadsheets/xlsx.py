@@ -11,7 +11,7 @@ from string import ascii_uppercase
 from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
-from adapters.spreadsheets.parts import WIDEST, NeverCalculated, Row, Sheet, elements
+from adapters.spreadsheets.parts import WIDEST, NeverCalculated, Row, Sheet, read_elements
 
 _ESCAPED = re.compile(r"_x([0-9A-Fa-f]{4})_")
 _FIRST_DAY = datetime(1899, 12, 30)  # noqa: DTZ001 - a spreadsheet's dates know no zone
@@ -33,16 +33,16 @@ def read_sheets(file: ZipFile) -> Iterator[Sheet]:
     strings = [_read_text(string) for string in _read_optional(file, parts.get("sharedStrings"), "si")]
     formats = _read_formats(_read_optional(file, parts.get("styles"), "numFmt", "cellXfs"))
     first_day = _FIRST_DAY
-    for sheet in elements(file, workbook, "workbookPr", "sheet"):
+    for sheet in read_elements(file, workbook, "workbookPr", "sheet"):
         if sheet.tag.endswith("workbookPr"):
             first_day = _FIRST_DAY_ON_A_MAC if sheet.get("date1904") in ("1", "true") else _FIRST_DAY
             continue
         kind, part = next(links[value] for name, value in sheet.items() if name.endswith("}id"))
         if kind == "worksheet" and sheet.get("state", "visible") == "visible":
             table = Sheet(sheet.get("name", ""))
-            areas = (area.get("ref", "").partition(":") for area in elements(file, part, "mergeCell"))
+            areas = (area.get("ref", "").partition(":") for area in read_elements(file, part, "mergeCell"))
             merged = {first: last for first, _, last in areas}
-            shown = elements(file, part, "row", "col")
+            shown = read_elements(file, part, "row", "col")
             table.rows = _read_rows(shown, _Book(strings, formats, first_day), table, merged)
             yield table
 
@@ -50,7 +50,7 @@ def read_sheets(file: ZipFile) -> Iterator[Sheet]:
 def _read_links(file: ZipFile, part: str) -> Mapping[str, tuple[str, str]]:
     """The parts to which a part refers: kind and name by id."""
     folder, name = posixpath.split(part)
-    links = elements(file, posixpath.join(folder, "_rels", f"{name}.rels"), "Relationship")
+    links = read_elements(file, posixpath.join(folder, "_rels", f"{name}.rels"), "Relationship")
     return {
         link.attrib["Id"]: (
             posixpath.basename(link.attrib["Type"]),
@@ -61,7 +61,7 @@ def _read_links(file: ZipFile, part: str) -> Mapping[str, tuple[str, str]]:
 
 
 def _read_optional(file: ZipFile, part: str | None, *names: str) -> Iterator[Element]:
-    return elements(file, part, *names) if part else iter(())
+    return read_elements(file, part, *names) if part else iter(())
 
 
 def _read_formats(styles: Iterator[Element]) -> Sequence[str]:

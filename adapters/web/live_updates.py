@@ -27,7 +27,7 @@ from bot.ports import Address, Overloaded, Transaction
 from bot.prompts.cards.desk import progress
 from bot.prompts.planning import count_recent_sendings
 from bot.views import Card, plain
-from bot.votes.cards.votes import missing_words
+from bot.votes.cards.votes import say_missing_votes
 
 MOST = 500
 """Open pages per process. Further pages work, but get no updates."""
@@ -188,7 +188,7 @@ def _read_votes(tx: Transaction, visit: Visit, known: str) -> Live | None:
             "cast": counts.cast,
             "eligible": counts.eligible,
             "said": format_turnout(counts, visit),
-            "missing": plain(missing_words(vote, counts, visit.speech)),
+            "missing": plain(say_missing_votes(vote, counts, visit.speech)),
         }
     meeting = hall.find_meeting_of(tx, known)
     if meeting:

@@ -9,7 +9,7 @@ from bot.commands.context import Command, Context, Param, Takes
 from bot.commands.parsing import write_tokens
 from bot.commands.values import replace_mentions
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes import ballots
+from bot.domain.votes import stamps
 from bot.phrases import Speech
 from bot.requests import Reply
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
@@ -44,7 +44,7 @@ def build_form(
     """A form with an input for each parameter. Known values are filled in."""
     vote = values.get("vote", "")
     shown = {name: replace_mentions(ctx, value) for name, value in values.items()} | {
-        "vote": ballots.without_stamp(vote)
+        "vote": stamps.drop_stamp(vote)
     }
     asks = ((ASK, "first"),) if command.tells else ()
     is_short = ctx.is_brief and not any(param.after and param.name in values for param in command.params)
@@ -55,7 +55,7 @@ def build_form(
         tuple(_build_input(ctx, param, _fill(ctx, param, shown)) for param in params),
         ctx.speech.words("Send"),
         ctx.language,
-        args=(*asks, *(((ballots.FIELD, vote),) if vote != shown["vote"] else ())),
+        args=(*asks, *(((stamps.FIELD, vote),) if vote != shown["vote"] else ())),
         intro=intro,
     )
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.elections.cards import candidates, elections, nominations
+from bot.elections.cards import candidates, notices, seats
 from bot.facts.prompts import PromptKind
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -16,18 +16,18 @@ def _render_call(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> 
     return candidates.render_election(tx, election, speech) if election else None
 
 
-NOMINATED = PromptKind("nominated", nominations.render_consent_request)
-NOMINEE_ANSWERED = PromptKind("nominee-answered", nominations.render_answer)
-NOT_STANDING = PromptKind("not-standing", nominations.render_not_standing)
-CANDIDATE_OUTCOME = PromptKind("candidate-outcome", nominations.render_outcome)
+NOMINATED = PromptKind("nominated", notices.render_consent_request)
+NOMINEE_ANSWERED = PromptKind("nominee-answered", notices.render_answer)
+NOT_STANDING = PromptKind("not-standing", notices.render_not_standing)
+CANDIDATE_OUTCOME = PromptKind("candidate-outcome", notices.render_outcome)
 
-ELECTION_DRAFTED = PromptKind("election-drafted", nominations.render_drafted, waits=True)
-ELECTION_SETTLED = PromptKind("election-settled", nominations.render_settled, waits=True)
-ELECTION_CANCELLED = PromptKind("election-cancelled", nominations.render_cancelled)
+ELECTION_DRAFTED = PromptKind("election-drafted", notices.render_drafted, waits=True)
+ELECTION_SETTLED = PromptKind("election-settled", notices.render_settled, waits=True)
+ELECTION_CANCELLED = PromptKind("election-cancelled", notices.render_cancelled)
 
-SEAT_VACANT = PromptKind("seat-vacant", candidates.render_vacancy)
-SEAT_OFFERED = PromptKind("seat-offered", nominations.render_offer)
-TERM_ENDING = PromptKind("term-ending", elections.render_term_ending, waits=True)
+SEAT_VACANT = PromptKind("seat-vacant", seats.render_vacancy)
+SEAT_OFFERED = PromptKind("seat-offered", notices.render_offer)
+TERM_ENDING = PromptKind("term-ending", seats.render_term_ending, waits=True)
 
 ELECTION_CALLED = PromptKind("election-called", _render_call, waits=True)
 """For people who have only mail. The others read it in a channel."""

@@ -7,18 +7,10 @@ from dataclasses import replace
 
 from bot.commands.context import Steps
 from bot.domain.community import Names
-from bot.domain.counting.choices import option_key
-from bot.domain.elections.candidates import fill_seats, standing_candidates
-from bot.domain.elections.elections import (
-    STANDING,
-    UNDER_WAY,
-    Candidate,
-    Consent,
-    Election,
-    ElectionState,
-    SeatingMethod,
-    choose_method,
-)
+from bot.domain.counting.choices import write_option_key
+from bot.domain.elections.candidates import STANDING, Candidate, Consent, list_standing
+from bot.domain.elections.elections import UNDER_WAY, Election, ElectionState
+from bot.domain.elections.seats import SeatingMethod, choose_method, fill_seats
 from bot.domain.keys import Key, join_key
 from bot.domain.profiles import Kind, Profile
 from bot.domain.refusal import Refusal
@@ -26,7 +18,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
-from bot.elections.cards.elections import seat_names
+from bot.elections.cards.seats import name_seats
 from bot.elections.prompts import ELECTION_DRAFTED, NOT_STANDING
 from bot.elections.seating import begin_terms, give_seats, remind_of_term, settle_election, settle_if_over
 from bot.facts import elections as facts
@@ -70,21 +62,25 @@ def continue_election(
             settle_election(tx, election)
         case SeatingMethod.CONFIRMED:
             for candidate in stand:
-                _draft(
-                    tx, election, _confirmation(tx, election, candidate, speeches), scheduled, candidate.id
+                _draft_vote(
+                    tx,
+                    election,
+                    _build_confirmation(tx, election, candidate, speeches),
+                    scheduled,
+                    candidate.id,
                 )
         case SeatingMethod.VOTE:
-            _draft(tx, election, _contest(tx, election, stand, len(seated)), scheduled)
+            _draft_vote(tx, election, _build_contest(tx, election, stand, len(seated)), scheduled)
     return frozenset(c.id for c in stand)
 
 
 def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
     """The candidates who stand, sorted by name, each with an option key."""
     candidates = tx.elections.candidates(election.id)
-    stand = standing_candidates(candidates, election.rules.seconders, facts.find_voting_units(tx))
+    stand = list_standing(candidates, election.rules.seconders, facts.find_voting_units(tx))
     names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in stand}
     keyed = [
-        replace(c, key=option_key(at))
+        replace(c, key=write_option_key(at))
         for at, c in enumerate(sorted(stand, key=lambda c: (names[c.id], c.id)))
     ]
     for candidate in keyed:
@@ -92,32 +88,34 @@ def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
     return keyed
 
 
-def _contest(tx: Transaction, election: Election, stand: Sequence[Candidate], seats: int) -> Rule:
+def _build_contest(tx: Transaction, election: Election, stand: Sequence[Candidate], seats: int) -> Rule:
     """The rule for a vote between candidates. Forms list them in a different order for each voter."""
     language = tx.community.languages[0]
-    options = tuple(Option(c.key, ((language, _label(tx, c)),)) for c in stand)
-    rule = draft_rule(_profile(tx, election), election.question, options, seats)
+    options = tuple(Option(c.key, ((language, _name_option(tx, c)),)) for c in stand)
+    rule = draft_rule(_read_profile(tx, election), election.question, options, seats)
     return replace(rule, cap=election.rules.cap)
 
 
-def _label(tx: Transaction, candidate: Candidate) -> str:
-    label = facts.candidate_label(tx, candidate)
+def _name_option(tx: Transaction, candidate: Candidate) -> str:
+    label = facts.name_candidate(tx, candidate)
     return label if len(label) <= LONGEST_OPTION else f"{label[: LONGEST_OPTION - 1]}…"
 
 
-def _confirmation(tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches) -> Rule:
+def _build_confirmation(
+    tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches
+) -> Rule:
 
     def ask(speech: Speech) -> Spans:
         return speech.say(
             "Shall {candidate}, who is unopposed, take a seat of {body}? ({seats})",
-            candidate=facts.candidate_label(tx, candidate),
+            candidate=facts.name_candidate(tx, candidate),
             body=tx.groups.get(election.group_id),
-            seats=seat_names(tx, election.seats, speech),
+            seats=name_seats(tx, election.seats, speech),
         )
 
     question = say_in_each(tx.community.languages, speeches, ask)
     options = yes_no_options(tx.community.languages, speeches)
-    return replace(draft_rule(_profile(tx, election), question, options, 1), kind=Kind.MOTION)
+    return replace(draft_rule(_read_profile(tx, election), question, options, 1), kind=Kind.MOTION)
 
 
 def say_in_each(languages: Sequence[str], speeches: Speeches, said: Callable[[Speech], Spans]) -> Names:
@@ -125,7 +123,7 @@ def say_in_each(languages: Sequence[str], speeches: Speeches, said: Callable[[Sp
     return tuple((language, plain(said(speech))) for language, speech in spoken.items())
 
 
-def _profile(tx: Transaction, election: Election) -> Profile:
+def _read_profile(tx: Transaction, election: Election) -> Profile:
     profile = tx.community.profile(election.profile)
     if profile is None:
         raise Refusal(
@@ -136,10 +134,10 @@ def _profile(tx: Transaction, election: Election) -> Profile:
     return profile
 
 
-def _draft(
+def _draft_vote(
     tx: Transaction, election: Election, rule: Rule, scheduled: bool, candidate_id: int | None = None
 ) -> None:
-    profile = _profile(tx, election)
+    profile = _read_profile(tx, election)
     meeting = facts.find_opening_meeting(tx, election)
     opens_at = meeting.starts_at if meeting and meeting.starts_at > tx.now else None
     vote = tx.votes.add_draft(

@@ -8,7 +8,7 @@ from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.decisions import Entry, EntryKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
-from bot.domain.votes.history import chair_decides_until
+from bot.domain.votes.history import find_chair_deadline
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.minutes import find_minutes_of
 from bot.ports import Transaction
@@ -39,4 +39,4 @@ def find_outcome_time(tx: Transaction, meeting: Meeting) -> datetime:
 def _find_result_time(vote: Vote) -> datetime:
     if vote.state not in COUNTED_STATES:
         return vote.closes_at
-    return chair_decides_until(vote) or vote.ended_at
+    return find_chair_deadline(vote) or vote.ended_at

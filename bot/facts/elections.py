@@ -6,13 +6,15 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 
 from bot.domain.community import choose_name
+from bot.domain.elections import candidates, seats
 from bot.domain.elections import elections as rules
-from bot.domain.elections.candidates import Cap, runners_up
+from bot.domain.elections.candidates import Consent, list_runners_up
+from bot.domain.elections.seats import Cap
 from bot.domain.groups.groups import Group
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Seat
 from bot.domain.profiles import Body
-from bot.domain.votes.rolls import unit_of
+from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Vote
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -42,7 +44,7 @@ def find_constituency(tx: Transaction, election: rules.Election) -> str:
 
 def find_voting_units(tx: Transaction) -> dict[int, int]:
     known = tx.organisations.by_id()
-    return {o: unit_of(o, known).id for o in known}
+    return {o: find_top_organisation(o, known).id for o in known}
 
 
 def list_current_votes(tx: Transaction, election: rules.Election) -> list[Vote]:
@@ -64,13 +66,13 @@ def may_still_change(tx: Transaction, election: rules.Election) -> bool:
     return rules.can_change_candidates(election, [vote.state for vote in list_current_votes(tx, election)])
 
 
-def has_withdrawn(tx: Transaction, candidate: rules.Candidate) -> bool:
+def has_withdrawn(tx: Transaction, candidate: candidates.Candidate) -> bool:
     """Whether a candidate has withdrawn or left the organisation they stood for."""
     organisation = tx.people.member(candidate.member_id).organisation_id
-    return candidate.consent is not rules.Consent.ACCEPTED or organisation != candidate.organisation_id
+    return candidate.consent is not candidates.Consent.ACCEPTED or organisation != candidate.organisation_id
 
 
-def find_cap(tx: Transaction, election: rules.Election, candidates: Iterable[rules.Candidate]) -> Cap:
+def find_cap(tx: Transaction, election: rules.Election, candidates: Iterable[candidates.Candidate]) -> Cap:
     """The cap for the remaining seats. Seats that are kept or already won count."""
     known, every = find_voting_units(tx), tuple(candidates)
     won = [c.organisation_id for c in every if c.seat]
@@ -95,7 +97,7 @@ def _list_seated(tx: Transaction, group_id: int, but: Collection[str]) -> list[i
 def is_election_seat(tx: Transaction, slug: str) -> bool:
     """Whether a seat in the community's file is filled by elections."""
     entry = tx.community.seat(slug)
-    return entry is not None and rules.is_elected(entry)
+    return entry is not None and seats.is_elected(entry)
 
 
 def find_last_election(tx: Transaction, seat: Seat) -> rules.Election | None:
@@ -104,17 +106,17 @@ def find_last_election(tx: Transaction, seat: Seat) -> rules.Election | None:
         e for e in tx.elections.list_in_state(rules.ElectionState.SETTLED, limit=100) if seat.slug in e.seats
     )
     latest = next(filled, None)
-    return latest if latest and tx.now < rules.runners_up_until(latest) else None
+    return latest if latest and tx.now < rules.find_runner_up_deadline(latest) else None
 
 
-def find_asked_runner_up(tx: Transaction, seat: Seat) -> rules.Candidate | None:
+def find_asked_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | None:
     """The runner-up who was offered a seat and has not answered."""
     election = find_last_election(tx, seat)
     candidates = tx.elections.candidates(election.id) if election else ()
-    return next((c for c in candidates if c.seat == seat.slug and c.consent is rules.Consent.ASKED), None)
+    return next((c for c in candidates if c.seat == seat.slug and c.consent is Consent.ASKED), None)
 
 
-def find_next_runner_up(tx: Transaction, seat: Seat) -> rules.Candidate | None:
+def find_next_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | None:
     """The next runner-up who can take a seat: from its constituency, on no other seat, and within the cap."""
     election, entry = find_last_election(tx, seat), tx.community.seat(seat.slug)
     if election is None or entry is None:
@@ -122,23 +124,23 @@ def find_next_runner_up(tx: Transaction, seat: Seat) -> rules.Candidate | None:
     known = find_voting_units(tx)
     holders = {other.holder_id for other in tx.seats.all() if other.group_id == seat.group_id}
     taken = Counter(known[o] for o in _list_seated(tx, seat.group_id, (seat.slug,)))
-    for candidate in runners_up(tx.elections.candidates(election.id)):
+    for candidate in list_runners_up(tx.elections.candidates(election.id)):
         organisation = tx.organisations.get(candidate.organisation_id)
         is_full = election.rules.cap and taken[known[organisation.id]] >= election.rules.cap
         if not (
             has_withdrawn(tx, candidate) or candidate.member_id in holders or is_full
-        ) and rules.is_in_constituency(organisation, entry.constituency):
+        ) and seats.is_in_constituency(organisation, entry.constituency):
             return candidate
     return None
 
 
-def candidate_label(tx: Transaction, candidate: rules.Candidate) -> str:
+def name_candidate(tx: Transaction, candidate: candidates.Candidate) -> str:
     """A candidate's name and organisation."""
     person, organisation = tx.people.member(candidate.member_id), candidate.organisation_id
     return f"{person.name} ({tx.organisations.get(organisation).name})"
 
 
-def seat_name(tx: Transaction, slug: str, speech: Speech) -> str:
+def name_seat(tx: Transaction, slug: str, speech: Speech) -> str:
     """What a seat is called, also once the file does not name it any more."""
     entry = tx.community.seat(slug)
     return choose_name(entry.names, speech.language) if entry else slug

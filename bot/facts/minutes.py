@@ -7,7 +7,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState
 from bot.domain.votes.history import is_final
-from bot.domain.votes.rolls import find_minutes_state
+from bot.domain.votes.meetings import find_minutes_state
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
 from bot.facts.meetings import list_votes_held, read_meeting
 from bot.ports import Transaction

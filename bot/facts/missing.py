@@ -10,7 +10,7 @@ from bot.domain.groups.mandates import ends_at
 from bot.domain.meetings.agenda import Item, ItemState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.organisations import Organisation
-from bot.domain.votes.rolls import unit_of
+from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import list_agenda_items, was_on_agenda
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
@@ -38,7 +38,7 @@ class Missing:
 
 def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
     groups, organisations = list_reporting_groups(tx), tx.organisations.by_id()
-    units = {unit_of(o.id, organisations) for o in organisations.values() if o.votes}
+    units = {find_top_organisation(o.id, organisations) for o in organisations.values() if o.votes}
     mandates, represented = tx.mandates.all_current(), tx.delegations.list_represented()
     return Missing(
         registrations=list_unregistered(tx, meeting),

@@ -9,7 +9,7 @@ from bot.domain.people.delegations import Vacancy, find_vacancy
 from bot.domain.people.organisations import Organisation, find_subtree
 from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text
-from bot.domain.votes.rolls import unit_of
+from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Unit, Vote, VoteState
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -39,7 +39,7 @@ def list_classes(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
 def list_related(tx: Transaction, organisation: Organisation) -> tuple[Organisation, ...]:
     """The organisations of its voting unit. The first is the topmost, whose delegate votes for all."""
     unit = tx.organisations.of_unit(organisation.id)
-    top = unit_of(organisation.id, unit)
+    top = find_top_organisation(organisation.id, unit)
     return (top, *(other for other in unit.values() if other != top and not other.unlisted))
 
 

@@ -16,7 +16,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import organisation_unit, represent_self
 from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import Body, Secrecy
-from bot.domain.votes.rolls import unit_of
+from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -100,7 +100,7 @@ def _list_attendances(
 def _list_units(members: Sequence[Membership], organisations: Mapping[int, Organisation]) -> set[str]:
     """The units whose ballots count for an organisation: itself, its voting unit and its representatives."""
     own = members[0].organisation_id
-    top = unit_of(own, organisations).id
+    top = find_top_organisation(own, organisations).id
     return {*map(organisation_unit, (own, top)), *(represent_self(m.member_id).unit for m in members)}
 
 

@@ -9,8 +9,7 @@ from functools import lru_cache
 from bot.domain.counting import figures as counting
 from bot.domain.counting.figures import Choices, Circumstances, Figures
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import LEADING, Group, Role
-from bot.domain.groups.outputs import Output
+from bot.domain.groups.groups import LEADING, Role
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
@@ -20,13 +19,14 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Target
 from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.prompts.prompts import LAST_DAY
-from bot.domain.votes.ballots import ballots_that_count
-from bot.domain.votes.endorsements import Endorsement, Subject, current_endorsement
-from bot.domain.votes.history import ConsensusCall, Step, StepKind, awaits_lot, replay_call
+from bot.domain.votes.ballots import select_counting_ballots
+from bot.domain.votes.consensus import ConsensusCall, replay_call
+from bot.domain.votes.history import Step, StepKind, awaits_lot
 from bot.domain.votes.quick_polls import QuickPoll
-from bot.domain.votes.rolls import Gathering, as_unit, ballots_missing, plenary_roll, quorum_needed, unit_of
+from bot.domain.votes.quorum import Gathering, count_ballots_to_quorum, count_needed
+from bot.domain.votes.rolls import as_unit, build_plenary_roll, find_top_organisation
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.votes import Ballot, Disclosure, Unit, Vote, VoteState, disclosure
+from bot.domain.votes.votes import Ballot, Disclosure, Unit, Vote, VoteState, determine_disclosure
 from bot.facts.groups import list_groups_of
 from bot.facts.meetings import list_voters_in_hall, read_meeting
 from bot.facts.prompts import is_reachable
@@ -71,7 +71,7 @@ def list_group_polls(tx: Transaction, member: Member) -> Sequence[QuickPoll]:
 
 def find_voting_unit(tx: Transaction, organisation_id: int) -> Unit:
     """The unit that votes for an organisation: itself or its topmost parent."""
-    return as_unit(unit_of(organisation_id, tx.organisations.by_id()))
+    return as_unit(find_top_organisation(organisation_id, tx.organisations.by_id()))
 
 
 def find_own_ballot(tx: Transaction, vote: Vote, unit: Unit, rank: Rank) -> Ballot | None:
@@ -118,7 +118,7 @@ def is_asked(tx: Transaction, vote: Vote, unit: Unit, member: Member) -> bool:
 def count_missing_ballots(tx: Transaction, vote: Vote) -> int:
     """How many ballots are missing for the quorum of an open vote, as far as that is known already."""
     turnout = tx.ballots.turnout(vote.id)
-    return ballots_missing(vote.rule.quorum, turnout.eligible, turnout.cast)
+    return count_ballots_to_quorum(vote.rule.quorum, turnout.eligible, turnout.cast)
 
 
 def find_opener(tx: Transaction, vote: Vote) -> int:
@@ -145,7 +145,7 @@ def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit |
         return acting[0] if acting else None
     organisations = tx.organisations.by_id()
     represented = {
-        organisation_unit(unit_of(m.organisation_id, organisations).id)
+        organisation_unit(find_top_organisation(m.organisation_id, organisations).id)
         for m in tx.memberships.of_member(member.id)
         if m.group_id == vote.group_id and m.role is Role.REPRESENTATIVE
     }
@@ -180,10 +180,10 @@ def list_possible_movers(tx: Transaction, vote: Vote) -> list[int]:
 
 
 def find_counted_ballots(tx: Transaction, vote: Vote) -> Mapping[str, Ballot]:
-    return ballots_that_count(tx.ballots.current_ballots(vote.id))
+    return select_counting_ballots(tx.ballots.current_ballots(vote.id))
 
 
-def choices(tx: Transaction, vote: Vote) -> Choices:
+def count_choices(tx: Transaction, vote: Vote) -> Choices:
     """How often each choice was made. For a sealed vote this is empty before the close."""
     if vote.rule.secrecy is Secrecy.SEALED:
         return tx.ballots.unnamed_counts(vote.id)
@@ -192,7 +192,7 @@ def choices(tx: Transaction, vote: Vote) -> Choices:
 
 def calculate_figures(tx: Transaction, vote: Vote) -> Figures:
     """The figures of a vote, from the ballots that are stored now."""
-    return _count_figures(vote.rule, tuple(choices(tx, vote).items()), find_circumstances(tx, vote))
+    return _count_figures(vote.rule, tuple(count_choices(tx, vote).items()), find_circumstances(tx, vote))
 
 
 @lru_cache(16)
@@ -202,7 +202,7 @@ def _count_figures(rule: Rule, made: tuple[tuple[str, int], ...], around: Circum
 
 
 def find_disclosure(tx: Transaction, vote: Vote) -> Disclosure:
-    return disclosure(vote.rule.secrecy, tx.ballots.turnout(vote.id).cast)
+    return determine_disclosure(vote.rule.secrecy, tx.ballots.turnout(vote.id).cast)
 
 
 def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
@@ -239,45 +239,13 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
 
 
 def _find_units(organisations: Iterable[int], known: Mapping[int, Organisation]) -> frozenset[str]:
-    return frozenset(as_unit(unit_of(organisation, known)).id for organisation in organisations)
+    return frozenset(as_unit(find_top_organisation(organisation, known)).id for organisation in organisations)
 
 
 def count_gathering(tx: Transaction, meeting: Meeting, marks: Iterable[Mark]) -> Gathering:
     """How many voting units are present by these marks, and how many a motion of the meeting needs."""
     known = tx.organisations.by_id()
-    roll = frozenset(unit.id for unit in plenary_roll(tx.sign_ups.registrations(meeting.id), known))
+    roll = frozenset(unit.id for unit in build_plenary_roll(tx.sign_ups.registrations(meeting.id), known))
     quorums = (p.quorum for p in tx.community.profiles if p.body is Body.PLENARY)
-    needed = quorum_needed(next(quorums, Quorum(QuorumOf.NONE)), len(roll))
+    needed = count_needed(next(quorums, Quorum(QuorumOf.NONE)), len(roll))
     return Gathering(len(_find_units(list_present(marks), known) & roll), len(roll), needed)
-
-
-def find_endorsement(tx: Transaction, subject: Subject) -> Endorsement:
-    return current_endorsement(
-        subject, tx.votes.about_subject(subject.unversioned), tx.now, tx.community.zone
-    )
-
-
-def list_endorsed_versions(tx: Transaction) -> list[Subject]:
-    """All versions that are endorsed now, the latest request first."""
-    named = map(Subject.parse, tx.votes.subjects())
-    return [subject for subject in named if find_endorsement(tx, subject).is_endorsed]
-
-
-def list_endorsements(tx: Transaction, output: Output) -> dict[Subject, Endorsement]:
-    """The endorsement of the latest version of an output, and of earlier versions that are endorsed."""
-    votes = tx.votes.about_subject(Subject.of_output(output).unversioned)
-    subjects = (Subject.of_output(output, version.number) for version in reversed(output.versions))
-    endorsements = {
-        subject: current_endorsement(subject, votes, tx.now, tx.community.zone) for subject in subjects
-    }
-    return {
-        s: endorsement
-        for s, endorsement in endorsements.items()
-        if endorsement.is_endorsed or s.version == output.latest.number
-    }
-
-
-def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, Subject]:
-    """The versions of the mandates in force, by group id."""
-    in_force = tx.mandates.all_current()
-    return {g.id: Subject.of_mandate(g, in_force[g.id].version) for g in groups if g.id in in_force}

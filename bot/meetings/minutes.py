@@ -8,7 +8,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import Minutes
 from bot.domain.profiles import Kind
-from bot.domain.votes.history import LEFT
+from bot.domain.votes.consensus import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.meetings import find_phases
@@ -19,7 +19,7 @@ from bot.meetings.prompts import MINUTES_CORRECTED, MINUTES_STEP
 from bot.phrases import Speeches
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
-from bot.votes.prompts import certifiers
+from bot.votes.officers import list_certifiers
 
 
 def draft_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
@@ -89,4 +89,10 @@ def ask_next_step(tx: Transaction, vote: Vote) -> None:
 
 def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
     """Asks the secretariat for the next step, once for each occasion."""
-    tell(tx, Key.MINUTES.of(meeting_id, occasion), MINUTES_STEP, meeting_id, (m.id for m in certifiers(tx)))
+    tell(
+        tx,
+        Key.MINUTES.of(meeting_id, occasion),
+        MINUTES_STEP,
+        meeting_id,
+        (m.id for m in list_certifiers(tx)),
+    )

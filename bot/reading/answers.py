@@ -11,7 +11,7 @@ from bot.facts.questions import Question, press_one
 from bot.reading.line import Line
 from bot.requests import Args, Meant
 from bot.views import Button
-from bot.votes.options import motion_reader
+from bot.votes.choices import build_motion_reader
 
 _SAYS_SOMETHING = re.compile(r"\w|[\U0001f000-\U0001ffff]")
 """A word or a picture, not only signs."""
@@ -40,7 +40,7 @@ def read_answer(line: Line, question: Question) -> Meant | None:
     named = [button for button in question.buttons if not spellings.isdisjoint(_list_names(button, ctx))]
     if len({(button.command, button.args) for button in named}) == 1:
         return press_one(named[:1])
-    choice = "" if line.votes else motion_reader(ctx).read(line.answer, plain=True, mended=False).choice
+    choice = "" if line.votes else build_motion_reader(ctx).read(line.answer, plain=True, mended=False).choice
     if question.vote or line.numbers or choice not in ("yes", "no"):
         return None
     if choice == "no" and not question.no and (question.yes or question.form):

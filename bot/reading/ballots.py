@@ -6,13 +6,13 @@ from bot.commands.fitting import FREE
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
 from bot.domain.typed_words import cache_names
-from bot.domain.votes.ballots import number_with_stamp, parse_vote_number
+from bot.domain.votes.stamps import parse_vote_number, stamp_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, list_open_votes
 from bot.reading.line import Line
 from bot.requests import Args, Meant
 from bot.votes.ballot_confirmation import ask_in_which, cast_unless_changed
-from bot.votes.options import ballot_reader, guess_choice, motion_reader
+from bot.votes.choices import build_ballot_reader, build_motion_reader, guess_choice
 from bot.votes.replies import find_answered_vote, find_matching, read_lone_choice
 
 _LONGEST_CHOICE = 10
@@ -28,9 +28,9 @@ def read_ballot(line: Line) -> Meant | None:
     if line.vote is None:
         return None if line.numbers else _read_unnumbered(line)
     vote = _find_numbered(line)
-    reader = ballot_reader(line.ctx, vote.rule) if vote else motion_reader(line.ctx)
+    reader = build_ballot_reader(line.ctx, vote.rule) if vote else build_motion_reader(line.ctx)
     choice = reader.read(line.ballot, alone=False).choice
-    number = number_with_stamp(vote) if vote else line.vote.value
+    number = stamp_number(vote) if vote else line.vote.value
     return ("vote", Args.from_button(number, choice)) if choice else None
 
 
@@ -54,7 +54,7 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None
     is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
     is_choice = intention == "vote" or (intention == "ballot" and is_own)
     if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
-        return "vote", Args.from_button(number_with_stamp(named))
+        return "vote", Args.from_button(stamp_number(named))
     return ("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
 
 
@@ -104,7 +104,7 @@ def _read_unnumbered(line: Line) -> Meant | None:
 def read_asked_ballot(line: Line, asked: str) -> Meant | None:
     """A choice in the vote that the conversation has just asked about."""
     vote = find_open_vote(line.ctx.tx, parse_vote_number(asked)) if asked else None
-    if vote is None or line.is_unclear or "?" in line.text or asked != number_with_stamp(vote):
+    if vote is None or line.is_unclear or "?" in line.text or asked != stamp_number(vote):
         return None
     if line.numbers and (line.votes or vote.rule.kind is Kind.MOTION):
         return None

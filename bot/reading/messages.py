@@ -9,12 +9,12 @@ from bot.commands.fitting import Sense
 from bot.commands.registry import Registry
 from bot.commands.rich_text import refuse_edit
 from bot.domain.refusal import Refusal
-from bot.domain.votes.ballots import number_with_stamp
 from bot.domain.votes.remarks import is_discussed, shorten_comment
+from bot.domain.votes.stamps import stamp_number
 from bot.reading.line import Line
 from bot.reading.reader import read_line
 from bot.requests import Args, Meant
-from bot.votes.options import ballot_reader
+from bot.votes.choices import build_ballot_reader
 from bot.votes.remarks import find_discussed_vote, find_place
 from bot.votes.replies import find_answered_vote, is_awaited, read_reply
 
@@ -61,10 +61,10 @@ def _read_comment(line: Line) -> Meant | None:
     vote = find_discussed_vote(line.ctx) if line.ctx.request.message and line.text.strip() else None
     if vote is None or not is_discussed(vote):
         return None
-    reader = ballot_reader(line.ctx, vote.rule)
+    reader = build_ballot_reader(line.ctx, vote.rule)
     if len(line.words) <= _LONGEST_CHOICE and reader.read(line.ballot, mended=False).choice:
         return None
-    return "comment", Args.from_button(number_with_stamp(vote), shorten_comment(line.text))
+    return "comment", Args.from_button(stamp_number(vote), shorten_comment(line.text))
 
 
 def _try_to_read(typed: str, ctx: Context, registry: Registry) -> Meant:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.commands.context import AfterVote
 from bot.domain.votes.votes import Vote
-from bot.elections.seating import apply_result, handle_no_result, keep_winners
+from bot.elections.results import apply_result, handle_no_result, keep_winners
 from bot.groups.lifecycle import close_if_over
 from bot.meetings.announcements import renew_outcome
 from bot.meetings.minutes import ask_next_step

@@ -57,16 +57,21 @@ from bot.tools.commands import tools
 from bot.votes.commands import (
     ballot_forms,
     ballots,
+    challenges,
     closing,
     consensus,
     drafts,
+    extending,
     message_menu,
     motions,
+    poll_answers,
     quick_polls,
+    record,
+    recorded_ballots,
     recusing,
     remarks,
-    restoring,
-    results,
+    resuming,
+    ties,
     votes,
 )
 
@@ -74,12 +79,12 @@ from bot.votes.commands import (
 def all_commands(speeches: Iterable[Speech]) -> Registry:
     """All commands with their names in these languages. Two commands with the same name are an error."""
     subjects = (
-        start, help_commands, ballots, ballot_forms, votes, remarks, updates, agenda, outputs, groups,
+        start, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda, outputs, groups,
         mandates, mandate_drafts, proposals, lifecycle, standing, channels, meetings, sessions, attendance,
         agenda_items, decisions, actions, search, calendar_feeds, minutes, minutes_corrections, motions,
-        quick_polls, message_menu, drafts, consensus, elections, nominations, candidacies, closing, restoring,
-        results, recusing, settings, corrections, desk, briefing, leaving, mail, accounts, delegates,
-        admission, own_data, tools, seats, why, sign_ups, joining, links, claims, directory, backgrounds,
-        calls, enquiries, new_update, reports,
+        quick_polls, poll_answers, message_menu, drafts, consensus, elections, nominations, candidacies,
+        closing, extending, resuming, ties, challenges, recusing, recorded_ballots, settings, corrections,
+        desk, briefing, leaving, mail, accounts, delegates, admission, own_data, tools, seats, why, sign_ups,
+        joining, links, claims, directory, backgrounds, calls, enquiries, new_update, reports,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

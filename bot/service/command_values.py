@@ -15,11 +15,11 @@ from bot.commands.values import measure_names, resolve_values
 from bot.domain.policy import can_be_allowed
 from bot.domain.prose import LONGEST_SHAPE
 from bot.domain.refusal import Refusal
-from bot.domain.votes import ballots
+from bot.domain.votes import stamps
 from bot.requests import Reply
 from bot.views import Element, Style
 from bot.votes.cards.ballots import render_options
-from bot.votes.cards.votes import question_words
+from bot.votes.cards.questions import say_question
 from bot.votes.lookup import may_see
 
 LONGEST_QUOTE = 90
@@ -92,10 +92,10 @@ def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> 
 
 def _describe_vote(ctx: Context, named: str) -> tuple[Element, ...]:
     """The question and options of the vote that a form is about."""
-    vote = ctx.tx.votes.get(ballots.parse_vote_number(named))
+    vote = ctx.tx.votes.get(stamps.parse_vote_number(named))
     if vote is None or not may_see(ctx.tx, ctx.actor, vote):
         return ()
-    return (ctx.speech.paragraph(*question_words(vote.rule, ctx.speech)), *render_options(vote, ctx.speech))
+    return (ctx.speech.paragraph(*say_question(vote.rule, ctx.speech)), *render_options(vote, ctx.speech))
 
 
 def _refuse_form(ctx: Context) -> None:

@@ -19,7 +19,7 @@ from bot.people.workspaces import select_unreached
 from bot.ports import Transaction
 from bot.ports.outgoing import Queue
 from bot.ports.votes import Seals
-from bot.votes.commands.restoring import COPY_FOUND
+from bot.votes.restoring import COPY_FOUND
 
 LATE = timedelta(minutes=15)
 """When everything works, nothing waits for so long."""

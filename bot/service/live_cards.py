@@ -20,7 +20,7 @@ from bot.service.bilingual_cards import join_languages
 from bot.views import (
     Card,
 )
-from bot.votes.cards import ballots, channel_message, quick_polls, remarks
+from bot.votes.cards import channel_message, quick_polls, receipts, remarks
 
 T = TypeVar("T")
 
@@ -45,8 +45,10 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
     kind, number = split_key(key)
     cards = {
         Key.VOTE: _chain(tx.votes.get, lambda vote: channel_message.render_notice(tx, vote, speech, url)),
-        Key.RESULT: _chain(tx.votes.get, lambda vote: channel_message.announcement(tx, vote, speech, url)),
-        Key.POLL: _chain(tx.quick_polls.get, lambda poll: quick_polls.card(tx, poll, speech)),
+        Key.RESULT: _chain(
+            tx.votes.get, lambda vote: channel_message.render_announcement(tx, vote, speech, url)
+        ),
+        Key.POLL: _chain(tx.quick_polls.get, lambda poll: quick_polls.render_poll(tx, poll, speech)),
         Key.REMARK: _chain(tx.remarks.get, lambda remark: remarks.render_remark(tx, remark, speech)),
         Key.ELECTION: _chain(tx.elections.get, lambda called: candidates.render_election(tx, called, speech)),
         Key.CALL: _chain(tx.calls.get, lambda call: calls.render_call(tx, call, speech)),
@@ -64,7 +66,7 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
     if card is None:
         raise Refusal("There is nothing to show here any more.")
     if kind == Key.RESULT:
-        return replace(card, body=(*card.body, *ballots.record_link(tx, int(number), speech, url)))
+        return replace(card, body=(*card.body, *receipts.render_record_link(tx, int(number), speech, url)))
     return card
 
 

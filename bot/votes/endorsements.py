@@ -20,12 +20,12 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.endorsements import Subject, SubjectKind, is_under_way
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.votes import find_endorsement, find_mandates_in_force, list_endorsed_versions
+from bot.facts.endorsements import find_endorsement, find_mandates_in_force, list_endorsed_versions
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Button, plain
-from bot.votes.cards.endorsements import subject_name
+from bot.votes.cards.endorsements import say_subject
 
 ALL = 10_000
 """More than the number of updates of any group."""
@@ -103,7 +103,7 @@ class Candidate:
     endorsed: bool
 
 
-def _candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
+def _list_candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
     """The latest version of each output and mandate, then earlier versions that are endorsed."""
     outputs = tx.outputs.list_latest()
     names: dict[Subject, Iterable[str]] = {Subject.of_output(o): (str(o.id), o.title) for o in outputs}
@@ -114,7 +114,7 @@ def _candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
     return [
         Candidate(
             subject,
-            plain(subject_name(tx, subject, speech)),
+            plain(say_subject(tx, subject, speech)),
             frozenset(map(fold_text, (str(subject), *known[subject.unversioned]))),
             latest=subject in names,
             endorsed=subject in endorsed,
@@ -124,7 +124,7 @@ def _candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
 
 
 def list_endorsable(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
-    return [(str(candidate.subject), candidate.label) for candidate in _candidates(tx, speech)]
+    return [(str(candidate.subject), candidate.label) for candidate in _list_candidates(tx, speech)]
 
 
 PARAMS = (
@@ -157,9 +157,9 @@ def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datet
     withdraws = bool(ctx.text("withdrawing"))
     endorsing = replace(
         rule,
-        subject=str(_subject(ctx, withdraws=withdraws)),
+        subject=str(_read_subject(ctx, withdraws=withdraws)),
         withdraws=withdraws,
-        expires=_expiry(ctx, closes_at, withdraws=withdraws),
+        expires=_read_expiry(ctx, closes_at, withdraws=withdraws),
     )
     refuse_moot(ctx.tx, endorsing)
     return endorsing
@@ -182,13 +182,14 @@ def _refuse_given(ctx: Context) -> None:
 
 
 @name_parameter("on")
-def _subject(ctx: Context, *, withdraws: bool) -> Subject:
+def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
     """The version that “on” names: to withdraw an endorsement, an endorsed one; otherwise the latest."""
-    words, every = ctx.text("on"), _candidates(ctx.tx, ctx.speech)
+    words, every = ctx.text("on"), _list_candidates(ctx.tx, ctx.speech)
     meant = [candidate for candidate in every if (candidate.endorsed if withdraws else candidate.latest)]
     if not words:
         refusal = Refusal(
-            "These rules endorse an output or a mandate. Say which one after “on”.", remedy=_remedy(meant)
+            "These rules endorse an output or a mandate. Say which one after “on”.",
+            remedy=_suggest_candidates(meant),
         )
         raise _offer_candidates(ctx, refusal, meant)
     wanted = fold_text(words.lstrip("#"))
@@ -196,18 +197,18 @@ def _subject(ctx: Context, *, withdraws: bool) -> Subject:
     fits = [candidate for candidate in called if candidate in meant] or called
     if len(fits) == 1:
         return fits[0].subject
-    close = fits or _near(wanted, meant) or meant
+    close = fits or _find_similar(wanted, meant) or meant
     refusal = Refusal(
         marked("“{words}” can mean several things.")
         if fits
         else marked("“{words}” is not an output, nor a group with a mandate."),
         words=words,
-        remedy=_remedy(close),
+        remedy=_suggest_candidates(close),
     )
     raise _offer_candidates(ctx, refusal, close)
 
 
-def _near(wanted: str, every: Sequence[Candidate]) -> list[Candidate]:
+def _find_similar(wanted: str, every: Sequence[Candidate]) -> list[Candidate]:
     alike = {name for candidate in every for name in candidate.called}
     close = set(get_close_matches(wanted, alike, 5, 0.6))
     return [
@@ -217,7 +218,7 @@ def _near(wanted: str, every: Sequence[Candidate]) -> list[Candidate]:
     ]
 
 
-def _remedy(offered: Sequence[Candidate]) -> Phrase:
+def _suggest_candidates(offered: Sequence[Candidate]) -> Phrase:
     if not offered:
         return phrase("There is none yet.")
     return phrase(
@@ -236,7 +237,7 @@ def _offer_candidates(ctx: Context, refusal: Refusal, offered: Sequence[Candidat
 
 
 @name_parameter("until")
-def _expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
+def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
     """The last day of the endorsement as an ISO date, or ""."""
     words = ctx.text("until").strip()
     if not words:
@@ -259,7 +260,7 @@ def _expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
     return day.isoformat()
 
 
-def endorsement_buttons(ctx: Context, *subject: Subject) -> tuple[Button, ...]:
+def build_endorsement_buttons(ctx: Context, *subject: Subject) -> tuple[Button, ...]:
     """A button that starts a motion to endorse, for members who may draft one."""
     profile = next((p for p in ctx.tx.community.profiles if p.endorses), None)
     if profile is None or not ctx.is_allowed(Action.DRAFT_PLENARY_MOTION):

@@ -13,14 +13,15 @@ from bot.domain.counting.motion import NO
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes import ballots
-from bot.domain.votes.ballots import StampMatch, number_with_stamp
-from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN
+from bot.domain.votes import stamps
+from bot.domain.votes.rights import MAY_CLOSE, MAY_DRAFT, MAY_OPEN
+from bot.domain.votes.stamps import StampMatch, stamp_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import was_discarded_unseen, was_on_agenda
+from bot.facts.votes import lock_vote
 from bot.phrases import marked
 from bot.ports import Transaction
-from bot.votes.cards.votes import question_words
+from bot.votes.cards.questions import say_question
 
 
 def is_private(tx: Transaction, vote: Vote) -> bool:
@@ -70,14 +71,14 @@ def find_vote(ctx: Context) -> Vote:
 
     People who may open a meeting's votes can also use the number of a draft that its mover gave them.
     """
-    vote = ctx.tx.votes.get(ballots.parse_vote_number(ctx.text("vote")))
+    vote = ctx.tx.votes.get(stamps.parse_vote_number(ctx.text("vote")))
     if vote is None or (
         vote.mover_id != ctx.member.id
         and may_open(ctx.actor, vote)
         and not can_be_handed_in(ctx.tx, vote)
         and is_private(ctx.tx, vote)
     ):
-        raise _unknown_refusal(ctx)
+        raise _build_unknown_refusal(ctx)
     refuse_other_vote(ctx, vote)
     return vote
 
@@ -87,22 +88,22 @@ def find_visible_vote(ctx: Context, kind: type[Refusal] = Refusal) -> Vote:
     vote = find_vote(ctx)
     unseen = was_discarded_unseen(ctx.tx, vote) and not may_change(ctx.tx, ctx.actor, vote)
     if unseen or not may_see(ctx.tx, ctx.actor, vote):
-        raise _unknown_refusal(ctx, kind)
+        raise _build_unknown_refusal(ctx, kind)
     return vote
 
 
-def _unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refusal:
+def _build_unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refusal:
     """A hidden draft gets the same words as a number that does not exist."""
-    word = ballots.without_stamp(ctx.text("vote"))
+    word = stamps.drop_stamp(ctx.text("vote"))
     return kind(marked("I cannot find vote {word}."), word=word).offer("See votes", "votes")
 
 
 def _match_vote(ctx: Context, vote: Vote) -> StampMatch:
     args = ctx.request.args
     if args.pressed:
-        return ballots.match_stamp(vote, args.tokens[:1])
+        return stamps.match_stamp(vote, args.tokens[:1])
     if args.fields:
-        return ballots.match_stamp(vote, args.fields.get(ballots.FIELD, "").split())
+        return stamps.match_stamp(vote, args.fields.get(stamps.FIELD, "").split())
     return StampMatch.THIS
 
 
@@ -116,23 +117,30 @@ def refuse_other_vote(ctx: Context, vote: Vote) -> None:
 
 def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str) -> None:
     """Asks for confirmation if a ballot without a stamp may belong to an earlier vote."""
-    if _match_vote(ctx, vote) is not StampMatch.UNSAID or _numbered_by_hand(ctx, vote, choice):
+    if _match_vote(ctx, vote) is not StampMatch.UNSAID or _is_numbered_by_hand(ctx, vote, choice):
         return
     asked = Refusal(
         "This may be from an earlier vote {number}, so it is not counted yet.",
         number=vote.id,
         remedy=phrase(
-            "Vote {number} asks: {question}", number=vote.id, question=question_words(vote.rule, ctx.speech)
+            "Vote {number} asks: {question}", number=vote.id, question=say_question(vote.rule, ctx.speech)
         ),
     )
     # A message must not repeat the words of a secret ballot from a form.
     if ctx.request.args.pressed or vote.rule.secrecy is Secrecy.OPEN:
         because = ("because", reason) if reason else ()
-        asked.offer("Yes, count it", "vote", number_with_stamp(vote), words, *because)
-    raise asked.offer("See the vote", "vote", number_with_stamp(vote))
+        asked.offer("Yes, count it", "vote", stamp_number(vote), words, *because)
+    raise asked.offer("See the vote", "vote", stamp_number(vote))
 
 
-def _numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:
+def _is_numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:
     """Whether somebody typed the number into a form. The form for a veto's reason has it already."""
     veto = vote.rule.threshold.veto and choice == NO
     return ctx.command.name == "vote" and not ctx.request.args.pressed and not veto
+
+
+def lock_as_opener(ctx: Context) -> Vote:
+    """The named vote, locked, if the member may open and close it."""
+    named = find_vote(ctx)
+    authorise_vote(ctx, MAY_CLOSE, named)
+    return lock_vote(ctx.tx, named.id)

@@ -1,12 +1,10 @@
-"""Prompts and notices about votes, and the officers who must act."""
+"""The reminders and private messages about votes: who gets them, and when they are updated."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 
-from bot.domain.community import GroupKind
-from bot.domain.groups.groups import LEADING
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
@@ -26,31 +24,31 @@ from bot.facts.prompts import (
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
-from bot.votes.cards import mails, remark_forms, reminders
+from bot.votes.cards import consensus, mails, notices, reminders
 from bot.votes.cards import officers as officer_cards
 
 MOST = 1000
 """Maximum number of open votes to check, those that close first."""
 
 
-def _number(_: Transaction, prompt: Prompt, speech: Speech) -> str:
+def _name_topic(_: Transaction, prompt: Prompt, speech: Speech) -> str:
     return speech.words("Vote {number}", number=prompt.subject_id)
 
 
-def _open_matters(tx: Transaction) -> Iterator[tuple[Vote, Matter]]:
+def _list_open_matters(tx: Transaction) -> Iterator[tuple[Vote, Matter]]:
     for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=MOST):
         if vote.opened_at and vote.closes_at > tx.now:
             yield vote, Matter(vote.id, vote.opened_at, vote.closes_at)
 
 
-def _last_extension(tx: Transaction, vote: Vote) -> datetime:
+def _find_last_extension(tx: Transaction, vote: Vote) -> datetime:
     """The last time the close was postponed. Everybody was told then, so earlier prompts are obsolete."""
     return max((step.at for step in facts.list_extensions(tx, vote)), default=EVER)
 
 
-def _voters(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+def _list_voters(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     if vote := facts.find_open_vote(tx, matter.subject_id):
-        extended = _last_extension(tx, vote)
+        extended = _find_last_extension(tx, vote)
         silent = facts.list_silent_units(tx, vote)
         tx.read_people(silent)
         for unit in silent:
@@ -62,7 +60,7 @@ OPENING = PromptKind(
     "opening",
     linked=reminders.render_reminder,
     answered=reminders.render_answer,
-    topic=_number,
+    topic=_name_topic,
     waits=True,
     by_mail=mails.adapt_request,
     why=mails.explain_request,
@@ -71,9 +69,11 @@ VOTE = Planned(
     "vote",
     linked=reminders.render_reminder,
     answered=reminders.render_answer,
-    topic=_number,
-    matters=lambda tx: (matter for vote, matter in _open_matters(tx) if vote.rule.kind is not Kind.CONSENSUS),
-    asked=_voters,
+    topic=_name_topic,
+    matters=lambda tx: (
+        matter for vote, matter in _list_open_matters(tx) if vote.rule.kind is not Kind.CONSENSUS
+    ),
+    asked=_list_voters,
     whom="voters",
     why=lambda _, prompt, __, speech: speech.text(
         "You are in vote {number}, and nobody had voted yet for you or your organisation.",
@@ -86,18 +86,18 @@ VOTE = Planned(
 )
 
 
-def _opener(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+def _list_opener(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     if vote := facts.find_open_vote(tx, matter.subject_id):
-        yield Recipient(tx.people.member(facts.find_opener(tx, vote)), since=_last_extension(tx, vote))
+        yield Recipient(tx.people.member(facts.find_opener(tx, vote)), since=_find_last_extension(tx, vote))
 
 
 FORECAST = Planned(
     "forecast",
-    reminders.render_forecast,
+    officer_cards.render_forecast,
     matters=lambda tx: (
-        matter for vote, matter in _open_matters(tx) if facts.count_missing_ballots(tx, vote)
+        matter for vote, matter in _list_open_matters(tx) if facts.count_missing_ballots(tx, vote)
     ),
-    asked=_opener,
+    asked=_list_opener,
     whom="opener",
     why=lambda _, prompt, __, speech: speech.text(
         "You opened vote {number}, which had too few votes.", number=prompt.subject_id
@@ -105,36 +105,38 @@ FORECAST = Planned(
     begins=True,
 )
 
-EXTENDED = PromptKind("extended", linked=reminders.render_extension, topic=_number, waits=True)
-MISSED = PromptKind("missed-close", reminders.render_missed_close, topic=_number, waits=True)
+EXTENDED = PromptKind("extended", linked=notices.render_extension, topic=_name_topic, waits=True)
+MISSED = PromptKind("missed-close", notices.render_missed_close, topic=_name_topic, waits=True)
 RESULT = PromptKind(
-    "result", mails.render_result, topic=_number, why=mails.explain_result, waits=True, optional=True
+    "result", mails.render_result, topic=_name_topic, why=mails.explain_result, waits=True, optional=True
 )
-RESERVE = PromptKind("reserve", linked=reminders.render_reserve, topic=_number)
-RECORDED = PromptKind("recorded", officer_cards.render_recorded, topic=_number)
+RESERVE = PromptKind("reserve", linked=notices.render_reserve, topic=_name_topic)
+RECORDED = PromptKind("recorded", notices.render_recorded, topic=_name_topic)
 
 SUGGESTED = PromptKind(
-    "suggested", reminders.render_suggestion, answered=reminders.render_over, topic=_number
+    "suggested", officer_cards.render_suggestion, answered=officer_cards.render_over, topic=_name_topic
 )
-CALLED = PromptKind("called", linked=reminders.render_call, topic=_number, waits=True)
-OBJECTED = PromptKind("objected", linked=reminders.render_objection, topic=_number)
-RETRACTED = PromptKind("retracted", linked=reminders.render_retraction, topic=_number)
+CALLED = PromptKind("called", linked=consensus.render_call, topic=_name_topic, waits=True)
+OBJECTED = PromptKind("objected", linked=consensus.render_objection, topic=_name_topic)
+RETRACTED = PromptKind("retracted", linked=consensus.render_retraction, topic=_name_topic)
 
-UNCLEAR = PromptKind("unclear", remark_forms.render_doubt, topic=_number)
-HIDDEN = PromptKind("hidden", remark_forms.render_hidden, topic=_number)
+UNCLEAR = PromptKind("unclear", notices.render_doubt, topic=_name_topic)
+HIDDEN = PromptKind("hidden", notices.render_hidden, topic=_name_topic)
 
-TIE = PromptKind("tie", officer_cards.render_tie, topic=_number)
-LOT = PromptKind("lot", officer_cards.render_lot, topic=_number)
+TIE = PromptKind("tie", officer_cards.render_tie, topic=_name_topic)
+LOT = PromptKind("lot", officer_cards.render_lot, topic=_name_topic)
 NO_RESULT = PromptKind(
-    "no-result", officer_cards.render_no_result, answered=reminders.render_over, topic=_number
+    "no-result", officer_cards.render_no_result, answered=officer_cards.render_over, topic=_name_topic
 )
-KEY_LOST = PromptKind("key-lost", reminders.render_key_lost, topic=_number)
-CERTIFY = PromptKind("certify", officer_cards.render_certify, answered=reminders.render_over, topic=_number)
-CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_number)
-RULED = PromptKind("ruled", officer_cards.render_ruling, topic=_number)
-VOIDED = PromptKind("voided", officer_cards.render_voided, topic=_number)
+KEY_LOST = PromptKind("key-lost", officer_cards.render_key_lost, topic=_name_topic)
+CERTIFY = PromptKind(
+    "certify", officer_cards.render_certify, answered=officer_cards.render_over, topic=_name_topic
+)
+CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_name_topic)
+RULED = PromptKind("ruled", notices.render_ruling, topic=_name_topic)
+VOIDED = PromptKind("voided", notices.render_voided, topic=_name_topic)
 SUSPENDED = PromptKind("suspended", officer_cards.render_suspended)
-RESUMED = PromptKind("resumed", officer_cards.render_resumed)
+RESUMED = PromptKind("resumed", notices.render_resumed)
 
 KINDS: tuple[PromptKind, ...] = (
     OPENING, VOTE, FORECAST, EXTENDED, MISSED, RESERVE, RECORDED, SUGGESTED, CALLED, OBJECTED, RETRACTED,
@@ -204,47 +206,6 @@ def _is_in_outcome(tx: Transaction, vote: Vote) -> bool:
         and meeting.starts_at <= vote.ended_at
         and vote.state is not VoteState.VOID
     )
-
-
-def body_chairs(tx: Transaction, group_id: int) -> list[Member]:
-    chairs = {entry.slug for entry in tx.community.seats if entry.chair}
-    held = (seat for seat in tx.seats.all() if seat.group_id == group_id and seat.slug in chairs)
-    return [tx.people.member(seat.holder_id) for seat in held if seat.holder_id is not None]
-
-
-def lot_drawers(tx: Transaction, vote: Vote) -> list[Member]:
-    """Who enters a number for a lot: the chair of the body, or else of the community."""
-    return body_chairs(tx, vote.group_id) or list(tx.people.list_with_role("chair"))
-
-
-def challenge_judges(tx: Transaction, vote: Vote) -> list[Member]:
-    """The chair of the advisory group, or else of the community. The mover never decides."""
-    body = challenge_body(tx, vote)
-    chairs = body_chairs(tx, body) if body is not None else tx.people.list_with_role("chair")
-    return [member for member in chairs if member.id != vote.mover_id]
-
-
-def challenge_body(tx: Transaction, vote: Vote) -> int | None:
-    """The advisory group that decides about challenges; None if none has a chair who may."""
-    advisory = (group.id for group in tx.groups.all() if group.kind is GroupKind.ADVISORY)
-    return next((g for g in advisory if any(c.id != vote.mover_id for c in body_chairs(tx, g))), None)
-
-
-def certifiers(tx: Transaction) -> list[Member]:
-    """Who certifies results: the secretaries, or the chair if there are none."""
-    return list(tx.people.list_with_role("secretary")) or list(tx.people.list_with_role("chair"))
-
-
-def openers(tx: Transaction, vote: Vote) -> list[Member]:
-    """Who may open a vote like this one, and therefore run it again."""
-    match Body(vote.rule.body):
-        case Body.SEATS:
-            return body_chairs(tx, vote.group_id)
-        case Body.PLENARY:
-            return [*tx.people.list_with_role("chair"), *tx.people.list_with_role("secretary")]
-        case Body.GROUP | Body.PERSONS:
-            leads = (m for m in tx.memberships.of_group(vote.group_id) if m.role in LEADING)
-            return [*(tx.people.member(m.member_id) for m in leads), *tx.people.list_with_role("secretary")]
 
 
 def ask_officers(

@@ -19,7 +19,7 @@ _SHOWN_IN = ("vote", "result", "remark")
 """Messages in whose threads comments belong to a vote."""
 
 
-def who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
+def find_who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
     """Who may comment: the mover, voters and group members; for the global meeting, everybody."""
     everybody = tx.groups.get(vote.group_id).kind is GroupKind.PLENARY
     concerned = (

@@ -8,11 +8,11 @@ from collections.abc import Iterable, Sequence
 from bot.commands.context import Context
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.spelling import fold_text
-from bot.domain.votes.ballots import number_with_stamp
+from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
 from bot.requests import Args, Meant
-from bot.votes.options import ballot_reader
+from bot.votes.choices import build_ballot_reader
 from bot.votes.remarks import find_discussed_vote
 
 _THUMBS = {"+1": "👍", "-1": "👎", ":+1:": "👍", ":-1:": "👎"}
@@ -49,26 +49,26 @@ def read_reply(typed: str, ctx: Context) -> Meant | None:
         return _read_poll_answer(words, int(number), ctx)
     vote = find_answered_vote(ctx)
     choice = read_lone_choice(words, vote, ctx) if vote and is_awaited(vote, ctx) else ""
-    return ("vote", Args.from_button(number_with_stamp(vote), choice)) if vote and choice else None
+    return ("vote", Args.from_button(stamp_number(vote), choice)) if vote and choice else None
 
 
 def read_comment(typed: str, ctx: Context) -> Meant | None:
     """A comment, if somebody writes something under a vote that is no command."""
     vote = find_discussed_vote(ctx)
-    return ("comment", Args.from_button(number_with_stamp(vote), typed)) if vote else None
+    return ("comment", Args.from_button(stamp_number(vote), typed)) if vote else None
 
 
 def find_matching(
     votes: Iterable[Vote], words: str, ctx: Context, *, plain: bool = False, mended: bool = True
 ) -> list[tuple[Vote, str]]:
     """The votes in which the words are a choice, with that choice."""
-    readers = ((vote, ballot_reader(ctx, vote.rule)) for vote in votes)
+    readers = ((vote, build_ballot_reader(ctx, vote.rule)) for vote in votes)
     read = ((vote, of.read(words, alone=False, plain=plain, mended=mended).choice) for vote, of in readers)
     return [(vote, choice) for vote, choice in read if choice]
 
 
 def read_lone_choice(words: str, vote: Vote, ctx: Context) -> str:
-    reader, is_motion = ballot_reader(ctx, vote.rule), vote.rule.kind is Kind.MOTION
+    reader, is_motion = build_ballot_reader(ctx, vote.rule), vote.rule.kind is Kind.MOTION
     is_private = ctx.request.conversation.personal
     if marked := _MARKED.fullmatch(words):
         letter, choice = (reader.read(part, mended=False).choice for part in marked.groups())

@@ -13,7 +13,8 @@ from sqlalchemy import (
     UniqueConstraint,
 )
 
-from bot.domain.elections.elections import Consent, ElectionState
+from bot.domain.elections.candidates import Consent
+from bot.domain.elections.elections import ElectionState
 from bot.domain.votes.remarks import RemarkKind
 from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, table, words
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.domain.elections.elections import Consent, ElectionState
+from bot.domain.elections.candidates import Consent
+from bot.domain.elections.elections import ElectionState
 from tests.elections.electing import Founded
 
 

@@ -12,7 +12,8 @@ import pytest
 from sqlalchemy import insert
 
 from adapters.text.catalogues import languages
-from bot.domain.elections.elections import Consent, ElectionState
+from bot.domain.elections.candidates import Consent
+from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.standing import Standing, StandingStep

@@ -17,7 +17,7 @@ import pytest
 from adapters.program.forecasts import describe_prompts, write_json
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.people import IdentityKey, Platform
-from bot.domain.votes.ballots import parse_vote_number
+from bot.domain.votes.stamps import parse_vote_number
 from bot.facts.prompts import replan_prompts
 from bot.people.workspaces import leave_conversation
 from bot.ports import Address, Overloaded, Transaction, Uncertain

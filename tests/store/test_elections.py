@@ -6,7 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bot.domain.elections.elections import Consent, ElectionState, Term
+from bot.domain.elections.candidates import Consent
+from bot.domain.elections.elections import ElectionState
+from bot.domain.elections.seats import Term
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from tests.store.scene import (

@@ -9,13 +9,13 @@ import pytest
 from adapters.text.catalogues import load_speeches
 from bot.domain.groups.groups import Role
 from bot.domain.profiles import Kind
-from bot.domain.votes.ballots import number_with_stamp
 from bot.domain.votes.rule import Option
+from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Unit
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Fields, Form, Text, plain
-from bot.votes.cards.ballot_forms import LOOK, Filled, confirmation_form
+from bot.votes.cards.ballot_forms import LOOK, Filled, build_confirmation_form
 from tests.rigs.office import Office
 from tests.votes.voters import list_choices
 
@@ -47,7 +47,7 @@ def test_a_pressed_number_or_letter_is_that_of_the_option_whatever_another_is_ca
     office.says("lead", f"open {ranked + 1}")
     vote = office.do(lambda tx: tx.votes.get(ranked + 1))
     assert vote is not None
-    office.asks("lead", "vote", Args.from_button(number_with_stamp(vote), word))
+    office.asks("lead", "vote", Args.from_button(stamp_number(vote), word))
 
     assert list_choices(office, ranked + 1) == [meant]
 
@@ -112,7 +112,7 @@ def test_a_shared_rank_is_pointed_out_where_it_ends_the_ranking(office: Office, 
 
     for kind, warns in ((Kind.IRV, False), (Kind.STV_SCOTTISH, True)):
         counted = replace(vote, rule=replace(vote.rule, kind=kind))
-        form = confirmation_form(
+        form = build_confirmation_form(
             [Filled(counted, Unit("o1", "Nile Aid"), "a>b=c", "")], {}, load_speeches()("en")
         )
         said = " ".join(plain(part.spans) for part in form.intro if isinstance(part, Text))

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.counting.stv import commitment
+from bot.domain.counting.lots import hash_commitment
 from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.spelling import hash_json
 from bot.domain.votes.votes import Result, VoteState
@@ -118,7 +118,7 @@ def test_a_lot_waits_72_hours_for_the_number_of_the_chair(timely: Timely, entere
     lot = timely.do(lambda tx: tx.vote_history.lot(1))
     assert lot
     assert lot.entered == (42 if entered else None)
-    assert read_entry(timely, "vote-opened")["lot"] == commitment(vote.rule.code(), lot.committed)
+    assert read_entry(timely, "vote-opened")["lot"] == hash_commitment(vote.rule.code(), lot.committed)
 
 
 def test_the_secretary_is_asked_to_certify_when_the_time_for_challenges_ends(timely: Timely) -> None:

@@ -10,9 +10,9 @@ from bot.commands.access import Asker
 from bot.domain.groups.groups import Role
 from bot.domain.policy import Target, is_allowed
 from bot.domain.profiles import Body
-from bot.domain.votes.drafts import MAY_OPEN
+from bot.domain.votes.rights import MAY_OPEN
 from bot.ports import Transaction
-from bot.votes.prompts import openers
+from bot.votes.officers import list_openers
 from tests.rigs.office import Office
 from tests.store import scene
 
@@ -36,7 +36,7 @@ def test_those_who_may_open_a_vote_are_asked_whether_it_goes_on_and_nobody_else(
             for person in (secretary, chair, of_body, lead, colead, other)
             if is_allowed(Asker(tx, person, admitted=True), MAY_OPEN[body], Target(group_id=group))
         }
-        return able, {person.id for person in openers(tx, vote)}
+        return able, {person.id for person in list_openers(tx, vote)}
 
     able, told = office.do(asked)
 

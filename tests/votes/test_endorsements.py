@@ -20,7 +20,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.endorsements import EndorsementState, Subject
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, VoteState
-from bot.facts.votes import find_endorsement
+from bot.facts.endorsements import find_endorsement
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.sending import PatientStore, Sender

@@ -13,7 +13,7 @@ import pytest
 
 from bot.domain.votes.votes import VoteState
 from bot.requests import split_command
-from bot.votes.commands import closing
+from bot.votes.commands import extending
 from tests.rigs.timely import Timely
 from tests.store.scene import waiting
 from tests.votes import running
@@ -101,7 +101,7 @@ def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
 ) -> None:
     """The timer has locked its own row and wants the vote's. The extension does the opposite."""
     _, closes = racing.vote(1)
-    refuse, waited = closing._refuse_close, threading.Event()
+    refuse, waited = extending._refuse_close, threading.Event()
 
     def slowly(*arguments: object) -> None:
         refuse(*arguments)  # type: ignore[arg-type]
@@ -110,7 +110,7 @@ def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
             time.sleep(0.01)
         waited.set()
 
-    monkeypatch.setattr(closing, "_refuse_close", slowly)
+    monkeypatch.setattr(extending, "_refuse_close", slowly)
     racing.now = closes - timedelta(seconds=1)
 
     assert racing.race(1, 0)

@@ -17,13 +17,15 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import LAST_DAY
+from bot.domain.votes.consensus import SETTLING
 from bot.domain.votes.endorsements import Subject
-from bot.domain.votes.history import SETTLING, StepKind
+from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Result, Vote, VoteState
+from bot.facts import endorsements
 from bot.facts import votes as facts
 from bot.ports import Transaction
 from bot.views import plain
-from bot.votes.cards.results import outcome_line
+from bot.votes.cards.results import say_outcome
 from tests.rigs.office import WORDS, Office
 from tests.rigs.timely import Timely
 from tests.store import scene
@@ -151,7 +153,7 @@ def test_of_an_output_the_latest_version_is_shown_and_earlier_ones_that_are_endo
             output = tx.outputs.add_version(output.id, "", author.id)
         for version in (1, 3):
             endorsed(tx, Subject.of_output(output, version))
-        found = facts.list_endorsements(tx, output)
+        found = endorsements.list_endorsements(tx, output)
         return [(subject.version, one.is_endorsed) for subject, one in found.items()]
 
     assert office.do(shown) == [(4, False), (3, True), (1, True)]
@@ -171,7 +173,7 @@ def test_the_messages_about_a_result_share_one_count_and_read_no_single_ballots(
         monkeypatch.delattr(f"store.{slow}")
     vote = replace(timely.do(lambda tx: facts.read_vote(tx, 1)), meeting_id=1)
 
-    lines = {timely.do(lambda tx: plain(outcome_line(tx, vote, WORDS("en")))) for _ in range(3)}
+    lines = {timely.do(lambda tx: plain(say_outcome(tx, vote, WORDS("en")))) for _ in range(3)}
 
     assert lines == {"Passed. 1 for, 0 against, 0 abstained."}
     assert spy.call_count <= 1

@@ -22,7 +22,7 @@ from adapters.web import forms as intake
 from adapters.web.render import Keys, Renderer
 from adapters.web.render import Reader as WebReader
 from adapters.web.templating import make_environment
-from bot.domain.counting.choices import option_key
+from bot.domain.counting.choices import write_option_key
 from bot.domain.people.delegations import Rank
 from bot.requests import Args, Reply
 from bot.views import Form
@@ -113,7 +113,7 @@ def booth(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Booth]:
 
 def ranked(data: st.DataObject, options: int) -> str:
     """A random ranking of some options, with “no opinion” on some others."""
-    keys = data.draw(st.permutations([option_key(at) for at in range(options)]))
+    keys = data.draw(st.permutations([write_option_key(at) for at in range(options)]))
     ranks = data.draw(st.integers(1, options))
     without = data.draw(st.integers(0, options - ranks))
     marks = [data.draw(st.sampled_from([" > ", " = "])) for _ in range(ranks - 1)]

@@ -17,12 +17,12 @@ from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.catalogues import load_speeches
-from bot.domain.counting.choices import option_key
+from bot.domain.counting.choices import write_option_key
 from bot.domain.counting.figures import Circumstances, Contest, count_figures
 from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option, Rule
 from bot.views import Card, Table, Text, plain
-from bot.votes.cards.results import render_count
+from bot.votes.cards.count_stages import render_count
 from tests.standins import slack, teams
 from tests.standins.slack.blocks import block_problems, too_much_text
 from tests.votes.voters import ruled
@@ -50,7 +50,7 @@ def on_teams(card: Card) -> str:
 
 
 def of(kind: Kind, names: list[str], seats: int = 1) -> Rule:
-    options = tuple(Option(option_key(at), (("en", name),)) for at, name in enumerate(names))
+    options = tuple(Option(write_option_key(at), (("en", name),)) for at, name in enumerate(names))
     return ruled(kind, options=options, seats=seats)
 
 

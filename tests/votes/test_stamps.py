@@ -10,8 +10,8 @@ from types import SimpleNamespace
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.votes.ballots import FIELD
 from bot.domain.votes.rule import Option
+from bot.domain.votes.stamps import FIELD
 from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Button, Card, Form

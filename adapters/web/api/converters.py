@@ -20,6 +20,7 @@ from bot.domain.tools.webhooks import TokenScope
 from bot.domain.votes.endorsements import Subject, gives_endorsement
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
+from bot.facts import endorsements
 from bot.facts import votes as facts
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Transaction
@@ -74,7 +75,7 @@ class Reader:
     def _endorses(self, vote: Vote) -> bool:
         if not gives_endorsement(vote):
             return False
-        endorsement = facts.find_endorsement(self.tx, Subject.parse(vote.rule.subject))
+        endorsement = endorsements.find_endorsement(self.tx, Subject.parse(vote.rule.subject))
         return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
 
 
@@ -96,7 +97,9 @@ def _describe_mandate(reader: Reader, group: Group) -> schemas.Mandate | None:
     mandate = reader.tx.mandates.get_current(group.id)
     if mandate is None:
         return None
-    endorsed = facts.find_endorsement(reader.tx, Subject.of_mandate(group, mandate.version)).is_endorsed
+    endorsed = endorsements.find_endorsement(
+        reader.tx, Subject.of_mandate(group, mandate.version)
+    ).is_endorsed
     worth, charter = schemas.Worth.ENDORSED if endorsed else schemas.Worth.SHARED, mandate.charter
     return schemas.Mandate(
         worth=worth,

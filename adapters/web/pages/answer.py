@@ -22,7 +22,7 @@ from adapters.web.site import Site
 from adapters.web.stored_answers import Answer
 from adapters.web.visits import HERE, Content, Visit, own_path
 from bot.domain.expecting import expect
-from bot.domain.votes import ballots
+from bot.domain.votes import stamps
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import UNOPENED_STATES
 from bot.facts import votes as facts
@@ -223,19 +223,19 @@ def _list_forms(tx: Transaction, at: str, visit: Visit) -> Iterator[Form | None]
         answer = stored_answers.find_answer(tx, name, visit)
         view = answer.reply.view if answer else None
         yield (answer.form if answer else None) or (view if isinstance(view, Form) else None)
-    vote = tx.votes.get(ballots.parse_vote_number(name)) if page == "votes" and visit.sees else None
+    vote = tx.votes.get(stamps.parse_vote_number(name)) if page == "votes" and visit.sees else None
     if vote is None or vote.state in UNOPENED_STATES:
         return
-    yield from (remark_forms.remark_form(vote, kind, visit.speech) for kind in RemarkKind)
+    yield from (remark_forms.build_remark_form(vote, kind, visit.speech) for kind in RemarkKind)
     if visit.member and facts.find_open_vote(tx, vote.id):
         acting = tx.voters.find_unit_of(vote, visit.member.id)
-        yield ballot_forms.ballot_form(tx, [(vote, *acting)], visit.speech, HERE) if acting else None
+        yield ballot_forms.build_ballot_form(tx, [(vote, *acting)], visit.speech, HERE) if acting else None
 
 
 def _find_vote_number(command: str, args: Args) -> int:
     """The vote in which a request casts a ballot; 0 if there is none, or more than one."""
     if command == "vote":
-        return ballots.parse_vote_number(args.tokens[0] if args.tokens else args.fields.get("vote", ""))
+        return stamps.parse_vote_number(args.tokens[0] if args.tokens else args.fields.get("vote", ""))
     numbers = {int(ballot[1]) for name in args.fields if (ballot := _BALLOT.fullmatch(name))}
     return numbers.pop() if command == "cast" and len(numbers) == 1 else 0
 
@@ -265,5 +265,5 @@ def confirm_link(press: tuple[str, Args], visit: Visit, tx: Transaction) -> Card
 
 
 def _describe_sending(command: str, args: Args, speech: Speech) -> tuple[Code, Actions]:
-    typed = " ".join((speech.name("verb", command), *map(ballots.without_stamp, args.tokens)))
+    typed = " ".join((speech.name("verb", command), *map(stamps.drop_stamp, args.tokens)))
     return Code(typed), Actions((Button(speech.words("Send"), command, args.tokens, Style.PRIMARY),))

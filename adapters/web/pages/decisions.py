@@ -23,9 +23,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
 from bot.domain.votes.endorsements import SubjectKind
 from bot.domain.votes.votes import LIVE_STATES
+from bot.facts.endorsements import find_endorsement, list_endorsed_versions
 from bot.facts.news import find_last_visit
 from bot.facts.page_parts import render_part
-from bot.facts.votes import find_endorsement, list_endorsed_versions
 from bot.meetings.cards import minutes, search
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Transaction

@@ -66,7 +66,7 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
             "{count} organisation", "{count} organisations", len(represented_organisations(people))
         ),
         "mandate": _measure_mandate(tx, mandate, speech) if mandate else (),
-        "about": [endorsements.subject_line(tx, subject, speech, HERE)] if subject else [],
+        "about": [endorsements.render_endorsement(tx, subject, speech, HERE)] if subject else [],
         "can_be_joined": can_be_joined(group),
     }
     if not visit.sees or visit.member is None:
@@ -142,7 +142,7 @@ def _describe_output(tx: Transaction, output: Output, visit: Visit) -> Content:
     return {
         "at": output.latest.at,
         "about": _format_age(output.latest.at, tx.now, visit),
-        "content": endorsements.output_lines(tx, output, visit.speech, HERE),
+        "content": endorsements.render_output(tx, output, visit.speech, HERE),
     }
 
 

@@ -14,7 +14,7 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, can_be_joined, represented_organisations
 from bot.domain.groups.standing import has_standing
 from bot.domain.spelling import read_number
-from bot.elections.cards.elections import render_seats
+from bot.elections.cards.seats import render_seats
 from bot.facts.groups import find_lead
 from bot.groups.cards import standing
 from bot.groups.cards.joining import find_purpose

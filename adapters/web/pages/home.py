@@ -31,9 +31,9 @@ from bot.prompts import kinds
 from bot.prompts.kinds import list_duties
 from bot.views import Button, Card, Element, Spans, Text, plain
 from bot.votes.cards import quick_polls
-from bot.votes.cards.results import outcome_name
-from bot.votes.cards.votes import question_words
-from bot.votes.drafting import list_askable_groups, may_start
+from bot.votes.cards.questions import say_question
+from bot.votes.cards.results import name_outcome
+from bot.votes.new_votes import list_askable_groups, may_start
 
 MOST = 20
 
@@ -126,7 +126,7 @@ def _count_characters(about: Iterable[Element]) -> int:
 
 def _render_polls(tx: Transaction, member: Member, speech: Speech) -> Iterator[Card]:
     for poll in list_group_polls(tx, member)[:MOST_POLLS]:
-        yield quick_polls.card(tx, poll, speech, member.id)
+        yield quick_polls.render_poll(tx, poll, speech, member.id)
 
 
 def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[int, str, str, Spans]]:
@@ -134,12 +134,12 @@ def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[in
     speech = visit.speech
     for vote in tx.votes.list_in_state(states=COUNTED_STATES, limit=most, latest=True):
         if vote.result and tx.now - vote.ended_at < FRESH:
-            outcome = plain(outcome_name(vote.result, speech)).removesuffix(".")
+            outcome = plain(name_outcome(vote.result, speech)).removesuffix(".")
             yield (
                 vote.id,
                 outcome,
                 "good" if vote.result in DECISIVE else "",
-                question_words(vote.rule, speech),
+                say_question(vote.rule, speech),
             )
 
 

@@ -23,16 +23,16 @@ from bot.domain.instants import instant, wall
 from bot.domain.people.people import Member
 from bot.domain.policy import ANYTHING, Action
 from bot.domain.refusal import Refusal
-from bot.domain.votes.ballots import parse_vote_number
-from bot.domain.votes.drafts import Door, door_of
+from bot.domain.votes.drafts import Door, find_door
+from bot.domain.votes.stamps import parse_vote_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Card, Fields, Form, Input, Line, Spans
-from bot.votes import drafting
-from bot.votes.cards.drafts import MEANS, TITLES
-from bot.votes.cards.votes import question_words
+from bot.votes import drafting, new_votes
+from bot.votes.cards.draft_forms import MEANS, TITLES
+from bot.votes.cards.questions import say_question
 
 MOST_PAST = 3
 LOOKED_AT = 30
@@ -72,11 +72,13 @@ def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] 
     if address is None:
         return None
     if address["door"]:
-        return drafting.start_form(tx, visit.find_asker(tx), Door(address["door"]), visit.speech, values)
+        return new_votes.build_start_form(
+            tx, visit.find_asker(tx), Door(address["door"]), visit.speech, values
+        )
     vote = tx.votes.get(int(address["draft"]))
     if vote is None or not drafting.can_be_changed(tx, visit.find_asker(tx), vote):
         return None
-    return drafting.draft_form(tx, vote, visit.speech, visit.zone)
+    return new_votes.build_draft_form(tx, vote, visit.speech, visit.zone)
 
 
 def find_draft_number(reply: Reply) -> int:
@@ -88,14 +90,14 @@ def find_draft_number(reply: Reply) -> int:
 def list_doors(tx: Transaction, visit: Visit) -> dict[Door, set[int]]:
     """The groups in which the reader may start a vote, for each form that they may use."""
     who = visit.find_asker(tx)
-    groups = {door: {offer.group.id for offer in drafting.list_offers(tx, who, door)} for door in Door}
+    groups = {door: {offer.group.id for offer in new_votes.list_offers(tx, who, door)} for door in Door}
     return {door: offered for door, offered in groups.items() if offered}
 
 
 def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Container[int]]) -> str:
     """The address of a form filled in from an earlier vote; empty if the reader may not start one there."""
-    door = door_of(vote.rule)
-    fits = vote.group_id in open_to.get(door, ()) and drafting.can_be_repeated(tx, vote)
+    door = find_door(vote.rule)
+    fits = vote.group_id in open_to.get(door, ()) and new_votes.can_be_repeated(tx, vote)
     return f"/start/{door}?like={vote.id}" if fits else ""
 
 
@@ -124,11 +126,11 @@ def build_start_page(tx: Transaction, visit: Visit, group: str) -> Content:
 
 
 def _list_item(tx: Transaction, vote: Vote, address: str, speech: Speech) -> Content:
-    group, door = tx.groups.get(vote.group_id).title_in(speech.language), door_of(vote.rule)
+    group, door = tx.groups.get(vote.group_id).title_in(speech.language), find_door(vote.rule)
     return {
         "number": vote.id,
         "over": f"{speech.words(TITLES[door])} · {group}",
-        "question": question_words(vote.rule, speech),
+        "question": say_question(vote.rule, speech),
         "address": address,
     }
 
@@ -153,12 +155,12 @@ def _build_form_page(tx: Transaction, at: str, asked: Mapping[str, str], visit: 
     vote = tx.votes.get(parse_vote_number(asked.get("like", "")))
     values = {"group": asked.get("group", "")}
     if vote and find_repeat_address(tx, vote, list_doors(tx, visit)):
-        values = drafting.repeated_values(tx, vote, visit.speech)
+        values = new_votes.list_repeated_values(tx, vote, visit.speech)
     form = answer.form if answer and answer.form else find_form(tx, at, visit, values)
     if form is None:
         return None
     fault = explain_refusal(form, answer.reply, visit.reader) if answer else Fault({}, ())
-    folded = [field.name for field in form.inputs if field.name in drafting.FOLDED]
+    folded = [field.name for field in form.inputs if field.name in new_votes.FOLDED]
     return {
         "at": at,
         "form": _fill_pickers(form, tx.now, visit),

@@ -11,16 +11,16 @@ from starlette.routing import Route
 
 from adapters.files import write_zip
 from adapters.record import files
-from adapters.record.votes import prove_receipt
+from adapters.record.proofs import prove_receipt
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.people.retention import EVERYTHING
-from bot.domain.votes.ballots import receipt_code
+from bot.domain.votes.receipts import write_receipt
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.ports import Transaction
-from bot.votes.cards import ballots, votes
+from bot.votes.cards import questions, receipts
 
 
 def routes(site: Site) -> list[Route]:
@@ -104,21 +104,21 @@ def _find_checked(tx: Transaction, number: int, visit: Visit) -> Content | None:
     (vote,) = scope.votes
     return {
         "number": vote.id,
-        "title": votes.vote_title(tx, vote, visit.speech),
-        "question": votes.question_words(vote.rule, visit.speech),
+        "title": questions.name_vote_with_group(tx, vote, visit.speech),
+        "question": questions.say_question(vote.rule, visit.speech),
         "over": vote.state in COUNTED_STATES and not tx.record.is_behind(Key.VOTE.of(vote.id)),
-        "witness": ballots.render_witness(tx, vote.id, visit.speech),
+        "witness": receipts.render_witness(tx, vote.id, visit.speech),
     }
 
 
 def _find_receipt(tx: Transaction, code: str, visit: Visit) -> Content:
     """A ballot in the record, if there is one. Only its voter gets the `file`, which names them."""
-    sought = ballots.find_by_receipt(tx, code)
+    sought = receipts.find_by_receipt(tx, code)
     if sought is None or visit.member is None:
         return {"code": code, "entry": (), "file": None}
     vote, entry = sought
     return {
-        "code": receipt_code(entry.nonce),
-        "entry": ballots.render_entry(tx, vote, entry, visit.member, visit.speech),
-        "file": prove_receipt(tx, entry) if ballots.is_own(tx, vote, entry, visit.member) else None,
+        "code": write_receipt(entry.nonce),
+        "entry": receipts.render_entry(tx, vote, entry, visit.member, visit.speech),
+        "file": prove_receipt(tx, entry) if receipts.is_own(tx, vote, entry, visit.member) else None,
     }

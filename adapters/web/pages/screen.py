@@ -26,8 +26,8 @@ from bot.facts.votes import find_shown_figures
 from bot.meetings.cards.briefing import Topic, build_report
 from bot.ports import Transaction
 from bot.views import plain
-from bot.votes.cards.results import outcome_line, outcome_name, result_chart
-from bot.votes.cards.votes import question_words
+from bot.votes.cards.questions import say_question
+from bot.votes.cards.results import name_outcome, render_chart, say_outcome
 
 MOST_BARS = 6
 MINUTE = timedelta(minutes=1)
@@ -91,17 +91,17 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     speech, outcome, figures = visit.speech, expect(vote.result), find_shown_figures(tx, vote)
     is_motion = vote.rule.kind is Kind.MOTION
     result: Content = {
-        "question": question_words(vote.rule, speech),
-        "outcome": plain(outcome_name(outcome, speech) if figures else outcome_line(tx, vote, speech)),
+        "question": say_question(vote.rule, speech),
+        "outcome": plain(name_outcome(outcome, speech) if figures else say_outcome(tx, vote, speech)),
         "tone": _TONES.get(outcome, ""),
-        "winners": outcome_line(tx, vote, speech) if figures and not is_motion else (),
+        "winners": say_outcome(tx, vote, speech) if figures and not is_motion else (),
         "caption": "",
         "bars": (),
         "turnout": "",
     }
     if figures is None:
         return result
-    chart = result_chart(vote.rule, figures, speech)
+    chart = render_chart(vote.rule, figures, speech)
     most = max(1, *(count for _, count in chart.bars))
     kinds = [_KINDS.get(option.key, "bar") if is_motion else "bar" for option in vote.rule.options]
     bars = [

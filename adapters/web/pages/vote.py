@@ -16,8 +16,9 @@ from adapters.web.visits import HERE, Content, Visit, own_path
 from bot.domain.expecting import expect
 from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.profiles import Body, Profile
-from bot.domain.votes.drafts import MAY_OPEN, close_from
+from bot.domain.votes.drafts import calculate_close
 from bot.domain.votes.remarks import RemarkKind
+from bot.domain.votes.rights import MAY_OPEN
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.agenda import was_discarded_unseen
@@ -28,18 +29,19 @@ from bot.votes.cards import (
     backgrounds,
     channel_message,
     drafts,
+    questions,
     remark_forms,
     remarks,
     result_sheet,
     results,
     votes,
 )
-from bot.votes.cards.ballots import lettered_label
+from bot.votes.cards.ballots import name_with_letter
 from bot.votes.cards.endorsements import render_subject
-from bot.votes.cards.rule_words import decided_words, rule_words, secrecy_words, straw_words
+from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy, say_straw
 from bot.votes.lookup import can_be_handed_in, may_change
-from bot.votes.opening import current_roll, units_without_voter
-from bot.votes.remarks import who_may_comment
+from bot.votes.opening import build_roll, list_units_without_voter
+from bot.votes.remarks import find_who_may_comment
 
 
 def routes(site: Site) -> list[Route]:
@@ -74,7 +76,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     if facts.is_open(tx, vote):
         return {
             "number": vote.id,
-            "title": votes.vote_title(tx, vote, visit.speech),
+            "title": questions.name_vote_with_group(tx, vote, visit.speech),
             "panel": build_panel(tx, vote, visit),
             "discussion": _build_discussion(tx, vote, visit),
         }
@@ -102,7 +104,9 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
     """Splits a card at its headings. Its first text is the question, and the result is shown on its own."""
     figures = facts.find_shown_figures(tx, vote) if vote.state in COUNTED_STATES else None
     result = (
-        results.short_words(vote.rule, vote.result, figures, visit.speech) if figures and vote.result else ()
+        results.say_short_result(vote.rule, vote.result, figures, visit.speech)
+        if figures and vote.result
+        else ()
     )
     question, *rest = card.body
     parts: list[tuple[str, list[Element]]] = [("", [])]
@@ -126,11 +130,13 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
 def _build_discussion(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """The remarks on a vote, and forms for more if the reader may comment."""
     reader = visit.find_asker(tx)
-    may = is_allowed(reader, Action.COMMENT, who_may_comment(tx, vote, expect(visit.member)))
+    may = is_allowed(reader, Action.COMMENT, find_who_may_comment(tx, vote, expect(visit.member)))
     kinds = (RemarkKind.COMMENT, RemarkKind.UNCLEAR) if may else ()
     return {
         "remarks": remarks.render_discussion(tx, vote, visit.speech, reader),
-        "forms": [replace(remark_forms.remark_form(vote, kind, visit.speech), intro=()) for kind in kinds],
+        "forms": [
+            replace(remark_forms.build_remark_form(vote, kind, visit.speech), intro=()) for kind in kinds
+        ],
     }
 
 
@@ -140,28 +146,28 @@ def build_draft_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | Non
     profile = tx.community.profile(vote.rule.profile)
     if profile is None or not may_change(tx, reader, vote):
         return None
-    units = current_roll(tx, vote, profile)
+    units = build_roll(tx, vote, profile)
     group = tx.groups.get(vote.group_id)
     opens = is_allowed(reader, MAY_OPEN[Body(vote.rule.body)], Target(group_id=vote.group_id))
     remarks = (
-        *drafts.draft_remarks(tx, vote, units, units_without_voter(tx, vote, units), speech),
+        *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), speech),
         *drafts.render_left_off(tx, vote, speech),
     )
     return {
         "number": vote.id,
         "heading": drafting.name_draft(tx, vote, speech),
         "group": group.title_in(speech.language),
-        "question": votes.question_words(vote.rule, speech),
+        "question": questions.say_question(vote.rule, speech),
         "about": (*render_subject(tx, vote, speech, HERE), *backgrounds.render_whole(tx, vote, speech)),
         "until": _describe_window(tx, vote, profile, visit),
-        "options": [lettered_label(vote.rule, option.key, speech.language) for option in vote.rule.options],
-        "means": next(iter(straw_words(vote.rule, speech)), decided_words(vote.rule, group, speech)),
-        "secrecy": secrecy_words(vote.rule, speech),
+        "options": [name_with_letter(vote.rule, option.key, speech.language) for option in vote.rule.options],
+        "means": next(iter(say_straw(vote.rule, speech)), say_effect(vote.rule, group, speech)),
+        "secrecy": say_secrecy(vote.rule, speech),
         "voters": [unit.name for unit in units],
-        "rules": rule_words(vote.rule, len(units), speech),
+        "rules": say_rule(vote.rule, len(units), speech),
         "warnings": [part for part in remarks if _is_warning(part)],
         "remarks": [part for part in remarks if not _is_warning(part)],
-        "who_opens": None if opens else drafts.who_opens(tx, vote, speech),
+        "who_opens": None if opens else drafts.render_who_opens(tx, vote, speech),
         "can_be_changed": drafting.can_be_changed(tx, reader, vote),
         "can_be_handed_in": can_be_handed_in(tx, vote),
     }
@@ -176,7 +182,7 @@ def _describe_window(tx: Transaction, vote: Vote, profile: Profile, visit: Visit
     speech = visit.speech
     if vote.opens_at is not None and vote.opens_at > tx.now:
         return speech.say("Opens {at}. Closes {until}.", at=vote.opens_at, until=vote.closes_at)
-    closes_at = close_from(vote, profile, tx.now)
+    closes_at = calculate_close(vote, profile, tx.now)
     at = format_near(closes_at, visit.zone, speech.language)
     if closes_at <= tx.now:
         return speech.say("Its close has passed: {at}. Choose a later one.", at=at)

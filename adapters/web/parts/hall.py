@@ -16,7 +16,7 @@ from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, 
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, is_allowed
-from bot.domain.votes.rolls import Gathering
+from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
 from bot.facts.agenda import list_agenda_items
@@ -25,8 +25,8 @@ from bot.facts.meetings import list_votes_held, number_sessions
 from bot.meetings.cards import agenda, sessions
 from bot.ports import Transaction
 from bot.views import Button, Spans, Style, plain
-from bot.votes.cards.results import outcome_name
-from bot.votes.cards.votes import question_words
+from bot.votes.cards.questions import say_question
+from bot.votes.cards.results import name_outcome
 
 MOST_VOTES = 3
 """Number of open votes on the page. The others are on the reader's home page."""
@@ -52,7 +52,7 @@ def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
 
 
 def _describe_result(vote: Vote, visit: Visit) -> Decided:
-    return outcome_name(expect(vote.result), visit.speech), question_words(vote.rule, visit.speech), vote.id
+    return name_outcome(expect(vote.result), visit.speech), say_question(vote.rule, visit.speech), vote.id
 
 
 def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:

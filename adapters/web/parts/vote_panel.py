@@ -19,13 +19,20 @@ from bot.ports import Transaction
 from bot.ports.votes import Turnout
 from bot.views import Button, Element, Form, Strong, Style, Text, plain
 from bot.votes.cards import backgrounds, ballot_forms, consensus
-from bot.votes.cards.ballots import ballot_buttons, render_options
+from bot.votes.cards.ballots import (
+    build_ballot_buttons,
+    render_options,
+    say_how_to_type,
+    write_example_ballot,
+)
 from bot.votes.cards.endorsements import render_subject
-from bot.votes.cards.remark_forms import reason_field
+from bot.votes.cards.own_ballots import render_own_ballot
+from bot.votes.cards.questions import name_vote, say_question
+from bot.votes.cards.remark_forms import build_reason_field
 from bot.votes.cards.remarks import render_doubts
-from bot.votes.cards.results import running_tally
-from bot.votes.cards.rule_words import decided_words, rule_words, secrecy_words, vote_name
-from bot.votes.cards.votes import missing_words, question_words, render_own_ballot, typed_ballot, typing_words
+from bot.votes.cards.results import render_running_tally
+from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy
+from bot.votes.cards.votes import say_missing_votes
 
 SOON = timedelta(days=2)
 """A vote is urgent if it closes within this time."""
@@ -59,32 +66,32 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     lines = [part.spans for part in own if isinstance(part, Text)] or [()]
     return {
         "number": vote.id,
-        "name": vote_name(vote, speech),
+        "name": name_vote(vote, speech),
         "group": group.title_in(speech.language),
-        "question": question_words(vote.rule, speech),
+        "question": say_question(vote.rule, speech),
         "about": (
             *render_subject(tx, vote, speech, HERE),
             *backgrounds.render_whole(tx, vote, speech),
             *render_doubts(tx, vote, speech),
         ),
         "options": render_options(vote, speech),
-        "means": decided_words(vote.rule, group, speech),
+        "means": say_effect(vote.rule, group, speech),
         "stands": own,
         "unit": lines[0],
         "stand": lines[:2][-1],
         "buttons": tuple(button for button in buttons if button.command != "fill"),
         "fill": fill,
         "form": _build_form(tx, vote, acting, visit) if acting and fill else None,
-        "reason": reason_field(speech) if acting and takes_reasons(vote.rule) else None,
+        "reason": build_reason_field(speech) if acting and takes_reasons(vote.rule) else None,
         "turnout": None if calls else turnout,
         "said": format_turnout(turnout, visit),
-        "tally": running_tally(tx, vote, speech),
-        "missing": plain(missing_words(vote, turnout, speech)),
+        "tally": render_running_tally(tx, vote, speech),
+        "missing": plain(say_missing_votes(vote, turnout, speech)),
         "until": speech.say("{time} left, until {at}", time=Strong(left), at=until),
         "soon": ends - tx.now < SOON,
-        "secrecy": secrecy_words(vote.rule, speech),
+        "secrecy": say_secrecy(vote.rule, speech),
         "rules": _render_rules(vote, turnout, visit),
-        "typed": typed_ballot(vote, speech),
+        "typed": write_example_ballot(vote, speech),
         "waiting": acting is not None and not has_cast,
         "cast": has_cast,
     }
@@ -92,7 +99,7 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
 
 def _build_form(tx: Transaction, vote: Vote, acting: tuple[Unit, Rank], visit: Visit) -> Form:
     """The form of a ballot, without the introduction that is already on the page."""
-    return replace(ballot_forms.ballot_form(tx, [(vote, *acting)], visit.speech, HERE), intro=())
+    return replace(ballot_forms.build_ballot_form(tx, [(vote, *acting)], visit.speech, HERE), intro=())
 
 
 def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Element, ...]:
@@ -104,13 +111,13 @@ def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Eleme
 def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, votes: bool) -> tuple[Button, ...]:
     """What the reader can do. If that is nothing, a button explains why."""
     if votes:
-        return ballot_buttons(vote, visit.speech).buttons
+        return build_ballot_buttons(vote, visit.speech).buttons
     if (
         vote.rule.kind is Kind.CONSENSUS
         and visit.member
         and facts.find_represented_unit(tx, vote, visit.member)
     ):
-        return consensus.call_buttons(vote, facts.find_call(tx, vote), visit.speech).buttons
+        return consensus.build_call_buttons(vote, facts.find_call(tx, vote), visit.speech).buttons
     return (visit.speech.button("Why?", "why", str(vote.id)),)
 
 
@@ -131,8 +138,8 @@ def _render_status(
 def _render_rules(vote: Vote, turnout: Turnout, visit: Visit) -> tuple[Element, ...]:
     speech = visit.speech
     return (
-        Text(rule_words(vote.rule, turnout.eligible, speech), speech.language),
-        Text(typing_words(vote, speech), speech.language),
+        Text(say_rule(vote.rule, turnout.eligible, speech), speech.language),
+        Text(say_how_to_type(vote, speech), speech.language),
         speech.text("Code of the rules: {code}.", code=Strong(vote.code)),
     )
 

@@ -23,10 +23,10 @@ Meant = Callable[[str], str]
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
-def option_key(number: int) -> str:
+def write_option_key(number: int) -> str:
     """The key of the option at this index: "a" to "z", then "aa"."""
     rest, letter = divmod(number, len(_LETTERS))
-    return (option_key(rest - 1) if rest else "") + _LETTERS[letter]
+    return (write_option_key(rest - 1) if rest else "") + _LETTERS[letter]
 
 
 def parse_choice(says: BallotForm, words: str, meant: Meant) -> str:
@@ -89,6 +89,6 @@ def shuffle_options(rule: Rule, unit: str) -> tuple[str, ...]:
     return tuple(sorted(keys, key=lambda k: hashlib.sha256(f"{code}:{unit}:{k}".encode()).digest()))
 
 
-def max_choice_bytes(rule: Rule) -> int:
+def measure_longest_choice(rule: Rule) -> int:
     """The maximum length of a choice under this rule, in bytes."""
     return max(len(ABSTAIN), sum(len(option.key.encode()) + 1 for option in rule.options))

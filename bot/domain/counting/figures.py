@@ -6,13 +6,13 @@ from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from bot.domain.counting import methods, motion, stv
+from bot.domain.counting import lots, methods, motion
 from bot.domain.counting.choices import read_ranking
 from bot.domain.counting.count import Count, SettledBy, TieOver, gather_ballots
+from bot.domain.counting.lots import Lot
 from bot.domain.counting.motion import ABSTAIN, Tally
-from bot.domain.counting.stv import Lot
 from bot.domain.profiles import Kind
-from bot.domain.votes.rolls import is_quorum_met
+from bot.domain.votes.quorum import is_quorum_met
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result
 
@@ -97,7 +97,7 @@ def count_figures(rule: Rule, choices: Choices, around: Circumstances) -> Figure
     ballots = gather_ballots(
         (o.key for o in rule.options), ((read_ranking(c), n) for c, n in choices.items())
     )
-    lot = Lot(stv.make_key([number] for number in around.lot))
+    lot = Lot(lots.make_key([number] for number in around.lot))
     return Contest(
         eligible,
         sum(choices.values()),

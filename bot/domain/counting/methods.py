@@ -1,4 +1,4 @@
-"""The methods for counting ranked ballots."""
+"""Lists the counting methods, and counts by Schulze, approval and plurality. STV and IRV are in stv.py."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from typing import assert_never
 
 from bot.domain.counting import stv
 from bot.domain.counting.count import Ballots, Count, Pairs, Ranking, SettledBy, Stage, Tie, TieOver
-from bot.domain.counting.stv import Lot
+from bot.domain.counting.lots import Lot
 
 Matrix = dict[tuple[str, str], int]
 
 
 def count_schulze(ballots: Ballots, seats: int) -> Count:
     wins = compare_pairs(ballots)
-    pairs = Pairs(wins, strongest_paths(ballots.candidates, wins))
+    pairs = Pairs(wins, find_strongest_paths(ballots.candidates, wins))
     valid = sum(number for ranking, number in ballots.rankings if ranking.places)
     return _place_candidates("schulze", ballots, seats, valid, pairs.is_above, pairs=pairs)
 
@@ -49,7 +49,7 @@ def compare_pairs(ballots: Ballots) -> Matrix:
     }
 
 
-def strongest_paths(candidates: tuple[str, ...], wins: Matrix) -> Matrix:
+def find_strongest_paths(candidates: tuple[str, ...], wins: Matrix) -> Matrix:
     """The strength of the strongest path for each pair: its weakest link, in winning votes."""
     rows = {
         a: {b: wins[a, b] if wins[a, b] > wins[b, a] else 0 for b in candidates if b != a} for a in candidates
@@ -69,7 +69,7 @@ Choices = Callable[[Ranking], Iterable[str]]
 
 def count_plurality(ballots: Ballots, seats: int) -> Count:
     """Each ballot votes for its first preference. If several share the first place, it is invalid."""
-    return _count_points("plurality", ballots, seats, _only_first)
+    return _count_points("plurality", ballots, seats, _take_first)
 
 
 def count_approval(ballots: Ballots, seats: int) -> Count:
@@ -77,7 +77,7 @@ def count_approval(ballots: Ballots, seats: int) -> Count:
     return _count_points("approval", ballots, seats, lambda ranking: chain.from_iterable(ranking.places))
 
 
-def _only_first(ranking: Ranking) -> tuple[str, ...]:
+def _take_first(ranking: Ranking) -> tuple[str, ...]:
     first = ranking.places[0] if ranking.places else ()
     return first if len(first) == 1 else ()
 

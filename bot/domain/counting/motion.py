@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from bot.domain.profiles import Base, Share, Threshold
-from bot.domain.votes.rolls import is_quorum_met
+from bot.domain.votes.quorum import is_quorum_met
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result
 
@@ -46,7 +46,7 @@ def tally_choices(choices: Iterable[str], eligible: int, *, recused: int = 0, pr
     return Tally(eligible, counts[YES], counts[NO], counts[ABSTAIN], recused, present)
 
 
-def threshold_base(threshold: Threshold, tally: Tally) -> int:
+def count_base(threshold: Threshold, tally: Tally) -> int:
     """The number that the threshold's share refers to."""
     match threshold.base:
         case Base.DECIDED:
@@ -71,7 +71,7 @@ def determine_motion_result(rule: Rule, tally: Tally) -> Result:
 
 
 def _passes(threshold: Threshold, tally: Tally) -> bool:
-    return _may_pass(threshold, tally) and threshold.share.is_met(tally.yes, threshold_base(threshold, tally))
+    return _may_pass(threshold, tally) and threshold.share.is_met(tally.yes, count_base(threshold, tally))
 
 
 def _may_pass(threshold: Threshold, tally: Tally) -> bool:
@@ -80,7 +80,7 @@ def _may_pass(threshold: Threshold, tally: Tally) -> bool:
         return False
     if threshold.veto and tally.no:
         return False
-    if threshold.unanimous and tally.yes != threshold_base(threshold, tally):
+    if threshold.unanimous and tally.yes != count_base(threshold, tally):
         return False
     return threshold.at_most_against is None or tally.no <= threshold.at_most_against.of * tally.eligible
 

@@ -1,15 +1,16 @@
-"""Candidates: their progress, who is on the ballot and who is next in line."""
+"""Candidates: who may stand, their progress, and who is next in line."""
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.domain.counting.count import Count, SettledBy
-from bot.domain.elections.elections import STANDING, Candidate, Consent, Election, nominations_open
+from bot.domain.community import SeatEntry
+from bot.domain.elections.elections import Election, is_nominating
+from bot.domain.elections.seats import Term, count_terms_in_a_row, is_in_constituency
+from bot.domain.people.organisations import Organisation
 
 
 class Progress(StrEnum):
@@ -26,7 +27,7 @@ class Progress(StrEnum):
     ELECTED = "elected"
 
 
-def progress(election: Election, candidate: Candidate, now: datetime) -> Progress:
+def determine_progress(election: Election, candidate: Candidate, now: datetime) -> Progress:
     """The progress of a candidate who has not declined."""
     if candidate.consent is Consent.WITHDRAWN:
         return Progress.WITHDRAWN
@@ -34,7 +35,7 @@ def progress(election: Election, candidate: Candidate, now: datetime) -> Progres
         return Progress.ELECTED if candidate.consent is Consent.ACCEPTED else Progress.OFFERED
     if _is_runner_up(candidate):
         return Progress.RUNNER_UP
-    if not candidate.key and not nominations_open(election, now):
+    if not candidate.key and not is_nominating(election, now):
         return Progress.OUT
     if candidate.consent is Consent.ASKED:
         return Progress.ASKED
@@ -43,51 +44,53 @@ def progress(election: Election, candidate: Candidate, now: datetime) -> Progres
 
 def awaits_answer(election: Election, candidate: Candidate, now: datetime) -> bool:
     """Whether a nominee can still answer, or a runner-up who was offered a seat."""
-    return candidate.consent is Consent.ASKED and (bool(candidate.seat) or nominations_open(election, now))
+    return candidate.consent is Consent.ASKED and (bool(candidate.seat) or is_nominating(election, now))
 
 
-def public_candidates(candidates: Iterable[Candidate]) -> list[Candidate]:
+def list_public(candidates: Iterable[Candidate]) -> list[Candidate]:
     """The candidates that everybody may see. Declined nominations stay private."""
     return [c for c in candidates if c.consent in STANDING or (c.consent is Consent.WITHDRAWN and c.key)]
 
 
-def standing_candidates(
+def list_standing(
     candidates: Iterable[Candidate], needed: int, units: Mapping[int, int]
 ) -> tuple[Candidate, ...]:
     """The candidates who accepted and have enough seconders; `units` maps organisations to voting units."""
     return tuple(
-        c for c in candidates if c.consent is Consent.ACCEPTED and len(seconding_units(c, units)) >= needed
+        c
+        for c in candidates
+        if c.consent is Consent.ACCEPTED and len(find_seconding_units(c, units)) >= needed
     )
 
 
-def seconding_units(candidate: Candidate, units: Mapping[int, int]) -> frozenset[int]:
+def find_seconding_units(candidate: Candidate, units: Mapping[int, int]) -> frozenset[int]:
     """The voting units that second a candidate, without the candidate's own."""
     return frozenset(units[o] for o in candidate.seconders) - {units[candidate.organisation_id]}
 
 
 def may_second(unit: int, candidate: Candidate, units: Mapping[int, int]) -> bool:
     """Whether a voting unit can second a candidate: once, and not its own."""
-    return unit not in (units[candidate.organisation_id], *seconding_units(candidate, units))
+    return unit not in (units[candidate.organisation_id], *find_seconding_units(candidate, units))
 
 
 def _is_runner_up(candidate: Candidate) -> bool:
     return candidate.place is not None and not candidate.seat and candidate.consent is Consent.ACCEPTED
 
 
-def runners_up(candidates: Iterable[Candidate]) -> tuple[Candidate, ...]:
+def list_runners_up(candidates: Iterable[Candidate]) -> tuple[Candidate, ...]:
     """Ranked candidates without a seat who have not withdrawn, the next one first."""
-    return tuple(sorted(filter(_is_runner_up, candidates), key=_place))
+    return tuple(sorted(filter(_is_runner_up, candidates), key=_get_place))
 
 
-def place_in_line(candidate: Candidate, candidates: Iterable[Candidate]) -> int:
+def find_place_in_line(candidate: Candidate, candidates: Iterable[Candidate]) -> int:
     """The number of a runner-up, starting at 1; 0 for anybody else."""
-    line = [one.id for one in runners_up(candidates)]
+    line = [one.id for one in list_runners_up(candidates)]
     return line.index(candidate.id) + 1 if candidate.id in line else 0
 
 
 def sort_ranked(candidates: Iterable[Candidate], keys: Collection[str]) -> list[Candidate]:
     """The candidates that a vote has ranked, best first. `keys` are the vote's option keys."""
-    return sorted((c for c in candidates if c.key in keys and c.place is not None), key=_place)
+    return sorted((c for c in candidates if c.key in keys and c.place is not None), key=_get_place)
 
 
 def cut_after_last_seat(ranked: Sequence[Candidate]) -> Sequence[Candidate]:
@@ -96,7 +99,7 @@ def cut_after_last_seat(ranked: Sequence[Candidate]) -> Sequence[Candidate]:
     return ranked[: last + 1]
 
 
-def _place(candidate: Candidate) -> int:
+def _get_place(candidate: Candidate) -> int:
     return candidate.place or 0
 
 
@@ -106,64 +109,87 @@ def find_candidacy(candidates: Iterable[Candidate], member_id: int) -> Candidate
     return min(own, key=lambda c: c.consent is Consent.WITHDRAWN, default=None)
 
 
-Places = Sequence[Sequence[str]]
-"""Candidates, best first; those in one place are tied."""
+LONGEST_STATEMENT = 1500
+"""In code points."""
+
+
+class Consent(StrEnum):
+    """The answer of a nominee."""
+
+    ASKED = "asked"
+    ACCEPTED = "accepted"
+    DECLINED = "declined"
+    WITHDRAWN = "withdrawn"
+    """after accepting"""
+
+
+STANDING = (Consent.ASKED, Consent.ACCEPTED)
+"""Answers of people who stand or may still do so."""
 
 
 @dataclass(frozen=True, slots=True)
-class Filling:
-    """Who gets a seat, and what is still open."""
+class Candidate:
+    """A nomination, with the organisation that the person belonged to at that time."""
 
-    elected: tuple[str, ...]
-    tied: tuple[str, ...] = ()
-    left: int = 0
-    """seats that stay vacant or depend on the tie"""
-    passed_over: tuple[str, ...] = ()
-    """candidates without a seat only because of the cap"""
-
-
-@dataclass(frozen=True, slots=True)
-class Cap:
-    """The maximum number of seats per organisation."""
-
-    most: int
-    """0 means no limit"""
-    of: Mapping[str, int]
-    """the voting unit of each candidate"""
-    held: Mapping[int, int]
-    """other seats of the body that a unit already holds"""
-
-    def room(self, unit: int) -> int:
-        """How many of the open seats a unit may still get."""
-        return self.most - self.held.get(unit, 0) if self.most else len(self.of)
+    id: int
+    election_id: int
+    member_id: int
+    organisation_id: int
+    nominator_id: int
+    consent: Consent
+    statement: str = ""
+    seconders: tuple[int, ...] = ()
+    key: str = ""
+    """option key in the election's votes"""
+    place: int | None = None
+    """place in the ranking, starting at 1; None without a ranking"""
+    seat: str = ""
+    """the seat won, or offered to a runner-up"""
 
 
-def places_of(count: Count, absent: Collection[str] = ()) -> Places:
-    """The ranking of a count as places, without candidates who have withdrawn."""
-    tied = {c: tie.candidates for tie in count.ties if tie.settled is SettledBy.OPEN for c in tie.candidates}
-    places: list[tuple[str, ...]] = []
-    for candidate in count.ranking:
-        together = tied.get(candidate, (candidate,))
-        if not any(candidate in place for place in places):
-            places.append(tuple(c for c in count.ranking if c in together))
-    kept = (tuple(c for c in place if c not in absent) for place in places)
-    return tuple(place for place in kept if place)
+class Obstacle(StrEnum):
+    CLOSED = "closed"
+    UNCONFIRMED = "unconfirmed"
+    CONSTITUENCY = "constituency"
+    TERMS = "terms"
+    SEATED = "seated"
+    """holds another seat of the body"""
+    STANDS = "stands"
+    """is already a candidate, or has been asked"""
+    DECLINED = "declined"
 
 
-def fill_seats(places: Places, seats: int, cap: Cap) -> Filling:
-    """Seats candidates in order, within the cap. Tied ones get seats only if all of them can."""
-    elected: list[str] = []
-    passed_over: list[str] = []
-    taken: Counter[int] = Counter()
-    for place in places:
-        able = tuple(c for c in place if taken[cap.of[c]] < cap.room(cap.of[c]))
-        if len(elected) == seats:
-            break
-        passed_over += (c for c in place if c not in able)
-        wanted = Counter(cap.of[c] for c in able)
-        whole = all(taken[unit] + number <= cap.room(unit) for unit, number in wanted.items())
-        if len(elected) + len(able) > seats or not whole:
-            return Filling(tuple(elected), able, seats - len(elected), tuple(passed_over))
-        elected += able
-        taken += wanted
-    return Filling(tuple(elected), (), seats - len(elected), tuple(passed_over))
+def find_obstacle(
+    election: Election,
+    seat: SeatEntry,
+    organisation: Organisation | None,
+    terms: Collection[Term],
+    before: Candidate | None,
+    now: datetime,
+    *,
+    seated: bool = False,
+) -> Obstacle | None:
+    """The reason why somebody cannot stand, if there is one.
+
+    `seat` is any seat of the election, since they are alike. `terms` are the person's terms on elected seats
+    of the body, `before` is an earlier nomination, `seated` means that the person holds another seat of the
+    body.
+    """
+    if not is_nominating(election, now):
+        return Obstacle.CLOSED
+    if organisation is None:
+        return Obstacle.UNCONFIRMED
+    if not is_in_constituency(organisation, seat.constituency):
+        return Obstacle.CONSTITUENCY
+    if seated:
+        return Obstacle.SEATED
+    if seat.term_limit and count_terms_in_a_row(terms, now) >= seat.term_limit:
+        return Obstacle.TERMS
+    if before and before.consent in STANDING:
+        return Obstacle.STANDS
+    return Obstacle.DECLINED if before else None
+
+
+def list_unfilled_seats(election: Election, candidates: Iterable[Candidate]) -> list[str]:
+    won = {candidate.seat for candidate in candidates}
+    return [slug for slug in election.seats if slug not in won]

@@ -75,7 +75,7 @@ class Endorsement:
         return self.state is EndorsementState.ENDORSED
 
 
-def current_endorsement(subject: Subject, votes: Iterable[Vote], now: datetime, zone: str) -> Endorsement:
+def determine_endorsement(subject: Subject, votes: Iterable[Vote], now: datetime, zone: str) -> Endorsement:
     """The current endorsement of a version; `zone` is the community's time zone."""
     named = str(subject)
     counted = [v for v in votes if v.rule.subject == named and _can_endorse(v)]

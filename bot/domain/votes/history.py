@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -53,7 +53,7 @@ class Step:
     reason: str = ""
 
 
-def checked_reason(words: str) -> str:
+def check_reason(words: str) -> str:
     """The reason as it will be stored. Refuses one that is too long."""
     too_long = phrase("Your reason is too long: {length} characters of {limit}.")
     return check_length(
@@ -66,22 +66,11 @@ VOIDING = (StepKind.VOIDED, StepKind.UPHELD)
 """Steps that make a vote void. If the key of sealed ballots was lost, no member did it."""
 
 
-def last_step(steps: Sequence[Step], kinds: Container[StepKind]) -> Step | None:
+def find_last_step(steps: Sequence[Step], kinds: Container[StepKind]) -> Step | None:
     return next((step for step in reversed(steps) if step.kind in kinds), None)
 
 
-def open_objections(steps: Iterable[Step]) -> tuple[Step, ...]:
-    """The current objections to a consensus call, oldest first; at most one per unit."""
-    standing: dict[str, Step] = {}
-    for step in steps:
-        if step.kind is StepKind.OBJECTED:
-            standing.setdefault(step.unit, step)
-        elif step.kind is StepKind.WITHDREW:
-            standing.pop(step.unit, None)
-    return tuple(standing.values())
-
-
-def standing_vetoes(steps: Iterable[Step], against: Mapping[str, int]) -> dict[str, str]:
+def list_vetoes(steps: Iterable[Step], against: Mapping[str, int]) -> dict[str, str]:
     """The reasons of current vetoes by unit. `against` has the unit and member of each ballot against."""
     return {
         step.unit: step.reason
@@ -90,7 +79,7 @@ def standing_vetoes(steps: Iterable[Step], against: Mapping[str, int]) -> dict[s
     }
 
 
-def open_challenges(steps: Iterable[Step]) -> tuple[Step, ...]:
+def list_open_challenges(steps: Iterable[Step]) -> tuple[Step, ...]:
     """The challenges without a decision, oldest first."""
     waiting: list[Step] = []
     for step in steps:
@@ -117,7 +106,7 @@ def awaits_chair(vote: Vote) -> bool:
     return vote.state is VoteState.CLOSED and vote.result is Result.TIED and vote.rule.tie_break
 
 
-def chair_decides_until(vote: Vote) -> datetime | None:
+def find_chair_deadline(vote: Vote) -> datetime | None:
     """The deadline for the chair's tie-break or number; None if neither is needed."""
     if vote.closed_at is None or not (awaits_lot(vote) or awaits_chair(vote)):
         return None
@@ -145,9 +134,9 @@ def may_run_again(vote: Vote, *, is_rerun: bool) -> bool:
     return vote.state is VoteState.CLOSED and vote.result in WITHOUT_RESULT and not is_rerun
 
 
-def challengeable_until(vote: Vote, steps: Iterable[Step]) -> datetime | None:
+def find_challenge_deadline(vote: Vote, steps: Iterable[Step]) -> datetime | None:
     """The deadline for challenges, counted from the settled result; None without one, or once it is final."""
-    if vote.state is not VoteState.CLOSED or chair_decides_until(vote) or is_final(vote):
+    if vote.state is not VoteState.CLOSED or find_chair_deadline(vote) or is_final(vote):
         return None
     settled = [step.at for step in steps if step.kind in _SETTLING]
     return max(settled) + vote.rule.challenge if settled else None
@@ -165,54 +154,24 @@ class Certificate(StrEnum):
     CHALLENGEABLE = "challengeable"
 
 
-def certificate_state(vote: Vote, steps: Iterable[Step], now: datetime) -> Certificate:
+def determine_certificate(vote: Vote, steps: Iterable[Step], now: datetime) -> Certificate:
     known = tuple(steps)
     if vote.state is not VoteState.CLOSED or is_final(vote):
         return Certificate.NOT_NEEDED
-    until = challengeable_until(vote, known)
+    until = find_challenge_deadline(vote, known)
     if until is None:
         return Certificate.UNSETTLED
-    if open_challenges(known):
+    if list_open_challenges(known):
         return Certificate.CHALLENGED
     return Certificate.READY if now >= until else Certificate.CHALLENGEABLE
 
 
-SETTLING = timedelta(days=7)
-"""Time to withdraw an objection or draft a motion; after that the call is not agreed."""
-LEFT = timedelta(hours=48)
-"""Minimum time left after the last objection is withdrawn."""
+OPEN_AT_LEAST = timedelta(hours=72)
+"""Minimum time before a vote may close early."""
 
 
-@dataclass(frozen=True, slots=True)
-class ConsensusCall:
-    closes_at: datetime
-    """when the call closes if nobody objects"""
-    objections: tuple[Step, ...] = ()
-    """current objections, oldest first"""
-    stopped_at: datetime | None = None
-
-    @property
-    def ends_at(self) -> datetime:
-        """When the call ends by itself; an objection replaces the close by its own deadline."""
-        return self.objections[0].at + SETTLING if self.objections else self.closes_at
-
-    @property
-    def result(self) -> Result:
-        """The result if the call ended now."""
-        return Result.NOT_AGREED if self.objections else Result.AGREED
-
-    def close_if_resumed(self, now: datetime) -> datetime:
-        """The new close if the last objection is withdrawn now."""
-        left = self.closes_at - (self.stopped_at or now)
-        return now + max(left, LEFT)
-
-
-def replay_call(closes_at: datetime, steps: Sequence[Step]) -> ConsensusCall:
-    """The state of a call after these steps, oldest first."""
-    stopped_at: datetime | None = None
-    for taken, step in enumerate(steps, 1):
-        if not open_objections(steps[:taken]):
-            stopped_at = None
-        elif stopped_at is None:
-            stopped_at = step.at
-    return ConsensusCall(closes_at, open_objections(steps), stopped_at)
+def may_close_early(vote: Vote, delegated: Collection[str], voted: Collection[str], now: datetime) -> bool:
+    """Whether a vote may close early: all `delegated` units, which have a delegate, must have `voted`."""
+    if not vote.rule.early_close or vote.opened_at is None or now < vote.opened_at + OPEN_AT_LEAST:
+        return False
+    return bool(delegated) and set(delegated) <= set(voted)

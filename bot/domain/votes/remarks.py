@@ -78,7 +78,7 @@ def is_discussed(vote: Vote) -> bool:
     return vote.state in (*UNOPENED_STATES, *LIVE_STATES)
 
 
-def checked_remark(words: str, kind: RemarkKind) -> str:
+def check_remark(words: str, kind: RemarkKind) -> str:
     """The text of a remark as it will be stored. Refuses an empty text or one that is too long."""
     return check_text(words, LONGEST[kind])
 
@@ -89,7 +89,7 @@ def shorten_comment(words: str) -> str:
     return text if len(text) <= limit else f"{text[: limit - 1].rstrip()}…"
 
 
-def reasons_that_count(remarks: Iterable[Remark], ballots: Mapping[str, Ballot]) -> list[Remark]:
+def select_counting_reasons(remarks: Iterable[Remark], ballots: Mapping[str, Ballot]) -> list[Remark]:
     """The visible reasons that belong to a ballot that counts."""
     return [
         remark

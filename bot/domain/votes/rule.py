@@ -87,7 +87,7 @@ class Rule:
     def _json_fields(self) -> dict[str, Any]:
         """The fields to serialise. Newer fields are left out at their default, to keep older codes valid."""
         unsaid = {name for name, usual in _LATER.items() if getattr(self, name) == usual}
-        return {name: _jsonable(getattr(self, name)) for name in self.__slots__ if name not in unsaid}
+        return {name: _convert_value(getattr(self, name)) for name in self.__slots__ if name not in unsaid}
 
     def with_veils(self, salts: Mapping[str, str]) -> Rule:
         """Adds a veil to the question or the options that have a salt in `salts`."""
@@ -167,16 +167,16 @@ def draft_rule(profile: Profile, question: Names, options: tuple[Option, ...], s
     )
 
 
-def _jsonable(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
+def _convert_value(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
     match value:
         case Option() | Quorum() | Threshold() | Share() | Veil():
-            return {name: _jsonable(getattr(value, name)) for name in value.__slots__}
+            return {name: _convert_value(getattr(value, name)) for name in value.__slots__}
         case timedelta():
             return value // timedelta(seconds=1)
         case Fraction():
             return f"{value.numerator}/{value.denominator}"
         case tuple() | list():
-            return [_jsonable(item) for item in value]
+            return [_convert_value(item) for item in value]
         case _:
             return value
 
@@ -190,18 +190,20 @@ def read_rule(stored: str) -> Rule:
     if "veils" in later:
         later["veils"] = tuple(Veil(**veil) for veil in later["veils"])
     return Rule(
-        question=_names(data["question"]),
-        options=tuple(Option(o["key"], _names(o["names"])) for o in data["options"]),
+        question=_read_names(data["question"]),
+        options=tuple(Option(o["key"], _read_names(o["names"])) for o in data["options"]),
         kind=Kind(data["kind"]),
         body=data["body"],
         quorum=Quorum(
-            QuorumOf(data["quorum"]["of"]), _any_share(data["quorum"]["share"]), data["quorum"]["number"]
+            QuorumOf(data["quorum"]["of"]),
+            _read_optional_share(data["quorum"]["share"]),
+            data["quorum"]["number"],
         ),
         threshold=Threshold(
-            _share(threshold["share"]),
+            _read_share(threshold["share"]),
             Base(threshold["base"]),
             threshold["unanimous"],
-            _any_share(threshold["at_most_against"]),
+            _read_optional_share(threshold["at_most_against"]),
             threshold["minimum_for"],
             threshold["veto"],
         ),
@@ -214,13 +216,13 @@ def read_rule(stored: str) -> Rule:
     )
 
 
-def _names(pairs: list[list[str]]) -> Names:
+def _read_names(pairs: list[list[str]]) -> Names:
     return tuple((language, text) for language, text in pairs)
 
 
-def _any_share(data: dict[str, Any] | None) -> Share | None:
-    return _share(data) if data else None
+def _read_optional_share(data: dict[str, Any] | None) -> Share | None:
+    return _read_share(data) if data else None
 
 
-def _share(data: dict[str, Any]) -> Share:
+def _read_share(data: dict[str, Any]) -> Share:
     return Share(Fraction(data["of"]), data["at_least"])

@@ -142,7 +142,7 @@ class Disclosure(StrEnum):
     NOTHING = "nothing"
 
 
-def disclosure(secrecy: Secrecy, cast: int) -> Disclosure:
+def determine_disclosure(secrecy: Secrecy, cast: int) -> Disclosure:
     """How much of a result with `cast` ballots may be shown."""
     if secrecy is Secrecy.OPEN or cast >= FULL_FROM:
         return Disclosure.FULL

@@ -77,7 +77,7 @@ def render_report_request(
     card = speech.card(
         _name_deadline(tx, group, meeting, member.zone, speech),
         _describe_draft(tx, group, meeting, speech),
-        *endorsements.endorsed_mandates(tx, [group], speech, url),
+        *endorsements.render_endorsed_mandates(tx, [group], speech, url),
         *_explain_escalation(tx, prompt, member, held, speech),
         speech.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
         speech.button("Ask for news", "ask for news", group.slug),

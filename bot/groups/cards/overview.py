@@ -188,7 +188,10 @@ def render_mandate(tx: Transaction, group: rules.Group, speech: Speech, url: str
     if come.total:
         body.append(progress_chart(come, speech))
     body.append(speech.text("Mandate until {end}.", Style.MUTED, end=charter.end))
-    return [*body, endorsements.subject_line(tx, Subject.of_mandate(group, in_force.version), speech, url)]
+    return [
+        *body,
+        endorsements.render_endorsement(tx, Subject.of_mandate(group, in_force.version), speech, url),
+    ]
 
 
 def render_outputs(tx: Transaction, group: rules.Group, speech: Speech, url: str) -> list[Element]:
@@ -196,7 +199,7 @@ def render_outputs(tx: Transaction, group: rules.Group, speech: Speech, url: str
     outputs = tx.outputs.list_latest(group.id)
     shown: list[Element] = [speech.text("Outputs", Style.HEADING)] if outputs else []
     for output in outputs[:MOST_OUTPUTS]:
-        shown += endorsements.output_lines(tx, output, speech, url)
+        shown += endorsements.render_output(tx, output, speech, url)
     return shown
 
 

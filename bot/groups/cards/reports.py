@@ -14,8 +14,8 @@ from bot.facts.reports import GroupFacts, collect_facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Choice, Element, Form, Link, Paragraph, Several, Spans, Strong, Style, Text
-from bot.votes.cards.results import outcome_line
-from bot.votes.cards.votes import question_title
+from bot.votes.cards.questions import name_question
+from bot.votes.cards.results import say_outcome
 
 _STATES = {
     ReportState.ON_TRACK: marked("On track"),
@@ -77,8 +77,8 @@ def describe_facts(tx: Transaction, facts: GroupFacts, speech: Speech, url: str)
         address = output.latest.url
         yield speech.say("Published: {title}", title=Link(output.title, address) if address else output.title)
     for vote in facts.decisions:
-        question = Link(question_title(vote.rule, speech), f"{url}/votes/{vote.id}")
-        yield (*speech.say("Decided: {question}", question=question), " · ", *outcome_line(tx, vote, speech))
+        question = Link(name_question(vote.rule, speech), f"{url}/votes/{vote.id}")
+        yield (*speech.say("Decided: {question}", question=question), " · ", *say_outcome(tx, vote, speech))
     if facts.joined:
         yield speech.count(
             "{count} organisation joined, {all} in all",

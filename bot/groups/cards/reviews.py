@@ -24,7 +24,7 @@ from bot.groups.cards import updates
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Span, Spans, Strong, Style, Text
-from bot.votes.cards import endorsements, votes
+from bot.votes.cards import endorsements, questions
 from bot.votes.lookup import is_private
 
 
@@ -156,7 +156,7 @@ def offer_sheet(called: str, name: str, roles: Iterable[Text], speech: Speech) -
 
 
 def vote_line(vote: Vote, state: Spans, speech: Speech) -> Text:
-    return speech.paragraph(*votes.numbered_question(vote, speech), " — ", *state)
+    return speech.paragraph(*questions.say_numbered_question(vote, speech), " — ", *state)
 
 
 def more_votes_line(count: int, speech: Speech) -> list[Text]:

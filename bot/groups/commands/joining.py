@@ -29,7 +29,7 @@ from bot.groups.joining import join_group, leave_group
 from bot.groups.prompts import NOT_REPRESENTED
 from bot.requests import Reply
 from bot.views import Actions, Style, Table
-from bot.votes.cards.endorsements import endorsed_mandates
+from bot.votes.cards.endorsements import render_endorsed_mandates
 
 router = Router()
 
@@ -44,11 +44,11 @@ def groups(ctx: Context) -> Reply:
         return ctx.done(
             "Working groups",
             *cards.render_choice(ctx.tx, offered, own, ctx.speech),
-            *endorsed_mandates(ctx.tx, offered, ctx.speech, ctx.url),
+            *render_endorsed_mandates(ctx.tx, offered, ctx.speech, ctx.url),
             ctx.button("All groups", "groups", "everything", style=Style.MUTED),
         )
     buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in every)
-    endorsed = endorsed_mandates(ctx.tx, every, ctx.speech, ctx.url)
+    endorsed = render_endorsed_mandates(ctx.tx, every, ctx.speech, ctx.url)
     return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons))
 
 

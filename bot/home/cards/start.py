@@ -13,7 +13,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER
 from bot.domain.votes.votes import Vote
-from bot.elections.cards import nominations
+from bot.elections.cards import elections
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote
 from bot.facts.to_do import list_waiting_votes
@@ -27,8 +27,8 @@ from bot.ports import Transaction
 from bot.prompts.cards.desk_tasks import NeedLine
 from bot.views import Actions, Button, Card, Divider, Element, Moment, Strong, Style, Text, plain
 from bot.votes.cards import ballots as ballot_cards
-from bot.votes.cards import endorsements, votes
-from bot.votes.cards.ballots import ballot_buttons
+from bot.votes.cards import endorsements, questions, votes
+from bot.votes.cards.ballots import build_ballot_buttons
 
 MOST_NEWS, EXCERPT = 3, 140
 """How many updates the start page shows, and how many characters of each."""
@@ -46,7 +46,7 @@ def render_start(
         *render_part(lambda: _render_news(tx, member, speech), []),
         Divider(),
         *render_part(lambda: render_groups(tx, member, speech, url), []),
-        *render_part(lambda: [*nominations.render_open_nominations(tx, member, speech)], []),
+        *render_part(lambda: [*elections.render_open_nominations(tx, member, speech)], []),
     ]
     meeting = tx.meetings.next()
     if meeting:
@@ -82,7 +82,7 @@ def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Elemen
     return [
         Divider(),
         speech.text("Latest updates", Style.HEADING),
-        *([*lines, endorsements.not_endorsed(speech)] if lines else [speech.text("No updates yet.")]),
+        *([*lines, endorsements.render_not_endorsed(speech)] if lines else [speech.text("No updates yet.")]),
         Actions((speech.button("Write an update", "update"), *read)),
     ]
 
@@ -150,12 +150,12 @@ def _render_waiting(
     for vote in waiting[:5]:
         elements.append(
             speech.paragraph(
-                *votes.numbered_question(vote, speech), " — ", *votes.closing_words(tx, vote, speech)
+                *questions.say_numbered_question(vote, speech), " — ", *votes.say_closing(tx, vote, speech)
             )
         )
         elements += [
             *endorsements.render_subject(tx, vote, speech, url),
-            ballot_cards.ballot_buttons(vote, speech),
+            ballot_cards.build_ballot_buttons(vote, speech),
         ]
     return elements
 
@@ -212,7 +212,7 @@ def render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> 
         speech.text("Groups", Style.HEADING),
         speech.fields((g.name_in(speech.language), states[g.id in mine]) for g in joinable),
     ]
-    lines += endorsements.endorsed_mandates(tx, joinable, speech, url)
+    lines += endorsements.render_endorsed_mandates(tx, joinable, speech, url)
     buttons = [joining.build_group_button(g, mine, speech) for g in joinable]
     return [*lines, Actions(tuple(buttons))] if buttons else []
 
@@ -279,9 +279,9 @@ def build_to_do(
 
 
 def _render_vote(vote: Vote, speech: Speech) -> Task:
-    question = Strong(votes.question_title(vote.rule, speech))
+    question = Strong(questions.name_question(vote.rule, speech))
     until = speech.say("Until {at}", at=vote.closes_at)
-    return speech.paragraph(question, " ", *until), ballot_buttons(vote, speech)
+    return speech.paragraph(question, " ", *until), build_ballot_buttons(vote, speech)
 
 
 def _render_duty(duty: Card, speech: Speech) -> Task:

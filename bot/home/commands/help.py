@@ -22,7 +22,7 @@ from bot.home.commands.start import explain_admission
 from bot.phrases import Speech, marked
 from bot.requests import Reply
 from bot.views import Actions, Fields, Spans, Text, Typed, plain
-from bot.votes.cards.votes import typed_ballot
+from bot.votes.cards.ballots import write_example_ballot
 
 router = Router()
 
@@ -120,7 +120,7 @@ def _advise_member(ctx: Context) -> Iterator[Text]:
 def _advise_voter(ctx: Context) -> Iterator[Text]:
     speech = ctx.speech
     for vote in list_waiting_votes(ctx.tx, ctx.member)[:1]:
-        yield speech.text("Vote: {command}", command=Typed(typed_ballot(vote, speech)))
+        yield speech.text("Vote: {command}", command=Typed(write_example_ballot(vote, speech)))
     yield speech.text("See all votes: {command}", command=to_type("votes"))
     until = (speech.name("keyword", "until"), wall(ctx.now + SOON, ctx.member.zone).date().isoformat())
     yield speech.text(

@@ -26,8 +26,8 @@ from bot.prompts.planning import find_arrival
 from bot.requests import Reply
 from bot.views import Element, Spans, Strong, Style, Text, plain
 from bot.votes.cards import consensus
-from bot.votes.cards.rule_words import voting_for_words
-from bot.votes.commands.ballots import refuse_class
+from bot.votes.cards.rule_words import say_voting_for
+from bot.votes.eligibility import find_class_refusal
 from bot.votes.lookup import find_visible_vote
 
 router = Router()
@@ -174,7 +174,7 @@ def _about_vote(ctx: Context) -> Reply:
 
 def _explain_voter(ctx: Context, vote: Vote, unit: Unit, rank: Rank) -> Text:
     if vote.rule.personal:
-        return ctx.speech.paragraph(*voting_for_words(vote.rule, unit, ctx.speech))
+        return ctx.speech.paragraph(*say_voting_for(vote.rule, unit, ctx.speech))
     return ctx.speech.text(
         "You vote for {organisation} ({rank}).",
         organisation=unit.name,
@@ -190,7 +190,9 @@ def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
     if ctx.member.organisation_id is None:
         return [_explain(ctx, build_unconfirmed_refusal(ctx.tx, ctx.member.id))]
     unit = find_voting_unit(ctx.tx, ctx.member.organisation_id)
-    if unit.id not in vote.rule.units and (refusal := refuse_class(ctx.tx, vote, ctx.own_organisation())):
+    if unit.id not in vote.rule.units and (
+        refusal := find_class_refusal(ctx.tx, vote, ctx.own_organisation())
+    ):
         return [_explain(ctx, refusal)]
     if vote.rule.personal:
         return [ctx.speech.text("You are not in vote {number}.", number=vote.id)]

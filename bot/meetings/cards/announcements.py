@@ -27,8 +27,8 @@ from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, link_button
-from bot.votes.cards import endorsements, votes
-from bot.votes.cards.results import outcome_line
+from bot.votes.cards import endorsements, questions
+from bot.votes.cards.results import say_outcome
 from bot.votes.cards.rule_words import join_sentences
 
 MOST_OUTCOMES = 5
@@ -150,8 +150,8 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, speech: Sp
 
 def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Text:
     pending = () if is_final(vote) else speech.say("Not final yet.")
-    result = join_sentences(outcome_line(tx, vote, speech), pending)
-    subject = endorsements.say_settled(tx, vote, speech) or (votes.question_title(vote.rule, speech),)
+    result = join_sentences(say_outcome(tx, vote, speech), pending)
+    subject = endorsements.say_settled(tx, vote, speech) or (questions.name_question(vote.rule, speech),)
     return speech.paragraph(*subject, " ", *result)
 
 

@@ -29,10 +29,9 @@ from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Strong, Style, Text, plain
 from bot.votes.cards import endorsements
 from bot.votes.cards.backgrounds import render_background
-from bot.votes.cards.ballots import option_label
-from bot.votes.cards.results import outcome_line
-from bot.votes.cards.rule_words import vote_name
-from bot.votes.cards.votes import question_title, question_words
+from bot.votes.cards.ballots import name_option
+from bot.votes.cards.questions import name_question, name_vote, say_question
+from bot.votes.cards.results import say_outcome
 
 WORDS_A_MINUTE = 200
 
@@ -120,13 +119,13 @@ def _build_vote(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Topic:
     if rule.subject and (paper := _find_paper(tx, Subject.parse(rule.subject), speech, url)):
         background = replace(background, papers=(paper, *background.papers))
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
-        options = " · ".join(option_label(rule, option.key, speech.language) for option in rule.options)
+        options = " · ".join(name_option(rule, option.key, speech.language) for option in rule.options)
         notes.append(speech.text("To choose from: {options}", options=options))
     return Topic(
         f"vote-{vote.id}",
-        plain(question_words(rule, speech)),
+        plain(say_question(rule, speech)),
         "" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
-        choose_name(profile.names, speech.language) if profile else vote_name(vote, speech),
+        choose_name(profile.names, speech.language) if profile else name_vote(vote, speech),
         background=background,
         notes=tuple(notes),
         byline=_describe_stage(tx, vote, speech),
@@ -137,7 +136,7 @@ def _find_paper(tx: Transaction, subject: Subject, speech: Speech, url: str) -> 
     """Where to read what a vote would endorse."""
     title = speech.words(
         "{title}, version {version}",
-        title=endorsements.subject_title(tx, subject, speech),
+        title=endorsements.name_subject(tx, subject, speech),
         version=subject.version,
     )
     if subject.kind is SubjectKind.MANDATE:
@@ -149,7 +148,7 @@ def _find_paper(tx: Transaction, subject: Subject, speech: Speech, url: str) -> 
 
 def _describe_stage(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     if vote.state in COUNTED_STATES:
-        return outcome_line(tx, vote, speech)
+        return say_outcome(tx, vote, speech)
     if vote.opened_at:
         return speech.say("Voting closes {at}", at=vote.closes_at)
     if vote.state is VoteState.SCHEDULED:
@@ -221,7 +220,7 @@ def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech
         *summarise(tx, meeting, speech),
         *_render_topics(speech.words("To decide"), briefing.votes, speech),
         *_render_topics(speech.words("Reports of the groups"), briefing.reports, speech),
-        *([endorsements.not_endorsed(speech)] if briefing.reports else ()),
+        *([endorsements.render_not_endorsed(speech)] if briefing.reports else ()),
         *_render_topics(speech.words("Background and papers"), briefing.items, speech),
     ]
     for at, lines in briefing.list_days(zone):
@@ -252,7 +251,7 @@ MOST_NAMED = 3
 def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Text]:
     """What the meeting decides, and which groups need its attention."""
     questions = [
-        *(question_title(vote.rule, speech) for vote in list_votes_to_read(tx, meeting)),
+        *(name_question(vote.rule, speech) for vote in list_votes_to_read(tx, meeting)),
         *(choose_name(election.question, speech.language) for election in list_nominating(tx, meeting)),
     ]
     if questions:

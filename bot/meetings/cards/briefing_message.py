@@ -69,7 +69,7 @@ def render_digest(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -
     room = ROOM // max(sum(len(shared[group][-most:]) for group in shown), 1)
     body: list[Element] = [
         link_briefing(meeting, speech, url),
-        *endorsements.endorsed_mandates(tx, shown, speech, url),
+        *endorsements.render_endorsed_mandates(tx, shown, speech, url),
     ]
     for group in shown:
         body += _render_group(tx, group, shared[group], speech, most, room)
@@ -78,7 +78,7 @@ def render_digest(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -
     if silent := [group.name_in(speech.language) for group in without if group not in shared]:
         body.append(speech.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, speech)))
     title = speech.words("Updates for {meeting}", meeting=meeting)
-    return speech.card(title, *body, endorsements.not_endorsed(speech))
+    return speech.card(title, *body, endorsements.render_not_endorsed(speech))
 
 
 def _join_groups(names: Sequence[str], speech: Speech) -> str:

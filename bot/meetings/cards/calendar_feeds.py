@@ -17,7 +17,7 @@ from bot.meetings.cards import sessions
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import plain
-from bot.votes.cards import votes
+from bot.votes.cards import questions
 
 KEPT = timedelta(days=400)
 """How long past events stay in a calendar."""
@@ -94,7 +94,7 @@ def _list_votes(tx: Transaction, member: Member, speech: Speech, url: str) -> It
     for vote, _, _ in list_own_votes(tx, member, MOST_VOTES):
         if vote.opened_at is None:
             continue
-        question = plain(votes.question_words(vote.rule, speech))
+        question = plain(questions.say_question(vote.rule, speech))
         extended = list_extensions(tx, vote)
         yield Event(
             f"vote-{vote.id}-{vote.opened_at:%Y%m%dT%H%M%SZ}",

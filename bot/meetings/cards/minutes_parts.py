@@ -21,7 +21,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards import elections
 from bot.facts import elections as election_facts
 from bot.facts.agenda import list_agenda_items
-from bot.facts.elections import seat_name
+from bot.facts.elections import name_seat
 from bot.facts.meetings import list_voters_in_hall
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.groups.cards.reports import name_state, render_statement
@@ -30,8 +30,8 @@ from bot.meetings.cards.minutes_persons import keep_person, mark_persons
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Element, Person, Strong, Style, Table, Text
-from bot.votes.cards import endorsements, result_sheet, votes
-from bot.votes.cards.rule_words import vote_name
+from bot.votes.cards import endorsements, questions, result_sheet, votes
+from bot.votes.cards.questions import name_vote
 
 
 def render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
@@ -45,9 +45,9 @@ def render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Elem
 
 
 def _render_vote(tx: Transaction, vote: Vote, speech: Speech, style: Style = Style.NORMAL) -> list[Element]:
-    title = speech.paragraph(Strong(vote_name(vote, speech)), style=style)
+    title = speech.paragraph(Strong(name_vote(vote, speech)), style=style)
     if vote.state is VoteState.OPEN:
-        question = speech.paragraph(*votes.question_words(vote.rule, speech))
+        question = speech.paragraph(*questions.say_question(vote.rule, speech))
         return [title, question, speech.text("It is open until {at}.", at=vote.closes_at)]
     count = result_sheet.render_arithmetic(tx, vote, speech) if vote.state in COUNTED_STATES else []
     return [title, *votes.render_vote(tx, vote, speech, "").body, *map(_flatten_heading, count)]
@@ -64,7 +64,7 @@ def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[
     held = [(vote, tx.elections.of_vote(vote.id)) for vote in list_minuted_votes(tx, meeting)]
     body: list[Element] = []
     for election in list_minuted_elections(tx, meeting):
-        body.append(speech.paragraph(elections.election_title(tx, election, speech), style=Style.SUBHEADING))
+        body.append(speech.paragraph(elections.name_election(tx, election, speech), style=Style.SUBHEADING))
         body.append(_render_seats(tx, election, speech))
         counted = (vote for vote, of in held if of and of.id == election.id)
         shown = [element for vote in counted for element in _render_vote(tx, vote, speech)]
@@ -82,7 +82,7 @@ def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
             if holder
             else speech.words("not filled")
         )
-        rows.append((seat_name(tx, slug, speech), who))
+        rows.append((name_seat(tx, slug, speech), who))
     return speech.table((speech.words("Seat"), speech.words("Elected")), rows)
 
 
@@ -92,7 +92,7 @@ def _list_labels(tx: Transaction, election: Election, speech: Speech) -> dict[st
     votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id)]
     for candidate in tx.elections.candidates(election.id):
         who = keep_person(tx, candidate.member_id, candidate.organisation_id, speech)
-        labels[election_facts.candidate_label(tx, candidate)] = who
+        labels[election_facts.name_candidate(tx, candidate)] = who
         for vote in filter(None, votes_held):
             options = (option for option in vote.rule.options if option.key == candidate.key)
             labels |= {text: who for option in options for _, text in option.names}
@@ -264,7 +264,9 @@ def _render_reports(
         yield from render_statement(report, speech)
         who = keep_person(tx, report.member_id, report.organisation_id, speech)
         signed = speech.say("{who}, {at}", who=who, at=report.posted_at)
-        yield speech.paragraph(*signed, " · ", *endorsements.not_endorsed(speech).spans, style=Style.MUTED)
+        yield speech.paragraph(
+            *signed, " · ", *endorsements.render_not_endorsed(speech).spans, style=Style.MUTED
+        )
 
 
 def _render_decisions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:

@@ -8,14 +8,14 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, can_take
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.votes.history import Certificate, certificate_state
+from bot.domain.votes.history import Certificate, determine_certificate
 from bot.facts import minutes as facts
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import find_current_minutes_state, list_minutes_calls
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Spans, Style
-from bot.votes.cards import consensus, rule_words
+from bot.votes.cards import consensus, questions
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,9 +51,9 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
         )
     if state is MinutesState.CIRCULATED:
         call = list_minutes_calls(tx, minutes)[-1]
-        ends = consensus.call_end_words(tx, call, speech) if call.id in minutes.calls else ()
+        ends = consensus.say_call_end(tx, call, speech) if call.id in minutes.calls else ()
         return NextStep(
-            speech.words("The minutes are sent round"), ends or (rule_words.vote_name(call, speech),)
+            speech.words("The minutes are sent round"), ends or (questions.name_vote(call, speech),)
         )
     publish = speech.button("Publish", "note", number, MinutesStep.PUBLISH.value)
     return NextStep(
@@ -65,7 +65,7 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
 
 def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
     for vote in facts.list_minuted_votes(tx, meeting):
-        if certificate_state(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY:
+        if determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY:
             then = speech.say("Then you can send the minutes round.")
             return NextStep(
                 speech.words("Make vote {number} final", number=vote.id),

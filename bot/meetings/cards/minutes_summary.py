@@ -8,7 +8,7 @@ from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Result, Vote
-from bot.elections.cards.elections import election_title
+from bot.elections.cards.elections import name_election
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.reports import list_reports
 from bot.meetings.cards.minutes_parts import find_presences
@@ -16,8 +16,8 @@ from bot.meetings.cards.minutes_persons import keep_person
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Spans, Strong, plain
-from bot.votes.cards.results import outcome_line
-from bot.votes.cards.votes import question_words
+from bot.votes.cards.questions import say_question
+from bot.votes.cards.results import say_outcome
 
 _OPEN, _NOT_FINAL = marked("Still open"), marked("Not final yet")
 _ELECTED, _UNDECIDED = marked("Elected"), marked("Not decided")
@@ -58,7 +58,7 @@ def _write_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> str:
 def _list_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[Spans, Spans]]:
     for vote in list_minuted_votes(tx, meeting):
         if tx.elections.of_vote(vote.id) is None:
-            yield (plain(question_words(vote.rule, speech)),), _describe_result(tx, vote, speech)
+            yield (plain(say_question(vote.rule, speech)),), _describe_result(tx, vote, speech)
 
 
 def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
@@ -69,7 +69,7 @@ def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
         if is_final(vote)
         else speech.words("Not final yet")
     )
-    details = plain(outcome_line(tx, vote, speech)).removeprefix(f"{word}.").strip()
+    details = plain(say_outcome(tx, vote, speech)).removeprefix(f"{word}.").strip()
     return (Strong(word), " · ", details) if details else (Strong(word),)
 
 
@@ -85,4 +85,4 @@ def _list_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterat
         else:
             word = _ELECTED if people else _UNDECIDED
         names = [span for person in people for span in (" · ", person)]
-        yield (election_title(tx, election, speech),), (Strong(speech.words(word)), *names)
+        yield (name_election(tx, election, speech),), (Strong(speech.words(word)), *names)

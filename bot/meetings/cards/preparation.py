@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from bot.domain.meetings.agenda import Item, ItemState, is_under_way
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState, MinutesStep
-from bot.domain.votes.history import Certificate, certificate_state
+from bot.domain.votes.history import Certificate, determine_certificate
 from bot.domain.votes.votes import LIVE_STATES, VoteState
 from bot.facts.agenda import list_agenda_items, waits_for_meeting
 from bot.facts.briefing import list_votes_to_read
@@ -21,7 +21,7 @@ from bot.meetings.cards.minutes_steps import build_step_buttons
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Spans
-from bot.votes.cards.votes import question_title
+from bot.votes.cards.questions import name_question
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,7 +106,7 @@ def _open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[T
             title = speech.words("A vote to open")
             if waits_for_meeting(tx, vote, meeting):
                 title = speech.words("A vote to open during the meeting")
-            yield Task(title, (question_title(vote.rule, speech),), (see,))
+            yield Task(title, (name_question(vote.rule, speech),), (see,))
 
 
 def _lead_room(tx: Transaction, meeting: Meeting, speech: Speech) -> Task:
@@ -137,10 +137,10 @@ def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Ta
         text = speech.say("The minutes can go round after {at}.", at=max(v.closes_at for v in still_open))
         yield Task(title, text, (speech.button("Remind them now", "nudge", str(still_open[0].id)),))
     for vote in votes:
-        if certificate_state(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY:
+        if determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY:
             final = speech.button("Make it final", "certify", str(vote.id))
             yield Task(
-                speech.words("A result is not final yet"), (question_title(vote.rule, speech),), (final,)
+                speech.words("A result is not final yet"), (name_question(vote.rule, speech),), (final,)
             )
     if minutes is None:
         draft = speech.button("Draft the minutes", "note", str(meeting.id), MinutesStep.DRAFT.value)

@@ -25,14 +25,15 @@ from bot.domain.text_limits import LIMIT
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
+from bot.facts.endorsements import find_endorsement
 from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.views import Card, Spans, Strong, plain
-from bot.votes.cards import consensus, endorsements, votes
-from bot.votes.cards.results import outcome_name, short_words
-from bot.votes.cards.rule_words import vote_name
+from bot.votes.cards import consensus, endorsements, questions
+from bot.votes.cards.questions import name_vote
+from bot.votes.cards.results import name_outcome, say_short_result
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +89,7 @@ def card(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Card | None
         case PieceKind.DECISION if (entry := tx.decisions.get_by_id(piece.number)) and entry.is_decision:
             return decisions.card(tx, entry, speech)
         case PieceKind.OUTPUT if output := tx.outputs.get(piece.number):
-            return speech.card(output.title, *endorsements.output_lines(tx, output, speech, url))
+            return speech.card(output.title, *endorsements.render_output(tx, output, speech, url))
         case PieceKind.UPDATE if update := tx.updates.get(piece.number):
             return updates.render_update(tx, update, speech, url)
         case PieceKind.CALL if call := tx.calls.get(piece.number):
@@ -103,14 +104,14 @@ def _mark_matches(text: str, asked: Collection[Term], longest: int = LIMIT) -> S
 
 def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, asked: Collection[Term]) -> Hit:
     group = tx.groups.get(vote.group_id).name_in(speech.language)
-    question = plain(votes.question_words(vote.rule, speech))
+    question = plain(questions.say_question(vote.rule, speech))
     worth = _describe_result(tx, vote, speech)
     if _endorses(tx, vote):
         worth = (Strong(speech.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *worth)
     at = vote.ended_at if vote.state in COUNTED_STATES else vote.opened_at or vote.drafted_at
     return Hit(
         piece,
-        vote_name(vote, speech),
+        name_vote(vote, speech),
         group,
         at,
         _mark_matches(question, asked),
@@ -123,7 +124,7 @@ def _endorses(tx: Transaction, vote: Vote) -> bool:
     """Whether an endorsement is based on this vote."""
     if not vote.rule.subject:
         return False
-    endorsement = facts.find_endorsement(tx, Subject.parse(vote.rule.subject))
+    endorsement = find_endorsement(tx, Subject.parse(vote.rule.subject))
     return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
 
 
@@ -132,11 +133,13 @@ def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
         return speech.say("This vote is cancelled.")
     if vote.state not in COUNTED_STATES or vote.result is None:
         if vote.rule.kind is Kind.CONSENSUS:
-            return consensus.call_end_words(tx, vote, speech)
+            return consensus.say_call_end(tx, vote, speech)
         return speech.say("Closes {at}.", at=vote.closes_at)
     figures = facts.find_shown_figures(tx, vote)
     outcome = (
-        short_words(vote.rule, vote.result, figures, speech) if figures else outcome_name(vote.result, speech)
+        say_short_result(vote.rule, vote.result, figures, speech)
+        if figures
+        else name_outcome(vote.result, speech)
     )
     return (
         *outcome,
@@ -158,14 +161,14 @@ def _describe_output(
     tx: Transaction, piece: Piece, output: Output, speech: Speech, url: str, asked: Collection[Term]
 ) -> Hit:
     latest = output.latest
-    endorsement = facts.find_endorsement(tx, Subject.of_output(output))
+    endorsement = find_endorsement(tx, Subject.of_output(output))
     return Hit(
         piece,
         speech.words("Output {number}, version {version}", number=output.id, version=latest.number),
         tx.groups.get(output.group_id).name_in(speech.language),
         latest.at,
         _mark_matches(output.title, asked),
-        endorsements.badge(tx, endorsement, speech, url),
+        endorsements.say_endorsement(tx, endorsement, speech, url),
     )
 
 
@@ -177,7 +180,7 @@ def _describe_update(
     if update.is_report:
         called = speech.words("Report {number}", number=update.id)
     says = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", asked, EXCERPT)
-    return Hit(piece, called, group, update.posted_at, says, endorsements.not_endorsed(speech).spans)
+    return Hit(piece, called, group, update.posted_at, says, endorsements.render_not_endorsed(speech).spans)
 
 
 def _describe_call(tx: Transaction, piece: Piece, call: Call, speech: Speech, asked: Collection[Term]) -> Hit:

@@ -12,7 +12,7 @@ from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, check_item_title
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, name_parameter
-from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN
+from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import can_describe, list_agenda_items, locate_background
 from bot.facts.meetings import read_meeting
@@ -24,7 +24,7 @@ from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Button, Form, Paragraph, plain
 from bot.votes.cards.backgrounds import render_background
-from bot.votes.cards.votes import question_words
+from bot.votes.cards.questions import say_question
 from bot.votes.lookup import authorise_vote, find_visible_vote
 
 router = Router()
@@ -80,7 +80,7 @@ def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
             number=vote.id,
             remedy="It is fixed when the vote opens, so that everybody votes on the same.",
         ).offer("See the vote", "vote", str(vote.id))
-    return About.VOTE, vote.id, plain(question_words(vote.rule, ctx.speech))
+    return About.VOTE, vote.id, plain(say_question(vote.rule, ctx.speech))
 
 
 def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:

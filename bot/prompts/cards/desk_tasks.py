@@ -10,7 +10,7 @@ from bot.domain.groups.mandates import EXPIRES_SOON
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prompts.prompts import CLOSING_SOON, Need, rank_need
 from bot.domain.tools.webhooks import SHOWN
-from bot.domain.votes.history import Certificate, certificate_state
+from bot.domain.votes.history import Certificate, determine_certificate
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.client_secrets import list_expiring_secrets
@@ -28,7 +28,7 @@ from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.tools.cards import tools
 from bot.views import Actions, Button, Element, Spans, plain
-from bot.votes.cards import votes
+from bot.votes.cards.questions import say_numbered_question
 
 MOST_NAMES = 4
 MOST_CLAIMS = 5
@@ -87,7 +87,7 @@ def _list_short_votes(tx: Transaction, voting: Sequence[Vote], speech: Speech) -
         "{count} votes close soon with too few votes",
         len(short),
     )
-    questions = [plain(votes.numbered_question(vote, speech)) for vote in short]
+    questions = [plain(say_numbered_question(vote, speech)) for vote in short]
     remind = speech.button("Remind them", "nudge", "for", "vote")
     yield NeedLine(Need.VOTES, line, (join_names(questions, speech, 2),), short[0].closes_at, remind)
 
@@ -207,11 +207,13 @@ def _list_results(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
     """Results that can no longer be challenged."""
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
     ready = [
-        v for v in closed if certificate_state(v, tx.vote_history.steps(v.id), tx.now) is Certificate.READY
+        v
+        for v in closed
+        if determine_certificate(v, tx.vote_history.steps(v.id), tx.now) is Certificate.READY
     ]
     if ready:
         line = speech.count_words("{count} result to make final", "{count} results to make final", len(ready))
-        questions = [plain(votes.numbered_question(vote, speech)) for vote in ready]
+        questions = [plain(say_numbered_question(vote, speech)) for vote in ready]
         certify = speech.button("Make vote {number} final", "certify", str(ready[0].id), number=ready[0].id)
         yield NeedLine(Need.RESULTS, line, (join_names(questions, speech, 2),), button=certify)
 

@@ -8,7 +8,7 @@ from functools import partial
 
 from bot.commands.context import Command
 from bot.domain.people.people import Member
-from bot.domain.votes.ballots import number_with_stamp, parse_vote_number, without_stamp
+from bot.domain.votes.stamps import drop_stamp, parse_vote_number, stamp_number
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.page_parts import render_part
 from bot.meetings.cards import meetings
@@ -16,7 +16,7 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts import kinds
 from bot.views import Actions, Button, Card, Code, Style
-from bot.votes.cards import ballots, reminders, votes
+from bot.votes.cards import ballots, own_ballots, questions
 
 LOOKED_AT = 50
 """How many of the reader's latest messages to search for the button."""
@@ -44,7 +44,7 @@ def describe_press(
             texts = (part for part in card.body if not isinstance(part, Actions))
             return speech.card(card.title, *texts, speech.text("Nothing is sent yet.", Style.MUTED), *buttons)
     command = commands.get(pressed.command)
-    typed = " ".join((speech.name("verb", pressed.command), *map(without_stamp, pressed.args)))
+    typed = " ".join((speech.name("verb", pressed.command), *map(drop_stamp, pressed.args)))
     return speech.card(
         speech.words(command.summary) if command else speech.words("Is that what you want?"),
         speech.text("The button in the mail sends {command}.", command=Code(typed)),
@@ -89,22 +89,25 @@ def _render_ballot(
     acting = tx.voters.find_unit_of(vote, member.id)
     if acting is None:
         return
-    title = votes.question_title(vote.rule, speech)
+    title = questions.name_question(vote.rule, speech)
     yield speech.card(title, speech.button("Details", "vote", str(vote.id)))
     buttons = [
         replace(button, label=_name_ballot(vote, button, acting[0].name, speech))
         if _is_same(button, pressed) and not button.form
         else button
-        for button in ballots.ballot_buttons(vote, speech).buttons
+        for button in ballots.build_ballot_buttons(vote, speech).buttons
     ]
-    if pressed.args[0] != number_with_stamp(vote):
+    if pressed.args[0] != stamp_number(vote):
         return
     if vote.state is not VoteState.OPEN:
         yield speech.card(title, speech.text("This vote has closed.", Style.NOTICE), *buttons)
-    own = reminders.own_view(tx, vote, acting[0], member, speech, url)
+    own = own_ballots.render_own_view(tx, vote, acting[0], member, speech, url)
     texts = (part for part in own.body if not isinstance(part, Actions))
     yield speech.card(
-        title, speech.paragraph(*reminders.who_decides(tx, vote, speech), style=Style.MUTED), *texts, *buttons
+        title,
+        speech.paragraph(*questions.say_who_decides(tx, vote, speech), style=Style.MUTED),
+        *texts,
+        *buttons,
     )
 
 

@@ -20,9 +20,9 @@ from bot.meetings.cards.rescheduling import describe_moved
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, plain
-from bot.votes.cards import votes
-from bot.votes.cards.endorsements import not_endorsed
-from bot.votes.cards.results import outcome_name
+from bot.votes.cards import questions, votes
+from bot.votes.cards.endorsements import render_not_endorsed
+from bot.votes.cards.results import name_outcome
 
 T = TypeVar("T")
 Describe = Callable[[Transaction, T, Speech], Spans]
@@ -87,7 +87,7 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
         *_render_lines(tx, updates, _describe_posted, speech),
         *_render_lines(tx, closed, _describe_closed, speech),
         have_joined if names else None,
-        not_endorsed(speech) if updates or closed else None,
+        render_not_endorsed(speech) if updates or closed else None,
         speech.button("Show the group", "show", week.group.slug),
         speech.button("Fewer messages", "fewer"),
     )
@@ -108,16 +108,16 @@ def _describe_move(tx: Transaction, move: Move, speech: Speech) -> Spans:
 
 
 def _describe_opened(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
-    return (*_name_vote(vote, speech), " — ", *votes.closing_words(tx, vote, speech))
+    return (*_name_vote(vote, speech), " — ", *votes.say_closing(tx, vote, speech))
 
 
 def _describe_closed(_: Transaction, vote: Vote, speech: Speech) -> Spans:
-    outcome = outcome_name(vote.result, speech) if vote.result else ()
+    outcome = name_outcome(vote.result, speech) if vote.result else ()
     return (*_name_vote(vote, speech), " — ", *outcome)
 
 
 def _name_vote(vote: Vote, speech: Speech) -> Spans:
-    return (_shorten(plain(votes.numbered_question(vote, speech))),)
+    return (_shorten(plain(questions.say_numbered_question(vote, speech))),)
 
 
 def _describe_decision(_: Transaction, decision: Entry, __: Speech) -> Spans:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from bot.domain.elections.elections import Consent
+from bot.domain.elections.candidates import Consent
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
@@ -15,8 +15,8 @@ from bot.meetings.cards.announcements import describe_start
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card
-from bot.votes.cards import reminders, votes
-from bot.votes.cards.results import outcome_line
+from bot.votes.cards import questions
+from bot.votes.cards.results import say_outcome
 
 Ending = Callable[[Transaction, Prompt, Member, Speech], Card | None]
 
@@ -95,12 +95,14 @@ def _end_vacancy(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> 
 def _end_vote(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card:
     vote = read_vote(tx, prompt.subject_id)
     if vote.state in COUNTED_STATES:
-        fate = speech.paragraph(*outcome_line(tx, vote, speech))
+        fate = speech.paragraph(*say_outcome(tx, vote, speech))
     elif vote.state is VoteState.VOID:
         fate = speech.text("Cancelled.")
     else:
         fate = speech.text("It needs nothing from you now, and closes {at}.", at=vote.closes_at)
-    return speech.card(votes.question_title(vote.rule, speech), fate, reminders.details(vote, speech))
+    return speech.card(
+        questions.name_question(vote.rule, speech), fate, questions.build_details_button(vote, speech)
+    )
 
 
 _CONSENTS = {

@@ -11,7 +11,7 @@ from bot.domain.counting.motion import ABSTAIN, NO
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Kind, Secrecy
-from bot.domain.votes import ballots as ballot_rules
+from bot.domain.votes import stamps
 from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Unit, Vote
@@ -19,9 +19,10 @@ from bot.facts.votes import find_own_ballot
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
-from bot.votes.cards import backgrounds, endorsements, remark_forms, votes
-from bot.votes.cards.ballots import choice_words, lettered_label, option_names
-from bot.votes.cards.rule_words import straw_words, vote_name, voting_for_words
+from bot.votes.cards import backgrounds, endorsements, questions, remark_forms
+from bot.votes.cards.ballots import name_choice, name_options, name_with_letter
+from bot.votes.cards.questions import name_vote
+from bot.votes.cards.rule_words import say_straw, say_voting_for
 
 BALLOT, REASON = "vote", "reason"
 """What the inputs of a vote are called, its number after them."""
@@ -39,19 +40,19 @@ class Filled:
     reason: str
 
 
-def ballot_form(
+def build_ballot_form(
     tx: Transaction, ballots: Sequence[tuple[Vote, Unit, Rank]], speech: Speech, url: str
 ) -> views.Form:
     """A form for one ballot or several, each a vote with the member's unit and rank."""
     alone = len(ballots) == 1
-    title = vote_name(ballots[0][0], speech) if alone else speech.words("Your votes")
+    title = name_vote(ballots[0][0], speech) if alone else speech.words("Your votes")
     intro: list[views.Element] = []
     inputs: list[views.Input] = []
     for vote, unit, rank in ballots:
-        intro += _intro(vote, unit, speech) if alone else ()
+        intro += _render_intro(vote, unit, speech) if alone else ()
         intro += endorsements.render_subject(tx, vote, speech, url)
         intro += backgrounds.render_excerpt(tx, vote, speech, url) if alone else ()
-        inputs += _inputs(vote, unit, _current_choice(tx, vote, unit, rank), speech, alone=alone)
+        inputs += _build_inputs(vote, unit, _find_current_choice(tx, vote, unit, rank), speech, alone=alone)
     if not alone:
         intro.append(speech.text("You can leave some empty and vote on them later."))
     return views.Form(
@@ -60,9 +61,7 @@ def ballot_form(
         tuple(inputs),
         speech.words("Send my vote"),
         speech.language,
-        args=(
-            (ballot_rules.FIELD, " ".join(ballot_rules.number_with_stamp(vote) for vote, _, _ in ballots)),
-        ),
+        args=((stamps.FIELD, " ".join(stamps.stamp_number(vote) for vote, _, _ in ballots)),),
         intro=tuple(intro),
         instead=f"{speech.name('verb', 'vote')} {ballots[0][0].id}",
     )
@@ -77,15 +76,17 @@ def name_look(form: views.Form, speech: Speech) -> str:
     return speech.words("Look at my ranking") if rankings == choices else speech.words("Look at my votes")
 
 
-def confirmation_form(ballots: Sequence[Filled], fields: Mapping[str, str], speech: Speech) -> views.Form:
+def build_confirmation_form(
+    ballots: Sequence[Filled], fields: Mapping[str, str], speech: Speech
+) -> views.Form:
     """The choices of a form in words. Sending this form casts them."""
     alone = len(ballots) == 1
     intro: list[views.Element] = []
     for ballot in ballots:
         rule = ballot.vote.rule
-        asked = votes.question_words(rule, speech)
+        asked = questions.say_question(rule, speech)
         intro.append(speech.paragraph(*asked, style=views.Style.NORMAL if alone else views.Style.HEADING))
-        intro.append(speech.paragraph(*voting_for_words(rule, ballot.unit, speech)))
+        intro.append(speech.paragraph(*say_voting_for(rule, ballot.unit, speech)))
         intro.append(speech.fields(_describe_choice(rule, ballot.choice, speech)))
         if shared := _name_shared_rank(rule, ballot.choice, speech):
             intro.append(
@@ -112,16 +113,16 @@ def confirmation_form(ballots: Sequence[Filled], fields: Mapping[str, str], spee
 def _describe_choice(rule: Rule, choice: str, speech: Speech) -> Iterator[tuple[str, views.Spans]]:
     """The choice as labels with options. A ranking has a line for each rank and names what has none."""
     if rule.kind.ballot_form is not BallotForm.ORDER or choice == ABSTAIN:
-        yield speech.words("Your vote"), (choice_words(rule, choice, speech),)
+        yield speech.words("Your vote"), (name_choice(rule, choice, speech),)
         return
     ranking = read_ranking(choice)
     for rank, place in enumerate(ranking.places, 1):
-        yield str(rank), (option_names(rule, place, speech),)
+        yield str(rank), (name_options(rule, place, speech),)
     if ranking.no_opinion:
-        yield speech.words("No opinion"), (option_names(rule, sorted(ranking.no_opinion), speech),)
+        yield speech.words("No opinion"), (name_options(rule, sorted(ranking.no_opinion), speech),)
     ranked = {key for place in ranking.places for key in place} | ranking.no_opinion
     if unranked := [option.key for option in rule.options if option.key not in ranked]:
-        yield speech.words("No rank"), (option_names(rule, unranked, speech),)
+        yield speech.words("No rank"), (name_options(rule, unranked, speech),)
 
 
 def _name_shared_rank(rule: Rule, choice: str, speech: Speech) -> str:
@@ -129,49 +130,49 @@ def _name_shared_rank(rule: Rule, choice: str, speech: Speech) -> str:
     if rule.kind is not Kind.STV_SCOTTISH:
         return ""
     return next(
-        (option_names(rule, place, speech) for place in read_ranking(choice).places if len(place) > 1), ""
+        (name_options(rule, place, speech) for place in read_ranking(choice).places if len(place) > 1), ""
     )
 
 
-def reason_form(facts: CastingFacts, speech: Speech) -> views.Form:
+def build_veto_form(facts: CastingFacts, speech: Speech) -> views.Form:
     """Asks for the reason that a veto needs."""
     vote, rule = facts.vote, facts.vote.rule
     intro = (
-        speech.paragraph(*votes.question_words(rule, speech)),
-        speech.paragraph(*voting_for_words(rule, expect(facts.unit), speech)),
-        speech.paragraph(_why_a_reason(speech), style=views.Style.NOTICE),
+        speech.paragraph(*questions.say_question(rule, speech)),
+        speech.paragraph(*say_voting_for(rule, expect(facts.unit), speech)),
+        speech.paragraph(_explain_veto(speech), style=views.Style.NOTICE),
         speech.text("You have not voted yet."),
     )
     reason = views.Paragraph(REASON, speech.words("Reason"))
     args = (
         ("vote", str(vote.id)),
         ("choice", NO),
-        (ballot_rules.FIELD, ballot_rules.number_with_stamp(vote)),
+        (stamps.FIELD, stamps.stamp_number(vote)),
     )
     return views.Form(
-        vote_name(vote, speech), "vote", (reason,), speech.words("Send my vote"), speech.language, args, intro
+        name_vote(vote, speech), "vote", (reason,), speech.words("Send my vote"), speech.language, args, intro
     )
 
 
-def _why_a_reason(speech: Speech) -> str:
+def _explain_veto(speech: Speech) -> str:
     return speech.words("A vote against is a veto and needs its reason: everybody reads it after the close.")
 
 
-def _intro(vote: Vote, unit: Unit, speech: Speech) -> list[views.Element]:
+def _render_intro(vote: Vote, unit: Unit, speech: Speech) -> list[views.Element]:
     example = speech.write_command("vote", vote.id, speech.name("choice", ABSTAIN))
     return [
-        speech.paragraph(*votes.question_words(vote.rule, speech)),
-        *(speech.paragraph(*words) for words in straw_words(vote.rule, speech)),
-        speech.paragraph(*voting_for_words(vote.rule, unit, speech)),
+        speech.paragraph(*questions.say_question(vote.rule, speech)),
+        *(speech.paragraph(*words) for words in say_straw(vote.rule, speech)),
+        speech.paragraph(*say_voting_for(vote.rule, unit, speech)),
         speech.text("To abstain, type {command}.", views.Style.MUTED, command=example),
     ]
 
 
-def _inputs(vote: Vote, unit: Unit, stands: str, speech: Speech, *, alone: bool) -> list[views.Input]:
+def _build_inputs(vote: Vote, unit: Unit, stands: str, speech: Speech, *, alone: bool) -> list[views.Input]:
     field, says = f"{BALLOT}{vote.id}", vote.rule.kind.ballot_form
-    label = speech.words("Your vote") if alone else views.plain(votes.numbered_question(vote, speech))
+    label = speech.words("Your vote") if alone else views.plain(questions.say_numbered_question(vote, speech))
     optional = not alone
-    options = tuple((o.key, lettered_label(vote.rule, o.key, speech.language)) for o in vote.rule.options)
+    options = tuple((o.key, name_with_letter(vote.rule, o.key, speech.language)) for o in vote.rule.options)
     match says:
         case BallotForm.ONE:
             made: views.Input = views.Choice(
@@ -183,18 +184,18 @@ def _inputs(vote: Vote, unit: Unit, stands: str, speech: Speech, *, alone: bool)
                 field, label, options, tuple(filter(None, stands.split("="))), hint, optional
             )
         case _:
-            label = _who_ranks(vote, unit, speech) if alone else label
-            made = _ranking_input(vote, unit, field, label, stands, speech, optional=optional)
+            label = _ask_for_ranking(vote, unit, speech) if alone else label
+            made = _build_ranking_input(vote, unit, field, label, stands, speech, optional=optional)
     inputs: list[views.Input] = [made]
     if vote.rule.threshold.veto:
-        hint = _why_a_reason(speech)
+        hint = _explain_veto(speech)
         inputs.append(views.Line(f"{REASON}{vote.id}", speech.words("Reason"), "", hint, optional=True))
     elif alone and takes_reasons(vote.rule):
-        inputs.append(replace(remark_forms.reason_field(speech), name=f"{REASON}{vote.id}"))
+        inputs.append(replace(remark_forms.build_reason_field(speech), name=f"{REASON}{vote.id}"))
     return inputs
 
 
-def _who_ranks(vote: Vote, unit: Unit, speech: Speech) -> str:
+def _ask_for_ranking(vote: Vote, unit: Unit, speech: Speech) -> str:
     if vote.rule.personal:
         return speech.words("How do you rank them?")
     return speech.words("How does {organisation} rank them?", organisation=unit.name)
@@ -209,7 +210,7 @@ def _add_abstention(
     return (*options, (ABSTAIN, speech.name("choice", ABSTAIN).capitalize()))
 
 
-def _ranking_input(
+def _build_ranking_input(
     vote: Vote, unit: Unit, name: str, label: str, stands: str, speech: Speech, *, optional: bool
 ) -> views.Ranking:
     ranking = read_ranking(stands or ABSTAIN)
@@ -229,7 +230,7 @@ def _ranking_input(
         name,
         label,
         tuple(
-            (k, lettered_label(vote.rule, k, speech.language)) for k in shuffle_options(vote.rule, unit.id)
+            (k, name_with_letter(vote.rule, k, speech.language)) for k in shuffle_options(vote.rule, unit.id)
         ),
         (*ranked, *((key, views.NO_OPINION) for key in sorted(ranking.no_opinion))),
         hint,
@@ -239,7 +240,7 @@ def _ranking_input(
     )
 
 
-def _current_choice(tx: Transaction, vote: Vote, unit: Unit, rank: Rank) -> str:
+def _find_current_choice(tx: Transaction, vote: Vote, unit: Unit, rank: Rank) -> str:
     """The current choice to show in the form; empty if it is secret or the form cannot show it."""
     if vote.rule.secrecy is not Secrecy.OPEN:
         return ""

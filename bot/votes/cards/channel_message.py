@@ -6,59 +6,59 @@ from collections.abc import Iterator
 
 from bot.domain.community import choose_name
 from bot.domain.profiles import Kind
-from bot.domain.votes.ballots import number_with_stamp
 from bot.domain.votes.endorsements import is_under_way
+from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.facts import votes as facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Actions, Card, Chart, Element, Link, Own, Style, Text, plain
-from bot.votes.cards import endorsements, reminders, votes
-from bot.votes.cards.ballots import ballot_buttons, list_ranked
+from bot.votes.cards import endorsements, questions, votes
+from bot.votes.cards.ballots import build_ballot_buttons, render_option_line
 from bot.votes.cards.quick_polls import offer_call_after_vote
-from bot.votes.cards.results import outcome_line, render_winners, running_tally
-from bot.votes.cards.rule_words import join_facts, join_sentences, one_vote_words, result_name, short_secrecy
+from bot.votes.cards.results import render_running_tally, render_winners, say_outcome
+from bot.votes.cards.rule_words import join_facts, join_sentences, say_one_vote, say_short_secrecy
 
 
 def render_notice(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
     """A vote's message in a conversation: the question, later the result. Voters may see their own ballot."""
     if vote.state not in (VoteState.OPEN, *COUNTED_STATES) or vote.rule.kind is Kind.CONSENSUS:
         card = votes.render_vote(tx, vote, speech, url)
-        return votes.put_question_first(card, vote, speech) if vote.rule.kind is Kind.CONSENSUS else card
-    title = votes.question_title(vote.rule, speech)
+        return questions.put_question_first(card, vote, speech) if vote.rule.kind is Kind.CONSENSUS else card
+    title = questions.name_question(vote.rule, speech)
     if vote.state is not VoteState.OPEN:
-        return speech.card(title, *_result(tx, vote, speech, url))
+        return speech.card(title, *_render_counted(tx, vote, speech, url))
     readers = tuple((key.platform.value, key.tenant, key.user) for key in tx.voters.list_accounts(vote))
     return Card(
         title,
-        tuple(_open(tx, vote, speech, url)),
+        tuple(_render_open(tx, vote, speech, url)),
         speech.language,
-        Own("own", (number_with_stamp(vote),), readers),
+        Own("own", (stamp_number(vote),), readers),
     )
 
 
-def _open(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
-    yield from reminders.context(tx, vote, speech, url)
-    yield from list_ranked(vote, speech)
-    who = reminders.who_decides(tx, vote, speech)
-    turnout = votes.turnout_words(tx.ballots.turnout(vote.id), speech)
+def _render_open(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
+    yield from questions.render_context(tx, vote, speech, url)
+    yield from render_option_line(vote, speech)
+    who = questions.say_who_decides(tx, vote, speech)
+    turnout = votes.say_turnout(tx.ballots.turnout(vote.id), speech)
     yield Text(join_facts(who, turnout, speech.say("until {at}", at=vote.closes_at)), speech.language)
-    yield Actions((*ballot_buttons(vote, speech).buttons, reminders.details(vote, speech)))
-    yield from running_tally(tx, vote, speech)
+    yield Actions((*build_ballot_buttons(vote, speech).buttons, questions.build_details_button(vote, speech)))
+    yield from render_running_tally(tx, vote, speech)
     yield Text(
-        join_sentences(one_vote_words(vote.rule, speech), short_secrecy(vote.rule, speech)),
+        join_sentences(say_one_vote(vote.rule, speech), say_short_secrecy(vote.rule, speech)),
         speech.language,
         Style.MUTED,
     )
 
 
-def _result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
-    yield from votes.render_link(choose_name(vote.rule.question, speech.language), speech)
-    yield Text(outcome_line(tx, vote, speech), speech.language)
+def _render_counted(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
+    yield from questions.render_link(choose_name(vote.rule.question, speech.language), speech)
+    yield Text(say_outcome(tx, vote, speech), speech.language)
     yield from render_winners(tx, vote, speech)
     yield from offer_call_after_vote(tx, vote, speech)
     yield from endorsements.render_subject(tx, vote, speech, url)
-    yield Actions((reminders.details(vote, speech),))
+    yield Actions((questions.build_details_button(vote, speech),))
     worth = [text.spans for text in endorsements.render_worth(vote, speech)]
     yield Text(
         join_facts((tx.groups.get(vote.group_id).title_in(speech.language),), *worth),
@@ -67,12 +67,12 @@ def _result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[E
     )
 
 
-def announcement(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
+def render_announcement(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
     """The reply under the message of a vote that tells people in the thread how it ended."""
     if vote.rule.kind is Kind.CONSENSUS or vote.state not in COUNTED_STATES:
         return render_result(tx, vote, speech, url)
-    question = Text((votes.question_title(vote.rule, speech),), speech.language, Style.MUTED)
-    return speech.card(plain(outcome_line(tx, vote, speech)), question)
+    question = Text((questions.name_question(vote.rule, speech),), speech.language, Style.MUTED)
+    return speech.card(plain(say_outcome(tx, vote, speech)), question)
 
 
 _ENDED = {
@@ -89,7 +89,7 @@ def render_result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card
     shown = votes.render_vote(tx, vote, speech, url)
     secret = facts.find_disclosure(tx, vote) is Disclosure.NOTHING
     short = not secret and not vote.rule.straw and vote.result in _ENDED
-    title = _news(tx, vote, vote.result, speech) if vote.result and short else result_name(vote, speech)
+    title = _name_news(tx, vote, vote.result, speech) if vote.result and short else _name_result(vote, speech)
     link = (Text((Link(speech.words("Details"), f"{url}/votes/{vote.id}"),), speech.language),) if url else ()
     # In chats, the text already contains the three numbers of a motion; only web pages also show the chart.
     counted = bool(url) and vote.rule.kind is Kind.MOTION
@@ -97,9 +97,17 @@ def render_result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card
     return speech.card(title, *body, *link)
 
 
-def _news(tx: Transaction, vote: Vote, ended: Result, speech: Speech) -> str:
+def _name_news(tx: Transaction, vote: Vote, ended: Result, speech: Speech) -> str:
     if settled := endorsements.name_endorsement(tx, vote, speech):
         return settled
     if vote.rule.subject and ended is Result.PASSED and vote.rule.endorses and is_under_way(vote):
         return speech.words("Passed, not final yet: vote {number}", number=vote.id)
     return speech.words(_ENDED[ended], number=vote.id)
+
+
+def _name_result(vote: Vote, speech: Speech) -> str:
+    if vote.rule.kind is Kind.CONSENSUS:
+        return speech.words("Result of consensus call {number}", number=vote.id)
+    if vote.rule.straw:
+        return speech.words("Result of straw poll {number}", number=vote.id)
+    return speech.words("Result of vote {number}", number=vote.id)

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from bot.domain.counting.figures import Contest
+from bot.domain.counting.lots import hash_commitment
 from bot.domain.counting.motion import NO
-from bot.domain.counting.stv import commitment
 from bot.domain.expecting import expect
 from bot.domain.votes import history as rules
 from bot.domain.votes.votes import Vote, VoteState
@@ -15,7 +15,7 @@ from bot.facts.votes import calculate_figures, find_counted_ballots
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Code, Element, Moment, Spans, Strong, Style, Text
-from bot.votes.cards.ballots import option_label
+from bot.votes.cards.ballots import name_option
 from bot.votes.cards.rule_words import join_facts
 
 _STEPS = {
@@ -44,12 +44,12 @@ _STEPS = {
 
 
 def render_state(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
-    words = _state(tx, vote, speech)
+    words = _say_state(tx, vote, speech)
     stands = (speech.paragraph(*words),) if words else ()
-    return (*stands, *rerun_links(tx, vote, speech))
+    return (*stands, *render_reruns(tx, vote, speech))
 
 
-def rerun_links(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
+def render_reruns(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
     before, after = tx.vote_history.rerun_of(vote.id), tx.vote_history.rerun_as(vote.id)
     return (
         *((speech.text("This is vote {number}, run again.", Style.MUTED, number=before),) if before else ()),
@@ -57,15 +57,15 @@ def rerun_links(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, .
     )
 
 
-def _state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def _say_state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     steps = tx.vote_history.steps(vote.id)
     if vote.state is VoteState.VOID:
-        return _void(steps, speech)
+        return _say_why_void(steps, speech)
     if vote.state is VoteState.CERTIFIED:
         at = max(step.at for step in steps if step.kind is rules.StepKind.CERTIFIED)
         return speech.say("Final since {at}.", at=at)
-    decides_until, until = rules.chair_decides_until(vote), rules.challengeable_until(vote, steps)
-    match rules.certificate_state(vote, steps, tx.now):
+    decides_until, until = rules.find_chair_deadline(vote), rules.find_challenge_deadline(vote, steps)
+    match rules.determine_certificate(vote, steps, tx.now):
         case rules.Certificate.NOT_NEEDED:
             return ()
         case rules.Certificate.UNSETTLED if decides_until and rules.awaits_chair(vote):
@@ -73,7 +73,7 @@ def _state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
                 "The chair decides until {at}. Without an answer, it is rejected.", at=decides_until
             )
         case rules.Certificate.UNSETTLED if decides_until:
-            return _lot(tx, vote, decides_until, speech)
+            return _say_lot(tx, vote, decides_until, speech)
         case rules.Certificate.CHALLENGED:
             return speech.say("The result is challenged. It is not final until that is decided.")
         case rules.Certificate.CHALLENGEABLE if until:
@@ -82,8 +82,8 @@ def _state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
             return speech.say("The result is not final yet.")
 
 
-def _void(steps: Sequence[rules.Step], speech: Speech) -> Spans:
-    ended = rules.last_step(steps, rules.VOIDING)
+def _say_why_void(steps: Sequence[rules.Step], speech: Speech) -> Spans:
+    ended = rules.find_last_step(steps, rules.VOIDING)
     if ended is None or ended.member_id is None:
         return ()
     if ended.kind is rules.StepKind.UPHELD:
@@ -91,11 +91,11 @@ def _void(steps: Sequence[rules.Step], speech: Speech) -> Spans:
     return speech.say("Reason: {reason}", reason=ended.reason)
 
 
-def _lot(tx: Transaction, vote: Vote, until: datetime, speech: Speech) -> Spans:
+def _say_lot(tx: Transaction, vote: Vote, until: datetime, speech: Speech) -> Spans:
     """Who is tied. The number stays secret, and so does the count, which would reveal it."""
     counts = calculate_figures(tx, vote)
     tied = counts.drawn_options if isinstance(counts, Contest) else ()
-    names = ", ".join(sorted(option_label(vote.rule, key, speech.language) for key in tied))
+    names = ", ".join(sorted(name_option(vote.rule, key, speech.language) for key in tied))
     return speech.say(
         "A lot decides between {options}. The chair enters a number until {at}. It is combined "
         "with a number that was fixed when the vote opened.",
@@ -104,19 +104,21 @@ def _lot(tx: Transaction, vote: Vote, until: datetime, speech: Speech) -> Spans:
     )
 
 
-def lot_commitment(tx: Transaction, vote: Vote) -> Code | None:
+def find_lot_commitment(tx: Transaction, vote: Vote) -> Code | None:
     lot = tx.vote_history.lot(vote.id)
-    return Code(commitment(vote.code, lot.committed)[:16]) if lot else None
+    return Code(hash_commitment(vote.code, lot.committed)[:16]) if lot else None
 
 
 def render_steps(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
     """All steps, for those who may see who took them."""
     names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
-    steps = (_step(tx, vote, step, names, speech) for step in tx.vote_history.steps(vote.id))
+    steps = (_render_step(tx, vote, step, names, speech) for step in tx.vote_history.steps(vote.id))
     return [speech.text("The life of this vote", Style.HEADING), *steps]
 
 
-def _step(tx: Transaction, vote: Vote, step: rules.Step, names: dict[str, str], speech: Speech) -> Text:
+def _render_step(
+    tx: Transaction, vote: Vote, step: rules.Step, names: dict[str, str], speech: Speech
+) -> Text:
     who = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
     what = speech.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
     if step.kind is rules.StepKind.CLOSED and vote.was_counted_late:
@@ -125,15 +127,15 @@ def _step(tx: Transaction, vote: Vote, step: rules.Step, names: dict[str, str], 
     return speech.paragraph(*join_facts((Moment(step.at),), (what,), who, why))
 
 
-def suspended_body(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def render_suspended(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
     return [
-        restored_notice(tx, speech),
+        render_restored(tx, speech),
         speech.text("You cannot vote until those who open such votes say if it goes on or is cancelled."),
-        *rerun_links(tx, vote, speech),
+        *render_reruns(tx, vote, speech),
     ]
 
 
-def restored_notice(tx: Transaction, speech: Speech) -> Text:
+def render_restored(tx: Transaction, speech: Speech) -> Text:
     backed_up_at = expect(tx.epochs.current().backed_up_at)
     return speech.text(
         "I was restored from a backup of {at}. Votes that arrived after that are missing.",
@@ -149,5 +151,5 @@ def render_vetoes(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
     names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
     return [
         speech.text("Veto of {organisation}: “{reason}”", organisation=Strong(names[unit]), reason=reason)
-        for unit, reason in rules.standing_vetoes(tx.vote_history.steps(vote.id), against).items()
+        for unit, reason in rules.list_vetoes(tx.vote_history.steps(vote.id), against).items()
     ]

@@ -9,18 +9,21 @@ from bot.facts.votes import read_vote
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Card, Style, Text, plain
-from bot.votes.cards import endorsements, reminders, votes
-from bot.votes.cards.results import outcome_line, outcome_name, render_winners
+from bot.votes.cards import endorsements, own_ballots, questions
+from bot.votes.cards.results import name_outcome, render_winners, say_outcome
 
 
 def adapt_request(tx: Transaction, prompt: Prompt, _: Member, card: Card, speech: Speech) -> Card:
     """The subject names the group, and only the answers are buttons."""
     vote = read_vote(tx, prompt.subject_id)
-    group, details = tx.groups.get(vote.group_id).title_in(speech.language), reminders.details(vote, speech)
+    group, details = (
+        tx.groups.get(vote.group_id).title_in(speech.language),
+        questions.build_details_button(vote, speech),
+    )
     more = speech.button("Read more first", "web", f"votes/{vote.id}")
     return speech.card(
         speech.words("{group}: {question}", group=group, question=card.title),
-        speech.paragraph(*reminders.who_decides(tx, vote, speech), style=Style.MUTED),
+        speech.paragraph(*questions.say_who_decides(tx, vote, speech), style=Style.MUTED),
         Text((card.title,), speech.language, Style.HEADING),
         *(part for part in card.body if not isinstance(part, Actions)),
         Actions(tuple(button for button in card.buttons if button != details)),
@@ -40,16 +43,16 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     vote = read_vote(tx, prompt.subject_id)
     if vote.state not in (*COUNTED_STATES, VoteState.VOID) or vote.result is None:
         return None
-    question = votes.question_title(vote.rule, speech)
-    outcome = plain(outcome_name(vote.result, speech)).rstrip(".").partition(":")[0].strip()
+    question = questions.name_question(vote.rule, speech)
+    outcome = plain(name_outcome(vote.result, speech)).rstrip(".").partition(":")[0].strip()
     is_counted = vote.state in COUNTED_STATES
     return speech.card(
         endorsements.name_endorsement(tx, vote, speech)
         or speech.words("{outcome}: {question}", outcome=outcome, question=question),
         Text((question,), speech.language, Style.HEADING),
-        Text(outcome_line(tx, vote, speech), speech.language) if is_counted else None,
+        Text(say_outcome(tx, vote, speech), speech.language) if is_counted else None,
         *render_winners(tx, vote, speech),
-        *reminders.describe_own_vote(tx, vote, member, speech),
+        *own_ballots.render_own_vote(tx, vote, member, speech),
         *endorsements.render_worth(vote, speech),
         speech.button("See the result", "web", f"votes/{vote.id}"),
     )

@@ -1,17 +1,22 @@
-"""Prompts for chairs and the secretariat, and notices about their decisions."""
+"""Private messages that ask chairs, leads and the secretariat to act in a vote."""
 
 from __future__ import annotations
 
 from bot.domain.counting.motion import NO, YES
-from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.domain.votes import history as rules
-from bot.domain.votes.votes import Vote, VoteState
+from bot.domain.votes.history import StepKind
+from bot.domain.votes.quorum import Past, list_usual_voters
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Style, Text
-from bot.votes.cards import history, votes
+from bot.votes.cards import history, questions, votes
+from bot.votes.cards.notices import render_with_state
+from bot.votes.cards.questions import build_details_button
+from bot.votes.cards.results import say_outcome
 
 
 def render_tie(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -22,7 +27,7 @@ def render_tie(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
         Button(speech.name("choice", key).capitalize(), "tiebreak", (str(vote.id), key)) for key in (YES, NO)
     )
     title = speech.words("Tie: you decide, vote {number}", number=vote.id)
-    return _card(tx, vote, speech, title, *choices)
+    return render_with_state(tx, vote, speech, title, *choices)
 
 
 def render_lot(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -31,7 +36,7 @@ def render_lot(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
         return None
     button = speech.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
     title = speech.words("A lot decides: your number, vote {number}", number=vote.id)
-    return _card(tx, vote, speech, title, button)
+    return render_with_state(tx, vote, speech, title, button)
 
 
 def render_no_result(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -48,25 +53,25 @@ def render_no_result(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
         vote, is_rerun=tx.vote_history.rerun_of(vote.id) is not None
     ):
         buttons.insert(0, speech.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
-    return _card(tx, vote, speech, title, _words(tx, vote, speech), *buttons)
+    return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), *buttons)
 
 
 def render_certify(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if (
         vote is None
-        or rules.certificate_state(vote, tx.vote_history.steps(vote.id), tx.now)
+        or rules.determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now)
         is not rules.Certificate.READY
     ):
         return None
     button = speech.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
     title = speech.words("Result to make final: vote {number}", number=vote.id)
-    return _card(tx, vote, speech, title, _words(tx, vote, speech), button)
+    return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), button)
 
 
 def render_challenge(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    waiting = rules.open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
+    waiting = rules.list_open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
     if vote is None or not waiting:
         return None
     ruling = (
@@ -75,40 +80,14 @@ def render_challenge(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
     )
     buttons = (*(ruling if prompt.unit == ASKED else ()), speech.button("See result", "result", str(vote.id)))
     title = speech.words("The result of vote {number} is challenged", number=vote.id)
-    reasons = [_challenge_reason(tx, vote, step, speech) for step in waiting]
-    return _card(tx, vote, speech, title, *reasons, *buttons)
+    reasons = [_render_challenge_reason(tx, vote, step, speech) for step in waiting]
+    return render_with_state(tx, vote, speech, title, *reasons, *buttons)
 
 
-def _challenge_reason(tx: Transaction, vote: Vote, step: rules.Step, speech: Speech) -> Text:
+def _render_challenge_reason(tx: Transaction, vote: Vote, step: rules.Step, speech: Speech) -> Text:
     unit = tx.rolls.get_unit(vote.id, step.unit)
     name = unit.name if unit else step.unit
     return speech.text("{organisation}: {reason}", Style.NOTICE, organisation=name, reason=step.reason)
-
-
-def render_ruling(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None:
-        return None
-    step = expect(rules.last_step(tx.vote_history.steps(vote.id), rules.RULINGS))
-    upheld = step.kind is rules.StepKind.UPHELD
-    title = (
-        speech.words("Challenge accepted: vote {number} is cancelled", number=vote.id)
-        if upheld
-        else speech.words("Challenge rejected: vote {number}", number=vote.id)
-    )
-    reason = speech.text("Reason: {reason}", Style.NOTICE, reason=step.reason)
-    button = speech.button("See the vote", "vote", str(vote.id))
-    return _card(tx, vote, speech, title, reason, button)
-
-
-def render_voided(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.VOID:
-        return None
-    title = speech.words("Vote {number} is cancelled", number=vote.id)
-    hint = speech.text("Your vote does not count. If it is run again, I ask you again.")
-    button = speech.button("See the vote", "vote", str(vote.id))
-    return _card(tx, vote, speech, title, hint, button)
 
 
 def render_suspended(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -124,35 +103,90 @@ def render_suspended(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
         at=vote.closes_at,
     )
     title = speech.words("You decide whether vote {number} goes on", number=vote.id)
-    return _card(tx, vote, speech, title, history.restored_notice(tx, speech), hint, *buttons)
+    return render_with_state(tx, vote, speech, title, history.render_restored(tx, speech), hint, *buttons)
 
 
-def render_resumed(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.OPEN:
-        return None
-    hint = speech.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
-    button = speech.button("See the vote", "vote", str(vote.id), style=Style.PRIMARY)
-    title = speech.words("Vote {number} goes on: check your vote", number=vote.id)
-    return _card(tx, vote, speech, title, history.restored_notice(tx, speech), hint, button)
-
-
-def render_recorded(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.OPEN:
-        return None
-    title = speech.words("The secretariat recorded your vote: vote {number}", number=vote.id)
-    line = speech.text(
-        "It follows your organisation’s written instruction. You can change it until {at}.", at=vote.closes_at
-    )
-    button = speech.button("See the vote", "vote", str(vote.id))
-    return _card(tx, vote, speech, title, line, button)
-
-
-def _words(tx: Transaction, vote: Vote, speech: Speech) -> Element:
+def _render_outcome(tx: Transaction, vote: Vote, speech: Speech) -> Element:
     """The result without its chart."""
     return votes.render_outcome(tx, vote, speech)[0]
 
 
-def _card(tx: Transaction, vote: Vote, speech: Speech, title: str, *body: Element | Button) -> Card:
-    return votes.render_news(vote, title, speech, *body, *history.render_state(tx, vote, speech))
+def render_suggestion(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != member.id:
+        return None
+    drafted = next(step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED)
+    if drafted.member_id is None:
+        return None
+    person = tx.people.member(drafted.member_id).name
+    return speech.card(
+        questions.name_question(vote.rule, speech),
+        speech.text(
+            "{person} suggests this vote for {group}.", person=person, group=tx.groups.get(vote.group_id)
+        ),
+        speech.button("Prepare the vote", "drafts", str(vote.id), style=Style.PRIMARY),
+        speech.button("Discard", "discard", str(vote.id)),
+    )
+
+
+LOOKED_AT = 20
+
+
+def render_forecast(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    """Tells the opener. Only the secretariat sees names, because it may know who has voted."""
+    vote = facts.find_open_vote(tx, prompt.subject_id)
+    if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
+        return None
+    cast = tx.ballots.turnout(vote.id).cast
+    likely = list_usual_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
+    usual = speech.count(
+        "Of those missing, {count} usually votes.", "Of those missing, {count} usually vote.", len(likely)
+    )
+    body: list[Element] = [
+        speech.text(
+            "Vote {number} has {cast} of the {needed} votes it needs. Closes {at}.",
+            needed=cast + missing,
+            number=vote.id,
+            cast=cast,
+            at=vote.closes_at,
+        ),
+        Text(usual, speech.language),
+    ]
+    if likely and "secretary" in member.community_roles:
+        names = ", ".join(unit.name for unit in likely)
+        body.append(speech.text("Usually voting: {names}.", names=names))
+    if len(likely) < missing:
+        body.append(speech.text("That is not enough. Contact the others too.", Style.NOTICE))
+    title = speech.words("Quorum at half-time: vote {number}", number=vote.id)
+    buttons = (
+        speech.button("See the vote", "vote", str(vote.id)),
+        speech.button("Extend the vote", "extend", str(vote.id)),
+    )
+    return questions.render_news(vote, title, speech, *body, *buttons)
+
+
+def _list_past_votes(tx: Transaction) -> list[Past]:
+    closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True)
+    return [(frozenset(vote.rule.units), tx.ballots.units_that_voted(vote.id)) for vote in closed]
+
+
+def render_key_lost(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    """Tells the secretariat that a sealed vote is void, and whom to ask."""
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None:
+        return None
+    title = speech.words("Vote {number} is cancelled", number=vote.id)
+    remedy = speech.text(
+        "Ask the operator where the key went: every server needs the same keys folder, and "
+        "nothing may tidy it up. Then have the vote run again."
+    )
+    return questions.render_news(vote, title, speech, votes.render_lost_key(speech), remedy)
+
+
+def render_over(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, __: str) -> Card | None:
+    """The question with its result and “Details”, once there is nothing left to do about it."""
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None:
+        return None
+    result = Text(say_outcome(tx, vote, speech), speech.language) if vote.state in COUNTED_STATES else None
+    return speech.card(questions.name_question(vote.rule, speech), result, build_details_button(vote, speech))

@@ -10,39 +10,38 @@ from string import ascii_uppercase
 from bot import views
 from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
-from bot.domain.counting.motion import NO, YES
 from bot.domain.dates import find_dates
 from bot.domain.instants import instant
 from bot.domain.prompts.prompts import EVER
-from bot.domain.votes.drafts import LONGEST_QUESTION, split_link
+from bot.domain.votes.drafts import split_link
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import Vote
 from bot.facts.people import mention
 from bot.facts.votes import find_shown_figures
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.votes.cards.votes import render_link
+from bot.votes.cards.questions import render_link
 
 MOST_BUTTONS = 5
 
 
-def card(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = None) -> views.Card:
+def render_poll(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = None) -> views.Card:
     """The question and the answers so far, or the result. A `reader` alone with it sees their own answer."""
     people, counts = tx.quick_polls.count(poll)
     body: list[views.Element] = [*render_link(poll.question, speech)]
     if poll.dates:
-        body.append(_list_dates(poll, speech))
+        body.append(_render_dates(poll, speech))
     if poll.is_open(tx.now):
-        body += _buttons(poll, speech, is_charted=people > 0)
+        body += _render_buttons(poll, speech, is_charted=people > 0)
         chosen = tx.quick_polls.get_answer(poll.id, reader) if reader else ()
-        if own := [_labels(poll)[number - 1] for number in chosen]:
+        if own := [_list_labels(poll)[number - 1] for number in chosen]:
             body.append(speech.text("Your answer: {answer}", answer=views.Strong(", ".join(own))))
     else:
-        body.append(_result(poll, counts, people, speech))
+        body.append(_render_result(poll, counts, people, speech))
     if people:
-        body.append(views.Chart("", tuple(zip(_labels(poll), counts, strict=True)), speech.language))
+        body.append(views.Chart("", tuple(zip(_list_labels(poll), counts, strict=True)), speech.language))
     if poll.is_open(tx.now):
-        body.append(_foot(tx, poll, people, speech))
+        body.append(_render_footer(tx, poll, people, speech))
     shown = speech.card(split_link(poll.question)[0], *body, *_offer_best(tx, poll, counts, speech))
     if not poll.dates:
         return shown
@@ -56,7 +55,7 @@ def _offer_best(
 ) -> list[views.Button]:
     if not poll.dates or poll.is_open(tx.now):
         return []
-    rows = zip(_labels(poll), map(datetime.fromisoformat, poll.options), counts, strict=True)
+    rows = zip(_list_labels(poll), map(datetime.fromisoformat, poll.options), counts, strict=True)
     best = {letter: at for letter, at, count in rows if 0 < count == max(counts)}
     return _offer_call(tx, poll.group_id, best, speech)
 
@@ -88,11 +87,11 @@ def _offer_call(
     ][:MOST_BUTTONS]
 
 
-def list_people(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Card:
+def render_answers(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Card:
     """Who chose what, for one reader; of an anonymous poll, the numbers alone."""
     answers = tx.quick_polls.answers(poll.id)
     pairs: list[tuple[str, views.Spans]] = []
-    for number, label in enumerate(_labels(poll), 1):
+    for number, label in enumerate(_list_labels(poll), 1):
         people = [
             tx.people.member(member_id).name for member_id, chosen in answers.items() if number in chosen
         ]
@@ -101,64 +100,37 @@ def list_people(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Card:
     return speech.card(title, views.Fields(tuple(pairs), speech.language))
 
 
-def render_question_form(
-    question: str, link: str, ways: Sequence[tuple[str, str]], speech: Speech
-) -> views.Form:
-    """Asks how to put a message to a vote. The message is the question, and the link leads back to it."""
-    room = LONGEST_QUESTION - len(link) - 1
-    shown = question if len(question) <= room else f"{question[: room - 1].rstrip()}…"
-    options = "\n".join(speech.name("choice", key).capitalize() for key in (YES, NO))
-    return views.Form(
-        speech.words("Put to a vote"),
-        "putvote",
-        (
-            views.Paragraph("question", speech.words("Question"), shown, limit=room),
-            views.Choice("asked", speech.words("Asked as"), tuple(ways), ways[0][0]),
-            views.Paragraph(
-                "options",
-                speech.words("Options"),
-                options,
-                speech.words("One per line, at least two"),
-                optional=True,
-            ),
-        ),
-        speech.words("Ask"),
-        speech.language,
-        (("link", link),) if link else (),
-    )
-
-
-def _labels(poll: QuickPoll) -> Sequence[str]:
+def _list_labels(poll: QuickPoll) -> Sequence[str]:
     """What the options are called in buttons; dates have letters, because each reader sees another hour."""
     return ascii_uppercase[: len(poll.options)] if poll.dates else poll.options
 
 
-def _list_dates(poll: QuickPoll, speech: Speech) -> views.Fields:
-    pairs = zip(_labels(poll), poll.options, strict=True)
-    return views.Fields(tuple((label, (_moment(option),)) for label, option in pairs), speech.language)
+def _render_dates(poll: QuickPoll, speech: Speech) -> views.Fields:
+    pairs = zip(_list_labels(poll), poll.options, strict=True)
+    return views.Fields(tuple((label, (_read_moment(option),)) for label, option in pairs), speech.language)
 
 
-def _moment(option: str) -> views.Moment:
+def _read_moment(option: str) -> views.Moment:
     return views.Moment(datetime.fromisoformat(option))
 
 
-def _buttons(poll: QuickPoll, speech: Speech, *, is_charted: bool) -> Sequence[views.Actions]:
+def _render_buttons(poll: QuickPoll, speech: Speech, *, is_charted: bool) -> Sequence[views.Actions]:
     """A button for each option; more than five options are one menu, and named above it or in a chart."""
-    options, more = _options(poll), _menu(poll, speech)
+    options, more = _build_option_buttons(poll), _build_menu(poll, speech)
     if len(options) <= MOST_BUTTONS:
         return (views.Actions((*options, *more)),)
     names = "" if is_charted or poll.dates else " · ".join(poll.options)
     return views.Actions(options, speech.words("Choose"), names), views.Actions(more)
 
 
-def _options(poll: QuickPoll) -> tuple[views.Button, ...]:
+def _build_option_buttons(poll: QuickPoll) -> tuple[views.Button, ...]:
     return tuple(
         views.Button(label, "answer", (str(poll.id), str(number)))
-        for number, label in enumerate(_labels(poll), 1)
+        for number, label in enumerate(_list_labels(poll), 1)
     )
 
 
-def _menu(poll: QuickPoll, speech: Speech) -> tuple[views.Button, ...]:
+def _build_menu(poll: QuickPoll, speech: Speech) -> tuple[views.Button, ...]:
     """What few need: behind the menu where a platform has one."""
     number = (str(poll.id),)
     return (
@@ -169,7 +141,7 @@ def _menu(poll: QuickPoll, speech: Speech) -> tuple[views.Button, ...]:
     )
 
 
-def _result(poll: QuickPoll, counts: Sequence[int], people: int, speech: Speech) -> views.Text:
+def _render_result(poll: QuickPoll, counts: Sequence[int], people: int, speech: Speech) -> views.Text:
     most = max(counts, default=0)
     if not most:
         return speech.text("Nobody answered.")
@@ -177,7 +149,7 @@ def _result(poll: QuickPoll, counts: Sequence[int], people: int, speech: Speech)
     names: list[views.Span] = []
     for winner in winners:
         names += [", "] if names else []
-        names.append(_moment(winner) if poll.dates else views.Strong(winner))
+        names.append(_read_moment(winner) if poll.dates else views.Strong(winner))
     if len(winners) > 1:
         line = speech.count(
             "{options}, with {most} of {count} answer each.",
@@ -197,7 +169,7 @@ def _result(poll: QuickPoll, counts: Sequence[int], people: int, speech: Speech)
     return views.Text(line, speech.language)
 
 
-def _name_asked(tx: Transaction, poll: QuickPoll, asker: views.Person, speech: Speech) -> views.Spans:
+def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: views.Person, speech: Speech) -> views.Spans:
     """Who asks whom. Without a channel of the group, only its people on the web see the poll."""
     if poll.group_id is None:
         return speech.say("{person} asks", person=asker)
@@ -207,8 +179,8 @@ def _name_asked(tx: Transaction, poll: QuickPoll, asker: views.Person, speech: S
     return speech.say("{person} asks {group}, on the web only", person=asker, group=group)
 
 
-def _foot(tx: Transaction, poll: QuickPoll, people: int, speech: Speech) -> views.Text:
-    spans: list[views.Span] = [*_name_asked(tx, poll, mention(tx, poll.asker_id), speech)]
+def _render_footer(tx: Transaction, poll: QuickPoll, people: int, speech: Speech) -> views.Text:
+    spans: list[views.Span] = [*_say_who_asks(tx, poll, mention(tx, poll.asker_id), speech)]
     if people:
         spans += [" · ", *speech.count("{count} answer", "{count} answers", people)]
     spans += [" · ", *speech.say("until {at}", at=poll.closes_at)]

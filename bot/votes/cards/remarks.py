@@ -6,19 +6,19 @@ from collections.abc import Mapping, Sequence
 
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Actor, Target, is_allowed
-from bot.domain.votes.ballots import number_with_stamp
-from bot.domain.votes.remarks import Remark, RemarkKind, is_discussed, reasons_that_count
+from bot.domain.votes.remarks import Remark, RemarkKind, is_discussed, select_counting_reasons
+from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Ballot, Vote
 from bot.facts import votes as facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Spans, Strong, Style, Text
-from bot.votes.cards.ballots import choice_words
+from bot.votes.cards.ballots import name_choice
 
 _LABELS = {RemarkKind.REASON: marked("Reason"), RemarkKind.UNCLEAR: marked("Finds the question unclear")}
 
 
-def author(tx: Transaction, remark: Remark) -> str:
+def name_author(tx: Transaction, remark: Remark) -> str:
     """The author with their organisation. An alternate gives the organisation's reason."""
     name = tx.people.member(remark.member_id).name
     if remark.given is None:
@@ -31,12 +31,12 @@ def author(tx: Transaction, remark: Remark) -> str:
 
 def render_remark(tx: Transaction, remark: Remark, speech: Speech) -> Card:
     if not remark.stands or remark.kind not in _LABELS:
-        return speech.card(author(tx, remark), remark_text(remark, speech))
+        return speech.card(name_author(tx, remark), _render_text(remark, speech))
     label = speech.text(_LABELS[remark.kind], Style.MUTED)
-    return speech.card(author(tx, remark), label, speech.paragraph(remark.text))
+    return speech.card(name_author(tx, remark), label, speech.paragraph(remark.text))
 
 
-def remark_text(remark: Remark, speech: Speech) -> Text:
+def _render_text(remark: Remark, speech: Speech) -> Text:
     if remark.withdrawn_at is not None:
         return speech.text("Taken back.", Style.MUTED)
     if remark.hidden:
@@ -75,46 +75,46 @@ def render_discussion(
     if not remarks:
         return []
     counted = facts.find_counted_ballots(tx, vote) if any(remark.given for remark in remarks) else {}
-    reasons = reasons_that_count(remarks, counted)
+    reasons = select_counting_reasons(remarks, counted)
     others = [remark for remark in remarks if not remark.given and remark.withdrawn_at is None]
     if vote.state in COUNTED_STATES:
         order = [option.key for option in vote.rule.options]
-        reasons.sort(key=lambda r: _place(order, counted[r.given.unit].choice) if r.given else 0)
+        reasons.sort(key=lambda r: _find_place(order, counted[r.given.unit].choice) if r.given else 0)
         shown = [*reasons, *reversed(others)]
     else:
         shown = sorted((*reasons, *others), key=lambda r: r.edited_at or r.at, reverse=True)
     return [
         (
-            speech.paragraph(*_heading(tx, vote, remark, _choice(vote, remark, counted), speech)),
-            remark_text(remark, speech),
-            *(_buttons(remark, speech, actor) if actor else ()),
+            speech.paragraph(*_say_heading(tx, vote, remark, _find_choice(vote, remark, counted), speech)),
+            _render_text(remark, speech),
+            *(_render_buttons(remark, speech, actor) if actor else ()),
         )
         for remark in shown[:most]
     ]
 
 
-def _choice(vote: Vote, remark: Remark, counted: Mapping[str, Ballot]) -> str:
+def _find_choice(vote: Vote, remark: Remark, counted: Mapping[str, Ballot]) -> str:
     """The choice that a reason belongs to, once the result may show it."""
     return counted[remark.given.unit].choice if remark.given and vote.state in COUNTED_STATES else ""
 
 
-def _place(order: Sequence[str], choice: str) -> int:
+def _find_place(order: Sequence[str], choice: str) -> int:
     return order.index(choice) if choice in order else len(order)
 
 
-def _heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, speech: Speech) -> Spans:
-    who = Strong(author(tx, remark))
+def _say_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, speech: Speech) -> Spans:
+    who = Strong(name_author(tx, remark))
     edited = speech.say("edited {at}", at=remark.edited_at) if remark.edited_at else ()
     when = edited or speech.say("{at}", at=remark.at)
     if not choice or remark.given is None:
         return (who, " · ", *when)
-    now = choice_words(vote.rule, choice, speech)
-    first = choice_words(vote.rule, remark.given.choice, speech)
+    now = name_choice(vote.rule, choice, speech)
+    first = name_choice(vote.rule, remark.given.choice, speech)
     chosen = now if now == first else speech.words("first {before}, then {choice}", before=first, choice=now)
     return (who, " · ", chosen, " · ", *when)
 
 
-def _buttons(remark: Remark, speech: Speech, actor: Actor) -> tuple[Actions, ...]:
+def _render_buttons(remark: Remark, speech: Speech, actor: Actor) -> tuple[Actions, ...]:
     number = str(remark.id)
     buttons: tuple[Button, ...] = ()
     if is_allowed(actor, Action.EDIT_REMARK, Target(member_id=remark.member_id)):
@@ -127,10 +127,10 @@ def _buttons(remark: Remark, speech: Speech, actor: Actor) -> tuple[Actions, ...
     return (Actions(buttons),) if buttons else ()
 
 
-def comment_buttons(vote: Vote, speech: Speech) -> tuple[Button, ...]:
+def build_comment_buttons(vote: Vote, speech: Speech) -> tuple[Button, ...]:
     if not is_discussed(vote):
         return ()
-    number = (number_with_stamp(vote),)
+    number = (stamp_number(vote),)
     return (
         speech.button("Comment", "comment", *number, form=True),
         speech.button("Question unclear", "unclear", *number, form=True),

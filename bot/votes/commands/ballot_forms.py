@@ -14,15 +14,16 @@ from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal
-from bot.domain.votes.ballots import FIELD
+from bot.domain.votes.stamps import FIELD
 from bot.domain.votes.votes import Unit, Vote, VoteState
 from bot.facts.votes import list_open_votes
 from bot.ports.votes import CastingFacts
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Form, Style, Text, plain
+from bot.votes import eligibility
 from bot.votes.cards import ballot_forms as cards
-from bot.votes.cards.rule_words import vote_name
-from bot.votes.casting import cast_ballot, checked_choice, refuse_not_open
+from bot.votes.cards.questions import name_vote
+from bot.votes.casting import cast_ballot, check_choice, refuse_not_open
 from bot.votes.commands import ballots as ballot_commands
 from bot.votes.lookup import find_vote
 
@@ -45,15 +46,15 @@ _BALLOT = re.compile(rf"{cards.BALLOT}(\d{{1,9}})")
 )
 def fill(ctx: Context) -> Reply:
     if ctx.member.organisation_id is None and ctx.actor.admitted and not ctx.is_allowed(Action.SEE):
-        return ballot_commands.claim_form(ctx)
+        return eligibility.ask_for_organisation(ctx)
     ctx.authorise(Action.SEE)
     wanted = [find_vote(ctx)] if ctx.text("vote") else list_open_votes(ctx.tx)
     mine = [(vote, *acting) for vote in wanted if (acting := _find_unit(ctx, vote))]
     if mine:
-        return Reply(cards.ballot_form(ctx.tx, mine[:MOST_AT_ONCE], ctx.speech, ctx.url))
+        return Reply(cards.build_ballot_form(ctx.tx, mine[:MOST_AT_ONCE], ctx.speech, ctx.url))
     if ctx.text("vote"):
-        ballot_commands.refuse_call(wanted[0])
-        raise ballot_commands.not_voter_refusal(ctx, wanted[0])
+        eligibility.refuse_call(wanted[0])
+        raise eligibility.build_not_voter_refusal(ctx, wanted[0])
     raise Refusal("No vote is waiting for you.").offer("See votes", "votes")
 
 
@@ -89,7 +90,7 @@ def cast_(ctx: Context) -> Reply:
     if len(choices) == 1:
         ((number, (words, reason)),) = choices.items()
         return ballot_commands.confirm_ballot(
-            ctx, cast_ballot(ctx, _facts(ctx, number), words, reason), reason
+            ctx, cast_ballot(ctx, _read_facts(ctx, number), words, reason), reason
         )
     body: list[Element] = []
     for number in choices:
@@ -106,18 +107,16 @@ def _build_confirmation(ctx: Context, choices: Mapping[int, tuple[str, str]]) ->
     refused: list[Element] = []
     for number, (words, reason) in choices.items():
         try:
-            facts = _facts(ctx, number)
+            facts = _read_facts(ctx, number)
             ballots.append(
-                cards.Filled(
-                    facts.vote, expect(facts.unit), checked_choice(ctx, facts, words, reason), reason
-                )
+                cards.Filled(facts.vote, expect(facts.unit), check_choice(ctx, facts, words, reason), reason)
             )
         except Refusal as refusal:
             vote = ctx.tx.votes.get(number)
             if len(choices) == 1 or (vote and vote.state is VoteState.OPEN and ctx.now < vote.closes_at):
                 raise  # the reader can correct it
             refused += (part for part in _render_refusal(ctx, number, refusal) if isinstance(part, Text))
-    form = cards.confirmation_form(ballots, ctx.request.args.fields, ctx.speech)
+    form = cards.build_confirmation_form(ballots, ctx.request.args.fields, ctx.speech)
     return replace(form, intro=(*refused, *form.intro))
 
 
@@ -144,15 +143,15 @@ def _read_ballots(fields: Mapping[str, str]) -> dict[int, tuple[str, str]]:
 
 
 def _cast(ctx: Context, number: int, choices: Mapping[int, tuple[str, str]]) -> list[Element]:
-    taken = cast_ballot(ctx, _facts(ctx, number), *choices[number])
+    taken = cast_ballot(ctx, _read_facts(ctx, number), *choices[number])
     return [
-        ctx.speech.paragraph(vote_name(taken.vote, ctx.speech), style=Style.HEADING),
+        ctx.speech.paragraph(name_vote(taken.vote, ctx.speech), style=Style.HEADING),
         *ballot_commands.render_cast_ballot(ctx, taken),
     ]
 
 
-def _facts(ctx: Context, number: int) -> CastingFacts:
-    facts = ballot_commands.read_casting_facts(ctx, number)
+def _read_facts(ctx: Context, number: int) -> CastingFacts:
+    facts = eligibility.read_casting_facts(ctx, number)
     if facts is None:
         raise Refusal("I cannot find vote {word}.", word=str(number))
     return facts

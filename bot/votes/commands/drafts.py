@@ -1,4 +1,4 @@
-"""Commands for drafts: list, change or discard them, or start one from an earlier vote."""
+"""Commands for drafts: list, suggest, change, translate, hand in or discard one, or reuse a vote."""
 
 from __future__ import annotations
 
@@ -16,8 +16,9 @@ from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.votes.drafts import MAY_DRAFT, MAY_OPEN, door_of, keep_translations
+from bot.domain.votes.drafts import find_door, keep_translations
 from bot.domain.votes.history import StepKind
+from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.agenda import put_on_agenda, was_on_agenda
@@ -26,15 +27,21 @@ from bot.facts.prompts import tell
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Style, Text
-from bot.votes import drafting
-from bot.votes.cards import votes as cards
+from bot.votes import drafting, new_votes
+from bot.votes.cards import questions
+from bot.votes.closing import void_vote
 from bot.votes.commands import motions
-from bot.votes.commands.closing import void_vote
 from bot.votes.drafting import create_draft, plan_draft, preview_draft
 from bot.votes.endorsements import PARAMS
 from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote, is_private
-from bot.votes.opening import profile_of
-from bot.votes.options import LONGEST_OPTION, build_options, read_option_names, read_seats, with_one_answer
+from bot.votes.opening import read_profile
+from bot.votes.options import (
+    LONGEST_OPTION,
+    build_options,
+    limit_to_one_answer,
+    read_option_names,
+    read_seats,
+)
 from bot.votes.prompts import SUGGESTED
 
 router = Router()
@@ -57,12 +64,12 @@ CHANGERS = tuple(dict.fromkeys((*DRAFTERS, *MAY_OPEN.values())))
 def drafts(ctx: Context) -> Reply:
     if ctx.text("vote"):
         vote = _authorise_draft(ctx, find_vote(ctx))
-        return preview_draft(ctx, vote, profile_of(ctx.tx, vote))
+        return preview_draft(ctx, vote, read_profile(ctx.tx, vote))
     ctx.authorise(Action.SEE)
     body: list[Element] = []
     for vote in drafting.list_drafts(ctx.tx, ctx.member.id):
         group = ctx.tx.groups.get(vote.group_id).name_in(ctx.language)
-        line = (*cards.numbered_question(vote, ctx.speech), f" — {group}")
+        line = (*questions.say_numbered_question(vote, ctx.speech), f" — {group}")
         see = ctx.button("Preview", "drafts", str(vote.id))
         discard = ctx.button("Discard", "discard", str(vote.id))
         body += [ctx.speech.paragraph(*line), Actions((see, discard))]
@@ -101,7 +108,7 @@ def suggest(ctx: Context) -> Reply:
         vote = create_draft(ctx, group, profile, rule, lead.id)
         tell(ctx.tx, join_key("suggested", vote.id), SUGGESTED, vote.id, [lead.id])
     return ctx.show(
-        cards.question_title(rule, ctx.speech),
+        questions.name_question(rule, ctx.speech),
         ctx.speech.text("I have sent it to {person}.", person=lead.name),
     )
 
@@ -138,11 +145,11 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
 )
 def redraft(ctx: Context) -> Reply:
     """Changes a draft. Missing values stay as they are; without any, the form is shown."""
-    vote = _own_draft(ctx)
+    vote = _lock_draft(ctx)
     if ctx.tx.vote_history.rerun_of(vote.id) is not None:
         raise Refusal("Vote {number} repeats another, so its text stays as it was.", number=vote.id)
     group, form = ctx.tx.groups.get(vote.group_id), ctx.request.args.fields
-    before = drafting.draft_form(ctx.tx, vote, ctx.speech, ctx.member.zone)
+    before = new_votes.build_draft_form(ctx.tx, vote, ctx.speech, ctx.member.zone)
     if len(ctx.said) < 2 or (form and not ctx.text("question")):
         return Reply(before)
     stays = {field.name: getattr(field, "value", "") for field in before.inputs} if not form else {}
@@ -154,11 +161,11 @@ def redraft(ctx: Context) -> Reply:
     if is_by(ctx.text("closes")):
         later = shift(ctx.text("closes"), vote.closes_at, ctx.now, ctx.member.zone)
         ctx.values["closes"] = write_moment(later, ctx.member.zone)
-    text = ((ctx.language, motions.checked_question(ctx)),)
+    text = ((ctx.language, motions.check_question(ctx)),)
     rule = draft_rule(
         profile, text, build_options(ctx, profile, read_option_names(ctx)), read_seats(ctx, profile)
     )
-    plan = plan_draft(ctx, profile, keep_translations(vote.rule, with_one_answer(ctx, rule)))
+    plan = plan_draft(ctx, profile, keep_translations(vote.rule, limit_to_one_answer(ctx, rule)))
     ctx.tx.votes.rewrite(
         vote.id, plan.rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
@@ -176,7 +183,7 @@ def redraft(ctx: Context) -> Reply:
 )
 def hand_in(ctx: Context) -> Reply:
     """Shows a draft to everybody on the agenda. Until then only its mover sees it."""
-    vote = _own_draft(ctx)
+    vote = _lock_draft(ctx)
     if not (can_be_handed_in(ctx.tx, vote) or was_on_agenda(ctx.tx, vote)):
         raise Refusal(
             "Draft {number} cannot go on an agenda: it is for no meeting, or the agenda is closed.",
@@ -186,7 +193,7 @@ def hand_in(ctx: Context) -> Reply:
     meeting_id = expect(vote.meeting_id)
     ctx.tx.slots.touch(Key.AGENDA.of(meeting_id))
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
-    return preview_draft(ctx, vote, profile_of(ctx.tx, vote))
+    return preview_draft(ctx, vote, read_profile(ctx.tx, vote))
 
 
 @router.command(
@@ -198,11 +205,11 @@ def hand_in(ctx: Context) -> Reply:
     title="Discard a draft",
 )
 def discard(ctx: Context) -> Reply:
-    vote = _own_draft(ctx)
+    vote = _lock_draft(ctx)
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, "")
     return ctx.show(
         ctx.speech.words("Draft discarded"),
-        ctx.speech.paragraph(*cards.question_words(vote.rule, ctx.speech)),
+        ctx.speech.paragraph(*questions.say_question(vote.rule, ctx.speech)),
         ctx.button("Write it again", "reuse", str(vote.id), form=True),
         ctx.button("Your drafts", "drafts"),
     )
@@ -220,9 +227,9 @@ def discard(ctx: Context) -> Reply:
 def reuse(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     authorise_vote(ctx, MAY_DRAFT, vote)
-    fields = drafting.repeated_values(ctx.tx, vote, ctx.speech)
-    form = drafting.start_form(ctx.tx, ctx.actor, door_of(vote.rule), ctx.speech, fields)
-    if form is None or not drafting.can_be_repeated(ctx.tx, vote):
+    fields = new_votes.list_repeated_values(ctx.tx, vote, ctx.speech)
+    form = new_votes.build_start_form(ctx.tx, ctx.actor, find_door(vote.rule), ctx.speech, fields)
+    if form is None or not new_votes.can_be_repeated(ctx.tx, vote):
         raise Refusal(
             "Vote {number} cannot be used for another one.",
             number=vote.id,
@@ -231,7 +238,7 @@ def reuse(ctx: Context) -> Reply:
     return Reply(form)
 
 
-def _own_draft(ctx: Context) -> Vote:
+def _lock_draft(ctx: Context) -> Vote:
     """The named draft, locked, if the member may change it."""
     named = _authorise_draft(ctx, find_vote(ctx))
     vote = lock_vote(ctx.tx, named.id)
@@ -289,10 +296,10 @@ def translate(ctx: Context) -> Reply:
         raise Refusal(
             "Vote {number} is not a draft any more, so its text stays as it was opened.", number=vote.id
         )
-    rule = _translate_rule(ctx, vote.rule, _language(ctx, vote))
+    rule = _translate_rule(ctx, vote.rule, _read_language(ctx, vote))
     ctx.tx.votes.redraft(vote.id, rule)
     ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
-    lines = (Text(cards.question_words(rule, ctx.speeches(code)), code) for code, _ in rule.question)
+    lines = (Text(questions.say_question(rule, ctx.speeches(code)), code) for code, _ in rule.question)
     return ctx.done(
         "Translated",
         *lines,
@@ -302,7 +309,7 @@ def translate(ctx: Context) -> Reply:
     )
 
 
-def _language(ctx: Context, vote: Vote) -> str:
+def _read_language(ctx: Context, vote: Vote) -> str:
     original = vote.rule.question[0][0]
     others = [code for code in ctx.tx.community.languages if code != original]
     if (wanted := find_language(ctx, ctx.text("language"))) in others:
@@ -315,7 +322,7 @@ def _language(ctx: Context, vote: Vote) -> str:
 
 
 def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
-    question = _set_text(rule.question, language, motions.checked_question(ctx))
+    question = _set_text(rule.question, language, motions.check_question(ctx))
     named = read_option_names(ctx)
     if rule.kind is Kind.MOTION or not rule.options:
         return replace(rule, question=question)

@@ -17,17 +17,9 @@ from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote
 from bot.requests import Reply
 from bot.views import Button
 from bot.votes.cards import channel_message
-from bot.votes.cards.quick_polls import render_question_form
-from bot.votes.commands.motions import (
-    OPTIONS,
-    QUESTION,
-    alone_refusal,
-    checked_question,
-    draft_motion,
-    name_yes_no,
-    votable_groups,
-)
-from bot.votes.commands.quick_polls import ask_people
+from bot.votes.cards.draft_forms import build_message_form
+from bot.votes.commands.motions import OPTIONS, QUESTION, check_question, draft_motion, list_votable_groups
+from bot.votes.commands.quick_polls import ask_people, build_alone_refusal, name_yes_no
 from bot.votes.lookup import may_see
 from bot.votes.options import read_option_names
 
@@ -67,12 +59,12 @@ def put_vote(ctx: Context) -> Reply:
     if len(link) > LONGEST_LINK:
         link = ""
     if not question or not asked:
-        return Reply(render_question_form(question, link, _list_ways(ctx), ctx.speech))
+        return Reply(build_message_form(question, link, _list_ways(ctx), ctx.speech))
     named, usual = read_option_names(ctx), name_yes_no(ctx)
     options = "" if named == usual else ctx.text("options")  # a formal vote on yes or no has rules of its own
     ctx.values = {**ctx.values, "question": f"{question} {link}".strip(), "options": options}
     if asked == HERE:
-        return ask_people(ctx, checked_question(ctx), named or usual)
+        return ask_people(ctx, check_question(ctx), named or usual)
     group = next((group for group in ctx.tx.groups.all() if group.slug == asked), None)
     if group is None:
         raise Refusal("I find no group called “{words}”.", words=asked)
@@ -88,9 +80,11 @@ def _read_message(ctx: Context) -> str:
 def _list_ways(ctx: Context) -> list[tuple[str, str]]:
     """Whom the reader may ask: the people here, and groups. Nobody else reads a private conversation."""
     ways = [] if ctx.request.conversation.personal else [(HERE, ctx.speech.words("Quick poll here"))]
-    ways += [(slug, ctx.speech.words("Vote of {group}", group=name)) for slug, name in votable_groups(ctx)]
+    ways += [
+        (slug, ctx.speech.words("Vote of {group}", group=name)) for slug, name in list_votable_groups(ctx)
+    ]
     if not ways:
-        raise alone_refusal()
+        raise build_alone_refusal()
     return ways
 
 

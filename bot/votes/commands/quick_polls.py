@@ -1,64 +1,77 @@
-"""Quick polls: asking the people of a conversation or a group, answering, and what their menu offers."""
+"""Commands to ask a quick poll, or to draft a straw poll of a group's organisations."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from bot.commands.context import AGAIN, Context, Effect, Param, Takes
+from bot.commands.context import AGAIN, Context, Param, Takes
+from bot.commands.forms import show_form
+from bot.commands.params import GROUP
 from bot.commands.registry import Router
+from bot.domain.counting.motion import NO, YES
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, require_active
 from bot.domain.instants import instant
 from bot.domain.keys import Key, join_key
-from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.votes.quick_polls import OPEN_FOR, QuickPoll, change_answer, check_options
-from bot.facts.groups import list_groups_of
-from bot.ports import Transaction
+from bot.domain.policy import Action, Target
+from bot.domain.refusal import Refusal, name_parameter, phrase, to_type
+from bot.domain.typed_words import split_texts
+from bot.domain.vocabulary import Vocabulary
+from bot.domain.votes.quick_polls import OPEN_FOR, QuickPoll, check_options
+from bot.domain.votes.rule import draft_rule
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.cards import quick_polls as cards
-from bot.votes.drafting import list_askable_groups
+from bot.votes.cards.draft_forms import build_poll_form
+from bot.votes.commands.motions import (
+    CLOSES,
+    OPTIONS,
+    QUESTION,
+    list_usable_profiles,
+    read_question,
+    refuse_unable,
+)
+from bot.votes.drafting import create_draft, preview_draft
+from bot.votes.new_votes import list_askable_groups
+from bot.votes.options import build_options, limit_to_one_answer
 
 router = Router()
 
-POLL = Param("poll", Takes.NUMBER, "Poll")
 SHORTEST = timedelta(minutes=1)
 LONGEST = timedelta(days=90)
-EDITED_AFTER = timedelta(seconds=3)
-"""Slack shows a press at once by itself; the edit that follows corrects answers that overtook each other."""
 
 
 def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group | None = None) -> Reply:
     """Asks the people of this conversation, or those of a group. The poll appears at once."""
     if group:
-        _check_may_ask(ctx, group)
+        check_may_ask(ctx, group)
     dates = _read_dates(ctx, options)
     with name_parameter("options"):
         checked = check_options(dates or options)
-    here, group_id = _find_conversation(ctx), group.id if group else None
+    here, group_id = find_conversation(ctx), group.id if group else None
     for earlier in ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN):
         asked = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
         if earlier.is_open(ctx.now) and asked == (question, checked, group_id, here):
-            return Reply(cards.card(ctx.tx, earlier, ctx.speech), posted=True)
+            return Reply(cards.render_poll(ctx.tx, earlier, ctx.speech), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         question,
         checked,
-        _closes_at(ctx),
+        _read_close(ctx),
         conversation_id=here,
         several=bool(ctx.text("several")),
         anonymous=bool(ctx.text("anonymous")),
         dates=bool(dates),
         group_id=group_id,
     )
-    return _open(ctx, poll)
+    return post_poll(ctx, poll)
 
 
 @name_parameter("group")
-def _check_may_ask(ctx: Context, group: Group) -> None:
+def check_may_ask(ctx: Context, group: Group) -> None:
     if group in list_askable_groups(ctx.tx, ctx.actor):
         return
     require_active(group, ctx.language)
@@ -67,21 +80,21 @@ def _check_may_ask(ctx: Context, group: Group) -> None:
     )
 
 
-def _find_conversation(ctx: Context) -> int:
+def find_conversation(ctx: Context) -> int:
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     return conversation.id
 
 
-def _open(ctx: Context, poll: QuickPoll) -> Reply:
+def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
     channels = ctx.tx.conversations.followers(poll.group_id) if poll.group_id is not None else ()
     ctx.tx.timers.set(join_key("quick-poll", poll.id), TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
     for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
         ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
-    return Reply(cards.card(ctx.tx, poll, ctx.speech), posted=True)
+    return Reply(cards.render_poll(ctx.tx, poll, ctx.speech), posted=True)
 
 
 @name_parameter("closes")
-def _closes_at(ctx: Context) -> datetime:
+def _read_close(ctx: Context) -> datetime:
     words = ctx.text("closes")
     if not words:
         return ctx.now + OPEN_FOR
@@ -106,138 +119,119 @@ def _read_dates(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
     return tuple(dates)
 
 
-def _find_poll(ctx: Context) -> QuickPoll:
-    poll = ctx.tx.quick_polls.get(ctx.number("poll"))
-    if poll is None or not _concerns(ctx, poll):
-        raise Refusal("There is no such poll.")
-    return poll
+SEVERAL = Param("several", Takes.FLAG, "Several answers allowed", optional=True, after="--several")
+ANONYMOUS = Param("anonymous", Takes.FLAG, "Show no names", optional=True, after="--anonymous")
 
 
-def _concerns(ctx: Context, poll: QuickPoll) -> bool:
-    """Whether the reader may see a poll. A button stands below it, but a typed number may be a guess."""
-    if ctx.request.args.pressed and not ctx.request.conversation.personal:
-        return True
-    if poll.asker_id == ctx.member.id or poll.conversation_id == _find_conversation(ctx):
-        return True
-    return poll.group_id in {group.id for group in list_groups_of(ctx.tx, ctx.member)}
+@router.command(
+    "poll",
+    Action.BASICS,
+    Action.DRAFT_GROUP_VOTE,
+    summary="Ask the people here something quickly; it decides nothing",
+    example="poll Where do we meet? Monday, Tuesday, Friday",
+    params=(
+        replace(GROUP, optional=True),
+        replace(QUESTION, optional=True),
+        OPTIONS,
+        CLOSES,
+        SEVERAL,
+        ANONYMOUS,
+    ),
+    title="Ask quickly",
+)
+def poll(ctx: Context) -> Reply:
+    """Asks the people of this conversation at once, or drafts a straw poll of a group's organisations."""
+    group = ctx.optional_group() or _find_group_asked_here(ctx)
+    if group is not None and not _asks_as_member(ctx, group):
+        ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
+    else:
+        ctx.authorise(Action.BASICS)
+        if group is not None or ctx.request.conversation.personal:
+            return _choose_group(ctx, group)
+    if not ctx.text("question"):
+        inputs = (QUESTION, OPTIONS, CLOSES)
+        return show_form(ctx, ctx.said, (GROUP, *inputs) if group else (*inputs, SEVERAL, ANONYMOUS))
+    question, options = read_question(ctx)
+    if group is None:
+        return ask_people(ctx, question, options or name_yes_no(ctx))
+    profile = next((p for p in list_usable_profiles(ctx, [group]) if p.straw), None)
+    if profile is None:
+        raise Refusal("{group} has no rules for a straw poll.", group=group.name_in(ctx.language))
+    refuse_unable(ctx, group, profile)
+    if not options and _is_yes_no_question(question, ctx.speech.vocabulary):
+        options = name_yes_no(ctx)
+    if not options:
+        asked = (GROUP, QUESTION, replace(OPTIONS, optional=False), CLOSES)
+        return show_form(ctx, {**ctx.said, "group": group.slug}, asked)
+    rule = draft_rule(profile, ((ctx.language, question),), build_options(ctx, profile, options))
+    return preview_draft(ctx, create_draft(ctx, group, profile, limit_to_one_answer(ctx, rule)), profile)
 
 
-def _find_open(ctx: Context) -> QuickPoll:
-    poll = _find_poll(ctx)
-    if not poll.is_open(ctx.now):
-        raise Refusal("This poll is closed.")
-    return poll
+@router.command(
+    "askgroup",
+    Action.SEE,
+    summary="Ask the people of a group something quickly",
+    example="askgroup {group} Where do we meet? Monday, Tuesday, Friday",
+    params=(GROUP, QUESTION, OPTIONS, CLOSES, SEVERAL, ANONYMOUS),
+    title="Ask quickly",
+    hidden=True,
+)
+def ask_group(ctx: Context) -> Reply:
+    group = ctx.group()
+    question, options = read_question(ctx)
+    return ask_people(ctx, question, options or name_yes_no(ctx), group)
 
 
-def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
-    """The current poll, in place of the message whose button was pressed. Typing gets a private answer."""
-    ctx.tx.slots.touch(Key.POLL.of(poll.id), after=EDITED_AFTER)
-    request = ctx.request
-    if request.conversation.personal or request.message or not request.args.pressed:
-        return Reply(cards.card(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
+def name_yes_no(ctx: Context) -> tuple[str, ...]:
+    """The options of a question that names none."""
+    return tuple(ctx.speech.name("choice", key).capitalize() for key in (YES, NO))
+
+
+def _find_group_asked_here(ctx: Context) -> Group | None:
+    """The group of this channel, if the reader may ask it. A lead's private question is for their group."""
+    if ctx.request.conversation.personal:
+        groups = ctx.tx.groups.all() if ctx.text("question") else ()
+        own = [
+            group
+            for group in groups
+            if ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
+            and any(profile.straw for profile in list_usable_profiles(ctx, [group]))
+        ]
+        return own[0] if len(own) == 1 else None
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
-    languages = conversation.languages if conversation else ()
-    speech = ctx.speeches(languages[0]) if languages else ctx.speech
-    return Reply(cards.card(ctx.tx, poll, speech), public=True, replaces=True)
+    if conversation is None or conversation.follows is None:
+        return None
+    may = ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=conversation.follows))
+    return ctx.tx.groups.get(conversation.follows) if may else None
 
 
-@router.command(
-    "answer",
-    Action.BASICS,
-    summary="Answer a quick poll",
-    example="answer 3 1",
-    params=(POLL, Param("option", Takes.NUMBER, "Option")),
-    title="Poll",
-    effect=Effect.CASTS,
-    hidden=True,
-)
-def answer(ctx: Context) -> Reply:
-    poll = _find_open(ctx)
-    before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
-    chosen = change_answer(poll, before, ctx.number("option"))
-    if chosen != before:
-        ctx.tx.quick_polls.answer(poll.id, ctx.member.id, chosen)
-    return _show_again(ctx, poll)
+def _asks_as_member(ctx: Context, group: Group) -> bool:
+    """Whether the reader may ask the people of a group, but not its organisations."""
+    may_draft = ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
+    return not may_draft and group in list_askable_groups(ctx.tx, ctx.actor)
 
 
-@router.command(
-    "unanswer",
-    Action.BASICS,
-    summary="Take your answer to a quick poll back",
-    example="unanswer 3",
-    params=(POLL,),
-    title="Poll",
-    effect=Effect.REPEATS,
-    hidden=True,
-)
-def unanswer(ctx: Context) -> Reply:
-    poll = _find_open(ctx)
-    ctx.tx.quick_polls.answer(poll.id, ctx.member.id, ())
-    return _show_again(ctx, poll)
+def _choose_group(ctx: Context, named: Group | None) -> Reply:
+    """In private nobody else could answer, so the reader chooses whom to ask."""
+    groups = list_askable_groups(ctx.tx, ctx.actor)
+    if not groups:
+        raise build_alone_refusal()
+    question, options = read_question(ctx)
+    fields = {**ctx.said, "question": question, "options": "\n".join(options)}
+    if named:
+        fields["group"] = named.slug
+    return Reply(build_poll_form(groups, fields, ctx.speech))
 
 
-@router.command(
-    "answers",
-    Action.BASICS,
-    summary="See who answered a quick poll",
-    example="answers 3",
-    params=(POLL, Param("own", Takes.FLAG, "Only my own", optional=True, after="own")),
-    title="Poll",
-    effect=Effect.READS,
-    hidden=True,
-)
-def answers(ctx: Context) -> Reply:
-    if "own" in ctx.values:
-        return Reply(cards.card(ctx.tx, _find_poll(ctx), ctx.speech, ctx.member.id))
-    return Reply(cards.list_people(ctx.tx, _find_poll(ctx), ctx.speech))
-
-
-@router.command(
-    "endpoll",
-    Action.BASICS,
-    summary="Close a quick poll of yours",
-    example="endpoll 3",
-    params=(POLL,),
-    title="Poll",
-    effect=Effect.REPEATS,
-    hidden=True,
-)
-def endpoll(ctx: Context) -> Reply:
-    poll = _find_poll(ctx)
-    if poll.asker_id != ctx.member.id:
-        raise Refusal("Only {person} can close this poll.", person=ctx.tx.people.member(poll.asker_id).name)
-    close_poll(ctx.tx, poll.id)
-    return _show_again(ctx, ctx.tx.quick_polls.get(poll.id) or poll)
-
-
-def close_poll(tx: Transaction, poll_id: int) -> None:
-    tx.quick_polls.close(poll_id)
-    tx.slots.touch(Key.POLL.of(poll_id))
-
-
-@router.command(
-    "repoll",
-    Action.BASICS,
-    summary="Ask a quick poll again",
-    example="repoll 3",
-    params=(POLL,),
-    title="Poll",
-    hidden=True,
-)
-def repoll(ctx: Context) -> Reply:
-    before = _find_poll(ctx)
-    if before.dates:
-        raise Refusal("These dates have been asked already.", remedy="Ask for other dates.")
-    if before.group_id is not None:
-        _check_may_ask(ctx, ctx.tx.groups.get(before.group_id))
-    poll = ctx.tx.quick_polls.add(
-        ctx.member.id,
-        before.question,
-        before.options,
-        ctx.now + (before.closes_at - before.opened_at),
-        conversation_id=_find_conversation(ctx),
-        several=before.several,
-        anonymous=before.anonymous,
-        group_id=before.group_id,
+def build_alone_refusal() -> Refusal:
+    return Refusal(
+        "Nobody else reads this conversation.",
+        remedy=phrase("Ask in a channel or a group chat where I am: {command}", command=to_type("poll")),
     )
-    return _open(ctx, poll)
+
+
+def _is_yes_no_question(question: str, known: Vocabulary) -> bool:
+    """Whether yes or no can answer the question: « on se voit lundi ? », but not « on se voit quand ? »."""
+    words = split_texts(question)
+    begins = not known.words("yes or no").isdisjoint(words[:1])
+    return begins and known.words("asking").isdisjoint(words[-1:])

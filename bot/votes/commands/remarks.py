@@ -9,8 +9,8 @@ from bot.domain.expecting import expect
 from bot.domain.keys import join_key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
-from bot.domain.votes.history import checked_reason
-from bot.domain.votes.remarks import Remark, RemarkKind, checked_remark, is_discussed
+from bot.domain.votes.history import check_reason
+from bot.domain.votes.remarks import Remark, RemarkKind, check_remark, is_discussed
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as facts
 from bot.facts.prompts import tell
@@ -18,10 +18,10 @@ from bot.facts.votes import read_vote
 from bot.requests import Reply
 from bot.views import Element, Style
 from bot.votes import remarks as remark_steps
-from bot.votes.cards import remark_forms, votes
+from bot.votes.cards import questions, remark_forms
 from bot.votes.cards import remarks as cards
 from bot.votes.casting import refuse_not_open, refuse_reason
-from bot.votes.commands.ballots import refuse_call
+from bot.votes.eligibility import refuse_call
 from bot.votes.lookup import find_visible_vote, find_vote
 from bot.votes.prompts import HIDDEN
 
@@ -60,7 +60,7 @@ def unclear(ctx: Context) -> Reply:
 
 def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     vote = find_visible_vote(ctx)
-    ctx.authorise(Action.COMMENT, remark_steps.who_may_comment(ctx.tx, vote, ctx.member))
+    ctx.authorise(Action.COMMENT, remark_steps.find_who_may_comment(ctx.tx, vote, ctx.member))
     if not is_discussed(vote):
         raise Refusal(
             "Vote {number} is over, and so is its discussion.",
@@ -68,8 +68,8 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
             remedy="You can still read it.",
         ).offer("Read comments", "comments", str(vote.id))
     if not ctx.text("text"):
-        return Reply(remark_forms.remark_form(vote, kind, ctx.speech))
-    text = checked_remark(ctx.text("text"), kind)
+        return Reply(remark_forms.build_remark_form(vote, kind, ctx.speech))
+    text = check_remark(ctx.text("text"), kind)
     remark_steps.add_comment(ctx, vote, kind, text)
     speech = ctx.speech
     title = (
@@ -79,14 +79,14 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     )
     return ctx.show(
         title,
-        *_question(ctx, vote),
+        *_render_question(ctx, vote),
         ctx.speech.paragraph(text),
         ctx.button("Read comments", "comments", str(vote.id)),
     )
 
 
-def _question(ctx: Context, vote: Vote) -> list[Element]:
-    return [ctx.speech.paragraph(*votes.question_words(vote.rule, ctx.speech))]
+def _render_question(ctx: Context, vote: Vote) -> list[Element]:
+    return [ctx.speech.paragraph(*questions.say_question(vote.rule, ctx.speech))]
 
 
 @router.command(
@@ -104,12 +104,14 @@ def comments(ctx: Context) -> Reply:
     none = ctx.speech.text("Nobody has said anything yet.")
     everything = ctx.muted("All of it: {url}", url=ctx.page(f"/votes/{vote.id}"))
     body = (
-        *_question(ctx, vote),
+        *_render_question(ctx, vote),
         *(part for line in discussion for part in line),
         everything if discussion else none,
     )
     return ctx.show(
-        votes.vote_title(ctx.tx, vote, ctx.speech), *body, *cards.comment_buttons(vote, ctx.speech)
+        questions.name_vote_with_group(ctx.tx, vote, ctx.speech),
+        *body,
+        *cards.build_comment_buttons(vote, ctx.speech),
     )
 
 
@@ -136,9 +138,9 @@ def reason(ctx: Context) -> Reply:
     if not ctx.text("text"):
         before = ctx.tx.remarks.get_reason(vote.id, ballot.unit, ballot.rank)
         return Reply(
-            remark_forms.remark_form(vote, RemarkKind.REASON, ctx.speech, before.text if before else "")
+            remark_forms.build_remark_form(vote, RemarkKind.REASON, ctx.speech, before.text if before else "")
         )
-    text = checked_remark(ctx.text("text"), RemarkKind.REASON)
+    text = check_remark(ctx.text("text"), RemarkKind.REASON)
     remark = remark_steps.give_reason(ctx.tx, vote, ballot, ctx.member, text)
     return _show_remark(ctx, ctx.speech.words("Your reason is shown next to your vote"), remark)
 
@@ -153,11 +155,11 @@ def reason(ctx: Context) -> Reply:
     title="Change a comment",
 )
 def reword(ctx: Context) -> Reply:
-    remark = _own_remark(ctx)
+    remark = _find_own_remark(ctx)
     vote = read_vote(ctx.tx, remark.vote_id)
     if not ctx.text("text"):
-        return Reply(remark_forms.rewording_form(vote, remark, ctx.speech))
-    changed = remark_steps.reword_remark(ctx.tx, remark, checked_remark(ctx.text("text"), remark.kind))
+        return Reply(remark_forms.build_rewording_form(vote, remark, ctx.speech))
+    changed = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
     return _show_remark(ctx, ctx.speech.words("Changed"), changed)
 
 
@@ -172,7 +174,7 @@ def reword(ctx: Context) -> Reply:
 )
 def unsay(ctx: Context) -> Reply:
     return _show_remark(
-        ctx, ctx.speech.words("Taken back"), remark_steps.withdraw_remark(ctx.tx, _own_remark(ctx))
+        ctx, ctx.speech.words("Taken back"), remark_steps.withdraw_remark(ctx.tx, _find_own_remark(ctx))
     )
 
 
@@ -186,13 +188,13 @@ def unsay(ctx: Context) -> Reply:
     title="Hide a comment",
 )
 def hide(ctx: Context) -> Reply:
-    remark = remark_steps.hide_remark(ctx.tx, _find_remark(ctx), checked_reason(ctx.text("reason")))
+    remark = remark_steps.hide_remark(ctx.tx, _find_remark(ctx), check_reason(ctx.text("reason")))
     key = join_key("hidden", remark.id, ctx.now)
     tell(ctx.tx, key, HIDDEN, remark.vote_id, {remark.member_id} - {ctx.member.id}, str(remark.id))
     return _show_remark(ctx, ctx.speech.words("Hidden"), remark)
 
 
-def _own_remark(ctx: Context) -> Remark:
+def _find_own_remark(ctx: Context) -> Remark:
     remark = _find_remark(ctx)
     ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
     return remark
@@ -210,4 +212,4 @@ def _show_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     card = cards.render_remark(ctx.tx, remark, ctx.speech)
     who = ctx.speech.paragraph(card.title, style=Style.MUTED)
     read = ctx.button("Read comments", "comments", str(vote.id))
-    return ctx.show(title, *_question(ctx, vote), *card.body, who, read)
+    return ctx.show(title, *_render_question(ctx, vote), *card.body, who, read)

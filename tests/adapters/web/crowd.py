@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from adapters.encryption import KeyFolder
-from bot.domain.counting.choices import option_key
+from bot.domain.counting.choices import write_option_key
 from bot.domain.counting.motion import CHOICES
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.agenda import ItemKind
@@ -90,7 +90,7 @@ def _opened(tx: Transaction, mover: Member, number: int, seals: KeyFolder) -> Vo
     group = find_group(tx, slug)
     meeting = tx.meetings.next() if rules.body is Body.PLENARY else None
     options = (
-        tuple(Option(option_key(at), (("en", f"{NAME}{at}"), ("fr", f"{NAME}{at}"))) for at in range(8))
+        tuple(Option(write_option_key(at), (("en", f"{NAME}{at}"), ("fr", f"{NAME}{at}"))) for at in range(8))
         if profile == "group-ranking"
         else tuple(Option(key, (("en", key.capitalize()), ("fr", key.capitalize()))) for key in CHOICES)
     )

@@ -12,7 +12,7 @@ from adapters.demo import cast
 from adapters.demo.stage import find_close
 from adapters.demo.story import register
 from bot.domain.community import Names
-from bot.domain.counting.choices import option_key
+from bot.domain.counting.choices import write_option_key
 from bot.domain.counting.motion import CHOICES
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
@@ -263,7 +263,7 @@ def _draft(tx: Transaction, motion: Motion) -> int:
 
 def _options(tx: Transaction, motion: Motion) -> tuple[Option, ...]:
     if motion.options:
-        return tuple(Option(option_key(at), names) for at, names in enumerate(motion.options))
+        return tuple(Option(write_option_key(at), names) for at, names in enumerate(motion.options))
 
     def name_choice(key: str, language: str) -> str:
         return WORDS(language).name("choice", key).capitalize()

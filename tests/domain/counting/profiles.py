@@ -9,11 +9,9 @@ from fractions import Fraction
 
 from hypothesis import strategies as st
 
-from bot.domain.counting.choices import (
-    option_key,
-)
+from bot.domain.counting.choices import write_option_key
 from bot.domain.counting.count import Ballots, Ranking, gather_ballots
-from bot.domain.counting.stv import Lot
+from bot.domain.counting.lots import Lot
 from bot.domain.profiles import (
     Body,
     Kind,
@@ -79,7 +77,7 @@ def reordered(ballots: Ballots, chance: random.Random) -> Ballots:
     return gather_ballots(chance.sample(ballots.candidates, len(ballots.candidates)), single)
 
 
-KEYS = tuple(option_key(at) for at in range(6))
+KEYS = tuple(write_option_key(at) for at in range(6))
 PROFILE = Profile(
     "p", (("en", "P"),), Body.GROUP, ("working",), Kind.IRV, Quorum(QuorumOf.NONE),
     Threshold(Share(Fraction(1, 2), at_least=False)), Secrecy.OPEN, timedelta(days=5), timedelta(days=2),

@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 
 from bot.domain.counting.count import Ballots, Count, Ranking, SettledBy, TieOver, gather_ballots
-from bot.domain.counting.stv import SCOTTISH, Lot, count_transferable
+from bot.domain.counting.lots import Lot
+from bot.domain.counting.stv import SCOTTISH, count_transferable
 from tests.domain.counting import by_hand
 from tests.domain.counting.profiles import LOT, random_ballots
 

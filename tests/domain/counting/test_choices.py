@@ -10,11 +10,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.counting.choices import (
-    max_choice_bytes,
-    option_key,
+    measure_longest_choice,
     parse_choice,
     read_ranking,
     shuffle_options,
+    write_option_key,
 )
 from bot.domain.counting.count import Ranking
 from bot.domain.counting.motion import ABSTAIN
@@ -65,7 +65,7 @@ def test_an_order_means_the_same_however_it_is_typed(ballot: Ranking, random: An
 
     assert read_ranking(choice) == ballot
     assert choice == parse_choice(BallotForm.ORDER, typed(ballot, random), meant)
-    assert len(choice.encode()) <= max_choice_bytes(RULE)
+    assert len(choice.encode()) <= measure_longest_choice(RULE)
 
 
 @given(st.lists(st.sampled_from(KEYS), min_size=1), st.randoms(use_true_random=False))
@@ -75,7 +75,7 @@ def test_several_chosen_ones_are_a_set(keys: list[str], random: Any) -> None:
     choice = parse_choice(BallotForm.ANY, typed_keys, meant)
 
     assert read_ranking(choice) == Ranking((tuple(sorted(set(keys))),))
-    assert len(choice.encode()) <= max_choice_bytes(RULE)
+    assert len(choice.encode()) <= measure_longest_choice(RULE)
 
 
 @pytest.mark.parametrize("says", [BallotForm.ONE, BallotForm.ANY, BallotForm.ORDER])
@@ -107,7 +107,7 @@ def test_what_is_no_ballot_is_refused(says: BallotForm, words: str) -> None:
 
 
 def test_options_are_lettered_as_columns_are() -> None:
-    assert [option_key(at) for at in (0, 1, 25, 26, 51, 52, 701, 702)] == [
+    assert [write_option_key(at) for at in (0, 1, 25, 26, 51, 52, 701, 702)] == [
         "a", "b", "z", "aa", "az", "ba", "zz", "aaa",
     ]  # fmt: skip
 
@@ -130,7 +130,7 @@ def test_no_option_stands_first_for_everybody() -> None:
 def test_an_order_has_one_text() -> None:
     assert parse_choice(BallotForm.ORDER, "C > b = A ? d", meant) == "c>a=b?d"
     assert parse_choice(BallotForm.ORDER, "C > b = A", meant) == "c>a=b"
-    assert len("f>e>d>c>b>a") < max_choice_bytes(RULE) <= len("f>e>d>c>b>a?") == 2 * len(KEYS)
+    assert len("f>e>d>c>b>a") < measure_longest_choice(RULE) <= len("f>e>d>c>b>a?") == 2 * len(KEYS)
 
 
 def test_an_arrow_separates_places() -> None:

@@ -8,8 +8,8 @@ from fractions import Fraction
 import pytest
 
 from bot.domain.counting.count import Ballots
+from bot.domain.counting.lots import Lot
 from bot.domain.counting.methods import Method, count_ballots
-from bot.domain.counting.stv import Lot
 from tests.domain.counting.in_parts import Count
 from tests.domain.counting.profiles import LOT, ballots, random_ballots
 

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.counting.stv import Lot, commitment, draw_numbers, is_key, make_key
+from bot.domain.counting.lots import Lot, draw_numbers, hash_commitment, is_key, make_key
 
 # RFC 3797 §6: the lotteries and the horse race it names, and what it selects from a pool of 25.
 SOURCES = [[9319], [2, 5, 12, 8, 10], [9, 18, 26, 34, 41, 45]]
@@ -36,10 +36,10 @@ def test_every_candidate_can_be_drawn_first() -> None:
 
 
 def test_a_number_is_committed_to_for_one_vote() -> None:
-    committed = commitment("7f3a", 42)
+    committed = hash_commitment("7f3a", 42)
 
     assert committed == hashlib.sha256(b"7f3a:42").hexdigest()
-    assert committed != commitment("7f3b", 42)
+    assert committed != hash_commitment("7f3b", 42)
 
 
 @pytest.mark.parametrize(

@@ -14,12 +14,12 @@ from bot.domain.counting.motion import (
     NO,
     YES,
     Tally,
+    count_base,
     determine_motion_result,
     tally_choices,
-    threshold_base,
 )
 from bot.domain.profiles import Base, Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
-from bot.domain.votes.rolls import is_quorum_met, quorum_counted
+from bot.domain.votes.quorum import _count_taking_part, is_quorum_met
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result
 from tests.domain.counting.profiles import HALF
@@ -51,7 +51,7 @@ def test_abstentions_count_in_one_base_and_not_in_the_other(base: Base, passed: 
     figures = counted(760, 738, 170)
 
     assert passes(Threshold(HALF, base), figures) is passed
-    assert round(100 * figures.yes / threshold_base(Threshold(HALF, base), figures), 2) == percent
+    assert round(100 * figures.yes / count_base(Threshold(HALF, base), figures), 2) == percent
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_abstentions_make_a_quorum_that_is_missed_without_them(
     quorum = Quorum(of, Share(Fraction(20, 100), at_least=True))
 
     assert is_quorum_met(quorum, figures) is met
-    assert round(100 * quorum_counted(quorum, figures) / figures.eligible, 2) == percent
+    assert round(100 * _count_taking_part(quorum, figures) / figures.eligible, 2) == percent
     assert (determine_motion_result(rule(Threshold(HALF), quorum), figures) is Result.NO_QUORUM) is not met
 
 
@@ -74,7 +74,7 @@ def test_a_large_majority_meets_sixty_percent_of_either_base(base: Base, percent
     figures = counted(3584, 1509, 732, eligible=26_873)
 
     assert passes(threshold, figures)
-    assert round(100 * figures.yes / threshold_base(threshold, figures), 2) == percent
+    assert round(100 * figures.yes / count_base(threshold, figures), 2) == percent
 
 
 def test_a_minority_fails_sixty_percent() -> None:

@@ -7,7 +7,8 @@ from fractions import Fraction
 import pytest
 
 from bot.domain.counting.count import Count, SettledBy, Tie, TieOver
-from bot.domain.counting.stv import SCOTTISH, STV, Lot, StageHistory, count_transferable
+from bot.domain.counting.lots import Lot
+from bot.domain.counting.stv import SCOTTISH, STV, StageHistory, count_transferable
 from tests.domain.counting.profiles import LOT, ballots
 
 

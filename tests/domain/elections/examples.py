@@ -4,12 +4,8 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from bot.domain.elections.elections import (
-    Candidate,
-    Consent,
-    Election,
-    ElectionState,
-)
+from bot.domain.elections.candidates import Candidate, Consent
+from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.profiles import ElectionRules
 
 NOW = datetime(2026, 10, 20, 12, tzinfo=UTC)

@@ -9,20 +9,21 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.elections.candidates import (
+    Candidate,
+    Consent,
     Progress,
     awaits_answer,
     cut_after_last_seat,
+    determine_progress,
     find_candidacy,
+    find_place_in_line,
+    find_seconding_units,
+    list_public,
+    list_runners_up,
+    list_standing,
     may_second,
-    place_in_line,
-    progress,
-    public_candidates,
-    runners_up,
-    seconding_units,
     sort_ranked,
-    standing_candidates,
 )
-from bot.domain.elections.elections import Candidate, Consent
 from bot.domain.profiles import ElectionRules
 from tests.domain.elections.examples import CANDIDATE, DAY, ELECTION, NOW
 
@@ -44,12 +45,12 @@ SECONDED = replace(ELECTION, rules=ElectionRules(seconders=2))
     ],
 )
 def test_how_far_a_candidate_is(candidate: Candidate, open_: Progress, closed: Progress) -> None:
-    assert progress(SECONDED, candidate, NOW) is open_
-    assert progress(SECONDED, candidate, CLOSED) is closed
+    assert determine_progress(SECONDED, candidate, NOW) is open_
+    assert determine_progress(SECONDED, candidate, CLOSED) is closed
 
 
 def test_who_accepts_stands_at_once_where_no_seconders_are_needed() -> None:
-    assert progress(ELECTION, CANDIDATE, NOW) is Progress.STANDS
+    assert determine_progress(ELECTION, CANDIDATE, NOW) is Progress.STANDS
 
 
 def test_a_nomination_can_be_answered_until_nominations_close_and_an_offer_afterwards_too() -> None:
@@ -63,24 +64,24 @@ def test_whoever_declined_is_not_shown_nor_who_withdrew_before_there_was_a_ballo
     several = [replace(CANDIDATE, id=n, consent=consent) for n, consent in enumerate(Consent)]
     late = replace(CANDIDATE, id=9, consent=Consent.WITHDRAWN, key="a")
 
-    assert [c.consent for c in public_candidates(several)] == [Consent.ASKED, Consent.ACCEPTED]
-    assert public_candidates([late]) == [late]
+    assert [c.consent for c in list_public(several)] == [Consent.ASKED, Consent.ACCEPTED]
+    assert list_public([late]) == [late]
 
 
 def test_related_organisations_second_as_one_and_never_their_own() -> None:
     units = {1: 1, 2: 1, 3: 3, 4: 3, 5: 5}
     candidate = replace(CANDIDATE, seconders=(2, 3, 4))
 
-    assert seconding_units(candidate, units) == {3}
-    assert standing_candidates([candidate], 1, units) == (candidate,)
-    assert standing_candidates([candidate], 2, units) == ()
-    assert standing_candidates([replace(candidate, seconders=(3, 5))], 2, units) != ()
+    assert find_seconding_units(candidate, units) == {3}
+    assert list_standing([candidate], 1, units) == (candidate,)
+    assert list_standing([candidate], 2, units) == ()
+    assert list_standing([replace(candidate, seconders=(3, 5))], 2, units) != ()
 
 
 def test_only_who_has_accepted_stands() -> None:
     several = [replace(CANDIDATE, id=n, consent=consent) for n, consent in enumerate(Consent)]
 
-    assert [c.consent for c in standing_candidates(several, 0, {1: 1})] == [Consent.ACCEPTED]
+    assert [c.consent for c in list_standing(several, 0, {1: 1})] == [Consent.ACCEPTED]
 
 
 def test_runners_up_come_by_rank_without_who_is_seated_withdrew_or_was_not_ranked() -> None:
@@ -88,7 +89,7 @@ def test_runners_up_come_by_rank_without_who_is_seated_withdrew_or_was_not_ranke
     ranked[1] = replace(ranked[1], seat="ngo-1")
     ranked[3] = replace(ranked[3], consent=Consent.WITHDRAWN)
 
-    assert [c.id for c in runners_up([*ranked, replace(CANDIDATE, id=9)])] == [2, 3]
+    assert [c.id for c in list_runners_up([*ranked, replace(CANDIDATE, id=9)])] == [2, 3]
 
 
 def test_of_two_candidacies_of_one_person_the_one_that_stands_is_theirs() -> None:
@@ -127,12 +128,12 @@ CANDIDATES = st.lists(
 
 @given(CANDIDATES)
 def test_runners_up_stand_in_line_by_rank_and_are_numbered_from_one(candidates: list[Candidate]) -> None:
-    line = [place_in_line(one, candidates) for one in runners_up(candidates)]
+    line = [find_place_in_line(one, candidates) for one in list_runners_up(candidates)]
 
     assert line == list(range(1, len(line) + 1))
     for one in candidates:
         is_next = one.place and not one.seat and one.consent is Consent.ACCEPTED
-        assert bool(place_in_line(one, candidates)) is bool(is_next)
+        assert bool(find_place_in_line(one, candidates)) is bool(is_next)
 
 
 @given(CANDIDATES)

@@ -10,28 +10,32 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.community import SeatEntry
-from bot.domain.elections.elections import (
-    ENDING,
+from bot.domain.elections.candidates import (
     LONGEST_STATEMENT,
+    Consent,
+    Obstacle,
+    find_obstacle,
+    list_unfilled_seats,
+)
+from bot.domain.elections.elections import (
     REOPENED_FOR,
     RUN_OFF_FOR,
     RUNNERS_UP_FOR,
-    Consent,
     ElectionState,
-    Obstacle,
+    can_change_candidates,
+    find_runner_up_deadline,
+    is_nominating,
+)
+from bot.domain.elections.seats import (
+    ENDING,
     SeatingMethod,
     Term,
-    can_change_candidates,
+    calculate_term_end,
     choose_method,
-    find_obstacle,
+    count_terms_in_a_row,
     is_elected,
     is_in_constituency,
     is_up_for_election,
-    nominations_open,
-    runners_up_until,
-    term_end,
-    terms_in_a_row,
-    unfilled_seats,
 )
 from bot.domain.people.delegations import Seat
 from bot.domain.people.organisations import Organisation
@@ -58,8 +62,8 @@ def test_the_limits_are_those_of_the_rules() -> None:
 def test_nominations_are_open_until_the_instant_of_their_close(state: ElectionState) -> None:
     election = replace(ELECTION, state=state)
 
-    assert nominations_open(election, ELECTION.closes_at - INSTANT) is (state is ElectionState.NOMINATING)
-    assert not nominations_open(election, ELECTION.closes_at)
+    assert is_nominating(election, ELECTION.closes_at - INSTANT) is (state is ElectionState.NOMINATING)
+    assert not is_nominating(election, ELECTION.closes_at)
 
 
 @pytest.mark.parametrize(
@@ -81,8 +85,8 @@ def test_the_ballot_can_change_until_a_vote_opens(
 def test_seats_that_nobody_has_won_are_unfilled_and_fall_to_runners_up_for_half_a_year() -> None:
     settled = replace(ELECTION, state=ElectionState.SETTLED, settled_at=NOW)
 
-    assert unfilled_seats(settled, [CANDIDATE, replace(CANDIDATE, seat="ngo-2")]) == ["ngo-1"]
-    assert runners_up_until(settled) == NOW + RUNNERS_UP_FOR
+    assert list_unfilled_seats(settled, [CANDIDATE, replace(CANDIDATE, seat="ngo-2")]) == ["ngo-1"]
+    assert find_runner_up_deadline(settled) == NOW + RUNNERS_UP_FOR
 
 
 def test_a_seat_is_up_when_it_is_vacant_or_its_term_ends_about_then() -> None:
@@ -113,13 +117,13 @@ def test_terms_count_in_a_row_as_long_as_no_meeting_lay_between() -> None:
     first = term("ngo-1", NOW - 4 * YEAR, NOW - 2 * YEAR)
     second = term("ngo-2", NOW - 2 * YEAR)
 
-    assert terms_in_a_row([], NOW) == 0
-    assert terms_in_a_row([first, second], NOW) == 2
-    assert terms_in_a_row([second], NOW) == 1
-    assert terms_in_a_row([first], NOW) == 0
+    assert count_terms_in_a_row([], NOW) == 0
+    assert count_terms_in_a_row([first, second], NOW) == 2
+    assert count_terms_in_a_row([second], NOW) == 1
+    assert count_terms_in_a_row([first], NOW) == 0
     gap = replace(first, ended_at=NOW - 2 * YEAR - ENDING)
-    assert terms_in_a_row([gap, second], NOW) == 2
-    assert terms_in_a_row([replace(gap, ended_at=NOW - 2 * YEAR - ENDING - DAY), second], NOW) == 1
+    assert count_terms_in_a_row([gap, second], NOW) == 2
+    assert count_terms_in_a_row([replace(gap, ended_at=NOW - 2 * YEAR - ENDING - DAY), second], NOW) == 1
 
 
 @pytest.mark.parametrize(
@@ -173,8 +177,8 @@ def test_as_many_candidates_as_seats_are_voted_on_where_the_cap_keeps_them_apart
 
 
 def test_who_comes_in_between_serves_the_rest_of_the_term() -> None:
-    assert term_end(SEAT, None, NOW) == NOW + 2 * YEAR
-    assert term_end(SEAT, NOW + YEAR, NOW) == NOW + YEAR
-    assert term_end(SEAT, NOW + ENDING, NOW) == NOW + 2 * YEAR
-    assert term_end(SEAT, NOW - YEAR, NOW) == NOW + 2 * YEAR
-    assert term_end(replace(SEAT, term=timedelta(0)), None, NOW) is None
+    assert calculate_term_end(SEAT, None, NOW) == NOW + 2 * YEAR
+    assert calculate_term_end(SEAT, NOW + YEAR, NOW) == NOW + YEAR
+    assert calculate_term_end(SEAT, NOW + ENDING, NOW) == NOW + 2 * YEAR
+    assert calculate_term_end(SEAT, NOW - YEAR, NOW) == NOW + 2 * YEAR
+    assert calculate_term_end(replace(SEAT, term=timedelta(0)), None, NOW) is None

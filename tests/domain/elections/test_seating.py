@@ -10,9 +10,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.counting.count import Ballots, Ranking
+from bot.domain.counting.lots import Lot
 from bot.domain.counting.methods import Method, count_ballots
-from bot.domain.counting.stv import Lot
-from bot.domain.elections.candidates import Cap, Filling, fill_seats, places_of
+from bot.domain.elections.seats import Cap, Filling, fill_seats, list_places
 
 
 @st.composite
@@ -134,9 +134,9 @@ def test_the_places_of_a_count_are_its_ranking_and_an_open_tie_is_one_place() ->
     ballots = _ballots(("a", 3), ("b", 2), ("c", 2), ("d", 1))
     plurality = count_ballots(ballots, 2, Method.PLURALITY, Lot(""))
 
-    assert places_of(plurality) == (("a",), ("b", "c"), ("d",))
-    assert places_of(plurality, absent={"b"}) == (("a",), ("c",), ("d",))
-    assert places_of(plurality, absent={"a"})[0] == ("b", "c")
+    assert list_places(plurality) == (("a",), ("b", "c"), ("d",))
+    assert list_places(plurality, absent={"b"}) == (("a",), ("c",), ("d",))
+    assert list_places(plurality, absent={"a"})[0] == ("b", "c")
 
 
 def test_what_a_lot_has_settled_is_no_tie_any_more() -> None:
@@ -144,4 +144,4 @@ def test_what_a_lot_has_settled_is_no_tie_any_more() -> None:
     drawn = count_ballots(ballots, 1, Method.STV_SCOTTISH, Lot("1."))
 
     assert drawn.ties
-    assert places_of(drawn) == tuple((c,) for c in drawn.ranking)
+    assert list_places(drawn) == tuple((c,) for c in drawn.ranking)

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting, Move
 from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy, Threshold
-from bot.domain.votes.rolls import ends_too_early, move_with_meeting
+from bot.domain.votes.meetings import ends_too_early, move_with_meeting
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from tests.domain.counting.profiles import HALF

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, Number, Version, can_take
-from bot.domain.votes.rolls import find_minutes_state
+from bot.domain.votes.meetings import find_minutes_state
 from bot.domain.votes.votes import Result
 
 AT = datetime(2027, 5, 1, tzinfo=UTC)

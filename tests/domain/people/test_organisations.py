@@ -14,7 +14,7 @@ from bot.domain.people.delegations import (
     organisation_unit,
 )
 from bot.domain.people.organisations import Organisation, find_ancestors, find_subtree
-from bot.domain.votes.rolls import unit_of
+from bot.domain.votes.rolls import find_top_organisation
 from tests.domain.people.examples import GROUP, delegation, delegations
 
 
@@ -52,7 +52,7 @@ def test_every_organisation_is_below_exactly_one_unit(organisations: dict[int, O
             for o in organisations.values()
             if not o.parent_id and number in find_subtree(o.id, organisations)
         ]
-        assert units == [unit_of(number, organisations).id]
+        assert units == [find_top_organisation(number, organisations).id]
 
 
 @given(forests(), delegations())

@@ -15,9 +15,9 @@ from bot.domain.votes.ballots import (
     RESEND_WINDOW,
     CastOutcome,
     Press,
-    ballots_that_count,
     decide_outcome,
     needs_superseded,
+    select_counting_ballots,
 )
 from bot.domain.votes.votes import Ballot
 
@@ -240,7 +240,7 @@ def test_on_teams_no_press_is_lost_but_a_suspected_resend(clicks: list[tuple[int
     )
 )
 def test_the_delegates_ballot_counts_else_the_reserve(ballots: list[Ballot]) -> None:
-    counting = ballots_that_count(ballots)
+    counting = select_counting_ballots(ballots)
 
     assert counting.keys() == {b.unit for b in ballots}
     for unit, one in counting.items():
@@ -249,4 +249,4 @@ def test_the_delegates_ballot_counts_else_the_reserve(ballots: list[Ballot]) -> 
 
 
 def test_a_unit_without_a_ballot_counts_nothing() -> None:
-    assert ballots_that_count([]) == {}
+    assert select_counting_ballots([]) == {}

@@ -9,7 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.votes.history import ConsensusCall, Step, StepKind, replay_call
+from bot.domain.votes.consensus import ConsensusCall, replay_call
+from bot.domain.votes.history import Step, StepKind
 from bot.domain.votes.votes import Result
 
 OPENED = datetime(2026, 9, 1, 9, tzinfo=UTC)

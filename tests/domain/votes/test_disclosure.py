@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.profiles import Secrecy
-from bot.domain.votes.votes import Disclosure, disclosure
+from bot.domain.votes.votes import Disclosure, determine_disclosure
 
 
 @pytest.mark.parametrize("secrecy", [Secrecy.CONFIDENTIAL, Secrecy.SEALED])
@@ -21,9 +21,9 @@ from bot.domain.votes.votes import Disclosure, disclosure
     ],
 )
 def test_of_a_secret_vote_few_ballots_show_little(secrecy: Secrecy, cast: int, shown: Disclosure) -> None:
-    assert disclosure(secrecy, cast) is shown
+    assert determine_disclosure(secrecy, cast) is shown
 
 
 @pytest.mark.parametrize("cast", [0, 1, 4, 5])
 def test_an_open_vote_shows_everything(cast: int) -> None:
-    assert disclosure(Secrecy.OPEN, cast) is Disclosure.FULL
+    assert determine_disclosure(Secrecy.OPEN, cast) is Disclosure.FULL

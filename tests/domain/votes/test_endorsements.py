@@ -17,7 +17,7 @@ from bot.domain.votes.endorsements import (
     EndorsementState,
     Subject,
     SubjectKind,
-    current_endorsement,
+    determine_endorsement,
     gives_endorsement,
     is_under_way,
 )
@@ -59,7 +59,7 @@ def vote(
 
 
 def found(*votes: Vote, subject: Subject = SUBJECT, now: datetime = NOW) -> Endorsement:
-    return current_endorsement(subject, votes, now, ZONE)
+    return determine_endorsement(subject, votes, now, ZONE)
 
 
 def states(*votes: Vote) -> list[EndorsementState]:

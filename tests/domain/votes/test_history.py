@@ -20,15 +20,15 @@ from bot.domain.votes.history import (
     StepKind,
     awaits_chair,
     awaits_lot,
-    certificate_state,
-    chair_decides_until,
-    challengeable_until,
-    checked_reason,
+    check_reason,
+    determine_certificate,
+    find_chair_deadline,
+    find_challenge_deadline,
+    find_last_step,
     is_final,
-    last_step,
+    list_open_challenges,
+    list_vetoes,
     may_run_again,
-    open_challenges,
-    standing_vetoes,
 )
 from bot.domain.votes.votes import Result, Vote, VoteState
 from tests.domain.votes.examples import CHAIR, CHALLENGE, CLOSED, INSTANT, OPENED, RULE, VOTE
@@ -55,64 +55,64 @@ LIFE = (step(StepKind.DRAFTED, OPENED), step(StepKind.OPENED, OPENED), step(Step
 
 
 def test_a_reason_is_kept_without_blanks_around_it_and_up_to_a_thousand_characters() -> None:
-    assert checked_reason(f" {'é' * 1000}\n") == "é" * 1000
+    assert check_reason(f" {'é' * 1000}\n") == "é" * 1000
     with pytest.raises(Refusal, match="characters"):
-        checked_reason("é" * 1001)
+        check_reason("é" * 1001)
 
 
 def test_a_result_is_certified_from_the_instant_on_when_it_can_be_challenged_no_more() -> None:
     until = CLOSED + CHALLENGE
 
-    assert challengeable_until(VOTE, LIFE) == until
-    assert certificate_state(VOTE, LIFE, until - INSTANT) is Certificate.CHALLENGEABLE
-    assert certificate_state(VOTE, LIFE, until) is Certificate.READY
+    assert find_challenge_deadline(VOTE, LIFE) == until
+    assert determine_certificate(VOTE, LIFE, until - INSTANT) is Certificate.CHALLENGEABLE
+    assert determine_certificate(VOTE, LIFE, until) is Certificate.READY
 
 
 def test_a_close_that_is_not_among_the_steps_settles_nothing() -> None:
-    assert challengeable_until(VOTE, LIFE[:-1]) is None
-    assert certificate_state(VOTE, LIFE[:-1], CLOSED + CHALLENGE) is Certificate.UNSETTLED
+    assert find_challenge_deadline(VOTE, LIFE[:-1]) is None
+    assert determine_certificate(VOTE, LIFE[:-1], CLOSED + CHALLENGE) is Certificate.UNSETTLED
 
 
 def test_a_rule_without_time_for_challenges_is_certified_at_once() -> None:
     vote = replace(VOTE, rule=replace(RULE, challenge=timedelta(0)))
 
-    assert certificate_state(vote, LIFE, CLOSED) is Certificate.READY
+    assert determine_certificate(vote, LIFE, CLOSED) is Certificate.READY
 
 
 def test_a_challenge_holds_the_certificate_up_until_it_is_dismissed() -> None:
     late = CLOSED + 2 * CHALLENGE
     one, two = challenged(1, "o1"), challenged(2, "o2")
 
-    assert certificate_state(VOTE, (*LIFE, one, two), late) is Certificate.CHALLENGED
-    assert certificate_state(VOTE, (*LIFE, one, two, dismissed(3)), late) is Certificate.READY
+    assert determine_certificate(VOTE, (*LIFE, one, two), late) is Certificate.CHALLENGED
+    assert determine_certificate(VOTE, (*LIFE, one, two, dismissed(3)), late) is Certificate.READY
     again = (*LIFE, one, two, dismissed(3), challenged(4))
-    assert certificate_state(VOTE, again, late) is Certificate.CHALLENGED
-    assert certificate_state(VOTE, (*again, dismissed(200)), late) is Certificate.READY
+    assert determine_certificate(VOTE, again, late) is Certificate.CHALLENGED
+    assert determine_certificate(VOTE, (*again, dismissed(200)), late) is Certificate.READY
 
 
 def test_a_dismissal_gives_no_more_time_and_takes_none() -> None:
     life = (*LIFE, challenged(1), dismissed(2))
 
-    assert certificate_state(VOTE, life, CLOSED + CHALLENGE - INSTANT) is Certificate.CHALLENGEABLE
-    assert certificate_state(VOTE, life, CLOSED + CHALLENGE) is Certificate.READY
+    assert determine_certificate(VOTE, life, CLOSED + CHALLENGE - INSTANT) is Certificate.CHALLENGEABLE
+    assert determine_certificate(VOTE, life, CLOSED + CHALLENGE) is Certificate.READY
 
 
 def test_a_challenge_by_the_same_unit_waits_again_after_a_ruling() -> None:
     one, later = challenged(1), challenged(4)
 
-    assert open_challenges((*LIFE, one)) == (one,)
-    assert open_challenges((*LIFE, one, dismissed(3))) == ()
-    assert open_challenges((*LIFE, one, dismissed(3), later)) == (later,)
-    assert open_challenges((*LIFE, one, step(StepKind.UPHELD, CLOSED + 3 * HOUR))) == ()
+    assert list_open_challenges((*LIFE, one)) == (one,)
+    assert list_open_challenges((*LIFE, one, dismissed(3))) == ()
+    assert list_open_challenges((*LIFE, one, dismissed(3), later)) == (later,)
+    assert list_open_challenges((*LIFE, one, step(StepKind.UPHELD, CLOSED + 3 * HOUR))) == ()
 
 
 def test_what_made_a_vote_void_is_told_and_a_ruling_on_a_challenge() -> None:
     upheld = step(StepKind.UPHELD, CLOSED + 2 * HOUR)
     life = (*LIFE, challenged(1), dismissed(1.5), upheld, step(StepKind.RUN_AGAIN, CLOSED + 3 * HOUR))
 
-    assert last_step(life, VOIDING) == last_step(life, RULINGS) == upheld
-    assert last_step(life[:-2], RULINGS) == dismissed(1.5)
-    assert last_step(life[:-2], VOIDING) is None
+    assert find_last_step(life, VOIDING) == find_last_step(life, RULINGS) == upheld
+    assert find_last_step(life[:-2], RULINGS) == dismissed(1.5)
+    assert find_last_step(life[:-2], VOIDING) is None
 
 
 def test_a_veto_stands_with_its_last_reason_as_long_as_that_ballot_against_counts() -> None:
@@ -126,8 +126,8 @@ def test_a_veto_stands_with_its_last_reason_as_long_as_that_ballot_against_count
         ]
     ]
 
-    assert standing_vetoes(steps, {"o1": 1, "o3": 3}) == {"o1": "Too late"}
-    assert standing_vetoes(steps, {}) == {}
+    assert list_vetoes(steps, {"o1": 1, "o3": 3}) == {"o1": "Too late"}
+    assert list_vetoes(steps, {}) == {}
 
 
 @given(st.lists(st.sampled_from(["a", "b", "dismiss", "note"]), max_size=12))
@@ -137,20 +137,22 @@ def test_challenges_wait_since_the_last_ruling(acts: list[str]) -> None:
     steps = [step(kinds.get(act, StepKind.CHALLENGED), CLOSED + n * HOUR, act) for n, act in enumerate(acts)]
     ruled = max((n for n, act in enumerate(acts) if act == "dismiss"), default=-1)
 
-    assert open_challenges(steps) == tuple(s for s in steps[ruled + 1 :] if s.kind is StepKind.CHALLENGED)
+    assert list_open_challenges(steps) == tuple(
+        s for s in steps[ruled + 1 :] if s.kind is StepKind.CHALLENGED
+    )
 
 
 @pytest.mark.parametrize(("vote", "kind"), [(CHAIRED, StepKind.TIE_BROKEN), (RANKED, StepKind.LOT_DRAWN)])
 def test_what_a_chair_or_a_lot_settles_can_be_challenged_from_then_on(vote: Vote, kind: StepKind) -> None:
-    assert certificate_state(vote, LIFE, CLOSED + 2 * CHALLENGE) is Certificate.UNSETTLED
-    assert challengeable_until(vote, LIFE) is None
+    assert determine_certificate(vote, LIFE, CLOSED + 2 * CHALLENGE) is Certificate.UNSETTLED
+    assert find_challenge_deadline(vote, LIFE) is None
     settled_at = CLOSED + CHAIR
     settled = replace(vote, result=Result.PASSED if kind is StepKind.TIE_BROKEN else Result.DECIDED)
     life = (*LIFE, step(kind, settled_at))
 
-    assert challengeable_until(settled, life) == settled_at + CHALLENGE
-    assert certificate_state(settled, life, settled_at + CHALLENGE - INSTANT) is Certificate.CHALLENGEABLE
-    assert certificate_state(settled, life, settled_at + CHALLENGE) is Certificate.READY
+    assert find_challenge_deadline(settled, life) == settled_at + CHALLENGE
+    assert determine_certificate(settled, life, settled_at + CHALLENGE - INSTANT) is Certificate.CHALLENGEABLE
+    assert determine_certificate(settled, life, settled_at + CHALLENGE) is Certificate.READY
 
 
 @pytest.mark.parametrize("result", [Result.NO_QUORUM, Result.VOID])
@@ -158,14 +160,14 @@ def test_what_has_no_result_needs_no_certificate_and_cannot_be_challenged(result
     vote = replace(VOTE, result=result)
 
     assert is_final(vote)
-    assert challengeable_until(vote, LIFE) is None
+    assert find_challenge_deadline(vote, LIFE) is None
     for at in (CLOSED, CLOSED + CHALLENGE):
-        assert certificate_state(vote, LIFE, at) is Certificate.NOT_NEEDED
+        assert determine_certificate(vote, LIFE, at) is Certificate.NOT_NEEDED
 
 
 def test_a_group_vote_is_final_at_its_close_and_a_plenary_one_with_its_certificate() -> None:
     assert is_final(IN_GROUP)
-    assert certificate_state(IN_GROUP, LIFE, CLOSED + CHALLENGE) is Certificate.NOT_NEEDED
+    assert determine_certificate(IN_GROUP, LIFE, CLOSED + CHALLENGE) is Certificate.NOT_NEEDED
     assert not is_final(VOTE)
     assert is_final(replace(VOTE, state=VoteState.CERTIFIED))
     assert is_final(replace(VOTE, state=VoteState.VOID, result=Result.VOID))
@@ -181,7 +183,7 @@ def test_a_tie_waits_for_a_chair_only_where_the_rules_name_one_and_for_a_lot_onl
     assert (awaits_chair(RANKED), awaits_lot(RANKED)) == (False, True)
     for vote in (tied, choice):
         assert (awaits_chair(vote), awaits_lot(vote)) == (False, False)
-        assert certificate_state(vote, LIFE, CLOSED + CHALLENGE) is Certificate.READY
+        assert determine_certificate(vote, LIFE, CLOSED + CHALLENGE) is Certificate.READY
     for vote in (CHAIRED, RANKED):
         group = replace(vote, rule=replace(vote.rule, certified=False))
         assert not is_final(group)
@@ -195,10 +197,10 @@ def test_a_tie_waits_for_a_chair_only_where_the_rules_name_one_and_for_a_lot_onl
 def test_a_chair_is_waited_for_three_days_from_the_close_and_only_as_long_as_nothing_is_settled(
     vote: Vote,
 ) -> None:
-    assert chair_decides_until(vote) == CLOSED + CHAIR
-    assert chair_decides_until(replace(vote, result=Result.PASSED)) is None
-    assert chair_decides_until(replace(vote, state=VoteState.VOID)) is None
-    assert chair_decides_until(replace(vote, state=VoteState.OPEN, closed_at=None, result=None)) is None
+    assert find_chair_deadline(vote) == CLOSED + CHAIR
+    assert find_chair_deadline(replace(vote, result=Result.PASSED)) is None
+    assert find_chair_deadline(replace(vote, state=VoteState.VOID)) is None
+    assert find_chair_deadline(replace(vote, state=VoteState.OPEN, closed_at=None, result=None)) is None
 
 
 @pytest.mark.parametrize("result", list(Result))

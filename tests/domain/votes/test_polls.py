@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.votes.drafts import split_poll
+from bot.domain.votes.poll_lines import split_poll
 
 
 @pytest.mark.parametrize(

@@ -10,13 +10,13 @@ from hypothesis import strategies as st
 
 from bot.domain.counting.motion import Tally
 from bot.domain.profiles import Quorum, QuorumOf, Share
-from bot.domain.votes.rolls import (
+from bot.domain.votes.quorum import (
     Gathering,
-    ballots_missing,
+    count_ballots_to_quorum,
+    count_missing,
+    count_needed,
     is_quorum_met,
-    quorum_missing,
-    quorum_needed,
-    usual_voters,
+    list_usual_voters,
 )
 from bot.domain.votes.votes import Unit
 
@@ -35,7 +35,7 @@ def took_part(eligible: int, yes: int = 0, no: int = 0, abstain: int = 0, *, pre
 
 @given(SHARES, st.integers(1, 60))
 def test_the_quorum_is_the_least_number_that_is_enough(share: Share, eligible: int) -> None:
-    needed = quorum_needed(Quorum(QuorumOf.CAST, share), eligible)
+    needed = count_needed(Quorum(QuorumOf.CAST, share), eligible)
 
     def is_enough(cast: int) -> bool:
         left, right = cast * share.of.denominator, share.of.numerator * eligible
@@ -58,7 +58,7 @@ def test_the_quorum_is_the_least_number_that_is_enough(share: Share, eligible: i
     ],
 )
 def test_a_quorum_is_met_once_nobody_is_missing(quorum: Quorum, units: Tally, missing: int) -> None:
-    assert quorum_missing(quorum, units) == missing
+    assert count_missing(quorum, units) == missing
     assert is_quorum_met(quorum, units) is (missing == 0)
 
 
@@ -81,7 +81,7 @@ def test_where_nobody_is_eligible_a_share_is_no_quorum() -> None:
 def test_while_a_vote_is_open_only_a_quorum_of_ballots_is_known_to_lack_some(
     quorum: Quorum, missing: int
 ) -> None:
-    assert ballots_missing(quorum, 10, 2) == missing
+    assert count_ballots_to_quorum(quorum, 10, 2) == missing
 
 
 def test_who_has_voted_in_more_than_half_of_the_votes_they_could_usually_votes() -> None:
@@ -94,8 +94,8 @@ def test_who_has_voted_in_more_than_half_of_the_votes_they_could_usually_votes()
         (old | {"l"}, frozenset("ahl")),
     ]
 
-    assert usual_voters([new, never, late, half, always], past) == [late, always]
-    assert usual_voters([always], []) == []
+    assert list_usual_voters([new, never, late, half, always], past) == [late, always]
+    assert list_usual_voters([always], []) == []
 
 
 @pytest.mark.parametrize(("here", "missing"), [(0, 4), (3, 1), (4, 0), (7, 0)])

@@ -46,24 +46,24 @@ def ids(units: tuple[Unit, ...]) -> list[str]:
 
 
 def plenary(known: dict[int, Organisation], *coming: Registration) -> list[str]:
-    return ids(rolls.plenary_roll(coming, known))
+    return ids(rolls.build_plenary_roll(coming, known))
 
 
 def group(known: dict[int, Organisation], *members: Membership) -> list[str]:
-    return ids(rolls.group_roll(members, known, NOW, FORTNIGHT))
+    return ids(rolls.build_group_roll(members, known, NOW, FORTNIGHT))
 
 
 def test_the_unit_of_an_organisation_is_its_topmost_parent() -> None:
     known = organisations((1, None, True), (2, 1, True), (3, 2, True))
 
-    assert [rolls.unit_of(number, known).id for number in known] == [1, 1, 1]
+    assert [rolls.find_top_organisation(number, known).id for number in known] == [1, 1, 1]
 
 
 @pytest.mark.parametrize("parents", [{1: 1}, {1: 2, 2: 1}, {1: 2, 2: 3, 3: 1}, {1: 2, 2: 3, 3: 2}])
 def test_parents_in_a_circle_end(parents: dict[int, int]) -> None:
     known = organisations(*((number, parent, True) for number, parent in parents.items()))
 
-    assert rolls.unit_of(1, known).id in known
+    assert rolls.find_top_organisation(1, known).id in known
 
 
 @pytest.mark.parametrize("attendance", [Attendance.IN, Attendance.ONLINE])
@@ -120,7 +120,7 @@ def test_a_roll_is_ordered_by_name_and_shows_the_units_names() -> None:
         for number, name in {1: "zebra aid", 2: "Alpha", 3: "Zebra Aid", 4: "alpha"}.items()
     }
 
-    roll = rolls.plenary_roll([registered(number) for number in (3, 1, 4, 2)], known)
+    roll = rolls.build_plenary_roll([registered(number) for number in (3, 1, 4, 2)], known)
 
     assert roll == (
         Unit("o2", "Alpha"),
@@ -134,7 +134,7 @@ def test_where_persons_vote_each_representative_is_a_unit_and_those_of_one_name_
     names = {3: "bo", 20: "Ann", 100: "Bo", 9: "Bo"}
     members = [replace(member(1), member_id=number) for number in (100, 20, 3, 9, 9)]
 
-    roll = rolls.persons_roll(members, names, NOW, FORTNIGHT)
+    roll = rolls.build_persons_roll(members, names, NOW, FORTNIGHT)
 
     assert roll == (Unit("m20", "Ann"), Unit("m3", "bo"), Unit("m9", "Bo"), Unit("m100", "Bo"))
 
@@ -148,7 +148,7 @@ def test_of_persons_too_only_representatives_vote_and_founders_at_once_others_af
         replace(member(1, role=Role.LEAD, founder=True), member_id=4),
     ]
 
-    roll = rolls.persons_roll(members, {n: f"Name {n}" for n in range(1, 5)}, NOW, FORTNIGHT)
+    roll = rolls.build_persons_roll(members, {n: f"Name {n}" for n in range(1, 5)}, NOW, FORTNIGHT)
 
     assert ids(roll) == ["m1", "m3"]
 

@@ -6,13 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.votes.ballots import (
-    StampMatch,
-    match_stamp,
-    number_with_stamp,
-    parse_vote_number,
-    without_stamp,
-)
+from bot.domain.votes.stamps import StampMatch, drop_stamp, match_stamp, parse_vote_number, stamp_number
 from bot.domain.votes.votes import Vote, VoteState
 from tests.domain.votes.examples import RULE
 
@@ -24,8 +18,8 @@ def vote(stamp: str = "9f0c31d2") -> Vote:
 
 
 def test_a_ballot_names_its_vote_by_number_and_stamp() -> None:
-    assert number_with_stamp(vote()) == "12~9f0c31d2"
-    assert number_with_stamp(vote("")) == "12"
+    assert stamp_number(vote()) == "12~9f0c31d2"
+    assert stamp_number(vote("")) == "12"
 
 
 @pytest.mark.parametrize(
@@ -47,7 +41,7 @@ def test_a_vote_is_found_by_its_number_with_a_stamp_or_without(word: str, found:
 
 @pytest.mark.parametrize(("word", "said"), [("12~9f0c31d2", "12"), ("12", "12"), ("a~b", "a~b"), ("~", "~")])
 def test_nobody_reads_a_stamp(word: str, said: str) -> None:
-    assert without_stamp(word) == said
+    assert drop_stamp(word) == said
 
 
 @pytest.mark.parametrize(

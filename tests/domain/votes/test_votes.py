@@ -13,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.profiles import Base, Body, Kind, Profile, Quorum, QuorumOf, Secrecy, Share, Threshold
-from bot.domain.votes.drafts import Door, usual_profile
+from bot.domain.votes.drafts import Door, find_usual_profile
 from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.rule import Option, Rule, draft_rule, read_rule
 from bot.domain.votes.votes import may_close_after
@@ -253,6 +253,6 @@ def test_only_an_open_ballot_may_have_a_reason(secrecy: Secrecy) -> None:
 def test_a_decision_is_by_yes_or_no_if_the_group_has_such_rules() -> None:
     consensus = replace(PROFILE, kind=Kind.CONSENSUS)
 
-    assert usual_profile((consensus, PROFILE), Door.DECIDE) == PROFILE
-    assert usual_profile((consensus,), Door.DECIDE) == consensus
-    assert usual_profile((consensus, PROFILE), Door.CHOOSE) is None
+    assert find_usual_profile((consensus, PROFILE), Door.DECIDE) == PROFILE
+    assert find_usual_profile((consensus,), Door.DECIDE) == consensus
+    assert find_usual_profile((consensus, PROFILE), Door.CHOOSE) is None

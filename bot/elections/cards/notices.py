@@ -2,73 +2,56 @@
 
 from __future__ import annotations
 
-from bot.domain.elections.candidates import place_in_line, seconding_units
-from bot.domain.elections.elections import (
+from bot.domain.elections.candidates import (
     Candidate,
     Consent,
-    Election,
-    ElectionState,
-    nominations_open,
-    unfilled_seats,
+    find_place_in_line,
+    find_seconding_units,
+    list_unfilled_seats,
 )
+from bot.domain.elections.elections import Election, ElectionState, is_nominating
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.elections.cards.elections import (
-    answer_buttons,
+    build_answer_buttons,
     build_see_button,
-    election_title,
+    name_election,
     render_overview,
-    seat_names,
 )
-from bot.facts.elections import candidate_label, find_voting_units, list_current_votes, seat_name
+from bot.elections.cards.seats import name_seats
+from bot.facts.elections import find_voting_units, list_current_votes, name_candidate, name_seat
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Actions, Card, Divider, Element, Strong, Style
+from bot.views import Card, Element, Strong, Style
 
 
-def _election(tx: Transaction, candidate: Candidate) -> Election:
+def _read_election(tx: Transaction, candidate: Candidate) -> Election:
     return expect(tx.elections.get(candidate.election_id))
-
-
-def render_open_nominations(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
-    if member.organisation_id is None:
-        return []
-    nominating = [
-        e for e in tx.elections.list_in_state(ElectionState.NOMINATING) if nominations_open(e, tx.now)
-    ]
-    lines: list[Element] = (
-        [Divider(), speech.text("Nominations are open", Style.HEADING)] if nominating else []
-    )
-    for election in nominating:
-        until = speech.say("until {at}", at=election.closes_at)
-        lines.append(speech.paragraph(Strong(election_title(tx, election, speech)), ", ", *until))
-        lines.append(Actions((build_see_button(election, speech),)))
-    return lines
 
 
 def render_consent_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
-    election = _election(tx, candidate)
-    if candidate.consent is not Consent.ASKED or not nominations_open(election, tx.now):
+    election = _read_election(tx, candidate)
+    if candidate.consent is not Consent.ASKED or not is_nominating(election, tx.now):
         return None
     nominator = tx.people.member(candidate.nominator_id)
     return speech.card(
-        election_title(tx, election, speech),
+        name_election(tx, election, speech),
         speech.text("{person} nominates you.", person=Strong(nominator.name)),
         *render_overview(tx, election, speech),
         speech.text(
             "You stand only if you accept, before nominations close. You stand for {organisation}.",
             organisation=tx.organisations.get(candidate.organisation_id).name,
         ),
-        *answer_buttons(election, speech),
+        *build_answer_buttons(election, speech),
         build_see_button(election, speech),
     )
 
 
 def render_answer(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
-    election, person = _election(tx, candidate), tx.people.member(candidate.member_id)
+    election, person = _read_election(tx, candidate), tx.people.member(candidate.member_id)
     answer = {
         Consent.ACCEPTED: speech.text("{person} has accepted.", person=Strong(person.name)),
         Consent.DECLINED: speech.text("{person} has declined.", person=Strong(person.name)),
@@ -79,44 +62,44 @@ def render_answer(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) ->
     buttons = [build_see_button(election, speech)]
     if prompt.unit and candidate.consent is Consent.DECLINED:
         buttons.insert(0, speech.button("Ask the next person", "offer", prompt.unit, style=Style.PRIMARY))
-    return speech.card(election_title(tx, election, speech), answer, *buttons)
+    return speech.card(name_election(tx, election, speech), answer, *buttons)
 
 
 def render_offer(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     if candidate.consent is not Consent.ASKED or not candidate.seat:
         return None
-    election = _election(tx, candidate)
+    election = _read_election(tx, candidate)
     return speech.card(
-        election_title(tx, election, speech),
+        name_election(tx, election, speech),
         speech.text(
             "The seat {seat} has fallen vacant, and you are the next runner-up. Do you take it?",
-            seat=Strong(seat_name(tx, candidate.seat, speech)),
+            seat=Strong(name_seat(tx, candidate.seat, speech)),
         ),
-        *answer_buttons(election, speech),
+        *build_answer_buttons(election, speech),
     )
 
 
 def render_not_standing(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
-    election = _election(tx, candidate)
+    election = _read_election(tx, candidate)
     headline = speech.text(
         "You are not a candidate, because {number} of {needed} other organisations seconded you.",
         Style.NOTICE,
-        number=len(seconding_units(candidate, find_voting_units(tx))),
+        number=len(find_seconding_units(candidate, find_voting_units(tx))),
         needed=election.rules.seconders,
     )
-    return speech.card(election_title(tx, election, speech), headline, build_see_button(election, speech))
+    return speech.card(name_election(tx, election, speech), headline, build_see_button(election, speech))
 
 
 def render_outcome(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
-    election = _election(tx, candidate)
+    election = _read_election(tx, candidate)
     if election.state is not ElectionState.SETTLED:
         return None
-    in_line = place_in_line(candidate, tx.elections.candidates(election.id))
+    in_line = find_place_in_line(candidate, tx.elections.candidates(election.id))
     if candidate.seat:
-        seat = Strong(seat_name(tx, candidate.seat, speech))
+        seat = Strong(name_seat(tx, candidate.seat, speech))
         outcome = speech.text("You are elected to {seat}.", Style.NOTICE, seat=seat)
     elif in_line:
         outcome = speech.text(
@@ -126,7 +109,7 @@ def render_outcome(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
         )
     else:
         outcome = speech.text("You are not elected.")
-    return speech.card(election_title(tx, election, speech), outcome, build_see_button(election, speech))
+    return speech.card(name_election(tx, election, speech), outcome, build_see_button(election, speech))
 
 
 def render_drafted(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -135,7 +118,7 @@ def render_drafted(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
         return None
     votes = list_current_votes(tx, election)
     return speech.card(
-        election_title(tx, election, speech),
+        name_election(tx, election, speech),
         speech.text("A vote of this election is drafted. Open it once you have seen it.")
         if len(votes) == 1
         else speech.text(
@@ -151,7 +134,7 @@ def render_cancelled(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
     election = tx.elections.get(prompt.subject_id)
     if election is None:
         return None
-    return speech.card(election_title(tx, election, speech), *render_overview(tx, election, speech))
+    return speech.card(name_election(tx, election, speech), *render_overview(tx, election, speech))
 
 
 def render_settled(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
@@ -162,16 +145,16 @@ def render_settled(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     body: list[Element] = [
         speech.text(
             "{candidate} takes the seat {seat}.",
-            candidate=Strong(candidate_label(tx, candidate)),
-            seat=seat_name(tx, candidate.seat, speech),
+            candidate=Strong(name_candidate(tx, candidate)),
+            seat=name_seat(tx, candidate.seat, speech),
         )
         for candidate in candidates
         if candidate.seat
     ]
     buttons = [build_see_button(election, speech)]
-    if empty := unfilled_seats(election, candidates):
-        body.append(speech.text("Not filled: {seats}.", Style.NOTICE, seats=seat_names(tx, empty, speech)))
+    if empty := list_unfilled_seats(election, candidates):
+        body.append(speech.text("Not filled: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, speech)))
         group = tx.groups.get(election.group_id).slug
         args = (group, ",".join(empty))
         buttons.append(speech.button("Call an election", "call-election", *args))
-    return speech.card(election_title(tx, election, speech), *body, *buttons)
+    return speech.card(name_election(tx, election, speech), *body, *buttons)

@@ -1,88 +1,29 @@
-"""Commands for the chair of a closed vote: break a tie, enter a number for a lot."""
+"""Commands to challenge a result, to decide on a challenge, and to make a result final."""
 
 from __future__ import annotations
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.params import VOTE, offer_names
 from bot.commands.registry import Router
-from bot.domain.counting.motion import NO, YES
 from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import NotAllowed, Refusal, phrase
+from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import history as rules
 from bot.domain.votes.votes import Unit, Vote, VoteState
 from bot.facts.prompts import renew_requests
 from bot.facts.votes import lock_vote, read_vote
 from bot.ports import Transaction
 from bot.requests import Reply
-from bot.votes import prompts
-from bot.votes.cards import channel_message
-from bot.votes.cards import votes as cards
-from bot.votes.closing import announce, break_tie, draw_lot, finalise
-from bot.votes.commands.closing import REASON, void_vote
+from bot.votes import officers, prompts
+from bot.votes.closing import announce, finalise, void_vote
+from bot.votes.commands.closing import REASON
+from bot.votes.commands.votes import show_outcome
 from bot.votes.lookup import find_vote
 
 router = Router()
 
-LARGEST_NUMBER = 10**9
 _RULINGS = ("upheld", "dismissed")
-
-
-@router.command(
-    "tiebreak",
-    Action.BREAK_TIE,
-    summary="Break the tie of a closed vote, as the chair of its body",
-    example="tiebreak 12 yes",
-    params=(
-        VOTE,
-        Param("choice", Takes.WORD, "Decision", options=offer_names("choice", (YES, NO))),
-    ),
-    title="Break a tie",
-)
-def tiebreak(ctx: Context) -> Reply:
-    """The chair's decision on a tie. It does not count as a ballot."""
-    vote = find_vote(ctx)
-    ctx.authorise(Action.BREAK_TIE, Target(group_id=vote.group_id))
-    choice = ctx.find_spelled("choice", (YES, NO), ctx.text("choice"))
-    if choice is None:
-        raise Refusal(
-            "“{choice}” does not break a tie.", choice=ctx.text("choice"), remedy="Answer “yes” or “no”."
-        )
-    if break_tie(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, passed=choice == YES) is None:
-        raise Refusal("Vote {number} does not wait for the chair.", number=vote.id).offer(
-            "See votes", "votes"
-        )
-    return _show_result(ctx, vote)
-
-
-@router.command(
-    "lot",
-    Action.DRAW_LOT,
-    Action.DRAW_LOT_AS_CHAIR,
-    summary="Enter a number for the lot of a closed vote, as its chair",
-    example="lot 12 48151623",
-    params=(VOTE, Param("number", Takes.WORD, "Number", hint="Any whole number you like")),
-    title="Number for the lot",
-)
-def lot(ctx: Context) -> Reply:
-    """Draws a lot from the chair's number and the committed one (RFC 3797)."""
-    vote = find_vote(ctx)
-    if prompts.body_chairs(ctx.tx, vote.group_id):
-        ctx.authorise(Action.DRAW_LOT, Target(group_id=vote.group_id))
-    else:
-        ctx.authorise(Action.DRAW_LOT_AS_CHAIR)
-    word = ctx.text("number").strip()
-    number = int(word) if word.isascii() and word.isdecimal() and len(word) < 11 else LARGEST_NUMBER + 1
-    if number > LARGEST_NUMBER:
-        raise Refusal(
-            "“{word}” is not a number for a lot.",
-            word=word,
-            remedy=phrase("Write a whole number from 0 to {most}.", most=LARGEST_NUMBER),
-        )
-    if draw_lot(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, number) is None:
-        raise Refusal("Vote {number} does not wait for a lot.", number=vote.id).offer("See votes", "votes")
-    return _show_result(ctx, vote)
 
 
 @router.command(
@@ -95,14 +36,14 @@ def lot(ctx: Context) -> Reply:
 )
 def challenge(ctx: Context) -> Reply:
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    unit = _delegate_on_the_roll(ctx, vote)
+    unit = _find_delegate_unit(ctx, vote)
     _refuse_unchallengeable(ctx, vote)
-    if any(step.unit == unit.id for step in rules.open_challenges(ctx.tx.vote_history.steps(vote.id))):
+    if any(step.unit == unit.id for step in rules.list_open_challenges(ctx.tx.vote_history.steps(vote.id))):
         raise Refusal("{organisation} has challenged this result already.", organisation=unit.name)
-    reason = rules.checked_reason(ctx.text("reason"))
+    reason = rules.check_reason(ctx.text("reason"))
     ctx.tx.vote_history.add_step(vote.id, rules.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
-    told = (*prompts.certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
-    prompts.ask_officers(ctx.tx, vote, prompts.CHALLENGED, prompts.challenge_judges(ctx.tx, vote), unit.id)
+    told = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
+    prompts.ask_officers(ctx.tx, vote, prompts.CHALLENGED, officers.list_judges(ctx.tx, vote), unit.id)
     prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, told, unit.id)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
@@ -115,7 +56,7 @@ def challenge(ctx: Context) -> Reply:
     )
 
 
-def _delegate_on_the_roll(ctx: Context, vote: Vote) -> Unit:
+def _find_delegate_unit(ctx: Context, vote: Vote) -> Unit:
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote.opened_at else None
     if acting is None or acting[1] is not Rank.DELEGATE:
         raise NotAllowed("Only delegates in vote {number} can challenge it.", number=vote.id)
@@ -123,7 +64,7 @@ def _delegate_on_the_roll(ctx: Context, vote: Vote) -> Unit:
 
 
 def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
-    until = rules.challengeable_until(vote, ctx.tx.vote_history.steps(vote.id))
+    until = rules.find_challenge_deadline(vote, ctx.tx.vote_history.steps(vote.id))
     if not vote.rule.certified or not vote.rule.challenge or until is None:
         raise Refusal(
             "Vote {number} cannot be challenged. Its result is not settled, or its rules do not allow it.",
@@ -151,16 +92,16 @@ def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
 def ruling(ctx: Context) -> Reply:
     """Records the decision about a challenge. If accepted, the vote is void. The mover may not decide."""
     vote = find_vote(ctx)
-    body = prompts.challenge_body(ctx.tx, vote)
+    body = officers.find_judging_body(ctx.tx, vote)
     if body is None:
         ctx.authorise(Action.RULE_AS_CHAIR)
     else:
         ctx.authorise(Action.RULE_ON_CHALLENGE, Target(group_id=body))
     if vote.mover_id == ctx.member.id:
         raise NotAllowed("You proposed this vote, so somebody else decides on the challenge.")
-    upheld, reason = _is_upheld(ctx), rules.checked_reason(ctx.text("reason"))
+    upheld, reason = _is_upheld(ctx), rules.check_reason(ctx.text("reason"))
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    waiting = rules.open_challenges(ctx.tx.vote_history.steps(vote.id))
+    waiting = rules.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
     if vote.state is not VoteState.CLOSED or not waiting:
         raise Refusal("No challenge to vote {number} waits to be decided.", number=vote.id)
     if upheld:
@@ -170,7 +111,7 @@ def ruling(ctx: Context) -> Reply:
         ctx.log("challenge-dismissed", Key.VOTE.of(vote.id), reason=ctx.quote(reason))
         announce(ctx.tx, vote, ctx.after)
     _tell_ruled(ctx, vote, [s.member_id for s in waiting])
-    return _show_result(ctx, vote)
+    return show_outcome(ctx, vote)
 
 
 def _is_upheld(ctx: Context) -> bool:
@@ -185,7 +126,7 @@ def _is_upheld(ctx: Context) -> bool:
 
 def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None:
     people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challengers) if m is not None]
-    told = (m for m in (*people, *prompts.certifiers(ctx.tx)) if m.id != ctx.member.id)
+    told = (m for m in (*people, *officers.list_certifiers(ctx.tx)) if m.id != ctx.member.id)
     prompts.inform_members(ctx.tx, vote, prompts.RULED, told, len(ctx.tx.vote_history.steps(vote.id)))
 
 
@@ -203,9 +144,9 @@ def certify(ctx: Context) -> Reply:
     """Makes a result final. Only now does a plenary vote endorse something."""
     ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    ready = rules.certificate_state(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
+    ready = rules.determine_certificate(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
     if ready is not rules.Certificate.READY:
-        raise _not_ready_refusal(ready, vote, ctx.tx)
+        raise _build_not_ready_refusal(ready, vote, ctx.tx)
     ctx.tx.votes.set_state(vote.id, VoteState.CERTIFIED)
     ctx.tx.vote_history.add_step(vote.id, rules.StepKind.CERTIFIED, ctx.member.id)
     ctx.tx.timers.cancel(Key.VOTE.of(vote.id, "certify"))
@@ -216,10 +157,10 @@ def certify(ctx: Context) -> Reply:
     finalise(ctx.tx, certified, ctx.seals, ctx.after)
     if ctx.in_chat:  # a page has said it next to the button
         ctx.loses = ctx.speech.text("A final result can no longer be challenged or changed.")
-    return _show_result(ctx, vote)
+    return show_outcome(ctx, vote)
 
 
-def _not_ready_refusal(why: rules.Certificate, vote: Vote, tx: Transaction) -> Refusal:
+def _build_not_ready_refusal(why: rules.Certificate, vote: Vote, tx: Transaction) -> Refusal:
     match why:
         case rules.Certificate.UNSETTLED:
             return Refusal("Vote {number} has no final result yet.", number=vote.id)
@@ -230,7 +171,7 @@ def _not_ready_refusal(why: rules.Certificate, vote: Vote, tx: Transaction) -> R
                 remedy="It can be made final once that is done.",
             )
         case rules.Certificate.CHALLENGEABLE:
-            until = rules.challengeable_until(vote, tx.vote_history.steps(vote.id))
+            until = rules.find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
             return Refusal(
                 "Vote {number} cannot be final yet. It can be challenged until {at}. "
                 "Make it final after that.",
@@ -239,10 +180,3 @@ def _not_ready_refusal(why: rules.Certificate, vote: Vote, tx: Transaction) -> R
             )
         case _:
             return Refusal("Vote {number} has nothing to make final.", number=vote.id)
-
-
-def _show_result(ctx: Context, vote: Vote) -> Reply:
-    current = read_vote(ctx.tx, vote.id)
-    if current.state is VoteState.VOID:
-        return Reply(cards.render_vote(ctx.tx, current, ctx.speech, ctx.url))
-    return Reply(channel_message.render_result(ctx.tx, current, ctx.speech, ctx.url))

@@ -1,4 +1,4 @@
-"""What happens to votes and messages after a restored backup, and the command to resume a vote."""
+"""What happens to votes and messages after a restored backup."""
 
 from __future__ import annotations
 
@@ -6,26 +6,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.commands.context import Context
-from bot.commands.params import VOTE
-from bot.commands.registry import Router
 from bot.domain.high_water import HighWater
 from bot.domain.keys import Key
-from bot.domain.profiles import Secrecy
-from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.prompts import replan_prompts
-from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.ports.record import Epoch
-from bot.ports.timers import TimerKind
-from bot.requests import Reply
-from bot.votes.cards import votes as cards
-from bot.votes.commands.closing import OPENERS, lock_as_opener
-from bot.votes.prompts import RESUMED, SUSPENDED, ask_officers, inform_members, openers
-
-router = Router()
+from bot.votes.officers import list_openers
+from bot.votes.prompts import SUSPENDED, ask_officers
 
 GRACE = timedelta(days=1)
 """Overdue timers wait this long, so that people can check first."""
@@ -81,47 +70,4 @@ def _suspend(tx: Transaction, vote: Vote, epoch: Epoch) -> None:
     tx.vote_history.add_step(vote.id, StepKind.SUSPENDED)
     tx.log.append("vote-suspended", Key.VOTE.of(vote.id), {"epoch": epoch.number})
     tx.slots.touch(Key.VOTE.of(vote.id), urgency=0)
-    ask_officers(tx, vote, SUSPENDED, openers(tx, vote), epoch.number)
-
-
-@router.command(
-    "resume",
-    *OPENERS,
-    summary="Let a vote go on that was paused when I was restored from a backup",
-    example="resume 12",
-    params=(VOTE,),
-    title="Let a vote go on",
-)
-def resume(ctx: Context) -> Reply:
-    vote = lock_as_opener(ctx)
-    if vote.state is not VoteState.SUSPENDED:
-        raise Refusal("Vote {number} is not paused.", number=vote.id)
-    _refuse_unfit(ctx, vote)
-    tx = ctx.tx
-    tx.votes.set_state(vote.id, VoteState.OPEN)
-    tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, vote.closes_at)
-    tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
-    tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
-    tx.slots.touch(Key.VOTE.of(vote.id), urgency=0)
-    replan_prompts(tx)
-    voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}
-    inform_members(tx, vote, RESUMED, map(tx.people.member, voters), tx.epochs.current().number)
-    return Reply(cards.render_vote(tx, read_vote(tx, vote.id), ctx.speech, ctx.url))
-
-
-def _refuse_unfit(ctx: Context, vote: Vote) -> None:
-    """Refuses if lost ballots could not be cast again: after the close, or without the key."""
-    remedy = phrase("Cancel it with a reason, then run it again.")
-    if ctx.now >= vote.closes_at:
-        raise Refusal(
-            "Nobody could vote again. Vote {number} was to close {at}.",
-            number=vote.id,
-            at=vote.closes_at,
-            remedy=remedy,
-        ).offer("Cancel a vote", "void", str(vote.id))
-    if vote.rule.secrecy is Secrecy.SEALED and vote.id not in ctx.seals.list_votes():
-        raise Refusal(
-            "The key of the sealed votes of vote {number} is gone, so I cannot count them.",
-            number=vote.id,
-            remedy=remedy,
-        ).offer("Cancel a vote", "void", str(vote.id))
+    ask_officers(tx, vote, SUSPENDED, list_openers(tx, vote), epoch.number)

@@ -1,0 +1,52 @@
+"""Splits a typed line into the question and the choices of a poll."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from string import ascii_lowercase
+
+_MARK = re.compile(r".*?\?(?=\s+\S)|[^:]*?:(?=\s+\S)", re.DOTALL)
+_NUMBER = re.compile(r"(?:^|\s)\(?(\d{1,2}|[a-z])[).]\s+", re.IGNORECASE)
+"""“1) pizza 2) salad”, “a. pizza b. salad”"""
+_POINT = re.compile(r"([-–—*•·▪])\s+")
+"""“• pizza • salad”"""
+_ENDS = " .,;:!?¡¿\u00a0\u202f"
+
+
+def split_poll(line: str, ors: Iterable[str]) -> tuple[str, tuple[str, ...]]:
+    """Splits a line into question and choices: “Lunch? pizza, salad”, “Tea or coffee?”.
+
+    `ors` are the words for “or”. Without at least two choices, the second value is empty.
+    """
+    text = line.strip()
+    between = rf"\s+(?:{'|'.join(map(re.escape, ors))})\s+"
+    marked = _MARK.match(text)
+    if marked:
+        choices = _split_choices(text[marked.end() :], between)
+        return (marked.group().rstrip(": "), choices) if len(choices) > 1 else (text, ())
+    choices = _split_choices(text, between)
+    if len(choices) < 2:
+        return text, ()
+    # In “shall we meet in May or June” the first choice is as long as the last.
+    first, length = choices[0].split(), len(choices[-1].split())
+    return text, (" ".join(first[-length:]), *choices[1:])
+
+
+def _split_choices(text: str, between: str) -> tuple[str, ...]:
+    """Splits choices at their numbers, or at commas and similar marks, but not within a number or brackets.
+
+    Between semicolons a choice may have commas: “Dakar, Senegal; Lima, Peru”.
+    """
+    numbers = [number.casefold() for number in _NUMBER.findall(text)]
+    if len(numbers) > 1 and numbers in ([*"123456789"][: len(numbers)], [*ascii_lowercase][: len(numbers)]):
+        before, *choices = _NUMBER.split(text)[::2]
+        names = tuple(choice.strip(_ENDS) for choice in choices)
+        if before.strip() or len({*names}) == len(names):  # in “1. Mai, 2. Mai” the numbers are days
+            return () if before.strip() else names
+    if point := _POINT.match(text.strip()):
+        points = re.split(rf"(?:^|\s+){re.escape(point[1])}\s+", text)
+        return tuple(choice.strip(_ENDS) for choice in points if choice.strip(_ENDS))
+    marks = r";\s+|\n" if re.search(r";\s+\S", text) else r",\s+|\s+/\s+|\n"
+    parts = re.split(rf"(?:[,;]?{between}|{marks})(?![^()]*\))", text, flags=re.IGNORECASE)
+    return tuple(part.strip(_ENDS) for part in parts if part.strip(_ENDS))

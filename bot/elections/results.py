@@ -1,0 +1,160 @@
+"""Applies the result of an election's vote: fills the seats, repeats the vote or opens a run-off."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain.counting.figures import Contest
+from bot.domain.elections.candidates import Candidate
+from bot.domain.elections.elections import REOPENED_FOR, RUN_OFF_FOR, Election, ElectionState
+from bot.domain.elections.seats import Cap, Filling, Places, fill_seats, list_places
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
+from bot.domain.profiles import Kind
+from bot.domain.refusal import Refusal
+from bot.domain.votes.history import StepKind
+from bot.domain.votes.rule import Rule
+from bot.domain.votes.votes import Result, Vote
+from bot.elections.prompts import ELECTION_DRAFTED
+from bot.elections.seating import give_seats, settle_if_over
+from bot.facts import votes as vote_facts
+from bot.facts.elections import find_cap, has_withdrawn, list_current_votes
+from bot.facts.prompts import list_secretary_ids, tell
+from bot.ports import Transaction
+from bot.ports.votes import Seals
+from bot.votes.opening import open_vote, read_profile
+
+
+def keep_winners(tx: Transaction, vote: Vote, contest: Contest) -> None:
+    """For a secret vote with too few ballots to store its figures."""
+    election = tx.elections.of_vote(vote.id)
+    if election:
+        _store_places(tx, tx.elections.candidates(election.id), [(key,) for key in contest.count.winners], 1)
+
+
+def handle_no_result(tx: Transaction, vote: Vote, seals: Seals) -> bool:
+    """Repeats the vote of an election once. Returns False for a vote that belongs to no election."""
+    election = tx.elections.of_vote(vote.id)
+    if election is None:
+        return False
+    if tx.vote_history.rerun_of(vote.id) is None:
+        _reopen(tx, vote, seals)
+    else:
+        settle_if_over(tx, election)
+    return True
+
+
+def _reopen(tx: Transaction, vote: Vote, seals: Seals) -> None:
+    again = _draft_again(
+        tx, vote, vote.rule.for_new_draft(), max(REOPENED_FOR, read_profile(tx, vote).shortest)
+    )
+    tx.vote_history.run_again(vote.id, again.id)
+    tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN)
+    _try_to_open(tx, again, seals)
+
+
+def _draft_again(tx: Transaction, before: Vote, rule: Rule, window: timedelta) -> Vote:
+    vote = tx.votes.add_draft(
+        before.group_id,
+        before.mover_id,
+        rule,
+        tx.now + window,
+        None,
+        before.meeting_id,
+        chose_close=window != read_profile(tx, before).window,
+    )
+    tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
+    return vote
+
+
+def _try_to_open(tx: Transaction, vote: Vote, seals: Seals) -> None:
+    try:
+        open_vote(tx, vote, seals, None)
+    except Refusal:
+        # The earlier vote is closed in any case. The new one stays a draft until the problem is solved,
+        # such as an empty roll.
+        key, election = Key.ELECTION.of("drafted", vote.id), expect(tx.elections.of_vote(vote.id))
+        tell(tx, key, ELECTION_DRAFTED, election.id, list_secretary_ids(tx))
+
+
+def apply_result(tx: Transaction, vote: Vote, seals: Seals) -> None:
+    """Fills the seats after the final result of an election's vote. Harmless if called twice."""
+    election = tx.elections.of_vote(vote.id)
+    if election is None or election.state is not ElectionState.VOTING:
+        return
+    tx.elections.lock(election.id)
+    if vote.id not in {current.id for current in list_current_votes(tx, election)}:
+        return
+    if vote.rule.kind is Kind.MOTION:
+        _confirm_candidate(tx, election, vote)
+    elif vote.result in (Result.DECIDED, Result.TIED) and _fill_by_ranking(tx, election, vote, seals):
+        return
+    settle_if_over(tx, election)
+
+
+def _confirm_candidate(tx: Transaction, election: Election, vote: Vote) -> None:
+    candidate = tx.elections.confirmed_candidate(vote.id)
+    if candidate and not candidate.seat and vote.result is Result.PASSED and not has_withdrawn(tx, candidate):
+        give_seats(tx, election, [candidate])
+
+
+def _fill_by_ranking(tx: Transaction, election: Election, vote: Vote, seals: Seals) -> bool:
+    """Fills the seats by ranking and cap. Returns whether a run-off between tied candidates is needed."""
+    every = tx.elections.candidates(election.id)
+    options = {option.key for option in vote.rule.options}
+    candidates = {c.key: c for c in every if c.key in options and not c.seat}
+    places = _find_places(tx, vote, candidates.values())
+    _store_places(tx, every, places, min((c.place for c in candidates.values() if c.place), default=1))
+    left = len(election.seats) - len([c for c in every if c.seat])
+    gone = {key for key, candidate in candidates.items() if has_withdrawn(tx, candidate)}
+    able = [[key for key in place if key not in gone] for place in places]
+    cap = find_cap(tx, election, every)
+    filling = fill_seats(able, left, cap)
+    _log_seats(tx, vote, left, gone, cap, filling)
+    give_seats(tx, election, [candidates[key] for key in filling.elected])
+    if filling.tied:
+        _open_run_off(tx, election, vote, filling.tied, seals)
+    return bool(filling.tied)
+
+
+def _log_seats(
+    tx: Transaction, vote: Vote, seats: int, gone: Collection[str], cap: Cap, filling: Filling
+) -> None:
+    """Logs what anybody needs, besides the ranking, to repeat the calculation."""
+    details = {
+        "seats": seats,
+        "gone": ",".join(sorted(gone)),
+        "units": ",".join(f"{key}=o{unit}" for key, unit in sorted(cap.of.items())),
+        "held": ",".join(f"o{unit}={number}" for unit, number in sorted(cap.held.items())),
+        "elected": ",".join(filling.elected),
+    }
+    tx.log.append("seats-filled", Key.VOTE.of(vote.id), details)
+
+
+def _find_places(tx: Transaction, vote: Vote, candidates: Iterable[Candidate]) -> Places:
+    counts = vote_facts.find_shown_figures(tx, vote)
+    if isinstance(counts, Contest):
+        return list_places(counts.count)
+    kept = sorted((c.place, c.key) for c in candidates if c.place is not None)
+    return [(key,) for _, key in kept]
+
+
+def _store_places(tx: Transaction, candidates: Iterable[Candidate], places: Places, first: int) -> None:
+    by_key = {c.key: c for c in candidates if c.key}
+    for number, key in enumerate((key for place in places for key in place), first):
+        tx.elections.change(by_key[key].id, place=number)
+
+
+def _open_run_off(tx: Transaction, election: Election, vote: Vote, tied: Sequence[str], seals: Seals) -> None:
+    """Opens a run-off between tied candidates. Its method settles ties by lot."""
+    every = tx.elections.candidates(election.id)
+    left = len(election.seats) - len([c for c in every if c.seat])
+    seated = fill_seats([(key,) for key in tied], left, find_cap(tx, election, every)).elected
+    options = tuple(option for option in vote.rule.options if option.key in tied)
+    rule = replace(vote.rule.for_new_draft(), options=options, kind=Kind.STV_SCOTTISH, seats=len(seated))
+    window = min(read_profile(tx, vote).window, RUN_OFF_FOR)
+    run_off = _draft_again(tx, vote, rule, window)
+    tx.elections.add_vote(election.id, run_off.id)
+    _try_to_open(tx, run_off, seals)

@@ -1,0 +1,42 @@
+"""Questions about endorsements: which versions of outputs and mandates have one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from bot.domain.groups.groups import Group
+from bot.domain.groups.outputs import Output
+from bot.domain.votes.endorsements import Endorsement, Subject, determine_endorsement
+from bot.ports import Transaction
+
+
+def find_endorsement(tx: Transaction, subject: Subject) -> Endorsement:
+    return determine_endorsement(
+        subject, tx.votes.about_subject(subject.unversioned), tx.now, tx.community.zone
+    )
+
+
+def list_endorsed_versions(tx: Transaction) -> list[Subject]:
+    """All versions that are endorsed now, the latest request first."""
+    named = map(Subject.parse, tx.votes.subjects())
+    return [subject for subject in named if find_endorsement(tx, subject).is_endorsed]
+
+
+def list_endorsements(tx: Transaction, output: Output) -> dict[Subject, Endorsement]:
+    """The endorsement of the latest version of an output, and of earlier versions that are endorsed."""
+    votes = tx.votes.about_subject(Subject.of_output(output).unversioned)
+    subjects = (Subject.of_output(output, version.number) for version in reversed(output.versions))
+    endorsements = {
+        subject: determine_endorsement(subject, votes, tx.now, tx.community.zone) for subject in subjects
+    }
+    return {
+        s: endorsement
+        for s, endorsement in endorsements.items()
+        if endorsement.is_endorsed or s.version == output.latest.number
+    }
+
+
+def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, Subject]:
+    """The versions of the mandates in force, by group id."""
+    in_force = tx.mandates.all_current()
+    return {g.id: Subject.of_mandate(g, in_force[g.id].version) for g in groups if g.id in in_force}

@@ -1,0 +1,135 @@
+"""The whole count of a vote between options: stages, ties and tables."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from fractions import Fraction
+
+from bot.domain.counting.count import Count, Pairs, SettledBy, Stage, Tie, TransferReason
+from bot.domain.counting.figures import Contest
+from bot.domain.votes.rule import Rule
+from bot.phrases import Speech
+from bot.views import Element, Spans, Style, Table, Text
+from bot.votes.cards.ballots import name_options, name_with_letter
+
+ACROSS = 10
+"""Maximum number of columns in a table: half of Slack's limit, and as many as fit on a phone."""
+
+
+def render_count(rule: Rule, contest: Contest, speech: Speech) -> list[Element]:
+    """The whole count. Text comes before tables, because a message that is too long loses its end."""
+    count = contest.count
+    elements: list[Element] = [*_render_quota(contest, speech)]
+    staged = len(count.stages) > 1
+    if staged:
+        stages = (_describe_stage(rule, at, stage, speech) for at, stage in enumerate(count.stages, 1))
+        elements.append(speech.text("Every stage of the count", Style.HEADING))
+        elements.append(speech.paragraph("\n".join(stages)))
+    if count.ties:
+        elements.append(speech.paragraph("\n".join(_describe_tie(rule, tie, speech) for tie in count.ties)))
+    if count.lot:
+        elements.append(speech.text("Key of the lot (RFC 3797): {key}", Style.MUTED, key=count.lot))
+    if staged:
+        elements += _render_totals(rule, count, speech)
+    if count.pairs:
+        elements += _render_pairs(rule, count.ranking, count.pairs, speech)
+    return elements
+
+
+def _render_quota(contest: Contest, speech: Speech) -> Iterator[Text]:
+    count = contest.count
+    if count.quota is not None:
+        yield speech.count_text(
+            "Quota: {quota}, from {valid} ballots for {count} seat.",
+            "Quota: {quota}, from {valid} ballots for {count} seats.",
+            count.seats,
+            quota=count.quota,
+            valid=count.valid,
+        )
+    if contest.unusable:
+        yield speech.text("Ballots without a usable ranking: {number}.", number=contest.unusable)
+
+
+def _describe_stage(rule: Rule, number: int, stage: Stage, speech: Speech) -> str:
+    words = [speech.words("Stage {number}:", number=number), _describe_transfer(rule, stage, speech)]
+    if stage.elected:
+        words.append(speech.words("Elected: {names}.", names=name_options(rule, stage.elected, speech)))
+    return " ".join(words)
+
+
+def _describe_transfer(rule: Rule, stage: Stage, speech: Speech) -> str:
+    transfer = stage.transfer
+    if transfer is None:
+        return speech.words("first preferences.")
+    option, votes = name_options(rule, [transfer.candidate], speech), _write_votes(transfer.votes, speech)
+    if transfer.why is TransferReason.SURPLUS:
+        return speech.words("the surplus of {option}, {votes}, is transferred.", option=option, votes=votes)
+    return speech.words("{option} is excluded; {votes} are transferred.", option=option, votes=votes)
+
+
+def _describe_tie(rule: Rule, tie: Tie, speech: Speech) -> str:
+    tied = name_options(rule, tie.candidates, speech)
+    match tie.settled:
+        case SettledBy.STAGE:
+            return speech.words(
+                "Tie at stage {stage} between {options}: settled by stage {by}, where they differed.",
+                stage=tie.stage,
+                options=tied,
+                by=tie.by_stage or 0,
+            )
+        case SettledBy.LOT:
+            return speech.words(
+                "Tie at stage {stage} between {options}: settled by lot, {chosen}.",
+                stage=tie.stage,
+                options=tied,
+                chosen=name_options(rule, tie.chosen, speech),
+            )
+        case SettledBy.OPEN:
+            return speech.words("{options} are tied.", options=tied)
+
+
+def _render_totals(rule: Rule, count: Count, speech: Speech) -> list[Table]:
+    header = (speech.words("Stage"), *map(str, range(1, len(count.stages) + 1)))
+    rows = [
+        (
+            name_with_letter(rule, key, speech.language),
+            *(_write_votes(s.totals[key], speech) for s in count.stages),
+        )
+        for key in count.ranking
+    ]
+    nobody = (_write_votes(stage.non_transferable, speech) for stage in count.stages)
+    return _split_table(header, [*rows, (speech.words("Not transferable"), *nobody)], speech)
+
+
+def _render_pairs(rule: Rule, ranking: tuple[str, ...], pairs: Pairs, speech: Speech) -> list[Table]:
+    """How many ballots prefer the option of the row to that of the column."""
+    header = (speech.words("Preferred to"), *(key.upper() for key in ranking))
+    rows = (
+        (
+            name_with_letter(rule, row, speech.language),
+            *("–" if row == other else str(pairs.wins[row, other]) for other in ranking),
+        )
+        for row in ranking
+    )
+    return _split_table(header, rows, speech)
+
+
+def _split_table(header: tuple[str, ...], rows: Iterable[tuple[str, ...]], speech: Speech) -> list[Table]:
+    """Splits a wide table into several; each begins with the first column."""
+    cells: list[tuple[Spans, ...]] = [tuple((cell,) for cell in row) for row in rows]
+    return [
+        Table(
+            (header[0], *header[at : at + ACROSS]),
+            tuple((row[0], *row[at : at + ACROSS]) for row in cells),
+            speech.language,
+        )
+        for at in range(1, len(header), ACROSS)
+    ]
+
+
+def _write_votes(number: Fraction, speech: Speech) -> str:
+    """A number of votes, with five decimals unless it is a whole number."""
+    if number.denominator == 1:
+        return str(number.numerator)
+    scaled = number.numerator * 100_000 // number.denominator
+    return f"{scaled // 100_000}{speech.name('number', '.')}{scaled % 100_000:05d}"

@@ -1,0 +1,154 @@
+"""Private messages that tell voters and authors what has happened in a vote."""
+
+from __future__ import annotations
+
+from bot.domain.expecting import expect
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes import history as rules
+from bot.domain.votes.remarks import is_discussed
+from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
+from bot.facts import votes as facts
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Actions, Button, Card, Element, Strong, Style
+from bot.votes.cards import ballots as ballot_cards
+from bot.votes.cards import history, own_ballots, questions
+from bot.votes.cards.remarks import name_author
+
+
+def render_reserve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
+    """Tells a delegate that the alternate has voted."""
+    vote = tx.votes.get(prompt.subject_id)
+    acting = tx.voters.find_unit_of(vote, member.id) if vote and vote.state is VoteState.OPEN else None
+    if vote is None or acting is None:
+        return None
+    return questions.render_news(
+        vote,
+        speech.words("Your alternate has voted: vote {number}", number=vote.id),
+        speech,
+        *questions.render_question(tx, vote, speech, url)[1:],
+        speech.text(
+            "The alternate of {organisation} has voted. Your vote replaces that one if you vote until {at}.",
+            organisation=Strong(acting[0].name),
+            at=vote.closes_at,
+        ),
+        ballot_cards.build_ballot_buttons(vote, speech),
+    )
+
+
+def render_extension(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> Card | None:
+    vote = facts.find_open_vote(tx, prompt.subject_id)
+    steps = facts.list_extensions(tx, vote) if vote else ()
+    if vote is None or not steps:
+        return None
+    acting = tx.voters.find_unit_of(vote, member.id)
+    silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
+    see = speech.button("See the vote", "vote", str(vote.id))
+    return questions.render_news(
+        vote,
+        speech.words("Vote {number} closes later", number=vote.id),
+        speech,
+        speech.text("It now closes {at}.", at=vote.closes_at),
+        speech.text("Reason: {reason}", Style.MUTED, reason=steps[-1].reason),
+        *questions.render_question(tx, vote, speech, url)[1:],
+        *(own_ballots.render_own_ballot(tx, vote, *acting, speech) if acting else ()),
+        *(ballot_cards.build_ballot_buttons(vote, speech).buttons if silent else (see,)),
+    )
+
+
+def render_missed_close(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None or not vote.was_counted_late:
+        return None
+    title = speech.words("Vote {number} closed while I was out of service", number=vote.id)
+    line = speech.text("It closed {at}. No vote of yours had arrived.", at=vote.ended_at)
+    see = speech.button("See result", "result", str(vote.id))
+    return questions.render_news(vote, title, speech, line, see)
+
+
+def render_ruling(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None:
+        return None
+    step = expect(rules.find_last_step(tx.vote_history.steps(vote.id), rules.RULINGS))
+    upheld = step.kind is rules.StepKind.UPHELD
+    title = (
+        speech.words("Challenge accepted: vote {number} is cancelled", number=vote.id)
+        if upheld
+        else speech.words("Challenge rejected: vote {number}", number=vote.id)
+    )
+    reason = speech.text("Reason: {reason}", Style.NOTICE, reason=step.reason)
+    button = speech.button("See the vote", "vote", str(vote.id))
+    return render_with_state(tx, vote, speech, title, reason, button)
+
+
+def render_voided(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None or vote.state is not VoteState.VOID:
+        return None
+    title = speech.words("Vote {number} is cancelled", number=vote.id)
+    hint = speech.text("Your vote does not count. If it is run again, I ask you again.")
+    button = speech.button("See the vote", "vote", str(vote.id))
+    return render_with_state(tx, vote, speech, title, hint, button)
+
+
+def render_resumed(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None or vote.state is not VoteState.OPEN:
+        return None
+    hint = speech.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
+    button = speech.button("See the vote", "vote", str(vote.id), style=Style.PRIMARY)
+    title = speech.words("Vote {number} goes on: check your vote", number=vote.id)
+    return render_with_state(tx, vote, speech, title, history.render_restored(tx, speech), hint, button)
+
+
+def render_recorded(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None or vote.state is not VoteState.OPEN:
+        return None
+    title = speech.words("The secretariat recorded your vote: vote {number}", number=vote.id)
+    line = speech.text(
+        "It follows your organisation’s written instruction. You can change it until {at}.", at=vote.closes_at
+    )
+    button = speech.button("See the vote", "vote", str(vote.id))
+    return render_with_state(tx, vote, speech, title, line, button)
+
+
+def render_with_state(
+    tx: Transaction, vote: Vote, speech: Speech, title: str, *body: Element | Button
+) -> Card:
+    return questions.render_news(vote, title, speech, *body, *history.render_state(tx, vote, speech))
+
+
+def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    vote, remark = tx.votes.get(prompt.subject_id), tx.remarks.get(int(prompt.unit))
+    if vote is None or remark is None or not remark.stands or not is_discussed(vote):
+        return None
+    buttons = [speech.button("Write an answer", "comment", stamp_number(vote), form=True)]
+    if vote.state in LIVE_STATES and facts.find_opener(tx, vote) == member.id:
+        cancel = speech.words("Cancel the vote")
+        buttons.append(Button(cancel, "void", (str(vote.id),), Style.DANGER, form=True))
+    return questions.render_news(
+        vote,
+        speech.words("Question unclear: vote {number}", number=vote.id),
+        speech,
+        speech.text("{person}: “{text}”", person=Strong(name_author(tx, remark)), text=remark.text),
+        Actions(tuple(buttons)),
+    )
+
+
+def render_hidden(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    remark = tx.remarks.get(int(prompt.unit))
+    if remark is None or not remark.hidden:
+        return None
+    edit = speech.button("Edit", "reword", str(remark.id), form=True)
+    return speech.card(
+        speech.words("Your text is hidden: vote {number}", number=remark.vote_id),
+        speech.text("Hidden by the secretariat: {reason}", reason=remark.hidden),
+        speech.paragraph(remark.text, style=Style.MUTED),
+        Actions((edit,)),
+    )

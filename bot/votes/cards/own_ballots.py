@@ -1,0 +1,145 @@
+"""What a voter reads about their own ballot: whether it is in, and what it says."""
+
+from __future__ import annotations
+
+from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Member
+from bot.domain.profiles import Secrecy
+from bot.domain.votes.ballots import select_counting_ballots
+from bot.domain.votes.votes import Ballot, Unit, Vote
+from bot.facts import votes as facts
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Card, Element, Spans, Strong, Style, Text
+from bot.votes.cards import ballots as ballot_cards
+from bot.votes.cards import questions, receipts
+from bot.votes.cards.ballots import name_choice
+from bot.votes.cards.questions import build_details_button, render_context
+from bot.votes.cards.rule_words import join_sentences, say_voting_for
+
+
+def render_own_ballot(
+    tx: Transaction, vote: Vote, unit: Unit, rank: Rank, speech: Speech
+) -> tuple[Element, ...]:
+    own = facts.find_own_ballot(tx, vote, unit, rank)
+    before = facts.find_predecessor(tx, vote, own) if own else None
+    if own is None or before is None:
+        return render_ballot(tx, vote, unit, rank, own, speech)
+    return (
+        Text(say_voting_for(vote.rule, unit, speech), speech.language),
+        _render_inherited(vote, own, before, speech),
+        *((render_reserve(tx, vote, unit, speech),) if rank is Rank.ALTERNATE else ()),
+    )
+
+
+def _render_inherited(vote: Vote, ballot: Ballot, before: Member, speech: Speech) -> Text:
+    if vote.rule.secrecy is not Secrecy.OPEN:
+        return speech.text(
+            "{person} has voted. That vote counts unless you vote by {closes}.",
+            Style.NOTICE,
+            person=before.name,
+            closes=vote.closes_at,
+        )
+    return speech.text(
+        "{person} has voted: {choice}. That vote counts unless you vote by {closes}.",
+        Style.NOTICE,
+        person=before.name,
+        choice=Strong(name_choice(vote.rule, ballot.choice, speech)),
+        closes=vote.closes_at,
+    )
+
+
+def render_ballot(
+    tx: Transaction, vote: Vote, unit: Unit, rank: Rank, own: Ballot | None, speech: Speech
+) -> tuple[Element, ...]:
+    """The same if the caller already has the ballot."""
+    elements: list[Element] = [Text(say_voting_for(vote.rule, unit, speech), speech.language)]
+    if own is None:
+        elements.append(speech.text("You have not voted yet."))
+    elif vote.rule.secrecy is Secrecy.OPEN:
+        label = Strong(name_choice(vote.rule, own.choice, speech))
+        elements.append(
+            Text(speech.say("You voted {choice}, {at}.", choice=label, at=own.cast_at), speech.language)
+        )
+    else:
+        elements.append(speech.text("Your vote arrived {at}.", at=own.cast_at))
+    if own is not None:
+        elements += receipts.render_receipt(own, speech)
+    if rank is Rank.ALTERNATE:
+        elements.append(render_reserve(tx, vote, unit, speech))
+    return tuple(elements)
+
+
+def render_reserve(tx: Transaction, vote: Vote, unit: Unit, speech: Speech) -> Text:
+    if facts.find_own_ballot(tx, vote, unit, Rank.DELEGATE):
+        return speech.text(
+            "The delegate has voted, and that vote counts. Yours is kept in reserve.", Style.NOTICE
+        )
+    return speech.text(
+        "You are the alternate: your vote counts only if the delegate does not vote.", Style.NOTICE
+    )
+
+
+def render_own_view(
+    tx: Transaction, vote: Vote, unit: Unit, reader: Member, speech: Speech, url: str
+) -> Card:
+    """An open vote for somebody who votes: what counts for them now, and the buttons."""
+    ballot = find_counting_ballot(tx, vote, unit)
+    state = say_voted(tx, vote, unit, ballot, reader, speech) if ballot else say_not_voted(vote, unit, speech)
+    until = speech.say("Until {at} you can change it.", at=vote.closes_at) if ballot else ()
+    return render_request(tx, vote, join_sentences(state, until), speech, url)
+
+
+def render_request(tx: Transaction, vote: Vote, words: Spans, speech: Speech, url: str) -> Card:
+    """The question with its buttons. `said` is what the reader’s organisation has done so far."""
+    return speech.card(
+        questions.name_question(vote.rule, speech),
+        *render_context(tx, vote, speech, url),
+        *ballot_cards.render_option_line(vote, speech),
+        Text(words, speech.language),
+        *ballot_cards.build_ballot_buttons(vote, speech).buttons,
+        build_details_button(vote, speech),
+    )
+
+
+def say_not_voted(vote: Vote, unit: Unit, speech: Speech) -> Spans:
+    if vote.rule.personal:
+        return speech.say("You have not voted yet. Until {at}.", at=vote.closes_at)
+    return speech.say(
+        "{organisation} has not voted yet. Until {at}.", organisation=Strong(unit.name), at=vote.closes_at
+    )
+
+
+def say_voted(
+    tx: Transaction, vote: Vote, unit: Unit, ballot: Ballot, reader: Member, speech: Speech
+) -> Spans:
+    """“You voted Yes for Blue River.” Secret choices are never repeated."""
+    own = ballot.member_id == reader.id
+    who = Strong(unit.name)
+    if vote.rule.secrecy is not Secrecy.OPEN:
+        if vote.rule.personal:
+            return speech.say("Your vote is in.")
+        if own:
+            return speech.say("Your vote for {organisation} is in.", organisation=who)
+        return speech.say("{organisation} has voted.", organisation=who)
+    choice = Strong(ballot_cards.name_choice(vote.rule, ballot.choice, speech))
+    if vote.rule.personal:
+        return speech.say("You voted {choice}.", choice=choice)
+    if own:
+        return speech.say("You voted {choice} for {organisation}.", choice=choice, organisation=who)
+    person = tx.people.member(ballot.member_id).name if ballot.member_id else speech.words("the secretariat")
+    return speech.say(
+        "{person} voted {choice} for {organisation}.", person=person, choice=choice, organisation=who
+    )
+
+
+def render_own_vote(tx: Transaction, vote: Vote, member: Member, speech: Speech) -> list[Text]:
+    acting = tx.voters.find_unit_of(vote, member.id)
+    ballot = find_counting_ballot(tx, vote, acting[0]) if acting else None
+    if acting is None or ballot is None:
+        return []
+    return [Text(say_voted(tx, vote, acting[0], ballot, member, speech), speech.language)]
+
+
+def find_counting_ballot(tx: Transaction, vote: Vote, unit: Unit) -> Ballot | None:
+    return select_counting_ballots(tx.ballots.of_unit(vote.id, unit.id)).get(unit.id)

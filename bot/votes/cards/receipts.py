@@ -1,0 +1,82 @@
+"""Receipts, and where a ballot or a result is in the record."""
+
+from __future__ import annotations
+
+import json
+
+from bot.domain.keys import split_key
+from bot.domain.people.people import Member
+from bot.domain.profiles import Secrecy
+from bot.domain.votes.receipts import read_receipt, write_receipt
+from bot.domain.votes.votes import Ballot, Vote
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.ports.record import Entry
+from bot.views import Code, Element, Link, Style, Text
+from bot.votes.cards.ballots import name_choice
+
+KEY_SHOWN = 20
+"""Number of characters of the key to show: 80 bits are enough to recognise it."""
+
+
+def render_receipt(ballot: Ballot, speech: Speech) -> tuple[Text, ...]:
+    if not ballot.nonce:
+        return ()
+    return (speech.text("Receipt: {code}", Style.MUTED, code=Code(write_receipt(ballot.nonce))),)
+
+
+def render_witness(tx: Transaction, vote_id: int, speech: Speech) -> tuple[Text, ...]:
+    """The record's root hash at the close."""
+    seen = tx.record.witness(vote_id)
+    if seen is None:
+        return ()
+    root, key = Code(f"{seen.size}:{seen.root}"), Code(seen.key[:KEY_SHOWN])
+    return (speech.text("Root of the record: {root}. Key: {key}", Style.MUTED, root=root, key=key),)
+
+
+def render_record_link(tx: Transaction, vote_id: int, speech: Speech, url: str) -> tuple[Text, ...]:
+    """A link to check a result. It contains the record's root, so that chat platforms keep a copy."""
+    seen = tx.record.witness(vote_id)
+    if seen is None:
+        return ()
+    address = f"{url}/votes/{vote_id}#record={seen.size}:{seen.root}:{seen.key[:KEY_SHOWN]}"
+    return (speech.paragraph(Link(speech.words("Check the result"), address), style=Style.MUTED),)
+
+
+def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
+    beginning = read_receipt(code)
+    entry = tx.record.find_by_nonce(beginning) if beginning else None
+    vote = tx.votes.get(int(split_key(entry.subject)[1])) if entry else None
+    return (vote, entry) if vote and entry else None
+
+
+def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, speech: Speech) -> list[Element]:
+    """Where a ballot is in the record. Only its voters see its content."""
+    lines: list[Element] = [
+        speech.text(
+            "It is entry {entry} of the record, in vote {number}.", entry=entry.number, number=vote.id
+        )
+    ]
+    if not is_own(tx, vote, entry, member):
+        return lines
+    payload = json.loads(entry.canonical or "{}")["payload"]
+    unit = tx.rolls.get_unit(vote.id, payload["unit"])
+    own = next((b for b in tx.ballots.of_unit(vote.id, payload["unit"]) if b.nonce == entry.nonce), None)
+    if unit:
+        lines.append(speech.text("It is the vote of {organisation}.", organisation=unit.name))
+    if own is None:
+        lines.append(speech.text("It does not count any more."))
+    elif vote.rule.secrecy is Secrecy.OPEN:
+        choice = name_choice(vote.rule, own.choice, speech)
+        lines.append(speech.text("It says: {choice}", choice=choice))
+    return lines
+
+
+def is_own(tx: Transaction, vote: Vote, entry: Entry, member: Member) -> bool:
+    """Whether the member cast this ballot or now votes for its unit."""
+    if entry.canonical is None:
+        return False
+    fields, acting = json.loads(entry.canonical), tx.voters.find_unit_of(vote, member.id)
+    return fields.get("actor") == member.id or (
+        acting is not None and acting[0].id == fields["payload"]["unit"]
+    )

@@ -1,0 +1,157 @@
+"""Reads the choice on a ballot from a button, a form or typed words."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from bot.commands.context import Context
+from bot.domain.counting import ballot_reader as heard
+from bot.domain.counting import choices
+from bot.domain.counting.motion import ABSTAIN, CHOICES
+from bot.domain.profiles import BallotForm, Kind
+from bot.domain.refusal import Phrase, Refusal, phrase
+from bot.domain.spelling import fold_text
+from bot.domain.votes.rule import Rule
+from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.votes import Vote
+from bot.requests import ODD_PLACE
+from bot.votes.cards import ballots as ballot_cards
+from bot.votes.options import match_option
+
+LONGEST_ECHO = 80
+"""Maximum length of an unknown choice in a refusal, in code points. No option is longer."""
+
+
+def read_choice(ctx: Context, vote: Vote, words: str) -> str:
+    """Buttons and forms send numbers, letters or names. Typed words can be sentences."""
+    if not ctx.request.args.line:
+        return _read_exactly(ctx, vote, words)
+    if words.rstrip(' "”»').endswith("?"):
+        _refuse_question(ctx, vote, words)
+    refusal, exact = None, ""
+    try:
+        exact = _read_exactly(ctx, vote, words)
+    except Refusal as refused:
+        orders = vote.rule.kind.ballot_form is not BallotForm.ONE
+        if orders and {">", "="} & {*words}:  # a ranking must be exact
+            raise
+        refusal = refused
+    choice = build_ballot_reader(ctx, vote.rule).read(_drop_own_name(ctx, words))
+    other = (
+        vote.rule.kind.ballot_form is BallotForm.ONE and exact and choice.choice and exact != choice.choice
+    )
+    if choice.unsure or other:
+        raise _ask_which_option(ctx, vote, words, choice.named if choice.unsure else (choice.choice, exact))
+    if refusal and not choice.choice:
+        raise refusal
+    return exact or choice.choice
+
+
+def _refuse_question(ctx: Context, vote: Vote, words: str) -> None:
+    """Asks about “yes?”, unless an option is written like that."""
+    asking = [name for option in vote.rule.options for _, name in option.names if name.endswith("?")]
+    if any(fold_text(words) == fold_text(name) for name in asking):
+        return
+    raise _offer_options(ctx, vote, Refusal("Is this your vote?"))
+
+
+def _offer_options(ctx: Context, vote: Vote, refusal: Refusal, likely: str = "") -> Refusal:
+    """Adds the buttons of the vote, and first that of the `likely` choice."""
+    refusal.remedy = _suggest_options(ctx, vote)
+    first = ballot_cards.name_choice(vote.rule, likely, ctx.speech) if likely else ""
+    if first:
+        refusal.offer(phrase("{name}", name=first), "vote", stamp_number(vote), likely)
+    for button in ballot_cards.build_ballot_buttons(vote, ctx.speech).buttons:
+        if button.label != first:
+            refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
+    return refusal
+
+
+def guess_choice(ctx: Context, rule: Rule, words: str) -> str:
+    """The choice that is probably meant among other words. It may be offered, but never cast."""
+    return build_ballot_reader(ctx, rule).guess(words)
+
+
+def _drop_own_name(ctx: Context, words: str) -> str:
+    """Removes the member's own organisation: “yes for Blue Ridge Relief”."""
+    own = ctx.own_organisation().name if ctx.member.organisation_id is not None else ""
+    return re.sub(rf"(?<!\w){re.escape(own)}(?!\w)", " ", words, flags=re.IGNORECASE) if own else words
+
+
+def _ask_which_option(ctx: Context, vote: Vote, words: str, meant: Iterable[str]) -> Refusal:
+    refusal = Refusal("“{choice}” can mean several options.", choice=words, remedy="Which do you mean?")
+    for choice in meant:
+        label = ballot_cards.name_choice(vote.rule, choice, ctx.speech)
+        refusal.offer(phrase("{name}", name=label), "vote", stamp_number(vote), choice)
+    return refusal
+
+
+def _read_exactly(ctx: Context, vote: Vote, words: str) -> str:
+    """Reads a choice that consists only of numbers, letters or names with the marks between them."""
+
+    def find_meant(word: str) -> str:
+        _refuse_odd_place(ctx, vote, word)
+        key = _find_option(ctx, vote.rule, word)
+        if key is not None:
+            return key
+        shown = word if len(word) <= LONGEST_ECHO else f"{word[:LONGEST_ECHO]}…"
+        refusal = Refusal("“{choice}” is not one of the options.", choice=shown)
+        raise _offer_options(
+            ctx, vote, refusal, guess_choice(ctx, vote.rule, words) if ctx.request.args.line else ""
+        )
+
+    return choices.parse_choice(vote.rule.kind.ballot_form, words, find_meant)
+
+
+def build_ballot_reader(ctx: Context, rule: Rule) -> heard.BallotReader:
+    called = {option.key: [name for _, name in option.names] for option in rule.options}
+    spoken = (ABSTAIN, *(called if rule.kind is Kind.MOTION else ()))
+    question = [text for _, text in rule.question]
+    return _build_reader(ctx, rule.kind.ballot_form, called, spoken, question)
+
+
+def build_motion_reader(ctx: Context) -> heard.BallotReader:
+    """Reads typed answers to any question with yes or no."""
+    return _build_reader(ctx, BallotForm.ONE, {}, CHOICES, ())
+
+
+def _build_reader(
+    ctx: Context,
+    says: BallotForm,
+    called: dict[str, list[str]],
+    spoken: Iterable[str],
+    question: Iterable[str],
+) -> heard.BallotReader:
+    speeches = [ctx.speeches(code) for code in ctx.tx.community.languages]
+    synonyms = {key: [word for speech in speeches for word in speech.names("choice", key)] for key in spoken}
+    return heard.BallotReader(says, called, ctx.speech.vocabulary, synonyms, question)
+
+
+def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:
+    key = _find_option(ctx, vote.rule, word[1:]) if word.startswith(ODD_PLACE) else None
+    if key is not None:
+        raise Refusal(
+            "Give {option} a whole number: 1, 2, 3…",
+            option=ballot_cards.name_option(vote.rule, key, ctx.language),
+            remedy="1 for your favourite, then 2, 3… Equal numbers are allowed.",
+        )
+
+
+def _suggest_options(ctx: Context, vote: Vote) -> Phrase:
+    if vote.rule.kind.ballot_form is BallotForm.ONE:
+        return phrase("Choose one:")
+    names = (
+        ballot_cards.name_with_letter(vote.rule, option.key, ctx.language) for option in vote.rule.options
+    )
+    return phrase("You can choose: {options}.", options=", ".join(names))
+
+
+def _find_option(ctx: Context, rule: Rule, word: str) -> str | None:
+    """The option with this number, letter, name in any language, or synonym."""
+    if fold_text(word) == ABSTAIN:
+        return ABSTAIN
+    if key := match_option(word, rule.options):
+        return key
+    spoken = (*(o.key for o in rule.options if rule.kind is Kind.MOTION), ABSTAIN)
+    return next((key for key in spoken if ctx.means("choice", key, word)), None)

@@ -1,0 +1,136 @@
+"""The command that gives an open vote more time."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.params import VOTE
+from bot.commands.registry import Router
+from bot.commands.values import read_move
+from bot.domain.instants import end_of, put_off, write_moment
+from bot.domain.keys import Key, join_key
+from bot.domain.refusal import Refusal
+from bot.domain.votes.history import StepKind, check_reason
+from bot.domain.votes.rights import MAY_CLOSE
+from bot.domain.votes.stamps import parse_vote_number
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts import votes as facts
+from bot.facts.prompts import replan_prompts, tell
+from bot.ports.timers import TimerKind
+from bot.requests import Reply
+from bot.views import plain
+from bot.votes.cards.questions import say_question
+from bot.votes.commands.closing import OPENERS, REASON
+from bot.votes.lookup import has_right, lock_as_opener, may_see
+from bot.votes.prompts import EXTENDED
+
+router = Router()
+
+
+def _list_extendable(ctx: Context) -> list[tuple[str, str]]:
+    return [
+        (str(vote.id), f"{vote.id}: {plain(say_question(vote.rule, ctx.speech))}")
+        for vote in ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
+        if has_right(ctx.actor, MAY_CLOSE, vote)
+    ]
+
+
+def _write_close(ctx: Context) -> str:
+    vote = ctx.tx.votes.get(parse_vote_number(ctx.said.get("vote", "")))
+    if vote is None or not may_see(ctx.tx, ctx.actor, vote):
+        return ""
+    _refuse_stopped(ctx, vote)  # otherwise the form would show this question and offer only other votes
+    return write_moment(vote.closes_at, ctx.member.zone)
+
+
+@router.command(
+    "extend",
+    *OPENERS,
+    summary="Give an open vote more time",
+    example="extend 12 by 2 days because Two delegates are travelling.",
+    tells=True,
+    params=(
+        replace(VOTE, options=_list_extendable),
+        Param(
+            "until",
+            Takes.MOMENT,
+            "By how long, or to when",
+            hint="“2 days” or 2027-05-14 17:00 Europe/Rome",
+            stored=_write_close,
+            moves=True,
+        ),
+        Param("reason", Takes.TEXT, "Reason", after="because", hint=REASON.hint),
+    ),
+    title="Extend a vote",
+)
+def extend(ctx: Context) -> Reply:
+    vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
+    _refuse_stopped(ctx, vote)
+    zone = ctx.member.zone
+    closes_at = put_off(read_move(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone)
+    _refuse_close(ctx, vote, closes_at)
+    _postpone_close(ctx, vote, closes_at, reason)
+    ctx.ask_first(
+        ctx.speech.text(
+            "Vote {number} closes {was}. It would close {at}.",
+            number=vote.id,
+            was=vote.closes_at,
+            at=closes_at,
+        )
+    )
+    return ctx.show(
+        ctx.speech.words("Vote {number} closes later", number=vote.id),
+        ctx.speech.text(
+            "It now closes {at} instead of {was}. Everybody who can vote gets a message.",
+            was=vote.closes_at,
+            at=closes_at,
+        ),
+        ctx.button("See the vote", "vote", str(vote.id)),
+    )
+
+
+def _refuse_stopped(ctx: Context, vote: Vote) -> None:
+    if not facts.is_open(ctx.tx, vote):
+        raise Refusal(
+            "Vote {number} is not open.", number=vote.id, remedy="Only an open vote gets more time."
+        ).offer("See the vote", "vote", str(vote.id))
+    if facts.find_call(ctx.tx, vote).objections:
+        raise Refusal(
+            "An objection has stopped the clock of consensus call {number}.",
+            number=vote.id,
+            remedy="It goes on once the objection is withdrawn.",
+        )
+
+
+def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
+    if closes_at <= vote.closes_at:
+        raise Refusal(
+            "Vote {number} is already open for that long. It closes {at}.",
+            number=vote.id,
+            at=vote.closes_at,
+            remedy="Choose a later time.",
+        )
+    last = vote.rule.last_day
+    if last and end_of(last, ctx.tx.community.zone) <= closes_at:
+        raise Refusal(
+            "An endorsement until {day} would end before the vote closes.",
+            day=last,
+            remedy="Choose an earlier time.",
+        )
+
+
+def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str) -> None:
+    tx, by, key = ctx.tx, ctx.member.id, Key.VOTE.of(vote.id)
+    tx.votes.extend(vote.id, closes_at)
+    tx.timers.set(join_key(key, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
+    tx.vote_history.add_step(vote.id, StepKind.EXTENDED, by, reason=reason)
+    details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
+    tx.log.append("vote-extended", key, details, by)
+    if election := tx.elections.of_vote(vote.id):
+        tx.slots.touch(Key.ELECTION.of(election.id))
+    told = {member.id for member in facts.list_people_on_roll(tx, vote)} - {by}
+    occurrence = join_key(EXTENDED.name, vote.id, closes_at)
+    tell(tx, occurrence, EXTENDED, vote.id, told, deadline=closes_at)
+    replan_prompts(tx)

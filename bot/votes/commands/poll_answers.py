@@ -1,0 +1,155 @@
+"""Commands for the buttons of a quick poll: answer, see the answers, close it or ask again."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.votes.quick_polls import QuickPoll, change_answer
+from bot.facts.groups import list_groups_of
+from bot.requests import Reply
+from bot.votes.cards import quick_polls as cards
+from bot.votes.closing import close_poll
+from bot.votes.commands.quick_polls import check_may_ask, find_conversation, post_poll
+
+router = Router()
+
+POLL = Param("poll", Takes.NUMBER, "Poll")
+EDITED_AFTER = timedelta(seconds=3)
+"""Slack shows a press at once by itself; the edit that follows corrects answers that overtook each other."""
+
+
+def _find_poll(ctx: Context) -> QuickPoll:
+    poll = ctx.tx.quick_polls.get(ctx.number("poll"))
+    if poll is None or not _may_see(ctx, poll):
+        raise Refusal("There is no such poll.")
+    return poll
+
+
+def _may_see(ctx: Context, poll: QuickPoll) -> bool:
+    """Whether the reader may see a poll. A button stands below it, but a typed number may be a guess."""
+    if ctx.request.args.pressed and not ctx.request.conversation.personal:
+        return True
+    if poll.asker_id == ctx.member.id or poll.conversation_id == find_conversation(ctx):
+        return True
+    return poll.group_id in {group.id for group in list_groups_of(ctx.tx, ctx.member)}
+
+
+def _find_open(ctx: Context) -> QuickPoll:
+    poll = _find_poll(ctx)
+    if not poll.is_open(ctx.now):
+        raise Refusal("This poll is closed.")
+    return poll
+
+
+def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
+    """The current poll, in place of the message whose button was pressed. Typing gets a private answer."""
+    ctx.tx.slots.touch(Key.POLL.of(poll.id), after=EDITED_AFTER)
+    request = ctx.request
+    if request.conversation.personal or request.message or not request.args.pressed:
+        return Reply(cards.render_poll(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
+    conversation = ctx.tx.conversations.get(ctx.request.conversation)
+    languages = conversation.languages if conversation else ()
+    speech = ctx.speeches(languages[0]) if languages else ctx.speech
+    return Reply(cards.render_poll(ctx.tx, poll, speech), public=True, replaces=True)
+
+
+@router.command(
+    "answer",
+    Action.BASICS,
+    summary="Answer a quick poll",
+    example="answer 3 1",
+    params=(POLL, Param("option", Takes.NUMBER, "Option")),
+    title="Poll",
+    effect=Effect.CASTS,
+    hidden=True,
+)
+def answer(ctx: Context) -> Reply:
+    poll = _find_open(ctx)
+    before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
+    chosen = change_answer(poll, before, ctx.number("option"))
+    if chosen != before:
+        ctx.tx.quick_polls.answer(poll.id, ctx.member.id, chosen)
+    return _show_again(ctx, poll)
+
+
+@router.command(
+    "unanswer",
+    Action.BASICS,
+    summary="Take your answer to a quick poll back",
+    example="unanswer 3",
+    params=(POLL,),
+    title="Poll",
+    effect=Effect.REPEATS,
+    hidden=True,
+)
+def unanswer(ctx: Context) -> Reply:
+    poll = _find_open(ctx)
+    ctx.tx.quick_polls.answer(poll.id, ctx.member.id, ())
+    return _show_again(ctx, poll)
+
+
+@router.command(
+    "answers",
+    Action.BASICS,
+    summary="See who answered a quick poll",
+    example="answers 3",
+    params=(POLL, Param("own", Takes.FLAG, "Only my own", optional=True, after="own")),
+    title="Poll",
+    effect=Effect.READS,
+    hidden=True,
+)
+def answers(ctx: Context) -> Reply:
+    if "own" in ctx.values:
+        return Reply(cards.render_poll(ctx.tx, _find_poll(ctx), ctx.speech, ctx.member.id))
+    return Reply(cards.render_answers(ctx.tx, _find_poll(ctx), ctx.speech))
+
+
+@router.command(
+    "endpoll",
+    Action.BASICS,
+    summary="Close a quick poll of yours",
+    example="endpoll 3",
+    params=(POLL,),
+    title="Poll",
+    effect=Effect.REPEATS,
+    hidden=True,
+)
+def endpoll(ctx: Context) -> Reply:
+    poll = _find_poll(ctx)
+    if poll.asker_id != ctx.member.id:
+        raise Refusal("Only {person} can close this poll.", person=ctx.tx.people.member(poll.asker_id).name)
+    close_poll(ctx.tx, poll.id)
+    return _show_again(ctx, ctx.tx.quick_polls.get(poll.id) or poll)
+
+
+@router.command(
+    "repoll",
+    Action.BASICS,
+    summary="Ask a quick poll again",
+    example="repoll 3",
+    params=(POLL,),
+    title="Poll",
+    hidden=True,
+)
+def repoll(ctx: Context) -> Reply:
+    before = _find_poll(ctx)
+    if before.dates:
+        raise Refusal("These dates have been asked already.", remedy="Ask for other dates.")
+    if before.group_id is not None:
+        check_may_ask(ctx, ctx.tx.groups.get(before.group_id))
+    poll = ctx.tx.quick_polls.add(
+        ctx.member.id,
+        before.question,
+        before.options,
+        ctx.now + (before.closes_at - before.opened_at),
+        conversation_id=find_conversation(ctx),
+        several=before.several,
+        anonymous=before.anonymous,
+        group_id=before.group_id,
+    )
+    return post_poll(ctx, poll)

@@ -1,0 +1,65 @@
+"""The command that lets a paused vote go on after a backup was restored."""
+
+from __future__ import annotations
+
+from bot.commands.context import Context
+from bot.commands.params import VOTE
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.profiles import Secrecy
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.votes.history import StepKind
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.prompts import replan_prompts
+from bot.facts.votes import read_vote
+from bot.ports.timers import TimerKind
+from bot.requests import Reply
+from bot.votes.cards import votes as cards
+from bot.votes.commands.closing import OPENERS
+from bot.votes.lookup import lock_as_opener
+from bot.votes.prompts import RESUMED, inform_members
+
+router = Router()
+
+
+@router.command(
+    "resume",
+    *OPENERS,
+    summary="Let a vote go on that was paused when I was restored from a backup",
+    example="resume 12",
+    params=(VOTE,),
+    title="Let a vote go on",
+)
+def resume(ctx: Context) -> Reply:
+    vote = lock_as_opener(ctx)
+    if vote.state is not VoteState.SUSPENDED:
+        raise Refusal("Vote {number} is not paused.", number=vote.id)
+    _refuse_unfit(ctx, vote)
+    tx = ctx.tx
+    tx.votes.set_state(vote.id, VoteState.OPEN)
+    tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, vote.closes_at)
+    tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
+    tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
+    tx.slots.touch(Key.VOTE.of(vote.id), urgency=0)
+    replan_prompts(tx)
+    voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}
+    inform_members(tx, vote, RESUMED, map(tx.people.member, voters), tx.epochs.current().number)
+    return Reply(cards.render_vote(tx, read_vote(tx, vote.id), ctx.speech, ctx.url))
+
+
+def _refuse_unfit(ctx: Context, vote: Vote) -> None:
+    """Refuses if lost ballots could not be cast again: after the close, or without the key."""
+    remedy = phrase("Cancel it with a reason, then run it again.")
+    if ctx.now >= vote.closes_at:
+        raise Refusal(
+            "Nobody could vote again. Vote {number} was to close {at}.",
+            number=vote.id,
+            at=vote.closes_at,
+            remedy=remedy,
+        ).offer("Cancel a vote", "void", str(vote.id))
+    if vote.rule.secrecy is Secrecy.SEALED and vote.id not in ctx.seals.list_votes():
+        raise Refusal(
+            "The key of the sealed votes of vote {number} is gone, so I cannot count them.",
+            number=vote.id,
+            remedy=remedy,
+        ).offer("Cancel a vote", "void", str(vote.id))

@@ -1,0 +1,119 @@
+"""Authorises a voter, and says why somebody cannot vote."""
+
+from __future__ import annotations
+
+from bot.commands.access import build_unconfirmed_refusal
+from bot.commands.context import Context
+from bot.commands.forms import build_form
+from bot.domain.people.organisations import Organisation
+from bot.domain.policy import Action, Target
+from bot.domain.profiles import Body, Kind
+from bot.domain.refusal import NotAllowed, Refusal, phrase
+from bot.domain.votes.votes import UNOPENED_STATES, Unit, Vote
+from bot.facts.people import find_claim
+from bot.facts.votes import find_voting_unit
+from bot.ports import Transaction
+from bot.ports.votes import CastingFacts
+from bot.requests import Reply
+from bot.votes.lookup import refuse_other_vote
+
+
+def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
+    """Authorises a voter and returns the facts for casting; None if there is no such vote."""
+    facts = ctx.tx.ballots.facts(vote_id, ctx.member.id, ctx.identity.id)
+    if facts is None:
+        return None
+    refuse_other_vote(ctx, facts.vote)
+    if ctx.is_allowed(Action.SEE):
+        refuse_call(facts.vote)
+    try:
+        ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if facts.unit else frozenset()))
+    except NotAllowed as refused:
+        raise (build_not_voter_refusal(ctx, facts.vote) if ctx.actor.admitted else refused) from None
+    return facts
+
+
+def refuse_call(vote: Vote) -> None:
+    if vote.rule.kind is Kind.CONSENSUS:
+        raise Refusal(
+            "Consensus call {number} needs no votes: it is agreed unless somebody objects.",
+            number=vote.id,
+            remedy="If you agree, there is nothing to do.",
+        ).offer("Object", "object", str(vote.id))
+
+
+def ask_for_organisation(ctx: Context) -> Reply:
+    """Asks people without an organisation to choose one before they vote."""
+    ctx.asked.add(Action.CAST)
+    if find_claim(ctx.tx, ctx.member):
+        raise Refusal(
+            "Your vote did not count: your organisation is not confirmed yet.",
+            remedy="You can do this once that is done. I will tell you.",
+        ).offer("Write to the secretariat", "contact")
+    intro = (
+        ctx.speech.text(
+            "Your vote did not count: I do not know yet who you work for. Choose your organisation first."
+        ),
+    )
+    return Reply(build_form(ctx, ctx.commands["organisation"], {}, intro), refused=True)
+
+
+def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
+    if ctx.member.organisation_id is None:
+        return build_unconfirmed_refusal(ctx.tx, ctx.member.id)
+    own = ctx.own_organisation()
+    if vote.rule.personal:
+        return find_class_refusal(ctx.tx, vote, own) or _build_roll_refusal(vote)
+    unit = find_voting_unit(ctx.tx, own.id)
+    if unit.id in vote.rule.units:
+        voters = [ctx.tx.people.member(m).name for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
+        if voters:
+            return NotAllowed(
+                "Your vote did not count. Who votes for {organisation}: {people}.",
+                people=", ".join(voters),
+                organisation=unit.name,
+                remedy="Tell them what you think, or ask to be the alternate.",
+            )
+        return NotAllowed(
+            "Your vote did not count: {organisation} has not said yet who votes for it.",
+            organisation=unit.name,
+            remedy=phrase("The secretariat can name a delegate until {at}.", at=vote.closes_at),
+        )
+    return find_class_refusal(ctx.tx, vote, own) or _build_roll_refusal(vote, unit)
+
+
+def find_class_refusal(tx: Transaction, vote: Vote, organisation: Organisation) -> Refusal | None:
+    """Says where an organisation votes, if it never does in a vote of this kind."""
+    remedy = phrase("That depends on its class, which the secretariat sets.")
+    if vote.rule.body != Body.SEATS and not tx.community.has_group_vote(organisation):
+        return NotAllowed("{organisation} has no vote.", organisation=organisation.name, remedy=remedy)
+    if vote.rule.body == Body.PLENARY and not organisation.votes:
+        return NotAllowed(
+            "{organisation} votes in groups only.", organisation=organisation.name, remedy=remedy
+        )
+    return None
+
+
+def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
+    """For a unit that is not on the roll; without one, for a person."""
+    if vote.state in UNOPENED_STATES:
+        return NotAllowed("Vote {number} is not open yet.", number=vote.id)
+    at, remedy = vote.opened_at or vote.drafted_at, _ON_THE_ROLL[Body(vote.rule.body)]
+    if unit is None:
+        return NotAllowed("You are not in this vote. The list of voters closed {at}.", at=at, remedy=remedy)
+    return NotAllowed(
+        "{organisation} is not in this vote. The list of voters closed {at}.",
+        organisation=unit.name,
+        at=at,
+        remedy=remedy,
+    )
+
+
+_ON_THE_ROLL = {
+    Body.PLENARY: phrase("Sign up for the meeting to be in the next vote."),
+    Body.GROUP: phrase("It had not been in the group for long enough, or was inactive there."),
+    Body.SEATS: phrase("Only those who hold a voting seat can vote."),
+    Body.PERSONS: phrase(
+        "You had not been in the group for long enough, or your organisation was inactive there."
+    ),
+}

@@ -1,0 +1,51 @@
+"""Who must act in a vote: chairs, leads and the secretariat."""
+
+from __future__ import annotations
+
+from bot.domain.community import GroupKind
+from bot.domain.groups.groups import LEADING
+from bot.domain.people.people import Member
+from bot.domain.profiles import Body
+from bot.domain.votes.votes import Vote
+from bot.ports import Transaction
+
+
+def list_chairs(tx: Transaction, group_id: int) -> list[Member]:
+    chairs = {entry.slug for entry in tx.community.seats if entry.chair}
+    held = (seat for seat in tx.seats.all() if seat.group_id == group_id and seat.slug in chairs)
+    return [tx.people.member(seat.holder_id) for seat in held if seat.holder_id is not None]
+
+
+def list_lot_drawers(tx: Transaction, vote: Vote) -> list[Member]:
+    """Who enters a number for a lot: the chair of the body, or else of the community."""
+    return list_chairs(tx, vote.group_id) or list(tx.people.list_with_role("chair"))
+
+
+def list_judges(tx: Transaction, vote: Vote) -> list[Member]:
+    """The chair of the advisory group, or else of the community. The mover never decides."""
+    body = find_judging_body(tx, vote)
+    chairs = list_chairs(tx, body) if body is not None else tx.people.list_with_role("chair")
+    return [member for member in chairs if member.id != vote.mover_id]
+
+
+def find_judging_body(tx: Transaction, vote: Vote) -> int | None:
+    """The advisory group that decides about challenges; None if none has a chair who may."""
+    advisory = (group.id for group in tx.groups.all() if group.kind is GroupKind.ADVISORY)
+    return next((g for g in advisory if any(c.id != vote.mover_id for c in list_chairs(tx, g))), None)
+
+
+def list_certifiers(tx: Transaction) -> list[Member]:
+    """Who certifies results: the secretaries, or the chair if there are none."""
+    return list(tx.people.list_with_role("secretary")) or list(tx.people.list_with_role("chair"))
+
+
+def list_openers(tx: Transaction, vote: Vote) -> list[Member]:
+    """Who may open a vote like this one, and therefore run it again."""
+    match Body(vote.rule.body):
+        case Body.SEATS:
+            return list_chairs(tx, vote.group_id)
+        case Body.PLENARY:
+            return [*tx.people.list_with_role("chair"), *tx.people.list_with_role("secretary")]
+        case Body.GROUP | Body.PERSONS:
+            leads = (m for m in tx.memberships.of_group(vote.group_id) if m.role in LEADING)
+            return [*(tx.people.member(m.member_id) for m in leads), *tx.people.list_with_role("secretary")]
