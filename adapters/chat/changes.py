@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from bot.domain.people.people import IdentityKey, Platform
-from bot.people import identities, workspaces
+from bot.people import merging, workspaces
 from bot.ports import Overloaded, Store, Transaction
 from bot.requests import ConversationKey
 from bot.service.dispatch import Busy
@@ -31,7 +31,7 @@ class Changes:
 
     async def add_ids(self, tenant: str, ids: Mapping[str, str]) -> None:
         """Stores additional ids of people, given by their known ids."""
-        await self._run(lambda tx: identities.add_account_ids(tx, self.platform, tenant, ids))
+        await self._run(lambda tx: merging.add_account_ids(tx, self.platform, tenant, ids))
 
     async def leave_conversation(self, by: IdentityKey, here: ConversationKey) -> None:
         """Records that somebody has removed our app from a conversation."""

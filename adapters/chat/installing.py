@@ -13,7 +13,7 @@ from typing import Protocol
 from adapters.encryption import Locked, Vault
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import workspaces
-from bot.people.cards import unreachable
+from bot.people.cards.workspaces import render_greeting
 from bot.phrases import Speeches
 from bot.ports import Address, Messenger, Overloaded, Severed, Store, Transaction, Undelivered
 from bot.ports.messenger import Connection
@@ -119,7 +119,7 @@ class Installing:
             tenant = tx.tenants.get(*connection)
             admitted = tenant is not None and tenant.admitted_at is not None
             speech = self.speeches(tx.community.languages[0])
-            return here, unreachable.greeting(tx, grant.name, admitted=admitted, speech=speech)
+            return here, render_greeting(tx, grant.name, admitted=admitted, speech=speech)
 
         installation, greeting = await self.store.run(note)
         await self.refresh()

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import orjson
 
 from adapters.community.values import write_duration
-from bot.people.leaving import ErasureForecast
+from bot.people.erasure import ErasureForecast
 from bot.prompts.planning import ForecastPrompt
 
 

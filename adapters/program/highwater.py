@@ -19,7 +19,7 @@ from adapters.files import replace_private
 from adapters.program.scheduler import Scheduler
 from adapters.text.catalogues import load_speeches
 from bot.domain.high_water import HighWater, find_highest, is_older, join_marks, list_forgotten
-from bot.people import leaving
+from bot.people import erasure
 from bot.ports import Store
 from bot.service.erasure import forget_due
 from bot.votes.restoring import Restored, adopt_copy
@@ -64,7 +64,7 @@ async def forget_again(store: Store, folder: Path) -> None:
     marks = await asyncio.to_thread(read_marks, folder)
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     gone = list_forgotten(marks.known.values(), reached.birth)
-    if await store.run(lambda tx: leaving.reschedule_erased(tx, gone)):
+    if await store.run(lambda tx: erasure.reschedule_erased(tx, gone)):
         await forget_due(store, load_speeches(), "")
 
 

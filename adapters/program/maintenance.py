@@ -24,9 +24,9 @@ from bot.domain.community import Succession
 from bot.domain.people.organisation_import import LARGEST, TOO_LARGE, OrganisationList
 from bot.domain.spelling import quote_text
 from bot.domain.tables import ListRefused
-from bot.people import founding
-from bot.people.commands.accounts import new_code
-from bot.people.leaving import ErasureForecast, forecast_erasures
+from bot.people import founding, organisation_import
+from bot.people.erasure import ErasureForecast, forecast_erasures
+from bot.people.signing_in import make_code
 from bot.ports import Store, Transaction
 from bot.prompts.planning import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis import Diagnosis
@@ -141,7 +141,7 @@ class Maintenance:
 
     def invite_secretary(self, name: str) -> str:
         """Issues a code. The person who enters it becomes a secretary."""
-        settings, code = read_settings(), new_code()
+        settings, code = read_settings(), make_code()
 
         def issue(tx: Transaction) -> None:
             payload = {"organisation": None, "name": name, "mail": "", "role": "secretary"}
@@ -214,7 +214,7 @@ def _set_up_community(tx: Transaction, settings: Settings) -> str:
     code = ""
     for member in founding.name_secretaries(tx, settings.secretary_keys(), load_speeches()):
         if member.mail:
-            code = new_code()
+            code = make_code()
             payload = {"member": member.id, "address": member.mail}  # from then on they get mail there
             tx.codes.issue(code, "sign-in", payload, tx.now + SECRETARY_CODE)
     return code
@@ -245,8 +245,10 @@ async def _load_list(settings: Settings, text: str) -> tuple[OrganisationList, t
     """Reads a list on a snapshot and then loads it, so that votes wait only for the loading."""
     async with open_checked_store(settings, Clock()) as store:
         await store.run(lambda tx: _require_community(tx, settings))
-        listed = await store.read(lambda tx: founding.read_organisations(tx, text, load_speeches()))
-        return listed, await store.run(lambda tx: founding.load_organisations(tx, listed.rows))
+        listed = await store.read(
+            lambda tx: organisation_import.read_organisations(tx, text, load_speeches())
+        )
+        return listed, await store.run(lambda tx: organisation_import.load_organisations(tx, listed.rows))
 
 
 async def _begin_epoch(settings: Settings) -> Restored:

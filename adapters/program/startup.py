@@ -30,7 +30,7 @@ from bot.facts.prompts import replan_prompts
 from bot.groups.joining import represent_leads
 from bot.meetings.calendar import plan_calendar
 from bot.people import founding, identities
-from bot.people.commands.mail import welcome_secretary
+from bot.people.code_mails import welcome_secretary
 from bot.phrases import Speeches
 from bot.ports import Store, Transaction
 from bot.sending import PatientStore, Sender

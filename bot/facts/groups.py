@@ -16,11 +16,11 @@ from bot.domain.groups.groups import (
     Group,
     Membership,
     Role,
-    unrepresented_since_last,
-    vacant_roles,
+    find_last_representatives,
+    find_vacant_roles,
 )
 from bot.domain.groups.lifecycle import IDLE_FOR, GroupLife
-from bot.domain.groups.mandates import ends_at, is_outdated, version_at
+from bot.domain.groups.mandates import find_mandate_end, find_version_at, is_outdated
 from bot.domain.meetings.attendance import list_present
 from bot.domain.people.people import Member
 from bot.facts.prompts import list_secretary_ids
@@ -35,8 +35,12 @@ def list_reporting_groups(tx: Transaction) -> list[Group]:
 def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
     """The vacant roles of a group. Only communities with an advisory group have focal points."""
     advised = any(other.kind is GroupKind.ADVISORY for other in tx.groups.all())
-    vacant = vacant_roles(group, tx.memberships.list_officers(group.id))
+    vacant = find_vacant_roles(group, tx.memberships.list_officers(group.id))
     return [role for role in vacant if advised or role is not Role.FOCAL_POINT]
+
+
+def list_held_roles(tx: Transaction, group_id: int, member_id: int) -> list[Role]:
+    return [held.role for held in tx.memberships.of_member(member_id) if held.group_id == group_id]
 
 
 def list_roles(tx: Transaction, group: Group, member: Member) -> frozenset[str]:
@@ -70,7 +74,7 @@ def list_without_channel(tx: Transaction, group_id: int, members: Collection[int
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:
     """The last representative of each listed organisation that has none at the moment."""
     recently = tx.memberships.list_ended(group.id, tx.now - UNREPRESENTED)
-    last = unrepresented_since_last([*tx.memberships.of_group(group.id), *recently], tx.now)
+    last = find_last_representatives([*tx.memberships.of_group(group.id), *recently], tx.now)
     return tuple(
         membership for membership in last if not tx.organisations.get(membership.organisation_id).unlisted
     )
@@ -117,7 +121,7 @@ def find_lead(tx: Transaction, group: Group) -> Member | None:
 
 def find_objectives(tx: Transaction, group: Group, at: datetime) -> Mapping[int, Objective]:
     """The objectives of the mandate in force at an instant, by number. Empty without a mandate."""
-    mandate = version_at(tx.mandates.versions(group.id), at)
+    mandate = find_version_at(tx.mandates.versions(group.id), at)
     return {objective.number: objective for objective in mandate.charter.objectives} if mandate else {}
 
 
@@ -125,7 +129,7 @@ def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
     """The life of a group without its activity and its lead, which take long to find in a large one."""
     mandate = tx.mandates.get_current(group.id)
     zone = tx.community.zone
-    over_at = ends_at(mandate.charter, zone) if mandate and not is_outdated(mandate, zone) else None
+    over_at = find_mandate_end(mandate.charter, zone) if mandate and not is_outdated(mandate, zone) else None
     return GroupLife(group, tx.groups.steps(group.id), over_at, None, None, mandate)
 
 

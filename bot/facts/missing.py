@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.domain.groups.groups import Group, Role
-from bot.domain.groups.mandates import ends_at
+from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.meetings.agenda import Item, ItemState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.organisations import Organisation
@@ -58,7 +58,7 @@ def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
             for group in groups
             if group.id in mandates
             and mandates[group.id].since
-            < ends_at(mandates[group.id].charter, tx.community.zone)
+            < find_mandate_end(mandates[group.id].charter, tx.community.zone)
             <= meeting.starts_at
         ],
     )

@@ -13,9 +13,9 @@ from bot.domain.groups.groups import (
     Group,
     Membership,
     Role,
-    represented_organisations,
+    find_represented,
 )
-from bot.domain.groups.mandates import deliverable_progress, version_at
+from bot.domain.groups.mandates import find_version_at, sort_deliverables
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.reports import sort_by_need
 from bot.domain.groups.updates import Update
@@ -101,18 +101,18 @@ def _list_decisions(tx: Transaction, group: Group, since: datetime) -> list[Vote
 
 
 def _list_late(tx: Transaction, group: Group, at: datetime) -> Sequence[Deliverable]:
-    mandate = version_at(tx.mandates.versions(group.id), at)
+    mandate = find_version_at(tx.mandates.versions(group.id), at)
     if mandate is None:
         return ()
     delivered = {number: done_at for number, done_at in mandate.delivered.items() if done_at <= at}
-    return deliverable_progress(replace(mandate, delivered=delivered), at, tx.community.zone).overdue
+    return sort_deliverables(replace(mandate, delivered=delivered), at, tx.community.zone).overdue
 
 
 def list_silent(tx: Transaction, group: Group, since: datetime) -> list[Membership]:
     """The representatives whose organisation has not written since an instant, without those who lead."""
     held = tx.memberships.of_group(group.id)
     leads = {membership.member_id for membership in held if membership.role in LEADING}
-    silent = {o for o in represented_organisations(held) if not tx.updates.has_written(group.id, o, since)}
+    silent = {o for o in find_represented(held) if not tx.updates.has_written(group.id, o, since)}
     return [
         membership
         for membership in held

@@ -9,8 +9,20 @@ from datetime import datetime
 from typing import TypeVar
 
 from bot.domain.expecting import expect
-from bot.domain.groups import standing as rules
 from bot.domain.groups.groups import Group, Membership, Role
+from bot.domain.groups.standing import (
+    Absence,
+    Act,
+    Deed,
+    Engagement,
+    Standing,
+    StandingStep,
+    calculate_standing,
+    find_common_absences,
+    find_lapse_time,
+    find_override,
+    has_standing,
+)
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import organisation_unit, represent_self
@@ -37,7 +49,7 @@ class Period:
     """None if no meeting is planned"""
 
 
-def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, rules.Engagement]:
+def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, Engagement]:
     organisations = tx.organisations.by_id()
     representatives = (m for m in tx.memberships.of_group(group_id) if m.role is Role.REPRESENTATIVE)
     since = tx.now - LOOKED_BACK * tx.community.standing.within
@@ -53,7 +65,7 @@ def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, rules.En
     }
 
 
-def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> rules.Engagement | None:
+def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> Engagement | None:
     """The same for one organisation, without reading the others. None if it is not represented."""
     members = tx.memberships.list_representatives(group_id, organisation_id)
     if not members:
@@ -73,8 +85,8 @@ def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> rul
     return _build_engagement(members, units, done, steps, tx.absences.of_group(group_id))
 
 
-def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Group, rules.Engagement]:
-    groups = filter(rules.has_standing, tx.groups.all())
+def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Group, Engagement]:
+    groups = filter(has_standing, tx.groups.all())
     engagements = ((group, find_engagement(tx, group.id, organisation.id)) for group in groups)
     return {group: engagement for group, engagement in engagements if engagement}
 
@@ -88,13 +100,13 @@ def _group_by(values: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list
 
 def _list_attendances(
     tx: Transaction, since: datetime, read_marks: Callable[[int], Iterable[Mark]]
-) -> Iterator[rules.Act]:
+) -> Iterator[Act]:
     """The organisations at each meeting that has begun. An attendance is dated by the meeting's start."""
     coming = tx.meetings.next()
     under_way = (coming,) if coming and coming.starts_at <= tx.now else ()
     for meeting in (*tx.meetings.list_ended(since), *under_way):
         for organisation in list_present(read_marks(meeting.id)):
-            yield rules.Act(organisation_unit(organisation), rules.Deed.ATTENDANCE, meeting.starts_at)
+            yield Act(organisation_unit(organisation), Deed.ATTENDANCE, meeting.starts_at)
 
 
 def _list_units(members: Sequence[Membership], organisations: Mapping[int, Organisation]) -> set[str]:
@@ -107,39 +119,39 @@ def _list_units(members: Sequence[Membership], organisations: Mapping[int, Organ
 def _build_engagement(
     members: Sequence[Membership],
     units: Iterable[str],
-    done: Mapping[str, Sequence[rules.Act]],
-    steps: Iterable[rules.StandingStep],
-    absences: Sequence[rules.Absence],
-) -> rules.Engagement:
+    done: Mapping[str, Sequence[Act]],
+    steps: Iterable[StandingStep],
+    absences: Sequence[Absence],
+) -> Engagement:
     own = members[0].organisation_id
     unit = organisation_unit(own)
-    acts = (a for u in units for a in done.get(u, ()) if a.deed is rules.Deed.BALLOT or u == unit)
-    return rules.Engagement(
+    acts = (a for u in units for a in done.get(u, ()) if a.deed is Deed.BALLOT or u == unit)
+    return Engagement(
         own,
         min(m.since for m in members),
         tuple(sorted(acts, key=lambda act: act.at)),
         tuple(steps),
-        rules.common_absences(absences, {m.member_id for m in members}) if absences else (),
+        find_common_absences(absences, {m.member_id for m in members}) if absences else (),
     )
 
 
-def find_standing(tx: Transaction, engagement: rules.Engagement) -> rules.Standing:
-    return rules.current_standing(engagement, tx.community.standing, tx.meetings.next(), tx.now)
+def find_standing(tx: Transaction, engagement: Engagement) -> Standing:
+    return calculate_standing(engagement, tx.community.standing, tx.meetings.next(), tx.now)
 
 
-def list_inactive(tx: Transaction, group_id: int) -> dict[int, rules.Engagement]:
+def list_inactive(tx: Transaction, group_id: int) -> dict[int, Engagement]:
     """The organisations that are inactive in a group, and therefore not on its roll."""
-    if not any(step.standing is rules.Standing.INACTIVE for step in tx.standings.steps(group_id)):
+    if not any(step.standing is Standing.INACTIVE for step in tx.standings.steps(group_id)):
         return {}
     known = find_group_engagements(tx, group_id)
     return {
         organisation_id: e
         for organisation_id, e in known.items()
-        if find_standing(tx, e) is rules.Standing.INACTIVE
+        if find_standing(tx, e) is Standing.INACTIVE
     }
 
 
-def list_left_off(tx: Transaction, vote: Vote) -> dict[int, rules.Engagement]:
+def list_left_off(tx: Transaction, vote: Vote) -> dict[int, Engagement]:
     """The organisations missing on the roll of a group's vote because they are inactive."""
     return list_inactive(tx, vote.group_id) if vote.rule.body in (Body.GROUP, Body.PERSONS) else {}
 
@@ -152,7 +164,7 @@ def list_periods(tx: Transaction) -> tuple[Period, ...]:
     return (*(Period(meeting.ends_at, meeting) for meeting in ended), last)
 
 
-def list_disclosed_votes(tx: Transaction, known: Iterable[rules.Engagement]) -> frozenset[int]:
+def list_disclosed_votes(tx: Transaction, known: Iterable[Engagement]) -> frozenset[int]:
     """The votes among these acts whose results show who voted."""
     numbers = {act.vote_id for engagement in known for act in engagement.acts if act.vote_id is not None}
     votes = (tx.votes.get(number) for number in numbers)
@@ -161,16 +173,16 @@ def list_disclosed_votes(tx: Transaction, known: Iterable[rules.Engagement]) -> 
     )
 
 
-def describe_last_act(engagement: rules.Engagement, speech: Speech) -> Spans:
+def describe_last_act(engagement: Engagement, speech: Speech) -> Spans:
     if not engagement.acts:
         return speech.say("It has no update, vote or meeting so far.")
     last = engagement.acts[-1]
     return speech.say("Its latest activity: {deed}, {at}.", deed=speech.name("deed", last.deed), at=last.at)
 
 
-def explain_standing(tx: Transaction, engagement: rules.Engagement, speech: Speech) -> tuple[Text, ...]:
+def explain_standing(tx: Transaction, engagement: Engagement, speech: Speech) -> tuple[Text, ...]:
     """Explains a standing: who set it, until when it lasts, or what the organisation did last."""
-    if override := rules.current_override(engagement, tx.now):
+    if override := find_override(engagement, tx.now):
         return (
             speech.text(
                 "{person} has decided this until {at}: {reason}",
@@ -179,7 +191,7 @@ def explain_standing(tx: Transaction, engagement: rules.Engagement, speech: Spee
                 reason=override.reason,
             ),
         )
-    if find_standing(tx, engagement) is rules.Standing.ACTIVE:
-        at = rules.lapses_at(engagement, tx.community.standing)
+    if find_standing(tx, engagement) is Standing.ACTIVE:
+        at = find_lapse_time(engagement, tx.community.standing)
         return (speech.text("Its latest activity counts until {at}.", Style.MUTED, at=at),)
     return (speech.paragraph(*describe_last_act(engagement, speech)),)

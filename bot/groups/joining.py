@@ -6,8 +6,9 @@ from bot.domain.groups.groups import ENDED_STATES, JOINABLE, LEADING, Group, Mem
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.facts.prompts import tell
-from bot.groups.lifecycle import activate_if_ready, plan_next_step, start_unrepresented_terms
+from bot.groups.lifecycle import activate_if_ready, plan_next_step
 from bot.groups.prompts import JOINED
+from bot.groups.unrepresented import start_unrepresented_terms
 from bot.ports import Transaction
 
 

@@ -8,8 +8,8 @@ from functools import partial
 
 from bot.domain.community import PromptRule
 from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
-from bot.domain.groups.lifecycle import review_due
-from bot.domain.groups.mandates import ends_at
+from bot.domain.groups.lifecycle import find_review_date
+from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import AHEAD, EVER, MOST_UNANSWERED, Matter, Prompt, list_occasions
 from bot.facts import meetings as meeting_facts
@@ -24,12 +24,25 @@ from bot.facts.prompts import (
     list_available,
     list_secretaries,
 )
-from bot.groups.cards import joining, mandates, news_requests, overview, reviews, standing
+from bot.groups.cards import (
+    joining,
+    lifecycle,
+    mandates,
+    news_requests,
+    report_requests,
+    reviews,
+    standing,
+    updates,
+)
+from bot.groups.cards.roles import render_new_role, render_unrepresented, render_vacancy
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Text
 
 SECRETARY = "secretary"
+TOLD_WITHIN = timedelta(days=2)
+"""News about a group may be delayed this long, to avoid the night."""
+
 REVIEWED_WITHIN = timedelta(weeks=8)
 """Time for a review after its due date."""
 
@@ -75,8 +88,8 @@ def _list_late(tx: Transaction, matter: Matter, rule: PromptRule, history: Histo
 
 UPDATE = Planned(
     "update",
-    linked=news_requests.render_report_request,
-    answered=news_requests.render_sent_report,
+    linked=report_requests.render_report_request,
+    answered=report_requests.render_sent_report,
     topic=lambda tx, prompt, speech: speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id)),
     matters=_updates,
     asked=_list_late,
@@ -118,8 +131,8 @@ NEWS_DUE = Planned(
     ),
 )
 NEWS_ASKED = PromptKind("news-asked", news_requests.render_lead_request, topic=NEWS_DUE.topic, waits=True)
-REPORT_TROUBLE = PromptKind("report-trouble", linked=news_requests.render_trouble, waits=True)
-UPDATE_HIDDEN = PromptKind("update-hidden", news_requests.render_hidden)
+REPORT_TROUBLE = PromptKind("report-trouble", linked=report_requests.render_trouble, waits=True)
+UPDATE_HIDDEN = PromptKind("update-hidden", updates.render_hidden)
 
 
 def _active_groups(tx: Transaction) -> list[Group]:
@@ -131,7 +144,7 @@ def _reviews(tx: Transaction) -> Iterator[Matter]:
     for group in _active_groups(tx):
         mandate = in_force.get(group.id)
         if mandate and group.state is not GroupState.UNDER_REVIEW:
-            due = review_due(mandate.since, tx.groups.steps(group.id), mandate.charter.review)
+            due = find_review_date(mandate.since, tx.groups.steps(group.id), mandate.charter.review)
             yield Matter(group.id, due, due + REVIEWED_WITHIN)
 
 
@@ -139,7 +152,7 @@ def _renewals(tx: Transaction) -> Iterator[Matter]:
     in_force = tx.mandates.all_current()
     for group in _active_groups(tx):
         mandate = in_force.get(group.id)
-        over_at = ends_at(mandate.charter, tx.community.zone) if mandate else tx.now
+        over_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now
         if over_at > tx.now:
             yield Matter(group.id, EVER, over_at)
 
@@ -179,7 +192,7 @@ def _vacancies(tx: Transaction) -> Iterator[Matter]:
 
 ROLE_VACANT = Planned(
     "role-vacant",
-    reviews.render_vacancy,
+    render_vacancy,
     matters=_vacancies,
     asked=list_secretaries,
     whom="secretary",
@@ -187,21 +200,21 @@ ROLE_VACANT = Planned(
 )
 
 COME_TO: Mapping[GroupState, PromptKind] = {
-    state: PromptKind(f"group-{state.value}", partial(overview.render_new_state, state), waits=True)
+    state: PromptKind(f"group-{state.value}", partial(lifecycle.render_new_state, state), waits=True)
     for state in GroupState
 }
 """the notice to a group's people for each new state"""
-REST = PromptKind("group-rest", reviews.render_rest_proposal, waits=True)
+REST = PromptKind("group-rest", lifecycle.render_rest_proposal, waits=True)
 MANDATE_ADOPTED = PromptKind("mandate-adopted", mandates.render_adopted, waits=True)
 
 STANDING_RISK = PromptKind("standing-risk", standing.render_warning, waits=True)
 STANDING_INACTIVE = PromptKind("standing-inactive", standing.render_inactive, waits=True)
 STANDING_SAID = PromptKind("standing-said", standing.render_change)
 JOINED = PromptKind("joined", joining.render_joined)
-NOT_REPRESENTED = PromptKind("unrepresented", reviews.render_unrepresented)
+NOT_REPRESENTED = PromptKind("unrepresented", render_unrepresented)
 HANDOVER_GROUP = PromptKind(
     "handover-group",
-    reviews.render_handover,
+    render_new_role,
     topic=lambda tx, prompt, speech: speech.words(
         "To start with: {name}", name=tx.groups.get(prompt.subject_id)
     ),

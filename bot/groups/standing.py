@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import timedelta
 
 from bot.domain.groups.groups import Group
 from bot.domain.groups.standing import (
@@ -11,9 +10,9 @@ from bot.domain.groups.standing import (
     Standing,
     StandingStep,
     becomes_inactive,
+    find_lapse_time,
     has_standing,
     is_warned,
-    lapses_at,
 )
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
@@ -21,12 +20,9 @@ from bot.domain.people.delegations import organisation_unit
 from bot.facts.groups import list_lead_ids
 from bot.facts.prompts import tell
 from bot.facts.standing import find_group_engagements, find_standing
-from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK
+from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK, TOLD_WITHIN
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
-
-TOLD_WITHIN = timedelta(days=2)
-"""News about a change may be delayed this long, to avoid the night."""
 
 
 def plan_standing(tx: Transaction, meeting: Meeting) -> None:
@@ -47,7 +43,11 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
         return
     for group, engagement in _all_engagements(tx):
         at_risk = find_standing(tx, engagement) is Standing.AT_RISK
-        if at_risk and lapses_at(engagement, rule) <= meeting.ends_at and not is_warned(engagement, meeting):
+        if (
+            at_risk
+            and find_lapse_time(engagement, rule) <= meeting.ends_at
+            and not is_warned(engagement, meeting)
+        ):
             step = StandingStep(engagement.organisation_id, Standing.AT_RISK, tx.now, meeting.id)
             _take(tx, group, step)
             key = join_key("standing-risk", group.id, step.organisation_id, meeting.id)

@@ -52,9 +52,3 @@ def search_entries(
         elif people := [m for m in entry.people if has_words(m.name, m.mail if by_address else "", *names)]:
             hits.append((entry, people))
     return hits
-
-
-def find_delegate(tx: Transaction, organisation: Organisation) -> Member | None:
-    mandates = tx.delegations.of_organisation(organisation.id)
-    held = next((mandate for mandate in mandates if mandate.is_plenary_delegate), None)
-    return tx.people.member(held.member_id) if held else None

@@ -2,154 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
-from contextlib import suppress
 from dataclasses import replace
 
 from bot.domain import zones
-from bot.domain.keys import Key, join_key
-from bot.domain.people.codes import INVITATION
-from bot.domain.people.delegations import Delegation, represent_self
-from bot.domain.people.organisations import Claim
 from bot.domain.people.people import (
-    IdentityKey,
     Likeness,
-    Member,
     Platform,
-    are_namesakes,
     compare_members,
     find_profile_changes,
 )
-from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.votes import LIVE_STATES, Vote
-from bot.facts.organisations import list_people_of
-from bot.facts.people import find_account_owner, find_claim
-from bot.facts.prompts import list_secretary_ids, renew_requests, replan_prompts, tell
-from bot.groups.joining import grant_wishes
-from bot.people.prompts import CLAIM, DELEGATE, HANDOVER_ORGANISATION, MAIL_INVITATION, SAME_PERSON
+from bot.domain.refusal import Refusal
+from bot.facts.people import find_account_owner
+from bot.people.merging import ask_whether_same, join_members
+from bot.people.prompts import SAME_PERSON
 from bot.people.workspaces import ask_to_admit
 from bot.phrases import Speeches
 from bot.ports import Transaction
 from bot.ports.people import KnownPerson, NotIntroduced
 from bot.requests import Hints, Request
-
-_EVERY = 1_000
-"""More votes than are ever open at the same time."""
-
-
-def _find_personal_vote(tx: Transaction, member: Member) -> Vote | None:
-    """An open vote in which people vote for themselves and this member is on the roll."""
-    live = tx.votes.list_in_state(states=LIVE_STATES, limit=_EVERY)
-    return next((vote for vote in live if represent_self(member.id).unit in vote.rule.units), None)
-
-
-def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member:
-    """Merges two members and returns the result. A place on a frozen roll is kept.
-
-    Refuses if both can vote for themselves in an open vote, because nobody may vote twice.
-    """
-    if None not in (gone.organisation_id, kept.organisation_id) and gone.organisation_id != (
-        kept.organisation_id
-    ):
-        raise Refusal(
-            "{one} and {other} are confirmed for two organisations.",
-            one=gone.name,
-            other=kept.name,
-            remedy="If they are one person, say first which organisation they have left.",
-        )
-    if _find_personal_vote(tx, gone):
-        if vote := _find_personal_vote(tx, kept):
-            raise Refusal(
-                "Both can vote for themselves in vote {number}.",
-                number=vote.id,
-                remedy=phrase("Wait until it is closed: {at}.", at=vote.closes_at),
-            )
-        gone, kept = kept, gone
-    claims = [claim for member in (gone, kept) if (claim := find_claim(tx, member))]
-    for member in (gone, kept):
-        renew_requests(tx, SAME_PERSON, member.id)
-    tx.merge_members(gone.id, kept.id)
-    tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)
-    start_mandates(tx, kept.id)
-    for claim in claims:  # one of two is gone
-        renew_requests(tx, CLAIM, claim.id)
-    return end_waiting(tx, kept.id)
-
-
-def end_waiting(tx: Transaction, member_id: int) -> Member:
-    """Ends the claim of somebody who was confirmed in another way, and grants their wishes to join."""
-    member = tx.people.member(member_id)
-    if member.organisation_id is not None and (claim := find_claim(tx, member)):
-        end_claim(tx, claim)
-    grant_wishes(tx, member)
-    return member
-
-
-def end_claim(tx: Transaction, claim: Claim) -> None:
-    """Deletes a claim, and takes the buttons off the messages that ask about it."""
-    tx.claims.delete(claim.id)
-    tx.organisations.delete_unclaimed()
-    renew_requests(tx, CLAIM, claim.id)
-
-
-def move_mail(tx: Transaction, member: Member) -> bool:
-    """Sends mail to a corrected address from now on, and ends the links that went to the old one.
-
-    Returns whether the member gets mail at all.
-    """
-    tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
-    if not tx.accounts.of_member(member.id) and tx.deliveries.list_about((MAIL_INVITATION.name,), member.id):
-        key = join_key(MAIL_INVITATION.name, member.id, tx.now)
-        tell(tx, key, MAIL_INVITATION, member.id, [member.id], deadline=tx.now + INVITATION)
-        return True
-    accounts = [
-        identity for identity in tx.accounts.of_member(member.id) if identity.key.platform is Platform.WEB
-    ]
-    if not (tx.mailboxes.get(member.id).address or any("@" in identity.key.user for identity in accounts)):
-        return False
-    tx.mailboxes.confirm(member.id, member.mail)
-    for account in accounts:
-        tx.accounts.mark_unreachable(account.key, None)  # the old address may have bounced
-    replan_prompts(tx)
-    return True
-
-
-def start_mandates(tx: Transaction, member_id: int) -> None:
-    """Gives somebody who has come the mandates for which they were named, and tells their colleagues."""
-    if not tx.accounts.of_member(member_id):
-        return
-    for held in tx.delegations.take_over(member_id):
-        details = {"member": member_id, "rank": held.rank.value}
-        tx.log.append("delegate-arrived", Key.ORGANISATION.of(held.organisation_id), details, member_id)
-        tell_about_delegate(tx, held, {member_id})
-
-
-def tell_about_delegate(tx: Transaction, held: Delegation, informed: Collection[int]) -> None:
-    """Tells the people of an organisation who votes for it now, and gives the new delegate a summary."""
-    organisation = tx.organisations.get(held.organisation_id)
-    told = {m.id for m in list_people_of(tx, organisation)} - {held.member_id, *informed}
-    tell(tx, join_key("delegate", held.id, held.reference), DELEGATE, organisation.id, told)
-    key = join_key("handover", "delegation", held.id)
-    tell(tx, key, HANDOVER_ORGANISATION, organisation.id, [held.member_id])
-
-
-def join_listed_entry(tx: Transaction, person: Member, by: int) -> Member:
-    """Merges a confirmed member with listed entries of the same name and organisation that have no account.
-
-    This is safe because somebody who knows the people there has confirmed the member.
-    """
-    if person.organisation_id is None:
-        return person
-    people = [m for m in tx.people.list_confirmed(person.organisation_id) if are_namesakes(m, person)]
-    here = [m for m in people if tx.accounts.of_member(m.id)]
-    kept = person if person in here else here[0] if len(here) == 1 else None
-    if kept is None:
-        return person
-    for listed in people:
-        if listed not in here:
-            kept = join_members(tx, listed, kept, by)
-    return kept
-
 
 _CALLED = {Platform.SLACK: "Slack", Platform.TEAMS: "Teams", Platform.WEB: "Plenary"}
 
@@ -258,24 +128,3 @@ def _recognise(tx: Transaction, met: KnownPerson, request: Request) -> KnownPers
                 raise NotIntroduced
             ask_whether_same(tx, met.member, other)
     return met
-
-
-def ask_whether_same(tx: Transaction, one: Member, other: Member) -> None:
-    first, second = sorted((one.id, other.id))
-    secretaries = list_secretary_ids(tx)
-    tell(tx, join_key("same", first, second), SAME_PERSON, one.id, secretaries, str(other.id))
-
-
-def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mapping[str, str]) -> None:
-    """Adds the new ids to known members. If somebody has already come under a new id, both are merged."""
-    for before, now in ids.items():
-        known = tx.accounts.get(IdentityKey(platform, tenant, before))
-        if known is None or before == now:
-            continue
-        newcomer = tx.accounts.get(IdentityKey(platform, tenant, now))
-        if newcomer is None:
-            tx.accounts.add_id(known, now)
-        elif newcomer.member_id != known.member_id:
-            both = tx.people.member(newcomer.member_id), tx.people.member(known.member_id)
-            with suppress(Refusal):  # both can vote now; the secretariat can merge them later
-                join_members(tx, *both, known.member_id)

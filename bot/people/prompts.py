@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.facts.prompts import REWRITTEN, PromptKind
 from bot.people.cards import (
+    absences,
     claims,
     code_mails,
     corrections,
@@ -11,8 +12,9 @@ from bot.people.cards import (
     enquiries,
     handover,
     leaving,
+    offices,
     own_data,
-    unreachable,
+    workspaces,
 )
 
 CLAIM = PromptKind("claim", claims.render_request, answered=claims.render_outcome)
@@ -25,7 +27,7 @@ SAME_PERSON = PromptKind(
     topic=lambda _, __, speech: speech.words("Is this one person?"),
 )
 LINK = PromptKind("link", corrections.render_link_request)
-OFFICE = PromptKind("office", corrections.render_offices)
+OFFICE = PromptKind("office", offices.render_offices)
 MAIL_CODE = PromptKind(
     "mail-code",
     topic=lambda _, __, speech: speech.words("A code for your mail address"),
@@ -58,7 +60,7 @@ MAIL_WELCOME = PromptKind(
 )
 
 DELEGATE = PromptKind("delegate", delegates.render_change)
-AWAY = PromptKind("away", delegates.render_absence_notice)
+AWAY = PromptKind("away", absences.render_absence_notice)
 HANDOVER_ORGANISATION = PromptKind(
     "handover-organisation",
     handover.render_new_delegate,
@@ -67,9 +69,9 @@ HANDOVER_ORGANISATION = PromptKind(
     ),
 )
 
-CONNECTION_CUT = PromptKind("connection-cut", unreachable.render_cut)
-SECRET_EXPIRES = PromptKind("secret-expires", unreachable.render_expiring_secret)
-WORKSPACE_WAITS = PromptKind("workspace-waits", unreachable.render_waiting_workspace)
+CONNECTION_CUT = PromptKind("connection-cut", workspaces.render_cut)
+SECRET_EXPIRES = PromptKind("secret-expires", workspaces.render_expiring_secret)
+WORKSPACE_WAITS = PromptKind("workspace-waits", workspaces.render_waiting_workspace)
 
 LEFT = PromptKind("left", leaving.render_left)
 ACTION_OWNERLESS = PromptKind(

@@ -1,28 +1,23 @@
-"""Notes when our app is installed in a workspace, or removed from it or from one conversation."""
+"""Notes when our app is installed in a workspace or removed, and warns about connections to it."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
-from itertools import islice
 
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key
-from bot.domain.people.people import IdentityKey, Member, Unreachable
+from bot.domain.people.people import IdentityKey, Unreachable
 from bot.facts.client_secrets import list_expiring_secrets
-from bot.facts.prompts import find_private_address, list_secretaries, list_secretary_ids, replan_prompts, tell
-from bot.people.prompts import CONNECTION_CUT, MAIL_INVITATION, SECRET_EXPIRES, WORKSPACE_WAITS
+from bot.facts.prompts import list_secretaries, list_secretary_ids, replan_prompts, tell
+from bot.people.prompts import CONNECTION_CUT, SECRET_EXPIRES, WORKSPACE_WAITS
 from bot.ports import Transaction
-from bot.ports.messenger import BY_MAIL, Connection
-from bot.ports.outgoing import PromptState
+from bot.ports.messenger import Connection
 from bot.ports.people import Installation, Tenant
 from bot.requests import ConversationKey
 from bot.sending.sender import mark_cut
 
 REMOVED = "the app was removed there"
-LOOKED_AT = 20
-"""How many people to check for the next one to invite."""
 
 
 def record_installation(tx: Transaction, installation: Installation) -> None:
@@ -78,52 +73,3 @@ def tell_about_cuts(tx: Transaction) -> None:
 def warn_about_secrets(tx: Transaction) -> None:
     for secret in list_expiring_secrets(tx):
         tell(tx, secret.key, SECRET_EXPIRES, 0, list_secretary_ids(tx), secret.key)
-
-
-Invited = Mapping[int, tuple[datetime, str]]
-"""The due time and state of the last invitation, by member."""
-
-
-_INVITED: Mapping[str, Unreachable] = {
-    PromptState.NEW: Unreachable.INVITED,
-    PromptState.SENT: Unreachable.INVITED,
-    PromptState.PARKED: Unreachable.BOUNCED,
-}
-"""The reason by the state of the last invitation, for people without an account."""
-
-
-def find_obstacle(tx: Transaction, member: Member, invited: Invited | None = None) -> Unreachable | None:
-    """Why messages do not reach a member; None if they do. `invited` saves a query for each member."""
-    cut = tx.senders.list_broken()
-    if way := find_private_address(tx, member, mails=BY_MAIL in cut):
-        if way.connection not in cut:
-            return None
-        return Unreachable.UNMAILED if way.connection == BY_MAIL else Unreachable.CUT
-    accounts = tx.accounts.of_member(member.id)
-    if known := next((account.unreachable for account in accounts if account.unreachable), None):
-        return known
-    if not accounts and not member.mail:
-        return Unreachable.ADDRESSLESS
-    if invited is None:
-        letters = tx.deliveries.list_about((MAIL_INVITATION.name,), member.id)
-        fate: str = letters[-1].fate if letters else ""
-    else:
-        _, fate = invited.get(member.id, (None, ""))
-    return _INVITED.get(fate, Unreachable.NEW)
-
-
-def list_unreached(tx: Transaction) -> list[tuple[Member, Unreachable]]:
-    acting = tx.people.list_acting_without_chat()
-    tx.read_people(acting)
-    return select_unreached(tx, acting)
-
-
-def list_next_unreached(tx: Transaction, after: int) -> list[tuple[Member, Unreachable]]:
-    """The first of them with a number above `after`. Few are checked, because votes may wait for this."""
-    following = (member for member in tx.people.list_acting_without_chat() if member.id > after)
-    return select_unreached(tx, islice(following, LOOKED_AT))
-
-
-def select_unreached(tx: Transaction, members: Iterable[Member]) -> list[tuple[Member, Unreachable]]:
-    invited = tx.deliveries.latest_by_member(MAIL_INVITATION.name)
-    return [(member, why) for member in members if (why := find_obstacle(tx, member, invited))]

@@ -9,7 +9,6 @@ from bot.elections.commands import candidacies, elections, nominations, seats
 from bot.groups.commands import (
     calls,
     channels,
-    groups,
     joining,
     lifecycle,
     links,
@@ -17,13 +16,15 @@ from bot.groups.commands import (
     mandates,
     new_update,
     outputs,
+    overview,
     proposals,
     reports,
+    roles,
     standing,
     updates,
 )
+from bot.home.commands import catch_up, quiet_hours, settings, start, why
 from bot.home.commands import help as help_commands
-from bot.home.commands import settings, start, why
 from bot.meetings.commands import (
     actions,
     agenda,
@@ -40,16 +41,22 @@ from bot.meetings.commands import (
     sign_ups,
 )
 from bot.people.commands import (
+    absences,
     accounts,
-    admission,
     claims,
     corrections,
     delegates,
     directory,
     enquiries,
+    fewer_messages,
+    handover,
+    invitations,
     leaving,
     mail,
+    offices,
+    organisation_import,
     own_data,
+    workspaces,
 )
 from bot.phrases import Speech
 from bot.prompts.commands import briefing, desk
@@ -79,12 +86,14 @@ from bot.votes.commands import (
 def all_commands(speeches: Iterable[Speech]) -> Registry:
     """All commands with their names in these languages. Two commands with the same name are an error."""
     subjects = (
-        start, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda, outputs, groups,
-        mandates, mandate_drafts, proposals, lifecycle, standing, channels, meetings, sessions, attendance,
-        agenda_items, decisions, actions, search, calendar_feeds, minutes, minutes_corrections, motions,
-        quick_polls, poll_answers, message_menu, drafts, consensus, elections, nominations, candidacies,
-        closing, extending, resuming, ties, challenges, recusing, recorded_ballots, settings, corrections,
-        desk, briefing, leaving, mail, accounts, delegates, admission, own_data, tools, seats, why, sign_ups,
-        joining, links, claims, directory, backgrounds, calls, enquiries, new_update, reports,
+        start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
+        outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing, channels,
+        meetings, sessions, attendance, agenda_items, decisions, actions, search, calendar_feeds, minutes,
+        minutes_corrections, motions, quick_polls, poll_answers, message_menu, drafts, consensus, elections,
+        nominations, candidacies, closing, extending, resuming, ties, challenges, recusing,
+        recorded_ballots, settings, quiet_hours, corrections, offices, desk, briefing, leaving, absences,
+        mail, fewer_messages, accounts, delegates, handover, invitations, workspaces, organisation_import,
+        own_data, tools, seats, why, sign_ups, joining, links, claims, directory, backgrounds, calls,
+        enquiries, new_update, reports,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -15,7 +15,7 @@ from bot.domain.tools.webhooks import SHOWN
 from bot.domain.votes.votes import VoteState
 from bot.facts.groups import list_outdated_groups
 from bot.people.cards.unreachable import WHY
-from bot.people.workspaces import select_unreached
+from bot.people.unreachable import select_unreached
 from bot.ports import Transaction
 from bot.ports.outgoing import Queue
 from bot.ports.votes import Seals

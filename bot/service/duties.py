@@ -15,7 +15,7 @@ from bot.domain.votes.votes import COUNTED_STATES, VoteState
 from bot.elections.stages import ELECTION_TIMERS
 from bot.groups.lifecycle import GROUP_TIMERS
 from bot.meetings.calendar import MEETING_TIMERS, plan_agenda
-from bot.people.leaving import PEOPLE_TIMERS
+from bot.people.timers import PEOPLE_TIMERS
 from bot.phrases import Speeches
 from bot.ports import Store, Transaction
 from bot.ports.timers import Occurrences, Timer, TimerKind

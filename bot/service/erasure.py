@@ -9,7 +9,7 @@ from functools import partial
 from bot.domain.people.retention import Kept
 from bot.domain.refusal import Refusal
 from bot.facts.prompts import build_rewriting
-from bot.people import leaving
+from bot.people import erasure
 from bot.phrases import Speeches
 from bot.ports import Store, Transaction
 from bot.ports.outgoing import Message
@@ -76,8 +76,8 @@ AT_ONCE = 100
 
 async def forget_due(store: Store, words: Speeches, url: str) -> None:
     """First their name goes from texts of others, because afterwards nobody knows it."""
-    for who in await store.read(leaving.list_due):
-        if await store.run(partial(leaving.spare_if_needed, member_id=who)):
+    for who in await store.read(erasure.list_due):
+        if await store.run(partial(erasure.spare_if_needed, member_id=who)):
             continue
         messages = await store.read(_list_messages)
         shown: list[Shown] = []
@@ -87,11 +87,11 @@ async def forget_due(store: Store, words: Speeches, url: str) -> None:
                 partial(find_messages_naming, among=some, member_id=who, words=words, url=url)
             )
         before: Sequence[Mention] = ()
-        while mentions := await store.read(partial(leaving.list_mentions, member_id=who)):
+        while mentions := await store.read(partial(erasure.list_mentions, member_id=who)):
             if mentions == before:
                 break
             before = mentions
-            await store.run(partial(leaving.remove_name, member_id=who, mentions=mentions, words=words))
+            await store.run(partial(erasure.remove_name, member_id=who, mentions=mentions, words=words))
         await store.run(partial(_forget_member, who=who, shown=shown, words=words))
 
 
@@ -101,5 +101,5 @@ def _list_messages(tx: Transaction) -> list[Shown]:
 
 
 def _forget_member(tx: Transaction, who: int, shown: Sequence[Shown], words: Speeches) -> None:
-    leaving.erase_member(tx, who, words)
+    erasure.erase_member(tx, who, words)
     renew_messages(tx, shown)

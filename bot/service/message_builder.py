@@ -14,7 +14,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.prompts import REWRITTEN, build_mail_address, find_private_address, replan_prompts
 from bot.facts.questions import find_question
 from bot.meetings.announcements import is_too_late
-from bot.people.commands import mail
+from bot.people import code_mails
 from bot.phrases import Speech, Speeches
 from bot.ports import Address, Gone, Spoilt, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
@@ -175,7 +175,9 @@ class MessageBuilder:
             return PreparedMessage(notes=(_give_back(message),))
         written = None
         if member and self._mails:
-            written = mail.write_letter(tx, delivery.prompt, member, self.speeches(member.language), self.url)
+            written = code_mails.write_code_mail(
+                tx, delivery.prompt, member, self.speeches(member.language), self.url
+            )
         if member is None or written is None:
             return PreparedMessage(notes=(_skip(message, "nothing left to ask"),))
         to, card = written

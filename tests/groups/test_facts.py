@@ -9,7 +9,7 @@ import pytest
 from bot.domain.groups.groups import GroupState, GroupStep
 from bot.facts.briefing import list_news_for
 from bot.facts.groups import list_groups_with, list_people_in_charge, list_reporting_groups
-from bot.groups.cards.overview import render_last_step
+from bot.groups.cards.lifecycle import render_last_step
 from bot.ports import Transaction
 from tests.rigs.office import WORDS, find_group
 from tests.rigs.room import DAY, Room

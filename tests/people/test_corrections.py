@@ -8,9 +8,9 @@ import pytest
 
 from adapters.text.catalogues import load_speeches
 from bot.domain.people.people import IdentityKey, Platform
-from bot.people.commands.accounts import sign_in
 from bot.people.founding import name_secretaries
 from bot.people.identities import rename_ids
+from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.requests import Hints
 from bot.views import Button, Form, Several

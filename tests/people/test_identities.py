@@ -11,9 +11,9 @@ from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
-from bot.people.commands.accounts import sign_in
-from bot.people.founding import load_organisations
+from bot.people.organisation_import import load_organisations
 from bot.people.prompts import SAME_PERSON
+from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.prompts.kinds import list_duties
 from bot.requests import Hints, Reply, encode_reply

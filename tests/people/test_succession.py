@@ -6,9 +6,9 @@ import pytest
 
 from bot.domain.community import OrganisationRow
 from bot.domain.people.people import Member
-from bot.people.commands.accounts import sign_in
-from bot.people.founding import load_organisations
+from bot.people.organisation_import import load_organisations
 from bot.people.prompts import SAME_PERSON
+from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.requests import Hints
 from tests.rigs.finding import code_in

@@ -13,7 +13,7 @@ from bot.domain.people.hours import Hours
 from bot.domain.people.people import IdentityKey, Member, Platform, Unreachable
 from bot.facts.prompts import tell
 from bot.people.prompts import MAIL_INVITATION
-from bot.people.workspaces import find_obstacle, list_unreached
+from bot.people.unreachable import find_obstacle, list_unreached
 from bot.ports import Transaction
 from bot.ports.outgoing import PlannedPrompt
 from bot.requests import Hints

@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
-from bot.people.identities import add_account_ids
+from bot.people.merging import add_account_ids
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Hints
 from tests.store.scene import Database, account, found, group_id, person

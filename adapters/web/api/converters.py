@@ -11,7 +11,7 @@ from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
 from bot.domain.groups.calls import Call
-from bot.domain.groups.groups import Group, represented_organisations
+from bot.domain.groups.groups import Group, find_represented
 from bot.domain.groups.updates import Update
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
@@ -87,7 +87,7 @@ def describe_group(reader: Reader, group: Group) -> schemas.Group:
         kind=group.kind.value,
         state=group.state.value,
         name=reader.texts(group.names),
-        organisations=len(represented_organisations(reader.tx.memberships.of_group(group.id))),
+        organisations=len(find_represented(reader.tx.memberships.of_group(group.id))),
         mandate=_describe_mandate(reader, group),
         url=f"{reader.url}/groups{page}",
     )

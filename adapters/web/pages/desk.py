@@ -22,7 +22,7 @@ from adapters.web.visits import Visit
 from bot.domain.people.organisation_import import COLUMNS, LARGEST, TOO_LARGE
 from bot.domain.tables import ListRefused
 from bot.people.cards import organisation_import
-from bot.people.commands.admission import PAGE
+from bot.people.commands.organisation_import import PAGE
 from bot.prompts.cards import desk as cards
 from bot.prompts.commands.desk import build_desk
 from bot.requests import Args, Reply
@@ -51,7 +51,7 @@ def routes(site: Site) -> list[Route]:
             session.refuse_forged(form.get("token", ""), visit.token)
             saved = await asyncio.to_thread(read_table_text, content)
         except ListRefused as refused:
-            wrong = organisation_import.problems(refused.problems, visit.speech)
+            wrong = organisation_import.render_problems(refused.problems, visit.speech)
             card = visit.speech.card(visit.speech.words("Load a list"), *wrong)
             return await answer.show_reply(site, visit, Reply(card, refused=True))
         args = Args.from_form({"list": forms.clean_text(saved.text), PAGE: "yes"})

@@ -19,18 +19,18 @@ from bot.domain.groups.groups import (
     Group,
     Membership,
     can_be_joined,
-    represented_organisations,
+    find_represented,
 )
-from bot.domain.groups.mandates import DeliverableProgress, Mandate, deliverable_progress, ends_at
+from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.drafts import Door
 from bot.domain.votes.endorsements import Subject
 from bot.facts.votes import list_open_votes
-from bot.groups.cards import overview, updates
+from bot.groups.cards import lifecycle, overview, updates
 from bot.groups.cards.joining import find_purpose
-from bot.groups.cards.mandates import text_or_original
+from bot.groups.cards.mandates import choose_text
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Prose, plain
@@ -61,10 +61,8 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
         "name": group.title_in(speech.language),
         "state": "" if group.state in ACTIVE_STATES else speech.name("group state", group.state.value),
         "purpose": purpose,
-        "objectives": [plain(text_or_original(objective.texts, speech)) for objective in objectives],
-        "units": speech.count(
-            "{count} organisation", "{count} organisations", len(represented_organisations(people))
-        ),
+        "objectives": [plain(choose_text(objective.texts, speech)) for objective in objectives],
+        "units": speech.count("{count} organisation", "{count} organisations", len(find_represented(people))),
         "mandate": _measure_mandate(tx, mandate, speech) if mandate else (),
         "about": [endorsements.render_endorsement(tx, subject, speech, HERE)] if subject else [],
         "can_be_joined": can_be_joined(group),
@@ -76,7 +74,7 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
     doors = {door for door, groups in list_doors(tx, visit).items() if group.id in groups}
     call = tx.calls.get_next(group.id)
     return page | {
-        "about": [*page["about"], *overview.render_gaps(tx, group, speech)],
+        "about": [*page["about"], *lifecycle.render_gaps(tx, group, speech)],
         "is_in": bool(roles),
         "runs": runs,
         "limit": LIMIT,
@@ -177,7 +175,7 @@ def _describe_people(tx: Transaction, people: Sequence[Membership], speech: Spee
 def _measure_mandate(tx: Transaction, mandate: Mandate, speech: Speech) -> list[Measure]:
     """Two bars: how many deliverables are done, and how much of the time has passed."""
     zone = tx.community.zone
-    come = deliverable_progress(mandate, tx.now, zone)
+    come = sort_deliverables(mandate, tx.now, zone)
     time_over = _measure_time(mandate, tx.now, zone, speech)
     return [_measure_deliverables(come, speech), time_over] if come.total else [time_over]
 
@@ -194,7 +192,7 @@ def _measure_deliverables(come: DeliverableProgress, speech: Speech) -> Measure:
 
 def _measure_time(mandate: Mandate, now: datetime, zone: str, speech: Speech) -> Measure:
     begins = datetime.combine(mandate.charter.start, time(), ZoneInfo(zone))
-    ends = ends_at(mandate.charter, zone)
+    ends = find_mandate_end(mandate.charter, zone)
     share = min(max((now - begins) / (ends - begins), 0), 1)
     words = (
         speech.words("Its mandate ended {ago}", ago=format_distance(ends, now, speech.language))

@@ -11,7 +11,7 @@ from adapters.web.pages.report import build_report_page
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, can_be_joined, represented_organisations
+from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, can_be_joined, find_represented
 from bot.domain.groups.standing import has_standing
 from bot.domain.spelling import read_number
 from bot.elections.cards.seats import render_seats
@@ -61,7 +61,7 @@ def list_groups(tx: Transaction, visit: Visit) -> list[Content]:
 
 def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     speech, memberships = visit.speech, tx.memberships.of_group(group.id)
-    units = len(represented_organisations(memberships))
+    units = len(find_represented(memberships))
     votes = len(tx.votes.open_in(group.id)) if visit.sees else 0
     is_own = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
     is_wished = visit.member is not None and group.id in tx.join_wishes.of_member(visit.member.id)

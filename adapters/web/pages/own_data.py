@@ -54,14 +54,14 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
     return {
         "sections": [
             {
-                "title": cards.title(kept, speech),
-                "why": cards.why(kept, speech),
-                "until": plain(cards.until(tx, kept, speech)),
+                "title": cards.name_kind(kept, speech),
+                "why": cards.explain_kind(kept, speech),
+                "until": plain(cards.describe_period(tx, kept, speech)),
                 "table": _render_table(tx, rows, visit),
             }
             for kept, rows in collect_own_data(tx, member).items()
         ],
-        "exports": (cards.exports(tx, member, speech),),
+        "exports": (cards.render_exports(tx, member, speech),),
         "forget": (speech.button("Forget me", "forget"),),
     }
 
@@ -119,9 +119,9 @@ def _write_data(tx: Transaction, visit: Visit) -> str:
     kept = [
         {
             "kind": kind.value,
-            "what": cards.title(kind, speech),
-            "why": cards.why(kind, speech),
-            "until": plain(cards.until(tx, kind, speech)),
+            "what": cards.name_kind(kind, speech),
+            "why": cards.explain_kind(kind, speech),
+            "until": plain(cards.describe_period(tx, kind, speech)),
             "entries": [{"table": row.table, **_write_times(row.values)} for row in rows],
         }
         for kind, rows in collect_own_data(tx, member).items()
@@ -141,6 +141,6 @@ def build_profile(tx: Transaction, visit: Visit) -> Content:
     mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
     groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
     return {
-        "about": start.about(tx, member, visit.speech)[1:],
+        "about": start.render_profile(tx, member, visit.speech)[1:],
         "groups": [(f"/groups/{group.slug}", group.name_in(visit.speech.language)) for group in groups],
     }

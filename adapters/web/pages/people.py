@@ -18,7 +18,8 @@ from bot.domain.people.people import Member
 from bot.domain.spelling import read_number
 from bot.facts.organisations import name_voting_rights
 from bot.people.cards import claims, directory
-from bot.people.directory import Entry, find_delegate, list_entries, search_entries
+from bot.people.delegates import find_delegate
+from bot.people.directory import Entry, list_entries, search_entries
 from bot.ports import Transaction
 from bot.views import plain
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from adapters.text.times import format_weekday
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import Group, represented_organisations
+from bot.domain.groups.groups import Group, find_represented
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST
 from bot.domain.groups.updates import ReportState, Update
 from bot.domain.instants import wall
@@ -81,7 +81,7 @@ def build_report_page(tx: Transaction, slug: str, visit: Visit) -> Content | Non
         return page
     draft, hint = report_drafts.find_draft(tx, group, meeting, speech)
     facts, previous = reports.collect_facts(tx, group, meeting), progress["previous"]
-    organisations = represented_organisations(tx.memberships.of_group(group.id))
+    organisations = find_represented(tx.memberships.of_group(group.id))
     asked_at = report_drafts.find_last_request(tx, group)
     return page | {
         "meeting": meeting.id,

@@ -26,8 +26,8 @@ from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_waiting_votes
 from bot.groups.cards.joining import find_purpose
 from bot.home.cards.start import explain_plenary
-from bot.people.commands.accounts import sign_in
-from bot.people.commands.mail import send_sign_in_link
+from bot.people.code_mails import send_sign_in_link
+from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.requests import Args, Hints

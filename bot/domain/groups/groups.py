@@ -145,14 +145,13 @@ class GroupLink:
     url: str
 
 
-MOST_LINKS = 5
 LONGEST_NAME = 20
 """Maximum number of words in a group's name."""
 UNREPRESENTED = timedelta(weeks=4)
 """An organisation without a representative leaves the group after this time."""
 
 
-def vacant_roles(group: Group, memberships: Iterable[Membership]) -> tuple[Role, ...]:
+def find_vacant_roles(group: Group, memberships: Iterable[Membership]) -> tuple[Role, ...]:
     """Lead and focal point, if nobody has that role now. A co-lead counts as a lead."""
     if group.kind is not GroupKind.WORKING or group.state not in ACTIVE_STATES:
         return ()
@@ -161,16 +160,16 @@ def vacant_roles(group: Group, memberships: Iterable[Membership]) -> tuple[Role,
     return tuple(role for role, by in needed if not held & by)
 
 
-def represented_organisations(memberships: Iterable[Membership]) -> frozenset[int]:
+def find_represented(memberships: Iterable[Membership]) -> frozenset[int]:
     return frozenset(
         m.organisation_id for m in memberships if m.role is Role.REPRESENTATIVE and m.until is None
     )
 
 
-def unrepresented_since_last(memberships: Iterable[Membership], now: datetime) -> tuple[Membership, ...]:
+def find_last_representatives(memberships: Iterable[Membership], now: datetime) -> tuple[Membership, ...]:
     """The last of the former representatives of each organisation that is still in the group without one."""
     known = tuple(memberships)
-    present = represented_organisations(known)
+    present = find_represented(known)
     ended = sorted((m.until, m.id, m) for m in known if m.role is Role.REPRESENTATIVE and m.until is not None)
     last = {m.organisation_id: m for until, _, m in ended if now < until + UNREPRESENTED}
     return tuple(m for organisation, m in last.items() if organisation not in present)

@@ -85,7 +85,7 @@ class GroupLife:
         """When the review of its mandate was due; None if it is not due, or already under way."""
         if self.mandate is None or self.group.state not in ACTIVE_STATES - {GroupState.UNDER_REVIEW}:
             return None
-        due = review_due(self.mandate.since, self.steps, self.mandate.charter.review)
+        due = find_review_date(self.mandate.since, self.steps, self.mandate.charter.review)
         return due if now >= due else None
 
     @property
@@ -150,6 +150,6 @@ class GroupLife:
         return before[-1] if before and before[-1] in _RUNNING else GroupState.ACTIVE
 
 
-def review_due(since: datetime, steps: Sequence[GroupStep], rhythm: timedelta) -> datetime:
+def find_review_date(since: datetime, steps: Sequence[GroupStep], rhythm: timedelta) -> datetime:
     """When the review of a mandate is due, counted from the last review or from its beginning."""
     return max([since, *(step.at for step in steps if step.report)]) + rhythm

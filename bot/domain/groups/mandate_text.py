@@ -24,11 +24,11 @@ _NUMBERED = re.compile(r"(\d{1,3})[.)] (.+)")
 _PROMISED = re.compile(r"\s*(.*?\S)[\s,;:–—-]+(\d{4}-\d{2}-\d{2})[.,;]?(?=\s|$)")
 _SOURCE = re.compile(r"(.*?)\s*(https?://\S+)?")
 
-Said = Mapping[str, str]
+Fields = Mapping[str, str]
 """Text per field. A missing field changes nothing, an empty one is deleted."""
 
 
-def charter_fields(charter: Charter, language: str) -> dict[str, str]:
+def write_charter_fields(charter: Charter, language: str) -> dict[str, str]:
     """The mandate in one language, as the values of a form."""
     return {
         "purpose": dict(charter.purpose).get(language, ""),
@@ -53,7 +53,7 @@ def _source_line(source: Source | None, language: str) -> str:
     return f"{dict(source.titles).get(language, '')} {source.url}".strip() if source else ""
 
 
-def revise_charter(base: Charter, fields: Said, original: str, earlier: Iterable[Charter] = ()) -> Charter:
+def revise_charter(base: Charter, fields: Fields, original: str, earlier: Iterable[Charter] = ()) -> Charter:
     """Applies `said` to `base` in the original language. Refuses an invalid mandate.
 
     A changed text loses its translations, which would be outdated. Numbers of `earlier` objectives and
@@ -84,14 +84,16 @@ def revise_charter(base: Charter, fields: Said, original: str, earlier: Iterable
     return drafted
 
 
-def _purpose(fields: Said, base: Charter, original: str) -> str:
+def _purpose(fields: Fields, base: Charter, original: str) -> str:
     purpose = " ".join(fields.get("purpose", dict(base.purpose).get(original, "")).split())
     if not purpose:
         raise Refusal("A mandate needs a purpose.", remedy="One sentence is enough.")
     return _refuse_too_long(purpose)
 
 
-def _objectives(base: Charter, fields: Said, original: str, ever: Iterable[Charter]) -> tuple[Objective, ...]:
+def _objectives(
+    base: Charter, fields: Fields, original: str, ever: Iterable[Charter]
+) -> tuple[Objective, ...]:
     if "objectives" not in fields and base.objectives:
         return base.objectives
     known = {o.number: o.texts for o in base.objectives}
@@ -103,7 +105,7 @@ def _objectives(base: Charter, fields: Said, original: str, ever: Iterable[Chart
 
 
 def _deliverables(
-    base: Charter, fields: Said, original: str, ever: Iterable[Charter]
+    base: Charter, fields: Fields, original: str, ever: Iterable[Charter]
 ) -> tuple[Deliverable, ...]:
     if "deliverables" not in fields:
         return base.deliverables
@@ -172,7 +174,7 @@ def _refuse_too_long(text: str) -> str:
     return text
 
 
-def _day(fields: Said, name: str, before: date) -> date:
+def _day(fields: Fields, name: str, before: date) -> date:
     if name in fields:
         return read_day(fields[name])
     if before == date.min:
@@ -189,14 +191,14 @@ def read_day(words: str) -> date:
         ) from None
 
 
-def _number(fields: Said, name: str, before: int, most: int) -> int:
+def _number(fields: Fields, name: str, before: int, most: int) -> int:
     words = fields.get(name, str(before)).strip()
     if not 1 <= read_number(words) <= most:
         raise Refusal("“{words}” is not a number from 1 to {most}.", words=words, most=most)
     return read_number(words)
 
 
-def _source(fields: Said, name: str, before: Source | None, original: str) -> Source | None:
+def _source(fields: Fields, name: str, before: Source | None, original: str) -> Source | None:
     if name not in fields:
         return before
     match = _SOURCE.fullmatch(" ".join(fields[name].split()))
@@ -208,7 +210,7 @@ def _source(fields: Said, name: str, before: Source | None, original: str) -> So
     )
 
 
-def translate_charter(base: Charter, fields: Said, language: str) -> Charter:
+def translate_charter(base: Charter, fields: Fields, language: str) -> Charter:
     """Sets the texts of another language than the original; an empty text deletes the translation."""
     objectives = _by_number(fields, "objectives", [o.number for o in base.objectives])
     deliverables = _by_number(fields, "deliverables", [d.number for d in base.deliverables])
@@ -228,7 +230,7 @@ def translate_charter(base: Charter, fields: Said, language: str) -> Charter:
     )
 
 
-def _by_number(fields: Said, name: str, numbers: Sequence[int]) -> dict[int, str]:
+def _by_number(fields: Fields, name: str, numbers: Sequence[int]) -> dict[int, str]:
     """The translations by the number at their beginning, or in order. Due days are ignored."""
     texts: dict[int, str] = {}
     for line in _lines(fields.get(name, "").splitlines()):

@@ -42,6 +42,6 @@ class Output:
         raise LookupError(f"output {self.id} has no version {number}")
 
 
-def checked_title(text: str) -> str:
+def check_output_title(text: str) -> str:
     """The title as it will be stored. Refuses an empty one or one that is too long."""
     return check_title(text, LONGEST_TITLE, Refusal("An output needs a title."))

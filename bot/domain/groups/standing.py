@@ -90,7 +90,7 @@ class Engagement:
         return any(act.at > at for act in self.acts)
 
 
-def lapses_at(engagement: Engagement, rule: StandingRule) -> datetime:
+def find_lapse_time(engagement: Engagement, rule: StandingRule) -> datetime:
     """When the organisation will have done too little if it does nothing more. Pauses do not count."""
     latest = sorted(act.at for act in engagement.acts)[-rule.acts :]
     enough = len(latest) == rule.acts
@@ -106,7 +106,7 @@ def lapses_at(engagement: Engagement, rule: StandingRule) -> datetime:
     return at + left
 
 
-def current_override(engagement: Engagement, now: datetime) -> StandingStep | None:
+def find_override(engagement: Engagement, now: datetime) -> StandingStep | None:
     """The override that is valid now. “Inactive” ends with the organisation's next act."""
     last = _last_change(engagement)
     if last is None or last.until is None or last.until <= now:
@@ -115,11 +115,11 @@ def current_override(engagement: Engagement, now: datetime) -> StandingStep | No
     return None if ended else last
 
 
-def current_standing(
+def calculate_standing(
     engagement: Engagement, rule: StandingRule, coming: Meeting | None, now: datetime
 ) -> Standing:
     """The standing now. `coming` is the current or next meeting."""
-    if override := current_override(engagement, now):
+    if override := find_override(engagement, now):
         return override.standing
     if _is_still_inactive(engagement, rule):
         return Standing.INACTIVE
@@ -136,11 +136,11 @@ def _is_still_inactive(engagement: Engagement, rule: StandingRule) -> bool:
     last = _last_change(engagement)
     if last is None or last.standing is not Standing.INACTIVE or last.member_id is not None:
         return False
-    return not engagement.has_acted_since(last.at) and lapses_at(engagement, rule) <= last.at
+    return not engagement.has_acted_since(last.at) and find_lapse_time(engagement, rule) <= last.at
 
 
 def _is_at_risk(engagement: Engagement, rule: StandingRule, coming: Meeting | None, now: datetime) -> bool:
-    lapses = lapses_at(engagement, rule)
+    lapses = find_lapse_time(engagement, rule)
     if coming is None or now < coming.starts_at - rule.warning:
         return lapses <= now
     return lapses <= coming.ends_at
@@ -155,11 +155,11 @@ def is_warned(engagement: Engagement, meeting: Meeting) -> bool:
 
 def becomes_inactive(engagement: Engagement, rule: StandingRule, meeting: Meeting, now: datetime) -> bool:
     """Whether it becomes inactive after the meeting: it got a warning and has done nothing since."""
-    at_risk = current_standing(engagement, rule, meeting, now) is Standing.AT_RISK
+    at_risk = calculate_standing(engagement, rule, meeting, now) is Standing.AT_RISK
     return at_risk and is_warned(engagement, meeting)
 
 
-def common_absences(absences: Iterable[Absence], members: Iterable[int]) -> tuple[Span, ...]:
+def find_common_absences(absences: Iterable[Absence], members: Iterable[int]) -> tuple[Span, ...]:
     """The times during which all members were away; none without members."""
     known = tuple(absences)
     spans = [_join_spans((a.since, a.until) for a in known if a.member_id == member) for member in members]
@@ -183,14 +183,14 @@ def _join_spans(spans: Iterable[Span]) -> list[Span]:
     return joined
 
 
-def visible_acts(member: Member, engagement: Engagement, disclosed: Container[int]) -> tuple[Act, ...]:
+def select_visible_acts(member: Member, engagement: Engagement, disclosed: Container[int]) -> tuple[Act, ...]:
     """The acts that a member may see. Others' ballots only in `disclosed` votes, whose result shows them."""
     if "secretary" in member.community_roles or engagement.organisation_id == member.organisation_id:
         return engagement.acts
     return tuple(act for act in engagement.acts if act.vote_id is None or act.vote_id in disclosed)
 
 
-def deeds_by_period(acts: Iterable[Act], ends: Sequence[datetime]) -> tuple[frozenset[Deed], ...]:
+def list_deeds_by_period(acts: Iterable[Act], ends: Sequence[datetime]) -> tuple[frozenset[Deed], ...]:
     """What was done in each period. `ends` are the ends of consecutive periods."""
     known = tuple(acts)
     return tuple(

@@ -13,10 +13,10 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Prompt
 from bot.facts.groups import find_lead
 from bot.facts.people import list_confirmers, mention
-from bot.groups.cards.mandates import render_latest
+from bot.groups.cards.updates import render_excerpt
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Element, Link, Spans, Strong, Style, Text
+from bot.views import Actions, Button, Card, Element, Spans, Strong, Style
 
 MOST_GROUPS = 5
 """How many groups a message describes. The others are in a menu."""
@@ -72,7 +72,7 @@ def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech
     return speech.card(
         speech.words("Welcome to {group}", group=group),
         speech.paragraph(*outlook) if outlook else None,
-        *(render_latest(update, speech) for update in news),
+        *(render_excerpt(update, speech) for update in news),
         Actions((show, speech.button("Write an update", "update", group.slug))),
         speech.paragraph(*_describe_role(tx, group, member, speech), style=Style.MUTED),
     )
@@ -158,7 +158,3 @@ def build_newcomer_buttons(speech: Speech) -> tuple[Button, Button]:
 
 ENTER = "enter"
 """Said to `link` instead of a code: asks for one."""
-
-
-def render_links(tx: Transaction, group: Group, speech: Speech) -> list[Text]:
-    return [speech.paragraph(Link(link.title, link.url)) for link in tx.groups.links(group.id)]

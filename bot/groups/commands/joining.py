@@ -14,7 +14,7 @@ from bot.domain.groups.groups import (
     LEADING,
     Group,
     Role,
-    represented_organisations,
+    find_represented,
     require_active,
 )
 from bot.domain.keys import Key, join_key
@@ -24,7 +24,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.people import find_claim
 from bot.facts.prompts import tell
 from bot.groups.cards import joining as cards
-from bot.groups.cards.overview import kind_name, render_lapses
+from bot.groups.cards.overview import name_kind, render_lapses
 from bot.groups.joining import join_group, leave_group
 from bot.groups.prompts import NOT_REPRESENTED
 from bot.requests import Reply
@@ -64,9 +64,9 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
     rows = (
         (
             group.name_in(ctx.language),
-            kind_name(group, speech),
+            name_kind(group, speech),
             speech.name("group state", group.state.value),
-            str(len(represented_organisations(ctx.tx.memberships.of_group(group.id)))),
+            str(len(find_represented(ctx.tx.memberships.of_group(group.id)))),
             speech.words("yes") if group.id in own else "",
         )
         for group in ctx.tx.groups.all()

@@ -8,31 +8,33 @@ from datetime import date
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import show_form
-from bot.commands.params import GROUP, PERSON, offer_names
+from bot.commands.params import GROUP, offer_names
 from bot.commands.registry import Router
-from bot.domain.community import GroupKind
-from bot.domain.groups.groups import IN_CHARGE, JOINABLE, Group, GroupState, GroupStep, Role
+from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import ENDINGS, GroupMove, can_take
 from bot.domain.groups.mandate_text import read_day
-from bot.domain.groups.mandates import ends_at
+from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.instants import wall
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.facts.groups import find_group_life, list_lead_ids, list_outdated_groups
-from bot.facts.prompts import replan_prompts, tell
-from bot.groups import lifecycle
-from bot.groups.cards import mandates
-from bot.groups.cards import overview as cards
-from bot.groups.joining import represent_leads
-from bot.groups.lifecycle import DECISION, REASON, REPORT, UNTIL, limited_text, take_step
-from bot.groups.prompts import HANDOVER_GROUP
-from bot.phrases import marked
+from bot.facts.prompts import replan_prompts
+from bot.groups.cards import lifecycle, mandates
+from bot.groups.decisions import DECISION, read_decision, read_long_text
+from bot.groups.lifecycle import plan_next_step, take_step
 from bot.requests import Reply
-from bot.views import Element, Strong
+from bot.views import Element
 from bot.votes.endorsements import refresh_mandate
 
 router = Router()
+
+REPORT = Param(
+    "report", Takes.TEXT, "Final report", after="report", hint="What was achieved, and where the outputs went"
+)
+REASON = Param("reason", Takes.TEXT, "Reason", after="because", hint="Why there is no final report")
+UNTIL = Param("until", Takes.WORD, "Until the end of", after="until", hint="A date such as 2028-12-31")
+OPTIONAL = tuple(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON))
 
 STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", GroupMove))
 
@@ -44,7 +46,7 @@ STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", Group
     summary="Approve, extend, complete, rest, revive or close a group under a decision",
     example="group {group} close under “Decision 4” report “All modules are on the site.”",
     tells=True,
-    params=(GROUP, STEP, *lifecycle.OPTIONAL),
+    params=(GROUP, STEP, *OPTIONAL),
     title="Change a group",
 )
 def group(ctx: Context) -> Reply:
@@ -85,9 +87,9 @@ def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if not ctx.text("decision"):
         proposed = mandates.render_draft(draft.charter, ctx.speech) if draft else []
         return _ask_for_missing(ctx, group, move, (DECISION,), proposed)
-    decision = lifecycle.read_decision(ctx, group)
+    decision = read_decision(ctx, group)
     if draft:
-        if ends_at(draft.charter, ctx.tx.community.zone) <= ctx.now:
+        if find_mandate_end(draft.charter, ctx.tx.community.zone) <= ctx.now:
             raise Refusal(
                 "The mandate that was proposed has ended already, on {day}.",
                 day=draft.charter.end,
@@ -105,7 +107,7 @@ def _extend(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if not (ctx.text("decision") and ctx.text("until")):
         return _ask_for_missing(ctx, group, move, (UNTIL, DECISION))
     extended = replace(mandate.charter, end=_read_later_day(ctx, mandate.charter.end))
-    decision = lifecycle.read_decision(ctx, group)
+    decision = read_decision(ctx, group)
     ctx.tx.mandates.adopt(group.id, extended, decision)
     refresh_mandate(ctx.tx, group)
     return _take_step(ctx, group, GroupStep(GroupState.EXTENDED, ctx.now, ctx.member.id, decision))
@@ -122,7 +124,7 @@ def _read_later_day(ctx: Context, than: date) -> date:
 def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
     """Completes or closes a group, after its last open vote if there is one."""
     led = bool(list_lead_ids(ctx.tx, group.id))
-    report, reason = limited_text(ctx, "report"), limited_text(ctx, "reason")
+    report, reason = read_long_text(ctx, "report"), read_long_text(ctx, "reason")
     needs_report = led or move is GroupMove.COMPLETE
     if not ctx.text("decision") or not (report or (reason and not needs_report)):
         return _ask_for_missing(
@@ -130,7 +132,7 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
         )
     ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
     state = ending if ctx.tx.votes.open_in(group.id) else ENDINGS[ending]
-    decision = lifecycle.read_decision(ctx, group)
+    decision = read_decision(ctx, group)
     ctx.final = True
     return _take_step(
         ctx, group, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
@@ -150,14 +152,14 @@ def _rest(ctx: Context, group: Group, move: GroupMove) -> Reply:
     life = find_group_life(ctx.tx, group)
     if not (ctx.text("decision") or life.rest_proposal(ctx.now) or life.is_over(ctx.now)):
         return _ask_for_missing(ctx, group, move, (DECISION,))
-    decision = lifecycle.read_decision(ctx, group)
+    decision = read_decision(ctx, group)
     return _take_step(ctx, group, GroupStep(GroupState.DORMANT, ctx.now, ctx.member.id, decision))
 
 
 def _revive(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if not ctx.text("decision"):
         return _ask_for_missing(ctx, group, move, (DECISION,))
-    decision = lifecycle.read_decision(ctx, group)
+    decision = read_decision(ctx, group)
     state = find_group_life(ctx.tx, group).state_when_woken(ctx.now)
     return _take_step(ctx, group, GroupStep(state, ctx.now, ctx.member.id, decision))
 
@@ -175,7 +177,10 @@ def _take_step(ctx: Context, group: Group, step: GroupStep) -> Reply:
     now = ctx.tx.groups.get(group.id)
     return ctx.show(
         now.name_in(ctx.language),
-        *(cards.render_ending(ctx.tx, now, ctx.speech) or cards.render_last_step(ctx.tx, now, ctx.speech)),
+        *(
+            lifecycle.render_ending(ctx.tx, now, ctx.speech)
+            or lifecycle.render_last_step(ctx.tx, now, ctx.speech)
+        ),
         ctx.speech.text("Its members get a message."),
         ctx.button("Show the group", "show", now.slug),
     )
@@ -211,77 +216,7 @@ def prolong(ctx: Context) -> Reply:
         ctx.tx.mandates.adopt(group.id, replace(in_force[group.id].charter, end=day), decision)
         ctx.log("mandate-prolonged", Key.GROUP.of(group.id), until=day.isoformat())
         refresh_mandate(ctx.tx, group)
-        lifecycle.plan_next_step(ctx.tx, group)
+        plan_next_step(ctx.tx, group)
     replan_prompts(ctx.tx)
     names = ", ".join(group.name_in(ctx.language) for group in groups)
     return ctx.done("Mandates extended", ctx.speech.text("Until {day}: {groups}.", day=day, groups=names))
-
-
-@router.command(
-    "role",
-    Action.ADMINISTER,
-    Action.RUN_GROUP,
-    Action.NAME_FOCAL_POINT,
-    summary="Give somebody a role in a group",
-    example="role {group} ana@example.org as lead",
-    params=(
-        GROUP,
-        PERSON,
-        Param(
-            "role",
-            Takes.WORD,
-            "Role",
-            after="as",
-            options=offer_names("role", (r for r in Role if r is not Role.REPRESENTATIVE)),
-        ),
-    ),
-    title="Give a role",
-)
-def role(ctx: Context) -> Reply:
-    group, person = ctx.group(), ctx.person()
-    wanted = ctx.find_spelled("role", Role, ctx.text("role"))
-    action = _ROLE_ACTIONS.get(wanted, Action.ADMINISTER) if wanted else Action.ADMINISTER
-    ctx.authorise(
-        action, Target(group_id=_naming_body(ctx, group) if wanted is Role.FOCAL_POINT else group.id)
-    )
-    if wanted is None or wanted is Role.REPRESENTATIVE:
-        raise Refusal(
-            "“{role}” is not a role that can be given.",
-            role=ctx.text("role"),
-            remedy="Roles: lead, co-lead, focal point, observer, guest.",
-        )
-    if person.organisation_id is None:
-        raise Refusal(
-            "{person} is not confirmed for an organisation yet.",
-            person=person.name,
-            remedy="Their organisation’s delegate confirms them, or the secretariat.",
-        )
-    given = ctx.tx.memberships.join(group.id, person.id, person.organisation_id, wanted)
-    represent_leads(ctx.tx, group)
-    if wanted in IN_CHARGE:
-        tell(ctx.tx, join_key("handover", "membership", given.id), HANDOVER_GROUP, group.id, [person.id])
-    replan_prompts(ctx.tx)
-    ctx.log("role-given", Key.GROUP.of(group.id), member=person.id, role=wanted.value)
-    return ctx.done(
-        "Role given",
-        ctx.speech.text(
-            marked("You are {role} of {group}.")
-            if person.id == ctx.member.id
-            else marked("{person} is now {role} of {group}."),
-            person=Strong(person.name),
-            role=ctx.speech.name("role", wanted.value),
-            group=Strong(group.name_in(ctx.language)),
-        ),
-    )
-
-
-def _naming_body(ctx: Context, group: Group) -> int:
-    """The group whose chair names focal points: the advisory group."""
-    return next((g.id for g in ctx.tx.groups.all() if g.kind is GroupKind.ADVISORY), group.id)
-
-
-_ROLE_ACTIONS = {
-    Role.OBSERVER: Action.RUN_GROUP,
-    Role.GUEST: Action.RUN_GROUP,
-    Role.FOCAL_POINT: Action.NAME_FOCAL_POINT,
-}

@@ -9,16 +9,18 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import show_form
 from bot.commands.params import GROUP
 from bot.commands.registry import Router
-from bot.domain.groups.groups import MOST_LINKS, Group, GroupLink
-from bot.domain.groups.outputs import checked_title
+from bot.domain.groups.groups import Group, GroupLink
+from bot.domain.groups.outputs import check_output_title
 from bot.domain.keys import Key
 from bot.domain.links import check_link
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.groups.cards.joining import render_links
+from bot.groups.cards.overview import render_links
 from bot.requests import Args, Reply
 
 router = Router()
+
+MOST_LINKS = 5
 
 EDIT = "edit"
 """Said instead of a link, it opens the form. As a field, it says that the form has all links."""
@@ -75,4 +77,4 @@ def _read_link(line: str) -> GroupLink:
         )
     url = check_link(addresses[0])
     title = " ".join(word for word in words if word not in addresses).strip(" :-–•")
-    return GroupLink(checked_title(title or urlsplit(url).netloc), url)
+    return GroupLink(check_output_title(title or urlsplit(url).netloc), url)

@@ -10,17 +10,17 @@ from bot.commands.params import GROUP, find_language, list_languages
 from bot.commands.registry import Router
 from bot.domain.community import Charter, GroupKind
 from bot.domain.groups.groups import ENDED_STATES, Group, GroupState, GroupStep, require_active
-from bot.domain.groups.mandate_text import EMPTY, charter_fields, revise_charter, translate_charter
-from bot.domain.groups.mandates import MandateDraft, ends_at
+from bot.domain.groups.mandate_text import EMPTY, revise_charter, translate_charter, write_charter_fields
+from bot.domain.groups.mandates import MandateDraft, find_mandate_end
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.facts.groups import find_group_life
-from bot.groups import lifecycle
 from bot.groups.cards import mandates as cards
-from bot.groups.cards.overview import render_last_step
-from bot.groups.commands.mandates import adoption_buttons
-from bot.groups.lifecycle import DECISION, limited_text, take_step
+from bot.groups.cards.lifecycle import render_last_step
+from bot.groups.commands.mandates import offer_adoption
+from bot.groups.decisions import DECISION, find_named_vote, read_decision, read_long_text
+from bot.groups.lifecycle import take_step
 from bot.groups.prompts import MANDATE_ADOPTED
 from bot.phrases import marked
 from bot.requests import Reply
@@ -125,7 +125,7 @@ def _form(ctx: Context, group: Group, base: Charter, language: str) -> Reply:
     fields = [param for param in _FIELDS if language == original or param.name in TRANSLATED]
     needed = _NEEDED if language == original else frozenset()
     asked = tuple(replace(param, optional=param.name not in needed) for param in fields)
-    given = {"group": group.slug, "language": language, **charter_fields(base, language)}
+    given = {"group": group.slug, "language": language, **write_charter_fields(base, language)}
     intro: list[Element] = [
         ctx.speech.text(
             "The mandate changes only with a decision: a vote of the group, or one that the "
@@ -155,7 +155,7 @@ def _confirm_draft(ctx: Context, group: Group, charter: Charter, earlier: list[C
         ctx.muted("If you changed a text, its translations are gone. Translate it again."),
         ctx.button("Edit the draft", "amend", group.slug),
         *translations,
-        *(adoption_buttons(ctx, group) if group.state is not GroupState.PROPOSED else ()),
+        *(offer_adoption(ctx, group) if group.state is not GroupState.PROPOSED else ()),
     )
 
 
@@ -171,8 +171,8 @@ def adopt(ctx: Context) -> Reply:
     """Puts the draft into force. The earlier version stays readable and keeps its endorsement."""
     group = ctx.tx.groups.lock(ctx.group().id)
     draft = _draft_to_adopt(ctx, group)
-    decision = lifecycle.read_decision(ctx, group)
-    vote = lifecycle.find_named_vote(ctx, decision)
+    decision = read_decision(ctx, group)
+    vote = find_named_vote(ctx, decision)
     if vote and vote.opened_at and draft.at > vote.opened_at:
         raise Refusal(
             "Vote {number} did not decide this. The draft was changed after the vote had opened.",
@@ -186,7 +186,7 @@ def adopt(ctx: Context) -> Reply:
     take_step(ctx.tx, group.id, step, MANDATE_ADOPTED, str(taken.version))
     refresh_mandate(ctx.tx, group)
     return ctx.show(
-        cards.version_title(group, taken.version, ctx.speech),
+        cards.name_version(group, taken.version, ctx.speech),
         ctx.speech.text("It is in force from now on. Its members get a message."),
         *cards.render_version(ctx.tx, group, taken, ctx.speech, ctx.url),
         ctx.button("Show the mandate", "mandate", group.slug),
@@ -204,7 +204,7 @@ def _draft_to_adopt(ctx: Context, group: Group) -> MandateDraft:
         raise Refusal("{group} has no draft of a mandate.", group=group).offer(
             "Draft a new version", "amend", group.slug
         )
-    if ends_at(draft.charter, ctx.tx.community.zone) <= ctx.now:
+    if find_mandate_end(draft.charter, ctx.tx.community.zone) <= ctx.now:
         raise Refusal(
             "The mandate in this draft would have ended already, on {day}.",
             day=draft.charter.end,
@@ -236,7 +236,7 @@ def review(ctx: Context) -> Reply:
     require_active(group, ctx.language)
     if ctx.tx.mandates.get_current(group.id) is None:
         raise Refusal("{group} has no mandate to review.", group=group)
-    outcome, under_way = limited_text(ctx, "outcome"), group.state is GroupState.UNDER_REVIEW
+    outcome, under_way = read_long_text(ctx, "outcome"), group.state is GroupState.UNDER_REVIEW
     if under_way and not outcome:
         raise Refusal(
             "{group} is under review already.",

@@ -2,33 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from datetime import datetime
-from itertools import accumulate
-from math import ceil
 
 from bot.domain.community import choose_name
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER
-from bot.domain.votes.votes import Vote
 from bot.elections.cards import elections
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote
 from bot.facts.to_do import list_waiting_votes
 from bot.groups.cards import joining
 from bot.groups.cards.updates import shorten_update
+from bot.home.cards.to_do import render_duty
 from bot.meetings.cards import meetings
-from bot.people.cards import delegates
+from bot.people.cards import absences
 from bot.people.cards.delegates import render_vacancy
 from bot.phrases import Cell, Speech, Speeches
 from bot.ports import Transaction
-from bot.prompts.cards.desk_tasks import NeedLine
-from bot.views import Actions, Button, Card, Divider, Element, Moment, Strong, Style, Text, plain
+from bot.views import Actions, Button, Card, Divider, Element, Strong, Style, Text
 from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, questions, votes
-from bot.votes.cards.ballots import build_ballot_buttons
 
 MOST_NEWS, EXCERPT = 3, 140
 """How many updates the start page shows, and how many characters of each."""
@@ -60,7 +55,11 @@ def render_start(
     body.append(_build_news_buttons(meeting, speech))
     if "secretary" in member.community_roles:
         body += [Divider(), speech.text("Secretariat", Style.HEADING), _build_office_buttons(speech)]
-    body += [Divider(), *render_part(lambda: about(tx, member, speech), []), *render_privacy(tx, speech)]
+    body += [
+        Divider(),
+        *render_part(lambda: render_profile(tx, member, speech), []),
+        *render_privacy(tx, speech),
+    ]
     return speech.card(title, *body)
 
 
@@ -137,7 +136,7 @@ def _render_waiting(
     tx: Transaction, member: Member, speech: Speech, url: str, duties: Iterable[Card]
 ) -> list[Element]:
     waiting = list_waiting_votes(tx, member)
-    asked = [part for duty in duties for part in _render_duty(duty, speech)]
+    asked = [part for duty in duties for part in render_duty(duty, speech)]
     if not waiting and not asked:
         return [
             speech.text("Nothing to do.", Style.HEADING),
@@ -160,14 +159,14 @@ def _render_waiting(
     return elements
 
 
-def about(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
+def render_profile(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
     """The member's profile."""
     pairs: list[tuple[str, Cell]] = [
         (speech.words("You"), Strong(member.name)),
         (speech.words("Organisation"), _name_organisation(tx, member, speech)),
         (speech.words("Language"), speech.name("language", member.language)),
         (speech.words("Time zone"), member.zone),
-        *delegates.render_absence(tx, member, speech),
+        *absences.render_absence(tx, member, speech),
     ]
     buttons = [
         speech.button("Language", "language"),
@@ -228,85 +227,3 @@ def render_privacy(tx: Transaction, speech: Speech) -> list[Element]:
             "Run by {operator}.", Style.MUTED, operator=choose_name(tx.community.operator, speech.language)
         ),
     ]
-
-
-LINES, WIDTH = 8, 34
-"""The size of a message that fits a phone, in lines and characters."""
-Task = tuple[Text, Actions]
-
-
-def build_to_do(
-    tx: Transaction,
-    member: Member,
-    speech: Speech,
-    duties: Iterable[tuple[datetime, Card]],
-    desk: Sequence[NeedLine],
-    first: int,
-) -> Card:
-    """What waits for somebody, the most urgent first; for a secretary, the secretariat's work first.
-
-    If the reader asks for their task number `first`, it is at the top.
-    """
-    votes_now = [(vote.closes_at, _render_vote(vote, speech)) for vote in list_waiting_votes(tx, member)]
-    every = [*votes_now, *((until, _render_duty(duty, speech)) for until, duty in duties)]
-    every.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
-    own = [(str(number), task) for number, (_, task) in enumerate(every, 1)]
-    own = own[max(first - 1, 0) :] + own[: max(first - 1, 0)]
-    to_do = speech.count_words("{count} thing to do", "{count} things to do", len(own))
-    if desk and not (first and own):
-        title = speech.count_words(
-            "{count} thing for the secretariat", "{count} things for the secretariat", len(desk)
-        )
-        mine = Button(to_do, "home", ("1",)) if own else None
-        return speech.card(title, *_render_secretariat(desk, speech), mine)
-    buttons = (
-        speech.button("Groups", "groups"),
-        speech.button("Help", "help"),
-        speech.button("Agenda", "agenda", style=Style.MUTED),
-        speech.button("What is new", "catch up", style=Style.MUTED),
-        speech.button("You", "me", style=Style.MUTED),
-    )
-    if not own:
-        return speech.card(speech.words("Nothing to do"), *buttons)
-    heights = [*accumulate(ceil(len(plain(asked.spans)) / WIDTH) + 1 for _, (asked, _) in own)]
-    room = LINES - 2  # without the title and the last buttons
-    fit = len(own) if heights[-1] <= room else max(sum(height < room for height in heights), 1)
-    body: list[Element] = [part for _, task in own[:fit] for part in task]
-    if others := tuple(Button(plain(asked.spans[:1]), "home", (number,)) for number, (asked, _) in own[fit:]):
-        more = speech.count_words("{count} more to do", "{count} more to do", len(others))
-        body.append(Actions(others, more) if len(others) > 1 else Actions((replace(others[0], label=more),)))
-    return speech.card(to_do, *body, *buttons)
-
-
-def _render_vote(vote: Vote, speech: Speech) -> Task:
-    question = Strong(questions.name_question(vote.rule, speech))
-    until = speech.say("Until {at}", at=vote.closes_at)
-    return speech.paragraph(question, " ", *until), build_ballot_buttons(vote, speech)
-
-
-def _render_duty(duty: Card, speech: Speech) -> Task:
-    """A question with its answers. Of a task, only the most important button is outside of the menu."""
-    buttons = duty.buttons
-    if any(button.style is Style.PRIMARY for button in buttons):
-        buttons = [
-            offered if offered.style is Style.PRIMARY else replace(offered, style=Style.MUTED)
-            for offered in sorted(buttons, key=lambda offered: offered.style is not Style.PRIMARY)
-        ]
-    first = next((part for part in duty.body if isinstance(part, Text)), None)
-    at = first.spans[:1] if first and isinstance(next(iter(first.spans), None), Moment) else ()
-    return speech.paragraph(Strong(duty.title), *((" ", *at) if at else ())), Actions(tuple(buttons))
-
-
-def _render_secretariat(desk: Sequence[NeedLine], speech: Speech) -> Iterator[Element | Button]:
-    """The most urgent task with its buttons, and how many more there are."""
-    first, *others = desk
-    about = (": ", *first.about) if first.about else ()
-    yield speech.paragraph(Strong(first.title), *about)
-    if first.button:
-        yield Actions((first.button,))
-    else:
-        ends = next((at for at, part in enumerate(first.more, 1) if isinstance(part, Actions)), None)
-        yield from first.more[:ends]
-    if others:
-        yield speech.count_text("and {count} more", "and {count} more", len(others))
-    yield speech.button("Open Secretariat", "desk", style=Style.PRIMARY)

@@ -1,9 +1,8 @@
-"""The start page, the first greeting, and what is new since the last visit."""
+"""The start page, greetings, and the answers to “thanks” and “unsubscribe”."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime, timedelta
 
 from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.params import EVERYTHING, read_language
@@ -12,15 +11,12 @@ from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, phrase
-from bot.domain.spelling import read_number
-from bot.facts.news import find_last_visit
 from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
 from bot.home.cards import start as start_cards
+from bot.home.cards import to_do
 from bot.home.commands.settings import LANGUAGE, language
 from bot.phrases import Speech
-from bot.prompts.cards import news
 from bot.prompts.commands.desk import build_desk
 from bot.prompts.kinds import OF_OFFICE, list_duties
 from bot.requests import Reply
@@ -72,7 +68,7 @@ def _show_start(ctx: Context) -> Reply:
     runs = ctx.is_allowed(Action.ADMINISTER)
     lines = render_part(lambda: build_desk(ctx.tx, ctx.speech, mails=ctx.mails).lines, ()) if runs else ()
     own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=OF_OFFICE) if lines else asked
-    return Reply(start_cards.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task")))
+    return Reply(to_do.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task")))
 
 
 @router.command(
@@ -205,43 +201,3 @@ def explain_admission(ctx: Context, button: Button) -> Reply:
         ctx.speech.text("The secretariat admits it. Until then you can only read the help."),
         button,
     )
-
-
-LONGEST = 366
-"""Most days to look back."""
-
-
-@router.command(
-    "catch up",
-    Action.SEE,
-    summary="What is new since your last visit",
-    example="catch up",
-    params=(
-        Param(
-            "days",
-            Takes.WORD,
-            "Days",
-            optional=True,
-            hint="How many days to look back. Without a number, since your last visit",
-        ),
-    ),
-)
-def catch_up(ctx: Context) -> Reply:
-    """Shows the news. Afterwards only later events are new."""
-    shown = news.render_news(ctx.tx, ctx.member, _since(ctx), ctx.speech)
-    ctx.tx.last_visits.set_now(ctx.member.id)
-    return Reply(shown)
-
-
-def _since(ctx: Context) -> datetime:
-    word = ctx.text("days").strip()
-    if not word:
-        return find_last_visit(ctx.tx, ctx.member)
-    days = read_number(word.rstrip("dDjJ"))
-    if not 1 <= days <= LONGEST:
-        raise Refusal(
-            "“{word}” is not a number of days.",
-            word=word,
-            remedy=phrase("Write a number from 1 to {limit}.", limit=LONGEST),
-        )
-    return ctx.now - timedelta(days=days)

@@ -1,4 +1,4 @@
-"""Letters with a code for an address, a link for signing in or an invitation."""
+"""Mails with a code for an address, a link to sign in or an invitation."""
 
 from __future__ import annotations
 

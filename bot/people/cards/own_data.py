@@ -37,15 +37,15 @@ _WHY: Mapping[Kept, str] = {
 }
 
 
-def title(kept: Kept, speech: Speech) -> str:
+def name_kind(kept: Kept, speech: Speech) -> str:
     return speech.words(_TITLES[kept])
 
 
-def why(kept: Kept, speech: Speech) -> str:
+def explain_kind(kept: Kept, speech: Speech) -> str:
     return speech.words(_WHY[kept])
 
 
-def until(tx: Transaction, kept: Kept, speech: Speech) -> Spans:
+def describe_period(tx: Transaction, kept: Kept, speech: Speech) -> Spans:
     period = tx.community.keep.get(kept)
     if period is None:
         return (speech.words("for good, without your name once you are forgotten"),)
@@ -72,15 +72,19 @@ def summarise_data(
     known = ", ".join(filter(None, (member.name, organisation, member.mail)))
     pairs = (
         (
-            title(kept, speech),
-            (*speech.count("{count} entry", "{count} entries", len(rows)), ", ", *until(tx, kept, speech)),
+            name_kind(kept, speech),
+            (
+                *speech.count("{count} entry", "{count} entries", len(rows)),
+                ", ",
+                *describe_period(tx, kept, speech),
+            ),
         )
         for kept, rows in stored.items()
     )
     return speech.fields(((speech.words("You"), known), *pairs))
 
 
-def exports(tx: Transaction, member: Member, speech: Speech) -> Element:
+def render_exports(tx: Transaction, member: Member, speech: Speech) -> Element:
     reads = tx.vote_exports.of_member(member.id)
     if not reads:
         return speech.text("Nobody has exported votes of yours.", Style.MUTED)

@@ -6,19 +6,17 @@ from collections.abc import Mapping
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import show_form
-from bot.commands.params import I_AM_SURE, PERSON, offer_names
+from bot.commands.params import I_AM_SURE, PERSON
 from bot.commands.registry import Router
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import Key
 from bot.domain.people.mail import check_address
-from bot.domain.people.people import OFFICES, check_name
+from bot.domain.people.people import check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.zones import zone_called
-from bot.facts.prompts import tell
 from bot.people.cards import corrections as cards
-from bot.people.identities import join_members, move_mail
-from bot.people.prompts import OFFICE
-from bot.phrases import marked
+from bot.people.code_mails import move_mail
+from bot.people.merging import join_members
 from bot.requests import Reply
 from bot.views import Strong
 
@@ -91,45 +89,3 @@ def same(ctx: Context) -> Reply:
         "One person now",
         ctx.speech.text("{person} has one entry, with every mandate and vote.", person=Strong(kept.name)),
     )
-
-
-NONE = "none"
-
-
-@router.command(
-    "office",
-    Action.ADMINISTER,
-    summary="Name a secretary or the chair of the community, or end somebody’s offices",
-    example="office ana@example.org as chair",
-    params=(
-        PERSON,
-        Param("office", Takes.WORD, "Office", after="as", options=offer_names("office", (*OFFICES, NONE))),
-    ),
-    title="Secretary or chair",
-)
-def office(ctx: Context) -> Reply:
-    """Gives somebody an office, or ends all their offices. The last secretary keeps theirs."""
-    person, wanted = ctx.person(), _read_office(ctx)
-    if wanted != NONE:
-        ctx.tx.people.grant(person.id, wanted)
-    elif not ctx.tx.people.remove_roles(person.id):
-        raise Refusal("The last secretary cannot give up the office.", remedy="Name another one first.")
-    ctx.log("office-given", Key.MEMBER.of(person.id), office=wanted)
-    if person.id == ctx.member.id:
-        return Reply(cards.render_held(ctx.tx, person.id, ctx.speech))
-    tell(ctx.tx, join_key("office", person.id, wanted, ctx.now), OFFICE, person.id, [person.id])
-    headline = (
-        ctx.speech.text("{person} holds no office any more.", person=Strong(person.name))
-        if wanted == NONE
-        else ctx.speech.text(
-            "{person} now holds the office: {office}.",
-            person=Strong(person.name),
-            office=ctx.speech.name("office", wanted),
-        )
-    )
-    return ctx.done("Offices", headline, ctx.muted("I have told {person}.", person=person.name))
-
-
-def _read_office(ctx: Context) -> str:
-    unknown = marked("“{word}” is not an office of the community.")
-    return ctx.choose("office", (*OFFICES, NONE), ctx.text("office"), unknown)

@@ -20,8 +20,8 @@ from bot.facts.organisations import describe_class, list_votes_open_to
 from bot.facts.votes import find_voting_unit
 from bot.people.cards import directory as cards
 from bot.people.directory import Entry, list_entries, search_entries
-from bot.people.founding import load_organisations
 from bot.people.leaving import end_organisation, refuse_ending
+from bot.people.organisation_import import load_organisations
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Link, Strong, Style
 

@@ -12,9 +12,9 @@ from bot.domain.people.retention import COOLING
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.own_data import collect_own_data
-from bot.people import leaving as leaving_steps
 from bot.people.cards import leaving
 from bot.people.cards import own_data as cards
+from bot.people.erasure import cancel_erasure, schedule_erasure
 from bot.people.leaving import refuse_last_secretary
 from bot.phrases import marked
 from bot.requests import Reply
@@ -40,7 +40,7 @@ def my_data(ctx: Context) -> Reply:
         "What is kept about you",
         cards.summarise_data(ctx.tx, ctx.member, collect_own_data(ctx.tx, ctx.member), ctx.speech),
         ctx.speech.paragraph(Link(label, f"{ctx.url}/my-data")) if on_web else None,
-        cards.exports(ctx.tx, ctx.member, ctx.speech),
+        cards.render_exports(ctx.tx, ctx.member, ctx.speech),
         *(() if on_web else (ctx.button("See everything", "web", "my-data", style=Style.PRIMARY),)),
         ctx.button("Forget me", "forget"),
     )
@@ -56,7 +56,7 @@ def my_data(ctx: Context) -> Reply:
 def who_read(ctx: Context) -> Reply:
     return ctx.done(
         "Who has exported",
-        cards.exports(ctx.tx, ctx.member, ctx.speech),
+        cards.render_exports(ctx.tx, ctx.member, ctx.speech),
         ctx.button("What is kept", "my data"),
     )
 
@@ -78,7 +78,7 @@ def forget(ctx: Context) -> Reply:
         raise Refusal("This person is forgotten already.")
     if asked is None and "yes" not in ctx.values:
         return _preview(ctx, person)
-    due = asked.due_at if asked else leaving_steps.schedule_erasure(ctx.tx, person, ctx.member.id)
+    due = asked.due_at if asked else schedule_erasure(ctx.tx, person, ctx.member.id)
     return ctx.done(
         "Until then you can change your mind",
         ctx.speech.text(
@@ -118,7 +118,7 @@ def _preview(ctx: Context, person: Member) -> Reply:
     params=(SOMEBODY,),
 )
 def keep(ctx: Context) -> Reply:
-    was = leaving_steps.cancel_erasure(ctx.tx, _person(ctx), ctx.member.id)
+    was = cancel_erasure(ctx.tx, _person(ctx), ctx.member.id)
     return ctx.done(
         marked("Nothing is erased") if was else marked("Nothing was to be erased"),
         ctx.button("My to-do list", "home"),

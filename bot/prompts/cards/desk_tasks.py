@@ -22,7 +22,7 @@ from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.minutes_steps import find_next_step
 from bot.meetings.cards.missing import Gap, list_gaps
-from bot.people.cards import claims, unreachable
+from bot.people.cards import claims, unreachable, workspaces
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
@@ -107,7 +107,7 @@ def _list_waiting(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
             Need.ADMISSION, line, button=everybody if len(waiting) > MOST_CLAIMS else None, more=shown
         )
     for tenant in tx.tenants.list_waiting():
-        name = unreachable.name_workspace(tenant, tenant.platform, speech)
+        name = workspaces.name_workspace(tenant, tenant.platform, speech)
         admit = speech.button("Admit {tenant}", "admit", tenant.key, tenant=name)
         who = speech.button("Who is this?", "workspace", tenant.key)
         asks = speech.words("{tenant} asks to take part", tenant=name)
@@ -118,15 +118,15 @@ def _list_cuts(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
     """Cut connections. The reason of one is shown for all."""
     cut = dict(tx.senders.list_broken())
     if mail := cut.pop(BY_MAIL, None):
-        more = unreachable.explain_repair(BY_MAIL, mail, speech)
+        more = workspaces.explain_repair(BY_MAIL, mail, speech)
         yield NeedLine(Need.UNREACHED, speech.words("My mail does not go out"), more=more)
     if cut:
         line = speech.count_words("{count} workspace is cut off", "{count} workspaces are cut off", len(cut))
         called = [
-            unreachable.name_workspace(tx.tenants.get(*workspace), workspace[0], speech) for workspace in cut
+            workspaces.name_workspace(tx.tenants.get(*workspace), workspace[0], speech) for workspace in cut
         ]
         names = join_names(called, speech)
-        more = unreachable.explain_repair(*next(iter(cut.items())), speech)
+        more = workspaces.explain_repair(*next(iter(cut.items())), speech)
         yield NeedLine(Need.UNREACHED, line, (names,), more=more)
 
 
@@ -134,8 +134,8 @@ def _list_expiring_secrets(tx: Transaction, speech: Speech) -> Iterator[NeedLine
     for secret in list_expiring_secrets(tx):
         yield NeedLine(
             Need.UNREACHED,
-            unreachable.describe_expiry(tx, secret, speech),
-            more=(unreachable.explain_renewal(speech),),
+            workspaces.describe_expiry(tx, secret, speech),
+            more=(workspaces.explain_renewal(speech),),
         )
 
 

@@ -11,7 +11,7 @@ import pytest
 
 from adapters.demo.cast import CAST
 from adapters.demo.story import PRESENT
-from bot.people import leaving
+from bot.people import erasure
 from store.engine.inline import BEGINNING, set_aside
 from tests.adapters.web.rig import Browser, Page, Website, events, website
 from tests.rigs.office import WORDS
@@ -292,7 +292,7 @@ def test_nobody_can_be_who_was_forgotten(demo: Website) -> None:
     browser, _ = become(demo, 10)
     page = browser.says("forget yes")
     assert "Until then you can change your mind" in page.text
-    demo.run(lambda tx: leaving.erase_member(tx, tx.people.find_by_name("Wei Lin Tan")[0].id, WORDS))
+    demo.run(lambda tx: erasure.erase_member(tx, tx.people.find_by_name("Wei Lin Tan")[0].id, WORDS))
 
     _, page = become(demo, 10)
     assert page.status == 410

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from bot.people.commands.admission import LONGEST_ON_A_PAGE
+from bot.people.commands.organisation_import import LONGEST_ON_A_PAGE
 from tests.adapters.spreadsheets.writers import xlsx
 from tests.adapters.web.rig import Browser, Page, Website
 

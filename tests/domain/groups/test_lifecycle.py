@@ -19,7 +19,7 @@ from bot.domain.groups.lifecycle import (
     GroupMove,
     RestReason,
     can_take,
-    review_due,
+    find_review_date,
 )
 from bot.domain.groups.mandates import Mandate
 
@@ -199,6 +199,6 @@ def test_a_review_is_due_its_rhythm_after_the_last_outcome() -> None:
     rhythm = timedelta(weeks=26)
     steps = (step("under-review", 60), step("active", 70, "All on its way"), step("active", 90))
 
-    assert review_due(START, (), rhythm) == START + rhythm
-    assert review_due(START, steps, rhythm) == START + 70 * DAY + rhythm
-    assert review_due(START + 80 * DAY, steps, rhythm) == START + 80 * DAY + rhythm
+    assert find_review_date(START, (), rhythm) == START + rhythm
+    assert find_review_date(START, steps, rhythm) == START + 70 * DAY + rhythm
+    assert find_review_date(START + 80 * DAY, steps, rhythm) == START + 80 * DAY + rhythm

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.community import Deliverable, Objective, Source
-from bot.domain.groups.mandates import Change, CharterPart, WordMark, compare_charters, mark_words
+from bot.domain.groups.mandate_changes import Change, CharterPart, WordMark, compare_charters, mark_words
 from tests.domain.groups.examples import BASE
 
 FIRST, SECOND = BASE.objectives

@@ -15,9 +15,9 @@ from bot.domain.groups.mandate_text import (
     LONGEST,
     MOST,
     MOST_WEEKS,
-    charter_fields,
     revise_charter,
     translate_charter,
+    write_charter_fields,
 )
 from tests.domain.groups.examples import BASE
 from tests.domain.refusals import refusal_of
@@ -48,7 +48,7 @@ CHARTERS = st.builds(
 
 @given(CHARTERS)
 def test_what_a_form_shows_says_the_same_when_it_comes_back(charter: Charter) -> None:
-    assert revise_charter(charter, charter_fields(charter, "en"), "en") == charter
+    assert revise_charter(charter, write_charter_fields(charter, "en"), "en") == charter
 
 
 def test_what_is_not_said_stays() -> None:
@@ -147,7 +147,7 @@ def test_a_translation_is_set_line_by_line_and_an_empty_one_taken_out() -> None:
         ]
         assert french.deliverables[0].titles == (("en", "A module"),)
         assert (french.pillar, french.plan) == (Source((("en", "Strategy"),), "https://example.org/s"), None)
-    assert translate_charter(BASE, charter_fields(BASE, "fr"), "fr") == BASE
+    assert translate_charter(BASE, write_charter_fields(BASE, "fr"), "fr") == BASE
     for lines in ("2. Rien", "Un\nDeux\nTrois", "1. Un\n1. Encore"):
         refusal = refusal_of(translate_charter, BASE, {"objectives": lines}, "fr")
         assert "translates nothing" in refusal.phrase.message
@@ -157,11 +157,12 @@ def test_a_translation_is_set_line_by_line_and_an_empty_one_taken_out() -> None:
 def test_without_any_words_all_translations_are_taken_out() -> None:
     bare = translate_charter(BASE, {}, "fr")
 
-    assert charter_fields(bare, "fr") == charter_fields(BASE, "fr") | {
-        "purpose": "", "objectives": "", "deliverables": "", "pillar": charter_fields(bare, "fr")["pillar"],
-        "plan": charter_fields(bare, "fr")["plan"],
+    assert write_charter_fields(bare, "fr") == write_charter_fields(BASE, "fr") | {
+        "purpose": "", "objectives": "", "deliverables": "",
+        "pillar": write_charter_fields(bare, "fr")["pillar"],
+        "plan": write_charter_fields(bare, "fr")["plan"],
     }  # fmt: skip
-    assert charter_fields(bare, "en") == charter_fields(BASE, "en")
+    assert write_charter_fields(bare, "en") == write_charter_fields(BASE, "en")
 
 
 def test_a_paper_is_called_otherwise_in_another_language_and_keeps_its_link() -> None:
@@ -174,17 +175,17 @@ def test_a_paper_is_called_otherwise_in_another_language_and_keeps_its_link() ->
 
 
 def test_a_form_shows_what_is_there_and_leaves_empty_what_is_not() -> None:
-    assert charter_fields(EMPTY, "en") == {
+    assert write_charter_fields(EMPTY, "en") == {
         "purpose": "", "objectives": "", "deliverables": "", "start": "", "end": "", "review": "26",
         "units": "3", "pillar": "", "plan": "",
     }  # fmt: skip
     planned = replace(BASE, plan=Source((("en", "Plan"),), "https://example.org/p"))
-    assert charter_fields(planned, "en") == {
+    assert write_charter_fields(planned, "en") == {
         "purpose": "Train together", "objectives": "1. Train early\n3. Share words",
         "deliverables": "2. A module 2026-06-30", "start": "2026-01-01", "end": "2026-12-31", "review": "26",
         "units": "3", "pillar": "Strategy https://example.org/s", "plan": "Plan https://example.org/p",
     }  # fmt: skip
-    assert charter_fields(planned, "fr")["plan"] == "https://example.org/p"
+    assert write_charter_fields(planned, "fr")["plan"] == "https://example.org/p"
 
 
 def test_a_plan_is_named_renamed_kept_and_taken_out() -> None:

@@ -9,10 +9,10 @@ from bot.domain.community import Charter, Deliverable, Objective
 from bot.domain.groups.mandates import (
     DeliverableProgress,
     Mandate,
-    deliverable_progress,
-    ends_at,
-    latest_updates,
-    version_at,
+    find_latest_updates,
+    find_mandate_end,
+    find_version_at,
+    sort_deliverables,
 )
 from bot.domain.groups.updates import Update
 
@@ -38,35 +38,35 @@ def mandate(*delivered: int) -> Mandate:
 def test_a_deliverable_is_overdue_once_its_day_is_over_where_the_community_is() -> None:
     last = datetime(2026, 6, 30, 21, 59, 59, tzinfo=UTC)
 
-    assert deliverable_progress(mandate(), last, "Europe/Rome") == DeliverableProgress((), (), (EARLY, LATE))
-    assert deliverable_progress(mandate(), last + timedelta(seconds=1), "Europe/Rome") == DeliverableProgress(
+    assert sort_deliverables(mandate(), last, "Europe/Rome") == DeliverableProgress((), (), (EARLY, LATE))
+    assert sort_deliverables(mandate(), last + timedelta(seconds=1), "Europe/Rome") == DeliverableProgress(
         (), (EARLY,), (LATE,)
     )
-    assert deliverable_progress(mandate(), last + timedelta(seconds=1), "America/Panama").overdue == ()
+    assert sort_deliverables(mandate(), last + timedelta(seconds=1), "America/Panama").overdue == ()
 
 
 def test_what_is_done_is_neither_overdue_nor_to_come() -> None:
-    done = deliverable_progress(mandate(1, 2, 9), datetime(2027, 1, 1, tzinfo=UTC), "UTC")
+    done = sort_deliverables(mandate(1, 2, 9), datetime(2027, 1, 1, tzinfo=UTC), "UTC")
 
     assert done == DeliverableProgress((EARLY, LATE), (), ())
     assert done.total == 2
-    assert deliverable_progress(mandate(2), START, "UTC") == DeliverableProgress((EARLY,), (), (LATE,))
+    assert sort_deliverables(mandate(2), START, "UTC") == DeliverableProgress((EARLY,), (), (LATE,))
 
 
 def test_a_mandate_is_over_with_its_last_day() -> None:
-    assert ends_at(CHARTER, "Europe/Rome") == datetime(2026, 12, 31, 23, tzinfo=UTC)
+    assert find_mandate_end(CHARTER, "Europe/Rome") == datetime(2026, 12, 31, 23, tzinfo=UTC)
 
 
 def test_what_was_said_is_read_by_the_mandate_of_that_day() -> None:
     first, second = mandate(), replace(mandate(), version=2, since=START + timedelta(days=9))
 
     def version(days: int) -> int:
-        found = version_at((first, second), START + timedelta(days=days))
+        found = find_version_at((first, second), START + timedelta(days=days))
         return found.version if found else 0
 
     assert [version(days) for days in (0, 8, 9, 99)] == [1, 1, 2, 2]
     assert version(-30) == 1, "the first was in force before it was stored"
-    assert version_at((), START) is None
+    assert find_version_at((), START) is None
 
 
 def test_of_each_objective_the_newest_update_counts_that_was_not_withdrawn() -> None:
@@ -82,6 +82,6 @@ def test_of_each_objective_the_newest_update_counts_that_was_not_withdrawn() -> 
         update(4, 1),
     ]
 
-    found = latest_updates(newest_first)
+    found = find_latest_updates(newest_first)
 
     assert {objective: one.id for objective, one in found.items()} == {4: 8, 1: 6}

@@ -16,9 +16,9 @@ from bot.domain.groups.groups import (
     GroupState,
     Membership,
     Role,
-    represented_organisations,
-    unrepresented_since_last,
-    vacant_roles,
+    find_last_representatives,
+    find_represented,
+    find_vacant_roles,
 )
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
@@ -60,23 +60,23 @@ def group(kind: GroupKind = GroupKind.WORKING, state: GroupState = GroupState.AC
 def test_a_working_group_wants_a_lead_and_a_focal_point_and_a_co_lead_leads(held: str, vacant: str) -> None:
     memberships = [membership(number, 1, None, Role(role)) for number, role in enumerate(held.split())]
 
-    assert [role.value for role in vacant_roles(group(), memberships)] == vacant.split()
+    assert [role.value for role in find_vacant_roles(group(), memberships)] == vacant.split()
 
 
 def test_no_role_is_vacant_in_a_group_that_rests_or_has_ended_or_has_no_mandate() -> None:
-    assert {state for state in GroupState if vacant_roles(group(state=state), ())} == ACTIVE_STATES
-    assert {kind for kind in GroupKind if vacant_roles(group(kind), ())} == {GroupKind.WORKING}
+    assert {state for state in GroupState if find_vacant_roles(group(state=state), ())} == ACTIVE_STATES
+    assert {kind for kind in GroupKind if find_vacant_roles(group(kind), ())} == {GroupKind.WORKING}
 
 
 def test_an_organisation_is_represented_by_a_representative_of_today_alone() -> None:
     others = [membership(n, n, None, role) for n, role in enumerate(Role) if role is not Role.REPRESENTATIVE]
 
-    assert represented_organisations([membership(9, 9, None), membership(8, 8, 0), *others]) == {9}
+    assert find_represented([membership(9, 9, None), membership(8, 8, 0), *others]) == {9}
 
 
 def test_an_organisation_is_unrepresented_for_four_weeks() -> None:
     def counted(days: int) -> bool:
-        return bool(unrepresented_since_last([membership(1, 1, days)], NOW))
+        return bool(find_last_representatives([membership(1, 1, days)], NOW))
 
     assert [counted(days) for days in (0, 27, 28, 29)] == [True, True, False, False]
     assert timedelta(days=28) == UNREPRESENTED
@@ -87,15 +87,15 @@ def test_an_organisation_is_unrepresented_for_four_weeks() -> None:
 def test_an_observer_represents_nobody() -> None:
     last = membership(1, 1, 3)
 
-    assert unrepresented_since_last([last, membership(2, 1, None, Role.OBSERVER)], NOW) == (last,)
-    assert unrepresented_since_last([membership(1, 1, 3, Role.LEAD)], NOW) == ()
+    assert find_last_representatives([last, membership(2, 1, None, Role.OBSERVER)], NOW) == (last,)
+    assert find_last_representatives([membership(1, 1, 3, Role.LEAD)], NOW) == ()
 
 
 @given(histories(), st.randoms(use_true_random=False))
 def test_it_is_the_last_representative_who_left_it_so(history: list[Membership], random: object) -> None:
     shuffled = list(history)
     random.shuffle(shuffled)  # type: ignore[attr-defined]
-    found = {m.organisation_id: m for m in unrepresented_since_last(shuffled, NOW)}
+    found = {m.organisation_id: m for m in find_last_representatives(shuffled, NOW)}
 
     for organisation in range(1, 4):
         own = [m for m in history if m.organisation_id == organisation and m.role is Role.REPRESENTATIVE]

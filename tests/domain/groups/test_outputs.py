@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.groups.outputs import LONGEST_TITLE, Output, OutputVersion, checked_title
+from bot.domain.groups.outputs import LONGEST_TITLE, Output, OutputVersion, check_output_title
 from bot.domain.links import LONGEST_LINK, check_link
 from tests.domain.refusals import refusal_of
 
@@ -14,17 +14,17 @@ NOW = datetime(2026, 4, 21, 12, tzinfo=UTC)
 
 
 def test_a_title_is_kept_with_its_blanks_made_one() -> None:
-    assert checked_title("  The first\n 72\u00a0hours ") == "The first 72 hours"
-    assert checked_title("x" * LONGEST_TITLE) == "x" * LONGEST_TITLE
+    assert check_output_title("  The first\n 72\u00a0hours ") == "The first 72 hours"
+    assert check_output_title("x" * LONGEST_TITLE) == "x" * LONGEST_TITLE
 
 
 @pytest.mark.parametrize("title", ["", " \n "])
 def test_a_title_that_is_none_is_refused(title: str) -> None:
-    assert refusal_of(checked_title, title).phrase.values == {}
+    assert refusal_of(check_output_title, title).phrase.values == {}
 
 
 def test_a_title_that_is_too_long_is_refused_with_its_length() -> None:
-    refusal = refusal_of(checked_title, "é" * (LONGEST_TITLE + 1))
+    refusal = refusal_of(check_output_title, "é" * (LONGEST_TITLE + 1))
 
     assert refusal.phrase.values == {"length": LONGEST_TITLE + 1, "limit": LONGEST_TITLE}
 

@@ -21,14 +21,14 @@ from bot.domain.groups.standing import (
     Standing,
     StandingStep,
     becomes_inactive,
-    common_absences,
-    current_override,
-    current_standing,
-    deeds_by_period,
+    calculate_standing,
+    find_common_absences,
+    find_lapse_time,
+    find_override,
     has_standing,
     is_warned,
-    lapses_at,
-    visible_acts,
+    list_deeds_by_period,
+    select_visible_acts,
 )
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
@@ -62,38 +62,38 @@ def overridden(to: Standing, at: datetime, until: datetime) -> StandingStep:
 
 
 def at(now: datetime, one: Engagement, meeting: Meeting | None = MEETING) -> Standing:
-    return current_standing(one, RULE, meeting, now)
+    return calculate_standing(one, RULE, meeting, now)
 
 
 def test_the_time_counts_from_joining_and_from_the_last_thing_done() -> None:
     later = JOINED + 100 * DAY
 
-    assert lapses_at(engagement(), RULE) == LAPSES
-    assert lapses_at(engagement(act(later)), RULE) == LAPSES + 100 * DAY
-    assert lapses_at(engagement(act(JOINED - DAY)), RULE) == LAPSES
+    assert find_lapse_time(engagement(), RULE) == LAPSES
+    assert find_lapse_time(engagement(act(later)), RULE) == LAPSES + 100 * DAY
+    assert find_lapse_time(engagement(act(JOINED - DAY)), RULE) == LAPSES
 
 
 @pytest.mark.parametrize("deed", list(Deed))
 def test_one_of_an_update_a_ballot_and_an_attendance_is_enough(deed: Deed) -> None:
-    assert lapses_at(engagement(act(JOINED + DAY, deed)), RULE) == LAPSES + DAY
+    assert find_lapse_time(engagement(act(JOINED + DAY, deed)), RULE) == LAPSES + DAY
 
 
 def test_where_three_things_are_asked_for_the_time_counts_from_the_third_last() -> None:
     three = replace(RULE, acts=3)
     days = [act(JOINED + n * DAY) for n in (10, 20, 30, 40)]
 
-    assert lapses_at(engagement(*days[:2]), three) == LAPSES
-    assert lapses_at(engagement(*days), three) == LAPSES + 20 * DAY
+    assert find_lapse_time(engagement(*days[:2]), three) == LAPSES
+    assert find_lapse_time(engagement(*days), three) == LAPSES + 20 * DAY
 
 
 def test_while_everybody_is_away_the_time_stands_still() -> None:
     week = (JOINED + 10 * DAY, JOINED + 17 * DAY)
     over_the_end = (LAPSES - DAY, LAPSES + 9 * DAY)
 
-    assert lapses_at(engagement(pauses=(week,)), RULE) == LAPSES + 7 * DAY
-    assert lapses_at(engagement(pauses=(over_the_end,)), RULE) == LAPSES + 10 * DAY
-    assert lapses_at(engagement(pauses=((LAPSES, LAPSES + DAY),)), RULE) == LAPSES
-    assert lapses_at(engagement(act(JOINED + 15 * DAY), pauses=(week,)), RULE) == LAPSES + 17 * DAY
+    assert find_lapse_time(engagement(pauses=(week,)), RULE) == LAPSES + 7 * DAY
+    assert find_lapse_time(engagement(pauses=(over_the_end,)), RULE) == LAPSES + 10 * DAY
+    assert find_lapse_time(engagement(pauses=((LAPSES, LAPSES + DAY),)), RULE) == LAPSES
+    assert find_lapse_time(engagement(act(JOINED + 15 * DAY), pauses=(week,)), RULE) == LAPSES + 17 * DAY
 
 
 def test_it_is_at_risk_some_weeks_before_the_meeting_after_which_it_would_be_inactive() -> None:
@@ -151,7 +151,7 @@ def test_it_stays_inactive_until_it_acts() -> None:
 def test_one_thing_done_brings_it_back_where_more_are_asked_for() -> None:
     acted = engagement(act(MEETING.ends_at + DAY), steps=(warned(), inactive()))
 
-    restored = current_standing(acted, replace(RULE, acts=3), None, MEETING.ends_at + 2 * DAY)
+    restored = calculate_standing(acted, replace(RULE, acts=3), None, MEETING.ends_at + 2 * DAY)
 
     assert restored is not Standing.INACTIVE
 
@@ -169,7 +169,7 @@ def test_what_somebody_says_holds_until_its_date() -> None:
     assert not becomes_inactive(kept, RULE, MEETING, MEETING.ends_at)
     assert at(until - timedelta(seconds=1), kept, None) is Standing.ACTIVE
     assert at(until, kept, None) is Standing.AT_RISK
-    assert current_override(kept, until) is None
+    assert find_override(kept, until) is None
 
 
 def test_who_was_said_to_be_inactive_is_at_risk_once_that_is_over() -> None:
@@ -206,10 +206,10 @@ def test_an_organisation_is_away_while_each_of_its_representatives_is() -> None:
         Absence(3, days[0], days[2]),
     )
 
-    assert common_absences(away, {1}) == ((days[0], days[5]),)
-    assert common_absences(away, {1, 2}) == ((days[2], days[5]),)
-    assert common_absences(away, {1, 2, 3}) == ()
-    assert common_absences(away, set()) == ()
+    assert find_common_absences(away, {1}) == ((days[0], days[5]),)
+    assert find_common_absences(away, {1, 2}) == ((days[2], days[5]),)
+    assert find_common_absences(away, {1, 2, 3}) == ()
+    assert find_common_absences(away, set()) == ()
 
 
 def test_each_meeting_shows_what_was_done_since_the_one_before() -> None:
@@ -221,12 +221,12 @@ def test_each_meeting_shows_what_was_done_since_the_one_before() -> None:
         act(ends[2] + timedelta(seconds=1)),
     ]
 
-    assert deeds_by_period(acts, ends) == (
+    assert list_deeds_by_period(acts, ends) == (
         frozenset({Deed.UPDATE}),
         frozenset({Deed.BALLOT, Deed.ATTENDANCE}),
         frozenset(),
     )
-    assert deeds_by_period(acts, []) == ()
+    assert list_deeds_by_period(acts, []) == ()
 
 
 HOURS = st.integers(0, 2000).map(lambda n: JOINED + timedelta(hours=n))
@@ -239,7 +239,7 @@ AWAY = st.lists(st.tuples(st.integers(1, 3), HOURS, HOURS), max_size=12).map(
 def test_pauses_are_the_instants_at_which_everybody_is_away(
     absences: list[Absence], members: set[int], probe: datetime
 ) -> None:
-    pauses = common_absences(absences, members)
+    pauses = find_common_absences(absences, members)
 
     everybody = all(any(a.member_id == m and a.since <= probe < a.until for a in absences) for m in members)
     assert any(begins <= probe < ends for begins, ends in pauses) == everybody
@@ -251,14 +251,14 @@ def test_the_time_lasts_as_long_as_the_rule_says_not_counting_pauses(
     absences: list[Absence], done: list[datetime], acts: int
 ) -> None:
     rule = StandingRule(acts, timedelta(hours=500))
-    one = engagement(*map(act, done), pauses=common_absences(absences, {1}))
+    one = engagement(*map(act, done), pauses=find_common_absences(absences, {1}))
 
-    lapses = lapses_at(one, rule)
+    lapses = find_lapse_time(one, rule)
 
     begins = sorted(done)[-acts] if len(done) >= acts else JOINED
     away = sum((max(min(e, lapses) - max(b, begins), timedelta(0)) for b, e in one.pauses), timedelta(0))
     assert lapses - begins - away == rule.within
-    assert lapses_at(engagement(*map(act, [*done, lapses]), pauses=one.pauses), rule) >= lapses
+    assert find_lapse_time(engagement(*map(act, [*done, lapses]), pauses=one.pauses), rule) >= lapses
 
 
 @given(st.lists(HOURS, max_size=5), HOURS)
@@ -284,7 +284,9 @@ def test_others_know_of_a_ballot_once_its_result_has_shown_who_voted() -> None:
     own = Member(1, "Ana", "en", "UTC", organisation_id=known.organisation_id)
     other = replace(own, organisation_id=known.organisation_id + 1)
 
-    assert visible_acts(own, known, ()) == known.acts
-    assert visible_acts(replace(other, community_roles=frozenset({"secretary"})), known, ()) == known.acts
-    assert visible_acts(other, known, {1}) == (update, open_)
-    assert visible_acts(other, known, ()) == (update,)
+    assert select_visible_acts(own, known, ()) == known.acts
+    assert (
+        select_visible_acts(replace(other, community_roles=frozenset({"secretary"})), known, ()) == known.acts
+    )
+    assert select_visible_acts(other, known, {1}) == (update, open_)
+    assert select_visible_acts(other, known, ()) == (update,)

@@ -17,7 +17,7 @@ from bot.domain.people import organisation_import
 from bot.domain.people.organisation_import import COLUMNS, LARGEST
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.tables import ListRefused, Problem
-from bot.people.founding import list_column_names
+from bot.people.organisation_import import list_column_names
 from bot.views import plain
 from tests.domain.refusals import assert_can_be_said
 

@@ -16,9 +16,9 @@ from bot.domain.groups.groups import (
 from bot.domain.groups.standing import has_standing
 from bot.domain.policy import Action, Target
 from bot.elections.cards import seats
-from bot.groups.cards import mandates, updates
+from bot.groups.cards import lifecycle, updates
 from bot.groups.cards import overview as cards
-from bot.groups.cards.joining import render_links
+from bot.groups.cards.overview import render_links
 from bot.requests import Reply
 from bot.views import Button, Element, Style
 
@@ -73,11 +73,11 @@ def _describe_briefly(ctx: Context, group: Group) -> list[Element]:
     sees = ctx.is_allowed(Action.SEE)
     return [
         *cards.render_summary(ctx.tx, group, ctx.speech, names=sees),
-        *cards.render_ending(ctx.tx, group, ctx.speech),
+        *lifecycle.render_ending(ctx.tx, group, ctx.speech),
         *seats.render_seats(ctx.tx, group, ctx.speech, persons=sees),
         *(render_links(ctx.tx, group, ctx.speech) if sees else ()),
         *(
-            mandates.render_latest(update, ctx.speech)
+            updates.render_excerpt(update, ctx.speech)
             for update in ctx.tx.updates.list_latest(group.id, 1)
             if update.withdrawn_at is None
         ),
@@ -88,11 +88,11 @@ def _describe(ctx: Context, group: Group) -> list[Element]:
     sees = ctx.is_allowed(Action.SEE)
     return [
         *cards.render_mandate(ctx.tx, group, ctx.speech, ctx.url),
-        *cards.render_ending(ctx.tx, group, ctx.speech),
+        *lifecycle.render_ending(ctx.tx, group, ctx.speech),
         *seats.render_seats(ctx.tx, group, ctx.speech, persons=sees),
         *(render_links(ctx.tx, group, ctx.speech) if sees else ()),
         *(cards.render_people(ctx.tx, group, ctx.speech) if sees else ()),
-        *(cards.render_steps(ctx.tx, group, ctx.speech) if sees else ()),
+        *(lifecycle.render_steps(ctx.tx, group, ctx.speech) if sees else ()),
         *cards.render_outputs(ctx.tx, group, ctx.speech, ctx.url),
         *updates.render_latest(ctx.tx, group, ctx.speech),
         ctx.muted(

@@ -1,0 +1,166 @@
+"""A group's state: what it means, what needs attention, and the steps that led to it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bot.domain.groups.groups import ENDED_STATES, WINDING_UP, Group, GroupState
+from bot.domain.groups.lifecycle import GroupLife, RestReason
+from bot.domain.groups.mandates import sort_deliverables
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.groups import find_group_life, find_mandate_life, list_vacant_roles
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Card, Element, Spans, Strong, Style, Text
+from bot.votes.cards.rule_words import join_facts
+
+MOST_STEPS = 8
+"""Maximum number of steps to show, the latest ones."""
+WAITING = frozenset({GroupState.PROPOSED, GroupState.DORMANT})
+"""In these states, the meaning of the state already says what is missing."""
+
+
+def render_gaps(tx: Transaction, group: Group, speech: Speech) -> list[Text]:
+    """What needs attention, the most urgent first, without names of people."""
+    if group.state in ENDED_STATES:
+        return []
+    return [speech.paragraph(*gap, style=Style.NOTICE) for gap in _list_gaps(tx, group, speech)]
+
+
+def _list_gaps(tx: Transaction, group: Group, speech: Speech) -> Iterator[Spans]:
+    if group.state in WAITING:
+        yield speech.say(_MEANS[group.state])
+    if group.state is GroupState.PROPOSED:
+        return
+    yield from _mandate_gaps(tx, find_mandate_life(tx, group), speech)
+    for role in list_vacant_roles(tx, group):
+        yield speech.say("It has no {role}.", role=speech.name("role", role.value))
+
+
+def _mandate_gaps(tx: Transaction, life: GroupLife, speech: Speech) -> Iterator[Spans]:
+    if life.mandate is None:
+        return
+    charter = life.mandate.charter
+    if life.is_over(tx.now):
+        yield speech.say("Its mandate ended on {day}.", day=charter.end)
+        if life.dormant_at:
+            yield speech.say("Unless that is renewed, the group is dormant from {at} on.", at=life.dormant_at)
+    elif life.is_to_be_renewed(tx.now):
+        yield speech.say("Its mandate ends on {day}: it is time to renew it.", day=charter.end)
+    if since := life.unreviewed_since(tx.now):
+        yield speech.say("Its review is late, since {at}.", at=since)
+    if late := len(sort_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
+        yield speech.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
+    units = tx.memberships.count_represented(life.group.id)
+    if units < charter.minimum_units:
+        yield speech.count(
+            "{count} organisation is represented; its mandate asks for {least}.",
+            "{count} organisations are represented; its mandate asks for {least}.",
+            units,
+            least=charter.minimum_units,
+        )
+
+
+_MEANS = {
+    GroupState.PROPOSED: marked("It is proposed. You can join once the secretariat has approved it."),
+    GroupState.APPROVED: marked("It is approved and can be joined."),
+    GroupState.ACTIVE: marked("It is active."),
+    GroupState.UNDER_REVIEW: marked(
+        "It is under review: what has become of its mandate, and how does it go on?"
+    ),
+    GroupState.EXTENDED: marked("Its mandate is extended."),
+    GroupState.DORMANT: marked("It is dormant: an update wakes it."),
+    GroupState.COMPLETED: marked("It has completed its work."),
+    GroupState.CLOSED: marked("It is closed."),
+}
+
+
+def render_ending(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
+    """How and why a group has ended or is ending; empty for other groups."""
+    decided = next((step for step in reversed(tx.groups.steps(group.id)) if step.decision), None)
+    if group.state not in ENDED_STATES or decided is None:
+        return []
+    body: list[Element] = [
+        speech.paragraph(*_state_meaning(tx, group, speech), style=Style.NOTICE),
+        speech.text("Decided {at}, under: {decision}.", at=decided.at, decision=Strong(decided.decision)),
+    ]
+    if decided.report:
+        body += [speech.text("Final report", Style.HEADING), speech.paragraph(decided.report)]
+    if decided.reason:
+        body.append(speech.text("Without a final report: {reason}", reason=decided.reason))
+    return body
+
+
+def _state_meaning(tx: Transaction, group: Group, speech: Speech) -> Spans:
+    if group.state not in WINDING_UP:
+        return speech.say(_MEANS[group.state])
+    waiting = ", ".join(str(vote.id) for vote in tx.votes.open_in(group.id))
+    return speech.say(
+        "It is closing and takes nothing new. Its open votes still end as planned: {numbers}.",
+        numbers=waiting,
+    )
+
+
+def render_new_state(
+    state: GroupState, tx: Transaction, prompt: Prompt, _: Member, speech: Speech
+) -> Card | None:
+    group = tx.groups.get(prompt.subject_id)
+    if group.state is not state:
+        return None
+    called = speech.name("group state", state.value)
+    title = speech.words("{group}: {state}", group=group, state=called)
+    buttons = [speech.button("Show the group", "show", group.slug)]
+    if group.state is GroupState.PROPOSED:
+        buttons.append(speech.button("Approve it", "group", group.slug, "approve", style=Style.PRIMARY))
+    body = render_ending(tx, group, speech) or render_last_step(tx, group, speech)
+    return speech.card(title, *body, *buttons)
+
+
+def render_last_step(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
+    body: list[Element] = (
+        [] if group.state in WAITING else [speech.paragraph(*_state_meaning(tx, group, speech))]
+    )
+    step = next(reversed(tx.groups.steps(group.id)), None)
+    if step and step.decision:
+        body.append(
+            speech.text("Decided {at}, under: {decision}.", at=step.at, decision=Strong(step.decision))
+        )
+    if step and step.report:
+        body.append(speech.text("Outcome of the review: {outcome}", outcome=step.report))
+    return [*body, *render_gaps(tx, group, speech)]
+
+
+def render_steps(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
+    taken = tx.groups.steps(group.id)[-MOST_STEPS:]
+    if not taken:
+        return []
+    lines = (
+        join_facts(
+            speech.say("{at}", at=step.at),
+            (speech.name("group state", step.state.value),),
+            (tx.people.member(step.member_id).name if step.member_id else speech.words("by itself"),),
+            tuple(filter(None, (step.decision or step.reason,))),
+        )
+        for step in taken
+    )
+    return [speech.text("Life of the group", Style.HEADING), *(speech.paragraph(*line) for line in lines)]
+
+
+def render_rest_proposal(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    group = tx.groups.get(prompt.subject_id)
+    proposed = find_group_life(tx, group).rest_proposal(tx.now)
+    if proposed is None:
+        return None
+    why = (
+        speech.text("No update, vote or meeting for half a year.")
+        if proposed[0] is RestReason.IDLE
+        else speech.text("Nobody has led it for four weeks.")
+    )
+    return speech.card(
+        speech.words("Is it still active? {group}", group=group),
+        why,
+        speech.text("Shall it rest? A dormant group takes nothing new until an update wakes it."),
+        speech.button("Make it dormant", "group", group.slug, "dormant", style=Style.PRIMARY),
+        speech.button("Show the group", "show", group.slug),
+    )

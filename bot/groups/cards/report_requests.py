@@ -1,0 +1,106 @@
+"""Asks the leads for their group's report, and says what has become of it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.domain.groups.groups import Group, Role
+from bot.domain.groups.reports import MOST_UPDATES, TROUBLED
+from bot.domain.groups.updates import UpdateDraft
+from bot.domain.instants import wall
+from bot.domain.meetings.meetings import Meeting, Phase
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import MOST_UNANSWERED, Prompt
+from bot.facts import reports
+from bot.facts.groups import list_roles
+from bot.facts.meetings import find_meeting_at, find_phases
+from bot.groups.cards.reports import name_period, offer_nothing
+from bot.groups.cards.updates import render_notice
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Asks, Card, Style, Text, TextAnswer, plain
+from bot.votes.cards import endorsements
+
+
+def render_report_request(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> Card | None:
+    meeting, group = find_meeting_at(tx, prompt.deadline), tx.groups.get(prompt.subject_id)
+    held = list_roles(tx, group, member)
+    if meeting is None or not held or group not in reports.list_groups_without_report(tx, meeting):
+        return None
+    nothing = offer_nothing(group, speech)
+    card = speech.card(
+        _name_deadline(tx, group, meeting, member.zone, speech),
+        _describe_draft(tx, group, meeting, speech),
+        *endorsements.render_endorsed_mandates(tx, [group], speech, url),
+        *_explain_escalation(tx, prompt, member, held, speech),
+        speech.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
+        speech.button("Ask for news", "ask for news", group.slug),
+        nothing,
+    )
+    answer = TextAnswer("preview-report", "text", (("group", group.slug),))
+    return replace(card, asks=Asks(no=nothing, text=answer))
+
+
+def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, speech: Speech) -> str:
+    """When a report is due: with the papers of the meeting."""
+    due = find_phases(tx, meeting)[Phase.PAPERS]
+    day = speech.weekday(wall(due, zone).date())
+    if due < tx.now:
+        return speech.words("{group}’s report was due on {day}", group=group, day=day)
+    return speech.words("{group}’s report is due on {day}", group=group, day=day)
+
+
+def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> Text:
+    if tx.report_drafts.get(group.id, meeting.id):
+        return speech.text("Your draft is not sent yet.")
+    facts = reports.collect_facts(tx, group, meeting)
+    month, news = name_period(tx, facts, speech), tx.updates.list_news(group.id, facts.since, MOST_UPDATES)
+    if not news:
+        return speech.text("Nobody has posted an update since {month}. Two lines are enough.", month=month)
+    outputs, decisions = len(facts.outputs), len(facts.decisions)
+    parts = (
+        speech.count("{count} update", "{count} updates", len(news)),
+        speech.count("{count} output", "{count} outputs", outputs) if outputs else (),
+        speech.count("{count} decision", "{count} decisions", decisions) if decisions else (),
+    )
+    *first, last = (plain(part) for part in parts if part)
+    content = speech.words("{first} and {last}", first=", ".join(first), last=last) if first else last
+    return speech.text("I have a draft for you: {content} since {month}.", content=content, month=month)
+
+
+def _explain_escalation(
+    tx: Transaction, prompt: Prompt, member: Member, held: frozenset[str], speech: Speech
+) -> tuple[Text, ...]:
+    """Explains why somebody is asked who does not lead the group."""
+    asked = tx.messages.sending_times((prompt.kind,), prompt.subject_id, prompt.deadline)
+    others = (len(sent) for reader, sent in asked.items() if reader != member.id)
+    if Role.LEAD in held or max(others, default=0) < MOST_UNANSWERED:
+        return ()
+    return (speech.text("I ask you because nobody has answered so far.", Style.NOTICE),)
+
+
+def offer_as_report(draft: UpdateDraft, group: Group, speech: Speech, *, can_post: bool) -> Card:
+    """Shows what a lead has answered to the request for the report."""
+    number = str(draft.id)
+    return speech.card(
+        speech.words("Use this for {group}’s report?", group=group),
+        speech.prose(draft.text),
+        speech.button("Finish the report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
+        speech.button("Post as update", "post-update", number, group.slug) if can_post else None,
+    )
+
+
+def render_sent_report(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str) -> Card | None:
+    """What a request for the report shows once it is answered."""
+    meeting = next((m for m in tx.meetings.all() if m.starts_at == prompt.deadline), None)
+    report = tx.updates.find_report(prompt.subject_id, meeting.id) if meeting else None
+    return render_notice(tx, report, speech, url) if report else None
+
+
+def render_trouble(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str) -> Card | None:
+    """Tells the focal point that a group needs help or has stalled."""
+    report = tx.updates.get(prompt.subject_id)
+    is_troubled = report and report.state in TROUBLED and report.withdrawn_at is None
+    return render_notice(tx, report, speech, url) if report and is_troubled else None

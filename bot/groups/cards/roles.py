@@ -1,0 +1,85 @@
+"""Messages about roles in a group: a new one, a vacant one, and an organisation without a representative."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import timedelta
+
+from bot.domain.groups.groups import IN_CHARGE, Group, Role, find_represented
+from bot.domain.people.delegations import read_unit_id
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.groups import list_held_roles, list_last_representatives, list_vacant_roles
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Actions, Button, Card, Strong, Style, Text
+
+
+def render_vacancy(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+    group = tx.groups.get(prompt.subject_id)
+    vacant = list_vacant_roles(tx, group)
+    if not vacant:
+        return None
+    title = speech.words("A role is vacant: {group}", group=group)
+    named = {
+        Role.LEAD: speech.words("Name a lead"),
+        Role.FOCAL_POINT: speech.words("Name a focal point"),
+    }
+    missing = [speech.text("It has no {role}.", role=speech.name("role", role.value)) for role in vacant]
+    buttons = (Button(named[role], "role", (group.slug, "as", role.value)) for role in vacant)
+    show = speech.button("Show the group", "show", group.slug)
+    return speech.card(title, *missing, Actions((*buttons, show)))
+
+
+def render_unrepresented(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    group = tx.groups.get(prompt.subject_id)
+    called = group.name_in(speech.language)
+    organisation = tx.organisations.get(read_unit_id(prompt.unit))
+    if organisation.id in find_represented(tx.memberships.of_group(group.id)):
+        return None
+    lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
+    names = {"organisation": organisation.name, "group": called}
+    buttons = [speech.button("Show {group}", "show", group.slug, group=called)]
+    if member.organisation_id == organisation.id:
+        buttons.insert(0, speech.button("Represent it", "join", group.slug, style=Style.PRIMARY))
+    until = next((lapse.unrepresented_until for lapse in lapsed if lapse.unrepresented_until), None)
+    if until is None:
+        title = speech.words("{organisation} is out of {group}: nobody represented it for 4 weeks.", **names)
+        return speech.card(title, *buttons)
+    title = speech.words("Nobody represents {organisation} in {group}", **names)
+    return speech.card(title, speech.text("It leaves the group {at}.", at=until), *buttons)
+
+
+FRESH = timedelta(weeks=4)
+"""Somebody is new in a role for this long. After that, the sheet is only sent on request."""
+
+
+def render_new_role(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    """Tells somebody their new role, with the sheet behind a button; None if they no longer have it."""
+    own = tx.groups.get(prompt.subject_id)
+    roles = render_roles_in_charge(tx, own, member, speech)
+    if tx.now > prompt.deadline + FRESH or not roles:
+        return None
+    return offer_sheet(own.name_in(speech.language), own.slug, roles, speech)
+
+
+def offer_sheet(called: str, name: str, roles: Iterable[Text], speech: Speech) -> Card:
+    """What somebody is now, and a button for the hand-over sheet of `name`."""
+    return speech.card(
+        speech.words("To start with: {name}", name=called),
+        *roles,
+        speech.button("Hand-over sheet", "handover", name, style=Style.PRIMARY),
+        speech.button("My to-do list", "home"),
+    )
+
+
+def render_roles_in_charge(tx: Transaction, group: Group, member: Member, speech: Speech) -> list[Text]:
+    return [
+        speech.text(
+            "You are {role} of {group}.",
+            Style.NOTICE,
+            role=speech.name("role", role.value),
+            group=Strong(group.name_in(speech.language)),
+        )
+        for role in sorted(IN_CHARGE.intersection(list_held_roles(tx, group.id, member.id)))
+    ]

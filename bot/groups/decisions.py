@@ -1,0 +1,75 @@
+"""The decision under which a group or its mandate changes: a vote here, or a name from the minutes."""
+
+from __future__ import annotations
+
+import re
+
+from bot.commands.context import Context, Param, Takes
+from bot.domain.community import GroupKind
+from bot.domain.groups.groups import Group
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import fold_text
+from bot.domain.text_limits import check_length
+from bot.domain.votes.history import is_final
+from bot.domain.votes.votes import Result, Vote
+
+LONGEST = 3000
+"""Maximum length of a report, a reason or a decision's name, in code points."""
+DECIDING = frozenset({GroupKind.PLENARY, GroupKind.ADVISORY})
+"""Bodies that can decide about any group. Each group can decide about itself."""
+DECISION = Param(
+    "decision",
+    Takes.LINE,
+    "Under which decision",
+    after="under",
+    hint="The number of a vote, or what the minutes call it",
+)
+_VOTE = re.compile(r"(.+?)\s*#?(\d{1,9})")
+
+
+def read_long_text(ctx: Context, name: str) -> str:
+    too_long = phrase("The text is too long: {length} characters of {limit}.")
+    return check_length(
+        ctx.text(name), LONGEST, too_long, phrase("Make it shorter, and link to a paper for the rest.")
+    )
+
+
+def read_decision(ctx: Context, group: Group) -> str:
+    """The name of the decision. If it is a vote here, it must have passed and apply to this group."""
+    words = read_long_text(ctx, "decision")
+    vote = find_named_vote(ctx, words)
+    if vote is not None:
+        _refuse_undecided(ctx, group, vote)
+    return words
+
+
+def find_named_vote(ctx: Context, words: str) -> Vote | None:
+    """The vote that the name of a decision refers to, if any. Refuses an unknown number."""
+    match = _VOTE.fullmatch(words)
+    if match is None or fold_text(match[1]) not in ctx.list_spellings("decision", "vote"):
+        return None
+    vote = ctx.tx.votes.get(int(match[2]))
+    if vote is None:
+        raise Refusal("I cannot find vote {word}.", word=match[2])
+    return vote
+
+
+def _refuse_undecided(ctx: Context, group: Group, vote: Vote) -> None:
+    body = ctx.tx.groups.get(vote.group_id)
+    if body.id != group.id and body.kind not in DECIDING:
+        refusal = Refusal(
+            "Vote {number} was held in {body}, which does not decide about {group}.",
+            number=vote.id,
+            body=body,
+            group=group,
+            remedy=phrase("The group itself does, the advisory group or {body}.", body=ctx.tx.groups.plenary),
+        )
+    elif vote.rule.straw or vote.result not in (Result.PASSED, Result.AGREED) or not is_final(vote):
+        refusal = Refusal(
+            "Vote {number} has decided nothing yet, or not this.",
+            number=vote.id,
+            remedy="Name a vote that has passed and is final.",
+        )
+    else:
+        return
+    raise refusal.offer("See the vote", "vote", str(vote.id))

@@ -1,0 +1,100 @@
+"""The to-do list in a chat, short enough for a phone."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime
+from itertools import accumulate
+from math import ceil
+
+from bot.domain.people.people import Member
+from bot.domain.votes.votes import Vote
+from bot.facts.to_do import list_waiting_votes
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.prompts.cards.desk_tasks import NeedLine
+from bot.views import Actions, Button, Card, Element, Moment, Strong, Style, Text, plain
+from bot.votes.cards import questions
+from bot.votes.cards.ballots import build_ballot_buttons
+
+LINES, WIDTH = 8, 34
+"""The size of a message that fits a phone, in lines and characters."""
+Task = tuple[Text, Actions]
+
+
+def build_to_do(
+    tx: Transaction,
+    member: Member,
+    speech: Speech,
+    duties: Iterable[tuple[datetime, Card]],
+    desk: Sequence[NeedLine],
+    first: int,
+) -> Card:
+    """What waits for somebody, the most urgent first; for a secretary, the secretariat's work first.
+
+    If the reader asks for their task number `first`, it is at the top.
+    """
+    votes_now = [(vote.closes_at, _render_vote(vote, speech)) for vote in list_waiting_votes(tx, member)]
+    every = [*votes_now, *((until, render_duty(duty, speech)) for until, duty in duties)]
+    every.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
+    own = [(str(number), task) for number, (_, task) in enumerate(every, 1)]
+    own = own[max(first - 1, 0) :] + own[: max(first - 1, 0)]
+    to_do = speech.count_words("{count} thing to do", "{count} things to do", len(own))
+    if desk and not (first and own):
+        title = speech.count_words(
+            "{count} thing for the secretariat", "{count} things for the secretariat", len(desk)
+        )
+        mine = Button(to_do, "home", ("1",)) if own else None
+        return speech.card(title, *_render_secretariat(desk, speech), mine)
+    buttons = (
+        speech.button("Groups", "groups"),
+        speech.button("Help", "help"),
+        speech.button("Agenda", "agenda", style=Style.MUTED),
+        speech.button("What is new", "catch up", style=Style.MUTED),
+        speech.button("You", "me", style=Style.MUTED),
+    )
+    if not own:
+        return speech.card(speech.words("Nothing to do"), *buttons)
+    heights = [*accumulate(ceil(len(plain(asked.spans)) / WIDTH) + 1 for _, (asked, _) in own)]
+    room = LINES - 2  # without the title and the last buttons
+    fit = len(own) if heights[-1] <= room else max(sum(height < room for height in heights), 1)
+    body: list[Element] = [part for _, task in own[:fit] for part in task]
+    if others := tuple(Button(plain(asked.spans[:1]), "home", (number,)) for number, (asked, _) in own[fit:]):
+        more = speech.count_words("{count} more to do", "{count} more to do", len(others))
+        body.append(Actions(others, more) if len(others) > 1 else Actions((replace(others[0], label=more),)))
+    return speech.card(to_do, *body, *buttons)
+
+
+def _render_vote(vote: Vote, speech: Speech) -> Task:
+    question = Strong(questions.name_question(vote.rule, speech))
+    until = speech.say("Until {at}", at=vote.closes_at)
+    return speech.paragraph(question, " ", *until), build_ballot_buttons(vote, speech)
+
+
+def render_duty(duty: Card, speech: Speech) -> Task:
+    """A question with its answers. Of a task, only the most important button is outside of the menu."""
+    buttons = duty.buttons
+    if any(button.style is Style.PRIMARY for button in buttons):
+        buttons = [
+            offered if offered.style is Style.PRIMARY else replace(offered, style=Style.MUTED)
+            for offered in sorted(buttons, key=lambda offered: offered.style is not Style.PRIMARY)
+        ]
+    first = next((part for part in duty.body if isinstance(part, Text)), None)
+    at = first.spans[:1] if first and isinstance(next(iter(first.spans), None), Moment) else ()
+    return speech.paragraph(Strong(duty.title), *((" ", *at) if at else ())), Actions(tuple(buttons))
+
+
+def _render_secretariat(desk: Sequence[NeedLine], speech: Speech) -> Iterator[Element | Button]:
+    """The most urgent task with its buttons, and how many more there are."""
+    first, *others = desk
+    about = (": ", *first.about) if first.about else ()
+    yield speech.paragraph(Strong(first.title), *about)
+    if first.button:
+        yield Actions((first.button,))
+    else:
+        ends = next((at for at, part in enumerate(first.more, 1) if isinstance(part, Actions)), None)
+        yield from first.more[:ends]
+    if others:
+        yield speech.count_text("and {count} more", "and {count} more", len(others))
+    yield speech.button("Open Secretariat", "desk", style=Style.PRIMARY)

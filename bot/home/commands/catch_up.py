@@ -1,0 +1,56 @@
+"""The command to see what is new since the last visit."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.registry import Router
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import read_number
+from bot.facts.news import find_last_visit
+from bot.prompts.cards import news
+from bot.requests import Reply
+
+router = Router()
+
+
+LONGEST = 366
+"""Most days to look back."""
+
+
+@router.command(
+    "catch up",
+    Action.SEE,
+    summary="What is new since your last visit",
+    example="catch up",
+    params=(
+        Param(
+            "days",
+            Takes.WORD,
+            "Days",
+            optional=True,
+            hint="How many days to look back. Without a number, since your last visit",
+        ),
+    ),
+)
+def catch_up(ctx: Context) -> Reply:
+    """Shows the news. Afterwards only later events are new."""
+    shown = news.render_news(ctx.tx, ctx.member, _since(ctx), ctx.speech)
+    ctx.tx.last_visits.set_now(ctx.member.id)
+    return Reply(shown)
+
+
+def _since(ctx: Context) -> datetime:
+    word = ctx.text("days").strip()
+    if not word:
+        return find_last_visit(ctx.tx, ctx.member)
+    days = read_number(word.rstrip("dDjJ"))
+    if not 1 <= days <= LONGEST:
+        raise Refusal(
+            "“{word}” is not a number of days.",
+            word=word,
+            remedy=phrase("Write a number from 1 to {limit}.", limit=LONGEST),
+        )
+    return ctx.now - timedelta(days=days)

@@ -1,0 +1,84 @@
+"""Cards about somebody who is away, and who votes in their place."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.commands.context import Context
+from bot.domain.community import choose_name
+from bot.domain.people.delegations import Place, read_unit_id, seat_unit
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.people import list_places
+from bot.people.cards.delegates import name_body
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Card, Spans, Strong, Style, Text
+
+
+@dataclass(frozen=True, slots=True)
+class Held:
+    """Something in which a member votes, as text for the reader."""
+
+    place: Place
+    unit: str
+    body: str
+    alternate: Member | None
+
+
+def describe_mandates(tx: Transaction, member_id: int, speech: Speech) -> tuple[Held, ...]:
+    entries = {seat_unit(s.id): tx.community.seat(s.slug) for s in tx.seats.of_member(member_id)}
+    return tuple(
+        Held(
+            place,
+            choose_name(entry.names, speech.language)
+            if (entry := entries.get(place.unit))
+            else tx.organisations.get(read_unit_id(place.unit)).name,
+            name_body(tx, place.group_id, speech),
+            tx.people.member(place.alternate_id) if place.alternate_id is not None else None,
+        )
+        for place in list_places(tx, member_id)
+    )
+
+
+def render_absence(tx: Transaction, member: Member, speech: Speech) -> tuple[tuple[str, Spans], ...]:
+    """The end of a member's absence as a field; nothing if they are not away."""
+    until = member.find_absence_end(tx.now)
+    return ((speech.words("Away until"), speech.say("{at}", at=until)),) if until else ()
+
+
+def render_absence_notice(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    """Tells somebody with the same mandate that its holder is away or back."""
+    absent = tx.people.member(prompt.subject_id)
+    until = absent.find_absence_end(tx.now)
+    if until is None:
+        title, headline = speech.words("{person} is back.", person=absent.name), []
+    else:
+        title = speech.words("{person} is away", person=absent.name)
+        mine = [h.unit for h in describe_mandates(tx, absent.id, speech) if h.place.alternate_id == member.id]
+        headline = [
+            speech.text("{person} is away until {at}.", person=Strong(absent.name), at=until),
+            *(
+                speech.text(
+                    "Until then you stand in for {unit}: you vote and get the reminders.", unit=Strong(unit)
+                )
+                for unit in dict.fromkeys(mine)
+            ),
+        ]
+    return speech.card(title, *headline, speech.button("See votes", "votes"))
+
+
+def render_stand_in(ctx: Context, mandate: Held) -> Text:
+    if mandate.alternate is None:
+        return ctx.speech.text(
+            "{unit} ({body}) has no alternate, so nobody else can vote for it.",
+            Style.NOTICE,
+            unit=Strong(mandate.unit),
+            body=mandate.body,
+        )
+    return ctx.speech.text(
+        "{person} stands in for you: they vote for {unit} ({body}) and get the reminders.",
+        person=Strong(mandate.alternate.name),
+        unit=Strong(mandate.unit),
+        body=mandate.body,
+    )

@@ -1,0 +1,129 @@
+"""Sends the mails that contain a secret: an invitation, a link to sign in, or a code for an address."""
+
+from __future__ import annotations
+
+import secrets
+from datetime import timedelta
+from urllib.parse import quote
+
+from bot.domain.keys import join_key
+from bot.domain.people.codes import INVITATION, SIGN_IN
+from bot.domain.people.people import Member, Platform
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.spelling import fold_text
+from bot.facts.prompts import PromptKind, replan_prompts, tell
+from bot.people.cards import code_mails as cards
+from bot.people.prompts import MAIL_CODE, MAIL_INVITATION, MAIL_SIGN_IN, MAIL_WELCOME
+from bot.people.signing_in import is_only_listed, make_code
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Card
+
+PROOF = "mail-code"
+"""Purpose of the codes that prove an address."""
+
+
+def send_invitation(tx: Transaction, member_id: int, inviter_id: int) -> None:
+    """Mails an invitation, once in a minute because people press twice."""
+    key = join_key("invitation", f"{tx.now:%Y-%m-%dT%H:%M}")
+    tell(tx, key, MAIL_INVITATION, member_id, [member_id], str(inviter_id), tx.now + INVITATION)
+
+
+def welcome_secretary(tx: Transaction, member_id: int) -> None:
+    plan_mail(tx, MAIL_WELCOME, member_id, INVITATION)
+
+
+def send_sign_in_link(tx: Transaction, address: str, to: str = "") -> None:
+    """Sends a sign-in link to an address that belongs to exactly one member. Otherwise it does nothing.
+
+    The link leads `to` a page, also in another browser than the one that asked for it.
+    """
+    person = _find_person(tx, address)
+    if person:
+        plan_mail(tx, MAIL_SIGN_IN, person.id, SIGN_IN, to)
+
+
+def _find_person(tx: Transaction, address: str) -> Member | None:
+    people = [
+        m
+        for m in tx.people.find_by_name(address)
+        if fold_text(m.mail) == fold_text(address) and _is_trusted(tx, m)
+    ]
+    return people[0] if len(people) == 1 else None
+
+
+def _is_trusted(tx: Transaction, member: Member) -> bool:
+    """Whether the member's address in the register is certain to be theirs.
+
+    It is if it was proven, if the settings name it, or if the secretariat listed somebody without an account.
+    Otherwise it is only a hint (RULES §2).
+    """
+    identities = tx.accounts.of_member(member.id)
+    named = any(
+        i.key.platform is Platform.WEB and fold_text(i.key.user) == fold_text(member.mail) for i in identities
+    )
+    return named or not identities or tx.mailboxes.get(member.id).address == member.mail
+
+
+def plan_mail(tx: Transaction, kind: PromptKind, member_id: int, within: timedelta, to: str = "") -> None:
+    key = join_key(kind.name, member_id, tx.now)
+    tx.deliveries.plan([Prompt(key, kind.name, member_id, tx.now, tx.now + within, to, member_id)])
+
+
+def write_code_mail(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> tuple[str, Card] | None:
+    """The address and card of a letter with a new secret, stored as a hash. None after its deadline."""
+    if tx.now >= prompt.deadline:
+        return None
+    if prompt.kind != MAIL_CODE.name:
+        return _write_sign_in(tx, prompt, member, speech, url) if _is_trusted(tx, member) else None
+    asked = tx.mailboxes.get(member.id).asked
+    if not asked:
+        return None
+    code = make_code()
+    tx.codes.issue(code, PROOF, {"member": member.id, "address": asked}, prompt.deadline)
+    return asked, cards.render_code(code, speech)
+
+
+def _write_sign_in(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> tuple[str, Card] | None:
+    """A link for signing in. For listed people it also proves their address."""
+    listed, invited = is_only_listed(tx, member), prompt.kind != MAIL_SIGN_IN.name
+    if invited and not listed:
+        return None  # they have come another way
+    code, until = secrets.token_urlsafe(24), prompt.deadline if invited else tx.now + SIGN_IN
+    tx.codes.issue(code, "sign-in", {"member": member.id, "address": member.mail if listed else ""}, until)
+    link = f"{url}/sign-in?code={code}"
+    if prompt.kind == MAIL_WELCOME.name:
+        return member.mail, cards.render_welcome(tx, link, until, speech)
+    if invited:
+        return member.mail, cards.render_invitation(
+            tx, member, cards.find_inviter(tx, prompt), link, until, speech
+        )
+    return member.mail, cards.render_sign_in(
+        f"{link}&to={quote(prompt.unit)}" if prompt.unit else link, speech
+    )
+
+
+def move_mail(tx: Transaction, member: Member) -> bool:
+    """Sends mail to a corrected address from now on, and ends the links that went to the old one.
+
+    Returns whether the member gets mail at all.
+    """
+    tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
+    if not tx.accounts.of_member(member.id) and tx.deliveries.list_about((MAIL_INVITATION.name,), member.id):
+        key = join_key(MAIL_INVITATION.name, member.id, tx.now)
+        tell(tx, key, MAIL_INVITATION, member.id, [member.id], deadline=tx.now + INVITATION)
+        return True
+    accounts = [
+        identity for identity in tx.accounts.of_member(member.id) if identity.key.platform is Platform.WEB
+    ]
+    if not (tx.mailboxes.get(member.id).address or any("@" in identity.key.user for identity in accounts)):
+        return False
+    tx.mailboxes.confirm(member.id, member.mail)
+    for account in accounts:
+        tx.accounts.mark_unreachable(account.key, None)  # the old address may have bounced
+    replan_prompts(tx)
+    return True

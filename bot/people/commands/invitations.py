@@ -1,0 +1,151 @@
+"""The command to invite a person of an organisation with a code (RULES §2)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.params import ORGANISATION, suggest_example
+from bot.commands.registry import Router
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
+from bot.domain.people.codes import INVITATION
+from bot.domain.people.mail import check_address, split_address
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.spelling import fold_text
+from bot.domain.typed_words import split_texts
+from bot.facts.people import find_account_owner
+from bot.people.cards.unreachable import invite_next
+from bot.people.code_mails import send_invitation
+from bot.people.signing_in import is_only_listed, make_code
+from bot.people.unreachable import list_next_unreached
+from bot.requests import Args, Reply
+from bot.views import Code, Element, Strong
+
+router = Router()
+
+
+@router.command(
+    "invite",
+    Action.ADMINISTER,
+    summary="Invite a person of an organisation with a code",
+    example="invite “Blue Ridge Relief” Ana Reyes ana@example.org",
+    params=(ORGANISATION, Param("name", Takes.LINE, "Name, and mail address if you like")),
+    title="Invite somebody",
+)
+def invite(ctx: Context) -> Reply:
+    """Issues a code for one person, which confirms them for the organisation."""
+    invited = expect(ctx.organisation())
+    name, mail = _read_name(ctx, invited)
+    if not name:
+        raise Refusal("An invitation needs the person’s name.", remedy=suggest_example(ctx))
+    ctx.secret = True
+    ctx.tx.organisations.lock(invited.id)  # people press twice
+    code, known = make_code(), _find_known(ctx, invited, name, mail)
+    listed = known or (_add_to_register(ctx, invited, name, mail) if mail else None)
+    payload = {
+        "organisation": invited.id,
+        "name": name,
+        "mail": mail,
+        "member": listed.id if listed else None,
+    }
+    is_again = ctx.tx.codes.revoke("invitation", partial(_is_same_person, payload))
+    ctx.tx.codes.issue(code, "invitation", payload, ctx.now + INVITATION)
+    ctx.log("invited", Key.ORGANISATION.of(invited.id), organisation=invited.id)
+    return ctx.done(
+        "Invitation",
+        *(_mail_invitation(ctx, listed.id, mail) if listed and mail and ctx.mails else ()),
+        ctx.speech.text("Give this code to {name}, privately: {code}", name=Strong(name), code=Code(code)),
+        ctx.speech.text("The earlier code no longer works.") if is_again else None,
+        ctx.speech.text(
+            "They send it to me in Slack or Teams, or enter it in a browser at {url}.",
+            url=ctx.page("/sign-in"),
+        ),
+        ctx.muted("{name} is already on the list and keeps every role.", name=known.name) if known else None,
+        ctx.muted(
+            "It works once, within 7 days, and adds them to {organisation}.", organisation=invited.name
+        ),
+        invite_next(ctx.tx, list_next_unreached(ctx.tx, listed.id if listed else 0), ctx.speech),
+    )
+
+
+def _mail_invitation(ctx: Context, member_id: int, address: str) -> list[Element]:
+    """Mails an invitation to somebody who has no account yet. Others only get one with the code."""
+    member = ctx.tx.people.member(member_id)
+    if not is_only_listed(ctx.tx, member):
+        return []
+    if not member.mail:
+        ctx.tx.people.correct(member.id, mail=address)
+    send_invitation(ctx.tx, member.id, ctx.member.id)
+    return [ctx.speech.text("I am mailing the invitation to {address}.", address=member.mail or address)]
+
+
+def _is_same_person(first: Mapping[str, Any], second: Mapping[str, Any]) -> bool:
+    """Whether two invitations are for the same person. Without an address, only the name tells."""
+    if first.get("member") is not None and second.get("member") is not None:
+        return bool(first["member"] == second["member"])
+    names = fold_text(first["name"]), fold_text(second["name"])
+    return first["organisation"] == second["organisation"] and names[0] == names[1]
+
+
+def _read_name(ctx: Context, organisation: Organisation) -> tuple[str, str]:
+    """The name and address of the invited person. A button gives the id of a listed member."""
+    words = ctx.text("name").strip()
+    for member in ctx.tx.people.list_confirmed(organisation.id):
+        if words == f"#{member.id}":
+            return member.name, member.mail
+    name, mail = split_address(words)
+    if "@" in name:
+        check_address(name)
+    before, _, after = words.partition(mail) if mail else ("", "", "")
+    if split_texts(before) and split_texts(after):  # “Tom Weber tom@example.org as delegate”
+        raise Refusal(
+            "I do not understand “{words}” here.", words=after.strip(" >)],"), remedy=suggest_example(ctx)
+        )
+    return " ".join(Args.from_text(name).tokens), mail
+
+
+def _add_to_register(ctx: Context, organisation: Organisation, name: str, mail: str) -> Member:
+    """Adds somebody to the register. Their address identifies them wherever they write from."""
+    member = ctx.tx.people.add(name, ctx.tx.community.languages[0], ctx.tx.community.zone)
+    ctx.tx.people.set(member.id, organisation_id=organisation.id)
+    ctx.tx.people.correct(member.id, name=name, mail=mail)
+    return member
+
+
+def _find_known(ctx: Context, organisation: Organisation, name: str, mail: str) -> Member | None:
+    """The invited person, if they are registered: by address, otherwise by name.
+
+    The code is passed to them in person. So it proves more than an address, and can give them another
+    account.
+    """
+    people = ctx.tx.people.list_confirmed(organisation.id)
+    addressed = (m for m in people if mail and fold_text(m.mail) == fold_text(mail))
+    named = (m for m in people if fold_text(m.name) == fold_text(name) and not (mail and m.mail))
+    return next(addressed, None) or next(named, None) or _find_former(ctx, organisation, mail)
+
+
+def _find_former(ctx: Context, organisation: Organisation, mail: str) -> Member | None:
+    """Somebody with this address who belongs to no organisation now, such as a delegate who had left.
+
+    Refuses if they belong to another one. Accounts in another organisation's workspace prove nothing.
+    """
+    for member in ctx.tx.people.find_by_address(mail) if mail else ():
+        if member.organisation_id is not None:
+            raise Refusal(
+                "{person} belongs to {organisation}. One person, one organisation at a time.",
+                person=member.name,
+                organisation=ctx.tx.organisations.get(member.organisation_id).name,
+                remedy="If they have left it, say so first.",
+            ).offer("They have left it", "left", f"#{member.id}")
+        accounts = ctx.tx.accounts.of_member(member.id)
+        if not accounts:  # nobody can act as them before the code is used
+            ctx.tx.people.set(member.id, organisation_id=organisation.id)
+        if {find_account_owner(ctx.tx, account) for account in accounts} <= {None, organisation.id}:
+            return member
+    return None

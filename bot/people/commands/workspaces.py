@@ -1,0 +1,95 @@
+"""Commands to look at a Slack workspace or Teams tenant, and to admit it (RULES §2)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.params import ORGANISATION
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.people.people import IdentityKey
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, phrase
+from bot.people.cards.workspaces import name_workspace
+from bot.phrases import marked
+from bot.requests import Reply
+from bot.views import Strong, Style
+
+router = Router()
+
+
+MOST_NAMED = 5
+"""How many people of a workspace to name."""
+
+
+@router.command(
+    "workspace",
+    Action.ADMINISTER,
+    effect=Effect.READS,
+    hidden=True,
+    summary="Who has written to me from a Slack workspace or Teams tenant",
+    example="workspace T012AB3CD",
+    params=(Param("tenant", Takes.WORD, "Workspace or tenant"),),
+    title="Who is this?",
+)
+def show_workspace(ctx: Context) -> Reply:
+    tenant = next((entry for entry in ctx.tx.tenants.all() if entry.key == ctx.text("tenant")), None)
+    if tenant is None:
+        raise Refusal("No workspace or tenant “{tenant}” has written to me.", tenant=ctx.text("tenant"))
+    accounts = ctx.tx.accounts.list_ids(tenant.platform, tenant.key)
+    keys = (IdentityKey(tenant.platform, tenant.key, account) for account in accounts[:MOST_NAMED])
+    people = [ctx.tx.people.member(entry.member_id) for entry in map(ctx.tx.accounts.get, keys) if entry]
+    names = [f"{entry.name} ({entry.mail})" if entry.mail else entry.name for entry in people]
+    return ctx.show(
+        name_workspace(tenant, tenant.platform, ctx.speech),
+        ctx.speech.text("Nobody has written to me from there yet.")
+        if not people
+        else ctx.speech.text(
+            "Who has written to me from there: {names}.", names=ctx.speech.join_some(names, len(accounts))
+        ),
+        ctx.button("Admit", "admit", tenant.key, style=Style.PRIMARY) if tenant.admitted_at is None else None,
+    )
+
+
+@router.command(
+    "admit",
+    Action.ADMINISTER,
+    summary="Admit a Slack workspace or Teams tenant to the community",
+    example="admit T012AB3CD of “Blue Ridge Relief”",
+    params=(
+        Param(
+            "tenant",
+            Takes.WORD,
+            "Workspace or tenant",
+            options=lambda ctx: [
+                (t.key, name_workspace(t, t.platform, ctx.speech)) for t in ctx.tx.tenants.list_waiting()
+            ],
+        ),
+        replace(ORGANISATION, label=marked("Its organisation"), optional=True, after="of"),
+    ),
+    title="Admit a workspace",
+)
+def admit(ctx: Context) -> Reply:
+    """Admits a tenant, so that its people can do more than read the help."""
+    wanted = ctx.text("tenant")
+    tenants = [t for t in ctx.tx.tenants.all() if wanted.casefold() in (t.key.casefold(), t.name.casefold())]
+    if not tenants:
+        waiting = ctx.tx.tenants.list_waiting()
+        names = ", ".join(name_workspace(t, t.platform, ctx.speech) for t in waiting) or "—"
+        raise Refusal(
+            "No workspace or tenant “{tenant}” has written to me.",
+            tenant=wanted,
+            remedy=phrase("Waiting: {names}", names=names),
+        )
+    owner = ctx.organisation()
+    for tenant in tenants:
+        ctx.tx.tenants.admit(tenant.platform, tenant.key, owner.id if owner else None)
+        ctx.log("tenant-admitted", Key.TENANT.of(tenant.id), platform=tenant.platform.value, key=tenant.key)
+    return ctx.done(
+        "Admitted",
+        ctx.speech.text(
+            "{tenant} can now take part.",
+            tenant=Strong(name_workspace(tenants[0], tenants[0].platform, ctx.speech)),
+        ),
+    )

@@ -1,0 +1,99 @@
+"""Merges two members who are the same person, or asks the secretariat whether they are."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+
+from bot.domain.keys import Key, join_key
+from bot.domain.people.delegations import represent_self
+from bot.domain.people.people import IdentityKey, Member, Platform, are_namesakes
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.votes.votes import LIVE_STATES, Vote
+from bot.facts.people import find_claim
+from bot.facts.prompts import list_secretary_ids, renew_requests, tell
+from bot.people.claims import end_waiting
+from bot.people.delegates import start_mandates
+from bot.people.prompts import CLAIM, SAME_PERSON
+from bot.ports import Transaction
+
+_EVERY = 1_000
+"""More votes than are ever open at the same time."""
+
+
+def _find_personal_vote(tx: Transaction, member: Member) -> Vote | None:
+    """An open vote in which people vote for themselves and this member is on the roll."""
+    live = tx.votes.list_in_state(states=LIVE_STATES, limit=_EVERY)
+    return next((vote for vote in live if represent_self(member.id).unit in vote.rule.units), None)
+
+
+def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member:
+    """Merges two members and returns the result. A place on a frozen roll is kept.
+
+    Refuses if both can vote for themselves in an open vote, because nobody may vote twice.
+    """
+    if None not in (gone.organisation_id, kept.organisation_id) and gone.organisation_id != (
+        kept.organisation_id
+    ):
+        raise Refusal(
+            "{one} and {other} are confirmed for two organisations.",
+            one=gone.name,
+            other=kept.name,
+            remedy="If they are one person, say first which organisation they have left.",
+        )
+    if _find_personal_vote(tx, gone):
+        if vote := _find_personal_vote(tx, kept):
+            raise Refusal(
+                "Both can vote for themselves in vote {number}.",
+                number=vote.id,
+                remedy=phrase("Wait until it is closed: {at}.", at=vote.closes_at),
+            )
+        gone, kept = kept, gone
+    claims = [claim for member in (gone, kept) if (claim := find_claim(tx, member))]
+    for member in (gone, kept):
+        renew_requests(tx, SAME_PERSON, member.id)
+    tx.merge_members(gone.id, kept.id)
+    tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)
+    start_mandates(tx, kept.id)
+    for claim in claims:  # one of two is gone
+        renew_requests(tx, CLAIM, claim.id)
+    return end_waiting(tx, kept.id)
+
+
+def join_listed_entry(tx: Transaction, person: Member, by: int) -> Member:
+    """Merges a confirmed member with listed entries of the same name and organisation that have no account.
+
+    This is safe because somebody who knows the people there has confirmed the member.
+    """
+    if person.organisation_id is None:
+        return person
+    people = [m for m in tx.people.list_confirmed(person.organisation_id) if are_namesakes(m, person)]
+    here = [m for m in people if tx.accounts.of_member(m.id)]
+    kept = person if person in here else here[0] if len(here) == 1 else None
+    if kept is None:
+        return person
+    for listed in people:
+        if listed not in here:
+            kept = join_members(tx, listed, kept, by)
+    return kept
+
+
+def ask_whether_same(tx: Transaction, one: Member, other: Member) -> None:
+    first, second = sorted((one.id, other.id))
+    secretaries = list_secretary_ids(tx)
+    tell(tx, join_key("same", first, second), SAME_PERSON, one.id, secretaries, str(other.id))
+
+
+def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mapping[str, str]) -> None:
+    """Adds the new ids to known members. If somebody has already come under a new id, both are merged."""
+    for before, now in ids.items():
+        known = tx.accounts.get(IdentityKey(platform, tenant, before))
+        if known is None or before == now:
+            continue
+        newcomer = tx.accounts.get(IdentityKey(platform, tenant, now))
+        if newcomer is None:
+            tx.accounts.add_id(known, now)
+        elif newcomer.member_id != known.member_id:
+            both = tx.people.member(newcomer.member_id), tx.people.member(known.member_id)
+            with suppress(Refusal):  # both can vote now; the secretariat can merge them later
+                join_members(tx, *both, known.member_id)

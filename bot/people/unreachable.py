@@ -1,0 +1,62 @@
+"""Finds the people whom messages do not reach, and why."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from itertools import islice
+
+from bot.domain.people.people import Member, Unreachable
+from bot.facts.prompts import find_private_address
+from bot.people.prompts import MAIL_INVITATION
+from bot.ports import Transaction
+from bot.ports.messenger import BY_MAIL
+from bot.ports.outgoing import PromptState
+
+LOOKED_AT = 20
+"""How many people to check for the next one to invite."""
+Invited = Mapping[int, tuple[datetime, str]]
+"""The due time and state of the last invitation, by member."""
+_INVITED: Mapping[str, Unreachable] = {
+    PromptState.NEW: Unreachable.INVITED,
+    PromptState.SENT: Unreachable.INVITED,
+    PromptState.PARKED: Unreachable.BOUNCED,
+}
+"""The reason by the state of the last invitation, for people without an account."""
+
+
+def find_obstacle(tx: Transaction, member: Member, invited: Invited | None = None) -> Unreachable | None:
+    """Why messages do not reach a member; None if they do. `invited` saves a query for each member."""
+    cut = tx.senders.list_broken()
+    if way := find_private_address(tx, member, mails=BY_MAIL in cut):
+        if way.connection not in cut:
+            return None
+        return Unreachable.UNMAILED if way.connection == BY_MAIL else Unreachable.CUT
+    accounts = tx.accounts.of_member(member.id)
+    if known := next((account.unreachable for account in accounts if account.unreachable), None):
+        return known
+    if not accounts and not member.mail:
+        return Unreachable.ADDRESSLESS
+    if invited is None:
+        letters = tx.deliveries.list_about((MAIL_INVITATION.name,), member.id)
+        fate: str = letters[-1].fate if letters else ""
+    else:
+        _, fate = invited.get(member.id, (None, ""))
+    return _INVITED.get(fate, Unreachable.NEW)
+
+
+def list_unreached(tx: Transaction) -> list[tuple[Member, Unreachable]]:
+    acting = tx.people.list_acting_without_chat()
+    tx.read_people(acting)
+    return select_unreached(tx, acting)
+
+
+def list_next_unreached(tx: Transaction, after: int) -> list[tuple[Member, Unreachable]]:
+    """The first of them with a number above `after`. Few are checked, because votes may wait for this."""
+    following = (member for member in tx.people.list_acting_without_chat() if member.id > after)
+    return select_unreached(tx, islice(following, LOOKED_AT))
+
+
+def select_unreached(tx: Transaction, members: Iterable[Member]) -> list[tuple[Member, Unreachable]]:
+    invited = tx.deliveries.latest_by_member(MAIL_INVITATION.name)
+    return [(member, why) for member in members if (why := find_obstacle(tx, member, invited))]
