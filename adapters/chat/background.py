@@ -10,7 +10,6 @@ from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any, TypeVar
 
 from bot.ports import Deferred, Overloaded, Throttled, Uncertain, Undelivered
-from bot.service.dispatch import Busy
 
 T = TypeVar("T")
 
@@ -37,7 +36,7 @@ async def finish(work: Awaitable[T], again: Callable[[], Awaitable[T]], seconds:
     while True:
         try:
             return await work
-        except (Busy, Overloaded):
+        except Overloaded:
             if time.monotonic() > end:
                 raise
             await asyncio.sleep(PAUSE)

@@ -2,43 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import TypeVar
 
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import merging, workspaces
-from bot.ports import Overloaded, Store, Transaction
+from bot.ports import Store
 from bot.requests import ConversationKey
-from bot.service.dispatch import Busy
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
 class Changes:
-    """Stores what a platform reports. If a method raises `Busy`, the platform reports it again later."""
+    """Stores what a platform reports. If a method raises `Overloaded`, the platform reports it again later."""
 
     store: Store
     platform: Platform
 
     async def move_channel(self, tenant: str, before: str, now: str) -> None:
         key = ConversationKey(self.platform, tenant, before, personal=False)
-        await self._run(lambda tx: tx.conversations.move(key, now))
+        await self.store.run(lambda tx: tx.conversations.move(key, now))
 
     async def list_people(self, tenant: str) -> Sequence[str]:
-        return await self._run(lambda tx: tx.accounts.list_ids(self.platform, tenant))
+        return await self.store.run(lambda tx: tx.accounts.list_ids(self.platform, tenant))
 
     async def add_ids(self, tenant: str, ids: Mapping[str, str]) -> None:
         """Stores additional ids of people, given by their known ids."""
-        await self._run(lambda tx: merging.add_account_ids(tx, self.platform, tenant, ids))
+        await self.store.run(lambda tx: merging.add_account_ids(tx, self.platform, tenant, ids))
 
     async def leave_conversation(self, by: IdentityKey, here: ConversationKey) -> None:
         """Records that somebody has removed our app from a conversation."""
-        await self._run(lambda tx: workspaces.leave_conversation(tx, by, here))
-
-    async def _run(self, work: Callable[[Transaction], T]) -> T:
-        try:
-            return await self.store.run(work)
-        except Overloaded as error:
-            raise Busy from error
+        await self.store.run(lambda tx: workspaces.leave_conversation(tx, by, here))

@@ -15,11 +15,10 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.people import workspaces
 from bot.people.cards.workspaces import render_greeting
 from bot.phrases import Speeches
-from bot.ports import Address, Messenger, Overloaded, Severed, Store, Transaction, Undelivered
+from bot.ports import Address, Messenger, Severed, Store, Transaction, Undelivered
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation
 from bot.requests import ConversationKey
-from bot.service.dispatch import Busy
 from bot.views import Card
 
 log = logging.getLogger("plenary.installing")
@@ -127,10 +126,7 @@ class Installing:
         return installation
 
     async def _note_removal(self, platform: Platform, tenant: str, at: datetime) -> None:
-        try:
-            await self.store.run(lambda tx: workspaces.record_removal(tx, (platform, tenant), at))
-        except Overloaded as error:
-            raise Busy from error  # the platform reports it again
+        await self.store.run(lambda tx: workspaces.record_removal(tx, (platform, tenant), at))
         await self.refresh()
 
     async def refresh(self) -> None:

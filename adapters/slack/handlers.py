@@ -18,9 +18,9 @@ from adapters.slack.rich_text import add_names
 from adapters.slack.spans import Json
 from adapters.slack.typed_text import insert_names
 from adapters.slack.workspace import Workspace
-from bot.ports import Undelivered
+from bot.ports import Overloaded, Undelivered
 from bot.requests import Reply, Request, split_command
-from bot.service.dispatch import Busy, Dispatch, NotForUs
+from bot.service.dispatch import Dispatch, NotForUs
 from bot.service.refusals import answer_busy, ask_to_wait
 from bot.views import Card, Form
 
@@ -75,7 +75,7 @@ class Handlers:
         """Answers somebody who was asked to wait."""
         try:
             reply = await finish(asking, lambda: self._dispatch(press.request))
-        except Busy:
+        except Overloaded:
             reply = answer_busy(press.request, workspace.speech(press.request.identity.user))
         self._show_reply(workspace, press, reply)
 
@@ -117,7 +117,7 @@ class Handlers:
     ) -> tuple[Request, Reply]:
         try:
             return await finish(asking, lambda: self._ask(workspace, request))
-        except Busy:
+        except Overloaded:
             return request, answer_busy(request, workspace.speech(request.identity.user))
 
     async def answer_submission(self, workspace: Workspace, submission: Submission) -> Json:
@@ -171,7 +171,7 @@ class Handlers:
         async def answer_late() -> None:
             try:
                 await answer(finish(asking, ask))
-            except Busy:
+            except Overloaded:
                 if not mention.request.unasked:
                     sorry = answer_busy(mention.request, workspace.speech(mention.request.identity.user))
                     self._posts.run(workspace.answer_mention(mention, sorry))
@@ -203,7 +203,7 @@ class Handlers:
             try:
                 ids = await workspace.people.global_ids(known[start : start + MOST_EXCHANGED])
             except Undelivered as error:
-                raise Busy from error
+                raise Overloaded from error
             await self._changes.add_ids(team, ids)
 
     async def _add_names(self, workspace: Workspace, mention: Mention) -> Request:

@@ -21,8 +21,7 @@ from adapters.slack.fields import DEEPEST, epoch_at, identifier_at
 from adapters.slack.gate import Payload
 from adapters.slack.handlers import Handlers
 from adapters.slack.workspace import Workspace
-from bot.ports import Undelivered
-from bot.service.dispatch import Busy
+from bot.ports import Overloaded, Undelivered
 
 A = TypeVar("A", bound=Act)
 
@@ -63,7 +62,7 @@ class Listeners:
             # In this mode Bolt takes a payload that is already verified and parsed.
             request = AsyncBoltRequest(body=payload, mode="socket_mode", context={"call": call})
             response = await self._app.async_dispatch(request)
-        except Busy:
+        except Overloaded:
             raise Refused(503, "busy, please try again", BUSY_SECONDS) from None
         except Exception:
             if call.has_listener:
@@ -157,7 +156,7 @@ class Call:
             raise Refused(429, "too many requests", wait)
 
     async def read(self, read_act: Callable[[Payload, SlackConnection], A | None]) -> A | None:
-        """Returns what somebody did, or None if it does not concern us; raises Refused or `Busy`."""
+        """Returns what somebody did, or None if it does not concern us; raises Refused or `Overloaded`."""
         self.has_listener = True
         ours = self.workspace.connection
         act = read_act(self.payload, ours)
@@ -171,7 +170,7 @@ class Call:
     async def _redirect_home(self, act: A) -> A:
         """Finds the workspace in which we know a person who belongs to several in an enterprise.
 
-        Button presses name any of their workspaces, and typed commands the current one. Raises `Busy` if
+        Button presses name any of their workspaces, and typed commands the current one. Raises `Overloaded` if
         Slack does not say who they are, because we could act for the wrong person.
         """
         team, who = self.workspace.connection.team, act.request.identity
@@ -179,7 +178,7 @@ class Call:
             if who.tenant == team or not await self.workspace.people.is_ours(who.user):
                 return act
         except (Undelivered, TimeoutError) as error:
-            raise Busy from error
+            raise Overloaded from error
         return replace(act, request=replace(act.request, identity=replace(who, tenant=team)))
 
 

@@ -22,7 +22,7 @@ from adapters.teams import extension, payloads
 from adapters.teams.handlers import Answering, answer
 from adapters.teams.payloads import Arrival
 from adapters.teams.tokens import Tokens, Unauthorised, Verified
-from bot.service.dispatch import Busy
+from bot.ports import Overloaded
 
 MOST_BYTES = 256 * 1024
 DEEPEST = 32  # levels of objects and lists; Teams' own activities have about ten
@@ -57,7 +57,7 @@ class Gate:
     async def _answer(self, scope: Scope, receive: Receive) -> Answer:
         try:
             return await self._process(scope, receive)
-        except Busy:
+        except Overloaded:
             raise Refused(503, "too busy, try again", BUSY_SECONDS) from None
 
     async def _process(self, scope: Scope, receive: Receive) -> Answer:

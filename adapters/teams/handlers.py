@@ -31,9 +31,10 @@ from adapters.teams.rich_text import read_activity_text
 from adapters.teams.spans import Block
 from bot.commands.rich_text import offer_as_update
 from bot.phrases import Speech, Speeches
+from bot.ports import Overloaded
 from bot.requests import Args, Hints, Reply, Request, Written, split_command
 from bot.sending.bounded_dict import Latest
-from bot.service.dispatch import Busy, Dispatch, NotForUs
+from bot.service.dispatch import Dispatch, NotForUs
 from bot.service.refusals import answer_busy, ask_to_wait, quote_written
 from bot.views import View
 
@@ -162,7 +163,7 @@ class Answering:
             return await self._dispatch(
                 Request(key, arrival.identity, arrival.conversation, "welcome", hints=hints)
             )
-        except Busy:
+        except Overloaded:
             self._forget_welcome(arrival)
             raise
 
@@ -187,7 +188,7 @@ class Answering:
         async def finish_press() -> None:
             try:
                 reply = await finish(pressing, lambda: self.press(arrival, data))
-            except Busy:
+            except Overloaded:
                 reply = answer_busy(arrival.request("", Args()), speech)
             await self.replies.say(arrival, reply)
 

@@ -34,7 +34,7 @@ T = TypeVar("T")
 
 
 class Overloaded(Exception):
-    """The store could not begin the work in time. Nothing was done, so the caller can try again."""
+    """The work could not begin in time, usually because the store is busy. The caller can try again."""
 
 
 class CommitUnknown(Exception):

@@ -46,10 +46,6 @@ log = logging.getLogger("plenary.dispatch")
 Dispatch = Callable[[Request], Awaitable[Reply]]
 
 
-class Busy(Exception):
-    """The store could not begin. Nothing was done, and the request may be sent again."""
-
-
 class NotForUs(Exception):
     """People talk to each other, and there is nothing to answer."""
 
@@ -74,7 +70,7 @@ class Dispatcher:
         return LastQuestions(self.store)
 
     async def __call__(self, request: Request) -> Reply:
-        """The answer; raises `Busy`, and `NotForUs` if nobody asked. A refusal changes nothing."""
+        """The answer; raises `Overloaded`, and `NotForUs` if nobody asked. A refusal changes nothing."""
         if request.command == TYPED and request.args.pressed:
             word, args = split_command(request.args.source)
             request = replace(request, command=word, args=args)
@@ -87,9 +83,7 @@ class Dispatcher:
                 command, args = self.registry.choose(meant.command or "home", meant.args)
                 request = meant if args is meant.args else replace(meant, args=args)
                 reply = _adapt_to_typing(await self._answer(request, command), request, line)
-        except Overloaded as error:
-            raise Busy from error
-        except NotForUs:
+        except (Overloaded, NotForUs):
             raise
         except CommitUnknown as error:
             log.warning("outcome unknown: %s", error, extra={"command": _name_for_log(request)})

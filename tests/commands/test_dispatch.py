@@ -15,7 +15,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.ports import Overloaded
 from bot.requests import Args, Reply, split_command
-from bot.service.dispatch import Busy, Dispatcher
+from bot.service.dispatch import Dispatcher
 from tests.rigs.office import REGISTRY, WORDS, Office
 
 ANSWER = Param("answer", Takes.WORD, "Answer", optional=True)
@@ -88,7 +88,7 @@ def test_a_store_that_does_not_answer_a_question_is_busy(
 ) -> None:
     monkeypatch.setattr("bot.service.dispatch.STORE_SECONDS", 0)
     monkeypatch.setattr(office.store, "read", lambda _: asyncio.Event().wait())
-    with pytest.raises(Busy):
+    with pytest.raises(Overloaded):
         office.says("Ana", "votes")
 
 

@@ -32,7 +32,6 @@ from bot.prompts.cards.mail_buttons import describe_press
 from bot.prompts.previews import SURE
 from bot.requests import Args, Reply, Request
 from bot.service.all_commands import all_commands
-from bot.service.dispatch import Busy
 from bot.service.refusals import quote_written
 from bot.views import Actions, Button, Card, Code, Form, Style, Text
 from bot.votes.cards import ballot_forms, remark_forms
@@ -111,7 +110,7 @@ async def show_answer(
     """Carries out a request and redirects to its answer. It came from a form `at` a page, or was `typed`."""
     try:
         reply = await site.dispatch(asked)
-    except Busy:
+    except Overloaded:
         raise Refused(503, "too busy just now; nothing was done", 2) from None
     answer, back = Answer(reply), visit.back
     try:

@@ -11,9 +11,9 @@ from adapters.chat.rate_limits import Limits
 from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from bot.domain.people.people import IdentityKey, Platform
+from bot.ports import Overloaded
 from bot.requests import ConversationKey, Hints, Reply
 from bot.sending.buckets import Rate
-from bot.service.dispatch import Busy
 from bot.views import Actions, Button, Card, Choice, Form, Line, Paragraph, Text
 from tests.adapters.slack.rig import Core, Scene, card, now, scene, speeches
 from tests.rigs.waiting import until
@@ -369,7 +369,7 @@ def test_a_form_asked_for_by_mention_is_a_button_that_opens_it(here: Scene) -> N
 
 def test_a_busy_core_is_a_503_that_says_when_to_come_again(here: Scene) -> None:
     _notice(here)
-    here.core.replies.update(vote=Busy(), help=Busy())
+    here.core.replies.update(vote=Overloaded(), help=Overloaded())
     (notice,) = here.slack.messages("T1", "C1")
     for delivery in (
         here.people.press("UBOB", notice, "Yes"),
@@ -395,7 +395,7 @@ def test_a_press_that_takes_long_is_answered_once_it_is_stored(
     (note,) = here.slack.ephemerals("T1", "UBOB")
     assert "I am saving this" in here.slack.text_of(note)
 
-    here.core.replies["vote"] = Busy()
+    here.core.replies["vote"] = Overloaded()
     here.core.waits = False
     until(lambda: len(here.core.requests) > 3)  # it is tried again while the store is busy
     assert len(here.slack.ephemerals("T1", "UBOB")) == 1
@@ -411,7 +411,7 @@ def test_whoever_waited_in_vain_reads_that_nothing_was_saved(
     monkeypatch.setattr("adapters.chat.background.LONGEST_TRY", 0)
     _notice(here)
     _keep_busy(here, monkeypatch)
-    here.core.replies["vote"] = Busy()
+    here.core.replies["vote"] = Overloaded()
     assert here.people.press("UBOB", here.slack.messages("T1", "C1")[0], "Yes").ok
     here.core.waits = False
     until(lambda: len(here.slack.ephemerals("T1", "UBOB")) == 2)

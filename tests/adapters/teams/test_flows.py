@@ -12,9 +12,9 @@ from adapters.chat.changes import Changes
 from adapters.chat.rate_limits import PERSON
 from adapters.teams.reference import Posted, Reference
 from bot.domain.people.people import IdentityKey, Platform
-from bot.ports import Address
+from bot.ports import Address, Overloaded
 from bot.requests import ConversationKey, Reply, Request
-from bot.service.dispatch import Busy, NotForUs
+from bot.service.dispatch import NotForUs
 from bot.views import Actions, Button, Card, Choice, Form, Line, Own, Text
 from tests.adapters.slack.rig import now
 from tests.adapters.teams.rig import Bot, connection, said, teams_bot
@@ -710,7 +710,7 @@ def test_a_welcome_that_came_at_a_busy_moment_is_said_later(
     fake: FakeTeams, bot: Bot, teams: Client, ann: User
 ) -> None:
     def busy(request: Request) -> Reply:
-        raise Busy
+        raise Overloaded
 
     bot.core.answer = busy
     assert {answer.status for answer in teams.install(ann)} == {503}

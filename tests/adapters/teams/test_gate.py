@@ -16,9 +16,9 @@ from hypothesis import strategies as st
 
 from adapters.chat.rate_limits import Limits
 from adapters.teams.gate import MOST_BYTES
+from bot.ports import Overloaded
 from bot.requests import Reply, Request
 from bot.sending.buckets import Rate
-from bot.service.dispatch import Busy
 from tests.adapters.teams.rig import Bot, connection, said, teams_bot
 from tests.rigs.waiting import PATIENCE
 from tests.standins.teams import ABSENT, FakeTeams
@@ -285,7 +285,7 @@ def test_a_flood_of_one_person_is_stopped_and_others_go_on(fake: FakeTeams) -> N
 
 def test_a_busy_core_is_an_honest_503(fake: FakeTeams) -> None:
     def busy(request: Request) -> Reply:
-        raise Busy
+        raise Overloaded
 
     with teams_bot(connection(fake)) as bot:
         bot.core.answer = busy

@@ -16,7 +16,7 @@ from adapters.web.pages import home
 from bot.ports import Overloaded
 from bot.requests import Reply, Request
 from bot.sending.buckets import Rate
-from bot.service.dispatch import Busy, Dispatcher
+from bot.service.dispatch import Dispatcher
 from tests.adapters.web.rig import Website, website
 from tests.rigs.digest import digest
 
@@ -219,7 +219,7 @@ def test_a_page_waits_for_a_busy_moment_and_asks_to_come_again_after_a_long_one(
 ) -> None:
     ana = site.member("Ana Reyes")
     fields = ana.get("/chat").form("text").fields | {"text": "vote 3 yes"}
-    answer, busy = Dispatcher.__call__, [Busy]
+    answer, busy = Dispatcher.__call__, [Overloaded]
 
     async def answered(dispatcher: Dispatcher, request: Request) -> Reply:
         if busy:
@@ -230,7 +230,7 @@ def test_a_page_waits_for_a_busy_moment_and_asks_to_come_again_after_a_long_one(
     with monkeypatch.context() as patched:
         patched.setattr("adapters.web.retrying.LONGEST", 0)
         refused = ana.post("/chat", fields)
-    busy += [Busy, Busy]
+    busy += [Overloaded, Overloaded]
     page = ana.post("/chat", fields)
 
     assert refused.status == 503
