@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Generic, Protocol, TypeVar
 
-from aiohttp import ClientSession, ClientTimeout, DummyCookieJar, TraceConfig
+from aiohttp import ClientSession
 
 from adapters.chat.asgi import App
 from adapters.chat.changes import Changes
@@ -22,9 +22,6 @@ from bot.service.diagnosis import Problem
 from bot.service.dispatch import Dispatch
 
 C = TypeVar("C")
-
-CONNECT_SECONDS = 2.0
-TOTAL_SECONDS = 10.0
 
 
 class ChatApp(Protocol):
@@ -74,12 +71,6 @@ class ChatPlatform(Generic[C]):
     """whether tenants can install our app themselves"""
     unset: App | None = None
     """answers requests to the route while there are no credentials"""
-
-
-def new_session(*traces: TraceConfig) -> ClientSession:
-    """Returns the session for all outgoing calls. SDKs rely on its time-outs; it keeps no cookies."""
-    timeout = ClientTimeout(total=TOTAL_SECONDS, sock_connect=CONNECT_SECONDS)
-    return ClientSession(timeout=timeout, cookie_jar=DummyCookieJar(), trace_configs=[*traces])
 
 
 def real_now() -> datetime:

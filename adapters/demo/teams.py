@@ -14,7 +14,8 @@ from adapters.chat.answer_cache import Profiles
 from adapters.chat.asgi import Refused
 from adapters.demo.cast import ChatPerson
 from adapters.teams import NAME, TeamsConnection
-from adapters.teams.handlers import Answering, answer
+from adapters.teams.api import Connector
+from adapters.teams.handlers import Handlers, answer_invoke
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import Arrival, read_activity
 from adapters.teams.reference import CHANNEL, PERSONAL, Reference
@@ -49,15 +50,15 @@ def write_message(card: Card, address: Address, speeches: Speeches, now: datetim
     return render_view(card, reader, speeches)
 
 
-class _Messenger(TeamsMessenger):
+class _Connector(Connector):
     """Keeps the cards that the bot would send to Teams for one person."""
 
-    def __init__(self, speeches: Speeches, now: Callable[[], datetime]) -> None:
+    def __init__(self, now: Callable[[], datetime]) -> None:
         nothing = cast("Any", None)  # it never reaches the network
-        super().__init__(CONNECTION, nothing, nothing, speeches, now)
+        super().__init__(CONNECTION, nothing, nothing, now)
         self.note: Payload | None = None
 
-    async def _call(self, method: str, target: Reference, path: str, body: Payload | None = None) -> Payload:
+    async def call(self, method: str, target: Reference, path: str, body: Payload | None = None) -> Payload:
         if method == "POST" and body and (target.kind == PERSONAL or "isTargetedActivity" in path):
             self.note = body["attachments"][0]["content"]
         return {"id": "1"}
@@ -91,26 +92,26 @@ class TeamsPerson(ChatPerson):
         mention = {"type": "mention", "text": f"<at>{NAME}</at>", "mentioned": {"id": "28:demo"}}
         line = text if self.personal else f"<at>{NAME}</at> {text}"
         arrival = self._arrive({"type": "message", "text": line}, () if self.personal else (mention,))
-        answering, messenger = self._answer(dispatch)
-        if reply := await answering.answer_typed(arrival):
-            await answering.replies.say(arrival, reply)
-        return messenger.note, []
+        handlers, connector = self._answer(dispatch)
+        if reply := await handlers.answer_typed(arrival):
+            await handlers.replies.say(arrival, reply)
+        return connector.note, []
 
     async def _execute(self, dispatch: Dispatch, action: Payload, trigger: str = "manual") -> Payload | None:
         response = await self._invoke(dispatch, "adaptiveCard/action", {"action": action, "trigger": trigger})
         return response["value"] if response["type"] == CONTENT_TYPE else None
 
     async def _invoke(self, dispatch: Dispatch, name: str, value: Payload) -> Payload:
-        answering, _ = self._answer(dispatch)
+        handlers, _ = self._answer(dispatch)
         arrival = self._arrive({"type": "invoke", "name": name, "value": value})
-        response: Payload = orjson.loads((await answer(arrival, answering)).body)
-        await answering.replies.close(ANSWER_SECONDS)
+        response: Payload = orjson.loads((await answer_invoke(arrival, handlers)).body)
+        await handlers.replies.close(ANSWER_SECONDS)
         return response
 
-    def _answer(self, dispatch: Dispatch) -> tuple[Answering, _Messenger]:
-        messenger = _Messenger(self.speeches, self.now)
-        messengers = {CONNECTION.app_id: messenger}
-        return Answering(dispatch, self.now, self.speeches, messengers, Profiles(self.now)), messenger
+    def _answer(self, dispatch: Dispatch) -> tuple[Handlers, _Connector]:
+        connector = _Connector(self.now)
+        messengers = {CONNECTION.app_id: TeamsMessenger(connector, self.speeches, self.now)}
+        return Handlers(dispatch, self.now, self.speeches, messengers, Profiles(self.now)), connector
 
     def _arrive(self, activity: Payload, mentions: Sequence[Payload] = ()) -> Arrival:
         user, tenant = self.persona.session.identity.user, {"id": self.persona.tenant}

@@ -9,7 +9,8 @@ from email.utils import parsedate_to_datetime
 
 from aiohttp import ClientSession, TraceConfig, TraceRequestEndParams
 
-from adapters.chat.platform import new_session, real_now
+from adapters.chat.http_client import new_session
+from adapters.chat.platform import real_now
 from adapters.mail import MICROSOFT, OAUTH_URL
 from adapters.mail.messenger import MailMessenger
 from adapters.program.chat_platforms import PLATFORMS

@@ -5,17 +5,15 @@ from __future__ import annotations
 import logging
 from collections.abc import Awaitable
 
-from aiohttp import ClientConnectorError, ClientError, ClientSession, ConnectionTimeoutError
+from aiohttp import ClientError, ClientSession
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
+from adapters.chat.http_client import explain_outage
 from adapters.slack.errors import explain_error
-from bot.ports import Throttled, Uncertain
 
 log = logging.getLogger("plenary.slack")
-
-UNREACHABLE_SECONDS = 10.0  # until the next attempt to reach a host
 
 
 def get_quiet_logger() -> logging.Logger:
@@ -59,8 +57,6 @@ async def call_slack(call: Awaitable[AsyncSlackResponse]) -> AsyncSlackResponse:
         return await call
     except SlackApiError as error:
         raise explain_error(error) from error
-    except (ClientConnectorError, ConnectionTimeoutError) as error:  # nothing was sent
-        raise Throttled(UNREACHABLE_SECONDS, f"unreachable: {type(error).__name__}") from error
     # If an answer is not JSON, the SDK raises one of the last two.
     except (TimeoutError, ClientError, OSError, AttributeError, ValueError) as error:
-        raise Uncertain(type(error).__name__) from error
+        raise explain_outage(error) from error

@@ -10,8 +10,8 @@ from aiohttp import ClientSession
 
 from adapters.chat.asgi import ACKNOWLEDGED, Answer, App, Refused
 from adapters.chat.changes import Changes
+from adapters.chat.http_client import new_session
 from adapters.chat.installing import Installer
-from adapters.chat.platform import new_session
 from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
 from adapters.slack import SlackClient, SlackConnection

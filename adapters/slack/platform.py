@@ -12,7 +12,8 @@ from pydantic import BaseModel, ConfigDict, Field, SecretStr, ValidationInfo, fi
 from pydantic_core import PydanticCustomError
 
 from adapters.chat.changes import Changes
-from adapters.chat.platform import ChatPlatform, new_session, real_now
+from adapters.chat.http_client import new_session
+from adapters.chat.platform import ChatPlatform, real_now
 from adapters.chat.rate_limits import Limits
 from adapters.slack import API_URL, COMMAND, SlackClient, SlackConnection
 from adapters.slack.api import find_socket, find_team

@@ -14,8 +14,9 @@ from adapters.chat.changes import Changes
 from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
 from adapters.teams import TeamsConnection
+from adapters.teams.api import Connector
 from adapters.teams.gate import Gate, Turns
-from adapters.teams.handlers import Answering
+from adapters.teams.handlers import Handlers
 from adapters.teams.messenger import Bots, TeamsMessenger
 from adapters.teams.tokens import Tokens
 from bot.phrases import Speeches
@@ -47,15 +48,16 @@ class TeamsApp:
         self._tokens = Tokens(connections, session, now)
         self.logins = {bot.key: Login(bot.registration, now, session) for bot in connections}
         bots = {
-            bot.app_id: TeamsMessenger(bot, session, self.logins[bot.key], words, now) for bot in connections
+            bot.app_id: TeamsMessenger(Connector(bot, session, self.logins[bot.key], now), words, now)
+            for bot in connections
         }
         self.shared: Messenger = Bots(bots)
         self.messengers: Mapping[str, Messenger] = {bot.key: self.shared for bot in connections}
-        self._answering = Answering(dispatch, now, words, bots, Profiles(clock or now), changes)
+        self._handlers = Handlers(dispatch, now, words, bots, Profiles(clock or now), changes)
         self._loading: asyncio.Task[Turns] | None = None
         self._starting: asyncio.Task[None] | None = None
         self.installer = None
-        self.asgi = Gate(self._tokens, limits, self._answering, self._turns)
+        self.asgi = Gate(self._tokens, limits, self._handlers, self._turns)
 
     async def warm(self) -> None:
         """Starts to prepare what the first requests need, and returns at once."""
@@ -69,7 +71,7 @@ class TeamsApp:
 
     async def close(self) -> None:
         """Ends what is under way."""
-        await self._answering.replies.close(DRAIN_SECONDS)
+        await self._handlers.replies.close(DRAIN_SECONDS)
         await self._tokens.close()
         under_way = [task for task in (self._starting, self._loading) if task is not None]
         await asyncio.gather(*under_way, return_exceptions=True)
@@ -81,7 +83,7 @@ class TeamsApp:
 
     def _load(self) -> Turns:
         # By name, because an import statement would load the SDK together with this module.
-        turns: Turns = importlib.import_module("adapters.teams.botframework").SdkTurns(self._answering)
+        turns: Turns = importlib.import_module("adapters.teams.botframework").SdkTurns(self._handlers)
         return turns
 
 

@@ -14,7 +14,7 @@ from botbuilder.schema import Activity, ActivityTypes, ConversationReference, Re
 
 from adapters.chat.asgi import Answer
 from adapters.chat.background import PASSING
-from adapters.teams.handlers import Answering
+from adapters.teams.handlers import Handlers
 from adapters.teams.payloads import Arrival, as_text
 from adapters.teams.reference import Reference
 from adapters.teams.replies import Replies
@@ -30,9 +30,9 @@ log = logging.getLogger("plenary.teams")
 class SdkTurns:
     """Runs a turn of the SDK for each activity."""
 
-    def __init__(self, answering: Answering) -> None:
-        self._adapter = _Adapter(answering.replies)
-        self._handler = _Handler(answering)
+    def __init__(self, handlers: Handlers) -> None:
+        self._adapter = _Adapter(handlers.replies)
+        self._handler = _Handler(handlers)
 
     async def process(self, arrival: Arrival) -> Answer:
         """Runs the turn. An undelivered reply is only logged, because the request itself was successful."""
@@ -96,17 +96,17 @@ class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
 class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
     """Handles each kind of activity. Kinds without a method are ignored."""
 
-    def __init__(self, answering: Answering) -> None:
+    def __init__(self, handlers: Handlers) -> None:
         super().__init__()
-        self._answering = answering
+        self._handlers = handlers
 
     async def on_message_activity(self, turn_context: TurnContext) -> None:
         arrival: Arrival = turn_context.turn_state[ARRIVAL]
         if arrival.by_bot:
             return
         if arrival.data is not None:
-            await self._say(turn_context, await self._answering.press(arrival, arrival.data))
-        elif (reply := await self._answering.answer_typed(arrival)) is not None:
+            await self._say(turn_context, await self._handlers.press(arrival, arrival.data))
+        elif (reply := await self._handlers.answer_typed(arrival)) is not None:
             await self._say(turn_context, reply)
 
     async def on_message_update_activity(self, turn_context: TurnContext) -> None:
@@ -117,7 +117,7 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
     async def on_message_delete_activity(self, turn_context: TurnContext) -> None:
         arrival: Arrival = turn_context.turn_state[ARRIVAL]
         if not arrival.by_bot:
-            await self._answering.note_deletion(arrival)
+            await self._handlers.note_deletion(arrival)
 
     async def on_installation_update(self, turn_context: TurnContext) -> None:
         await self._welcome(turn_context)
@@ -128,14 +128,14 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
     async def _welcome(self, turn: TurnContext) -> None:
         arrival: Arrival = turn.turn_state[ARRIVAL]
         if arrival.is_removal:
-            await self._answering.note_removal(arrival)
-        reply = await self._answering.welcome(arrival) if arrival.is_installation else None
+            await self._handlers.note_removal(arrival)
+        reply = await self._handlers.welcome(arrival) if arrival.is_installation else None
         if reply is not None:
             await self._say(turn, reply)
 
     async def _say(self, turn: TurnContext, reply: Reply) -> None:
         arrival: Arrival = turn.turn_state[ARRIVAL]
-        replies = self._answering.replies
+        replies = self._handlers.replies
         try:
             messages = await replies.place(arrival, reply)
         except PASSING:

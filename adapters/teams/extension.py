@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from adapters.chat.asgi import Answer, Refused
-from adapters.teams.handlers import Answering, answer_dialog, write_dialog
+from adapters.teams.handlers import Handlers, answer_dialog, write_dialog
 from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_list, as_object, as_text
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
@@ -27,42 +27,42 @@ LONGEST_LINK = 300
 THUMBNAIL = "application/vnd.microsoft.card.thumbnail"
 
 
-async def answer(arrival: Arrival, answering: Answering) -> Answer:
+async def answer(arrival: Arrival, handlers: Handlers) -> Answer:
     """The answer to one invoke of the extension. Raises `Refused` for those that we do not offer."""
     value = as_object(arrival.raw.get("value"))
     message = as_object(value.get("messagePayload"))
     match arrival.name.removeprefix(PREFIX), value.get("commandId"):
         case "fetchTask", _ if "command" in as_object(value.get("data")):  # a button on a pasted card
-            return Answer.json(await answer_dialog(arrival, answering))
+            return Answer.json(await answer_dialog(arrival, handlers))
         case "fetchTask", command if command == PUT:
-            return Answer.json(await _open_form(arrival, message, answering))
+            return Answer.json(await _open_form(arrival, message, handlers))
         case "fetchTask", command if command == POST:
-            reply = await answering.offer_update(arrival, read_chosen_message(message))
+            reply = await handlers.offer_update(arrival, read_chosen_message(message))
             return Answer.json(
-                write_dialog(reply.view, answering.replies.render(arrival, reply.view, dialog=True))
+                write_dialog(reply.view, handlers.replies.render(arrival, reply.view, dialog=True))
             )
         case "onCardButtonClicked", _:  # Teams shows nothing of our answer to this
-            reply = await answering.press(arrival, value)
-            answering.replies.run_later(answering.replies.say(arrival, reply))
+            reply = await handlers.press(arrival, value)
+            handlers.replies.run_later(handlers.replies.say(arrival, reply))
             return Answer.json({})
         case "submitAction", _:
-            return Answer.json(await answer_dialog(arrival, answering))
+            return Answer.json(await answer_dialog(arrival, handlers))
         case "query", command if command == FIND:
-            return Answer.json(await _find_votes(arrival, value, answering))
+            return Answer.json(await _find_votes(arrival, value, handlers))
         case _:
             raise Refused(400, "an invoke we do not offer")
 
 
-async def _open_form(arrival: Arrival, message: Json, answering: Answering) -> dict[str, Any]:
+async def _open_form(arrival: Arrival, message: Json, handlers: Handlers) -> dict[str, Any]:
     """The form for a message. Where we are not in the conversation yet, Teams first adds us."""
     fields = {"question": " ".join(read_chosen_message(message).line.split()), "link": _read_link(message)}
-    if await _is_absent(arrival, answering):
-        form = _ask_to_install(fields, answering.speech(arrival))
-        card = answering.replies.render(arrival, form, dialog=True)
+    if await _is_absent(arrival, handlers):
+        form = _ask_to_install(fields, handlers.speech(arrival))
+        card = handlers.replies.render(arrival, form, dialog=True)
         card["body"][-1]["actions"][0]["data"]["msteams"] = {"justInTimeInstall": True}
         return write_dialog(form, card)
-    reply = await answering.press(arrival, {"command": PUT, "fields": fields})
-    return write_dialog(reply.view, answering.replies.render(arrival, reply.view, dialog=True))
+    reply = await handlers.press(arrival, {"command": PUT, "fields": fields})
+    return write_dialog(reply.view, handlers.replies.render(arrival, reply.view, dialog=True))
 
 
 def _read_link(message: Json) -> str:
@@ -71,12 +71,12 @@ def _read_link(message: Json) -> str:
     return link if len(link) <= LONGEST_LINK else link.partition("?")[0]
 
 
-async def _is_absent(arrival: Arrival, answering: Answering) -> bool:
+async def _is_absent(arrival: Arrival, handlers: Handlers) -> bool:
     """Whether we are certainly not in the conversation, so that nothing could be asked there."""
     if arrival.thread.kind == PERSONAL:
         return False
     try:
-        await answering.replies.messenger(arrival).profile(arrival.thread, arrival.identity.user)
+        await handlers.replies.messenger(arrival).people.fetch_profile(arrival.thread, arrival.identity.user)
     except Undelivered as error:
         return isinstance(error, Gone)
     return False
@@ -93,18 +93,16 @@ def _ask_to_install(fields: dict[str, str], speech: Speech) -> Form:
     )
 
 
-async def _find_votes(arrival: Arrival, query: Json, answering: Answering) -> dict[str, Any]:
+async def _find_votes(arrival: Arrival, query: Json, handlers: Handlers) -> dict[str, Any]:
     """The votes that match the typed words, each as a card to send, or a sentence if there is none."""
     parameters = map(as_object, as_list(query.get("parameters")))
     words = next(
         (as_text(field.get("value")) for field in parameters if field.get("name") == SEARCH), ""
     ).strip()
-    reply = await answering.press(arrival, {"command": FIND, "args": [words] if words else []})
+    reply = await handlers.press(arrival, {"command": FIND, "args": [words] if words else []})
     if not reply.found:
         return {"composeExtension": {"type": "message", "text": reply.view.title}}
-    attachments = [
-        _write_result(card, answering.replies.render_shared(arrival, card)) for card in reply.found
-    ]
+    attachments = [_write_result(card, handlers.replies.render_shared(arrival, card)) for card in reply.found]
     return {"composeExtension": {"type": "result", "attachmentLayout": "list", "attachments": attachments}}
 
 

@@ -19,7 +19,7 @@ from adapters.chat.asgi import (
 )
 from adapters.chat.rate_limits import Limits
 from adapters.teams import extension, payloads
-from adapters.teams.handlers import Answering, answer
+from adapters.teams.handlers import Handlers, answer_invoke
 from adapters.teams.payloads import Arrival
 from adapters.teams.tokens import Tokens, Unauthorised, Verified
 from bot.ports import Overloaded
@@ -44,11 +44,11 @@ class Gate:
     """The ASGI application for POST /api/messages."""
 
     def __init__(
-        self, tokens: Tokens, limits: Limits, answering: Answering, turns: Callable[[], Awaitable[Turns]]
+        self, tokens: Tokens, limits: Limits, handlers: Handlers, turns: Callable[[], Awaitable[Turns]]
     ) -> None:
         self._tokens = tokens
         self._limits = limits
-        self._answering = answering
+        self._handlers = handlers
         self._turns = turns
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -72,11 +72,11 @@ class Gate:
         if wait:
             raise Refused(429, "too many requests", wait)
         if arrival.type in BY_PEOPLE:
-            arrival = await self._answering.recognise(arrival)
+            arrival = await self._handlers.recognise(arrival)
         if arrival.type == "invoke" and arrival.name.startswith(extension.PREFIX):
-            return await extension.answer(arrival, self._answering)
+            return await extension.answer(arrival, self._handlers)
         if arrival.type == "invoke":
-            return await answer(arrival, self._answering)
+            return await answer_invoke(arrival, self._handlers)
         turns = await self._turns()
         return await turns.process(arrival)
 

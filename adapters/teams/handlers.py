@@ -53,7 +53,7 @@ TOAST = "application/vnd.microsoft.activity.message"
 DIALOG = {"height": "large", "width": "medium"}
 
 
-class Answering:
+class Handlers:
     """Turns activities into requests for the core. `messengers` are by app id."""
 
     def __init__(
@@ -78,7 +78,7 @@ class Answering:
         """The arrival with its sender's own tenant, which a shared channel's roster names."""
         if arrival.thread.kind == PERSONAL:
             return arrival
-        home = await self.replies.messenger(arrival).find_home(arrival.thread, arrival.identity.user)
+        home = await self.replies.messenger(arrival).people.find_home(arrival.thread, arrival.identity.user)
         return replace(arrival, identity=replace(arrival.identity, tenant=home)) if home else arrival
 
     async def press(self, arrival: Arrival, data: object) -> Reply:
@@ -115,7 +115,7 @@ class Answering:
         """A changed text is a new request. For messages that may not be for us, we look nobody up."""
         known, hints = {}, arrival.hints
         if not overheard:
-            known = await self.replies.messenger(arrival).members(
+            known = await self.replies.messenger(arrival).people.fetch_entra_ids(
                 arrival.thread, typed_text.list_unnamed(arrival)
             )
             hints = await self._complete_hints(arrival)
@@ -146,7 +146,7 @@ class Answering:
             return arrival.hints
         profile = await self._profiles.get(
             f"{arrival.identity.tenant}/{user}",
-            lambda: self.replies.messenger(arrival).profile(arrival.thread, user),
+            lambda: self.replies.messenger(arrival).people.fetch_profile(arrival.thread, user),
         )
         name = arrival.hints.name or profile.name
         return replace(arrival.hints, name=name, mail=profile.mail, workspace=profile.workspace)
@@ -196,26 +196,26 @@ class Answering:
         return ask_to_wait(speech)
 
 
-async def answer(arrival: Arrival, answering: Answering) -> Answer:
+async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
     """Answers an invoke activity; raises `Refused` for kinds that we do not offer."""
     match arrival.name:
         case "adaptiveCard/action":
-            return Answer.json(await _answer_card(arrival, answering))
+            return Answer.json(await _answer_card(arrival, handlers))
         case "task/fetch" | "task/submit":
-            return Answer.json(await answer_dialog(arrival, answering))
+            return Answer.json(await answer_dialog(arrival, handlers))
         case _:
             raise Refused(400, "an invoke we do not offer")
 
 
-async def _answer_card(arrival: Arrival, answering: Answering) -> dict[str, Any]:
+async def _answer_card(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     """Returns the card that replaces the current one for this person."""
     action = as_object(as_object(arrival.raw.get("value")).get("action"))
     if action.get("verb") != VERB or action.get("type") != "Action.Execute":
         return _keep_card("This button is not known here.")
     data = as_object(action.get("data"))
-    pressing = asyncio.create_task(answering.press(arrival, data))
+    pressing = asyncio.create_task(handlers.press(arrival, data))
     if await is_late(pressing, WAITS) and not arrival.is_refresh:
-        note = answering.finish_later(arrival, data, pressing)
+        note = handlers.finish_later(arrival, data, pressing)
         return {"statusCode": 200, "type": TOAST, "value": summarise_view(note.view)}
     try:
         reply = await pressing
@@ -223,11 +223,11 @@ async def _answer_card(arrival: Arrival, answering: Answering) -> dict[str, Any]
         reply = None
     if reply is None or (reply.refused and arrival.is_refresh):
         return _keep_card("There is no other view of this card.")
-    await answering.replies.publish(arrival, reply)
+    await handlers.replies.publish(arrival, reply)
     is_fleeting = arrival.loses_answer(data)
     if is_fleeting and data.get("command") == BALLOT and not reply.refused:
-        answering.replies.send_receipt(arrival, reply.view)
-    card = answering.replies.render(arrival, reply.view, crowded=is_fleeting)
+        handlers.replies.send_receipt(arrival, reply.view)
+    card = handlers.replies.render(arrival, reply.view, crowded=is_fleeting)
     return {"statusCode": 200, "type": CONTENT_TYPE, "value": card}
 
 
@@ -237,13 +237,13 @@ def _keep_card(why: str) -> dict[str, Any]:
     return {"statusCode": 400, "type": "application/vnd.microsoft.error", "value": value}
 
 
-async def answer_dialog(arrival: Arrival, answering: Answering) -> dict[str, Any]:
+async def answer_dialog(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     """Shows the reply in the dialog. An empty answer closes it, if the conversation shows the reply."""
-    reply = await answering.press(arrival, as_object(arrival.raw.get("value")).get("data"))
+    reply = await handlers.press(arrival, as_object(arrival.raw.get("value")).get("data"))
     if reply.posted:
         return {}
-    await answering.replies.publish(arrival, reply)
-    return write_dialog(reply.view, answering.replies.render(arrival, reply.view, dialog=True))
+    await handlers.replies.publish(arrival, reply)
+    return write_dialog(reply.view, handlers.replies.render(arrival, reply.view, dialog=True))
 
 
 def write_dialog(view: View, card: Block) -> dict[str, Any]:

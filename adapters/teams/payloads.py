@@ -201,7 +201,7 @@ def read_activity(raw: Json, connection: TeamsConnection) -> Arrival:
     root = thread.root
     kept = thread if root == thread.conversation else replace(thread, conversation=root)
     user = sender.get("aadObjectId") or sender.get("id")
-    # In a shared channel both ids may be the host's; `Answering.recognise` asks the roster.
+    # In a shared channel both ids may be the host's; `Handlers.recognise` asks the roster.
     identity = IdentityKey(Platform.TEAMS, home, _require_id(user, "the sender"))
     conversation = ConversationKey(Platform.TEAMS, tenant, root, thread.kind == PERSONAL)
     return Arrival(

@@ -9,7 +9,8 @@ from datetime import datetime
 from aiohttp import ClientSession
 
 from adapters.chat.changes import Changes
-from adapters.chat.platform import ChatPlatform, new_session, real_now
+from adapters.chat.http_client import new_session
+from adapters.chat.platform import ChatPlatform, real_now
 from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
 from adapters.teams import TeamsConnection

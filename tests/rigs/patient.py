@@ -8,8 +8,8 @@ from aiohttp import ClientTimeout
 SECONDS = 60.0
 LIMITS: dict[str, object] = {
     "adapters.chat.asgi.READ_SECONDS": SECONDS,
-    "adapters.chat.platform.CONNECT_SECONDS": SECONDS,
-    "adapters.chat.platform.TOTAL_SECONDS": SECONDS,
+    "adapters.chat.http_client.CONNECT_SECONDS": SECONDS,
+    "adapters.chat.http_client.TOTAL_SECONDS": SECONDS,
     "adapters.mail.messenger.LONGEST_CALL": SECONDS,
     "adapters.mail.messenger.ANSWER_SECONDS": SECONDS,
     "adapters.chat.answer_cache.LONGEST_LOOKUP": SECONDS,
@@ -20,7 +20,7 @@ LIMITS: dict[str, object] = {
     "adapters.slack.workspace.LONGEST_LOOK": SECONDS,
     "adapters.teams.handlers.WAITS": SECONDS,
     "adapters.microsoft.TIMEOUT": ClientTimeout(total=SECONDS),
-    "adapters.teams.messenger.TIMEOUT": ClientTimeout(total=SECONDS),
+    "adapters.teams.api.TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.teams.tokens.FETCH_TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.webhooks.TIMEOUT": ClientTimeout(total=SECONDS),
     "bot.service.last_questions.LONGEST_DELAY": SECONDS,

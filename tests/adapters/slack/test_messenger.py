@@ -228,7 +228,7 @@ def test_without_the_scope_nothing_is_found_and_nothing_fails() -> None:
 
 
 def test_a_silent_slack_is_given_up(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("adapters.chat.platform.TOTAL_SECONDS", 0.2)
+    monkeypatch.setattr("adapters.chat.http_client.TOTAL_SECONDS", 0.2)
     world.slack.fail("chat.postMessage", hang=3600)
     with pytest.raises(Uncertain):
         world.with_messenger(lambda m: m.post(CHANNEL, card(), "m", repeat=False))
@@ -237,7 +237,7 @@ def test_a_silent_slack_is_given_up(world: World, monkeypatch: pytest.MonkeyPatc
 def test_a_slack_that_takes_the_connection_and_says_nothing_is_uncertain(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("adapters.chat.platform.TOTAL_SECONDS", 0.3)
+    monkeypatch.setattr("adapters.chat.http_client.TOTAL_SECONDS", 0.3)
     with silent() as port, pytest.raises(Uncertain):
         world.with_messenger(lambda m: m.post(CHANNEL, card(), "m", repeat=False), _api(port))
     with cutting() as port, pytest.raises(Uncertain):

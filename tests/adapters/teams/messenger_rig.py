@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 import aiohttp
 
 from adapters.microsoft import Login
+from adapters.teams.api import Connector
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.reference import Reference
 from bot.domain.people.people import IdentityKey, Platform
@@ -27,9 +28,9 @@ class World:
         self.now = datetime.now(UTC)
         ours = connection(fake, **changes)
         self.ours = ours
-        self.messenger = TeamsMessenger(
-            ours, session, Login(ours.registration, lambda: self.now, session), speeches, lambda: self.now
-        )
+        login = Login(ours.registration, lambda: self.now, session)
+        connector = Connector(ours, session, login, lambda: self.now)
+        self.messenger = TeamsMessenger(connector, speeches, lambda: self.now)
         self.ann = fake.add_user(fake.tenant, "Ann Otieno")
         fake.directory.install(fake.app, self.ann)
         team = fake.add_team(fake.tenant, "Logistics", self.ann)

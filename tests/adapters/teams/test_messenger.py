@@ -81,7 +81,7 @@ def test_a_tenant_in_the_governments_community_cloud_is_written_to_there(
 ) -> None:
     async def work(world: World) -> None:
         there = replace(GCC, service=world.fake.service_url.rstrip("/"))
-        monkeypatch.setattr("adapters.teams.messenger.GCC", there)
+        monkeypatch.setattr("adapters.teams.api.GCC", there)
         world.fake.fail(403, "send", code="InvalidBotApiHost")
         await world.messenger.post(world.channel(), HELLO, "vote:12", repeat=False)
         assert len(world.fake.channel(world.customs)) == 1
@@ -179,7 +179,7 @@ def test_a_lost_answer_is_uncertain_and_a_refused_connection_is_not() -> None:
 def test_a_connector_that_does_not_answer_in_time_is_uncertain(monkeypatch: pytest.MonkeyPatch) -> None:
     async def work(world: World) -> None:
         await world.messenger.post(world.channel(), HELLO, "", repeat=False)
-        monkeypatch.setattr("adapters.teams.messenger.TIMEOUT", aiohttp.ClientTimeout(total=0.1))
+        monkeypatch.setattr("adapters.teams.api.TIMEOUT", aiohttp.ClientTimeout(total=0.1))
         world.fake.fail(None, "send", hang=3600)
         with pytest.raises(Uncertain):
             await world.messenger.post(world.channel(), HELLO, "", repeat=False)
@@ -191,7 +191,7 @@ def test_a_connector_that_takes_the_connection_and_says_nothing_is_uncertain(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async def work(world: World) -> None:
-        monkeypatch.setattr("adapters.teams.messenger.TIMEOUT", aiohttp.ClientTimeout(total=0.3))
+        monkeypatch.setattr("adapters.teams.api.TIMEOUT", aiohttp.ClientTimeout(total=0.3))
         for peer in (silent, cutting):
             with peer() as port:
                 there = world.channel(service_url=f"http://127.0.0.1:{port}/")
@@ -317,7 +317,7 @@ def test_members_are_found_by_their_entra_ids_and_strangers_left_out() -> None:
         near = Reference.load(world.channel().reference)
         mri = world.ann.mri(world.fake.app)
 
-        found = await world.messenger.members(near, [mri, "29:nobody"])
+        found = await world.messenger.people.fetch_entra_ids(near, [mri, "29:nobody"])
 
         assert found == {mri: world.ann.aad_id}
 

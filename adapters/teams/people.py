@@ -1,0 +1,111 @@
+"""Reads the members of conversations from Teams: their ids, tenants, names and mail addresses."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+from urllib.parse import quote
+
+from adapters.chat.answer_cache import AnswerCache
+from adapters.teams.api import Connector
+from adapters.teams.payloads import LONGEST_ID, as_list, as_object, as_text
+from adapters.teams.reference import Reference
+from bot.ports import Undelivered
+from bot.requests import Hints
+
+MOST_LOOKUPS = 5  # of people mentioned in one message
+MOST_PAGES = 4  # of a roster, 500 members each
+ROSTER_KEPT = timedelta(hours=1)
+
+
+@dataclass(frozen=True, slots=True)
+class Member:
+    """A member of a conversation: their id for this bot, and the tenant of their account."""
+
+    id: str
+    home: str = ""
+
+
+def _read_entra_id(member: Mapping[str, Any]) -> str:
+    """A member's Entra id. It is documented as objectId, but Microsoft's library reads aadObjectId."""
+    return as_text(member.get("aadObjectId") or member.get("objectId"))
+
+
+def _read_member(member: Mapping[str, Any], here: str) -> Member:
+    """A member of a conversation in the tenant `here`. Guests have an account of this tenant."""
+    home, is_guest = as_text(member.get("tenantId")), "#EXT#" in as_text(member.get("userPrincipalName"))
+    return Member(as_text(member.get("id"), LONGEST_ID), here if is_guest else home)
+
+
+def _read_domain(member: Mapping[str, Any]) -> str:
+    """The tenant's own domain. Its display name needs a permission that bots do not have."""
+    domain = as_text(member.get("userPrincipalName")).rpartition("@")[2]
+    return domain.removesuffix(".onmicrosoft.com")
+
+
+class People:
+    """The members of the conversations of one bot. `now` returns aware UTC."""
+
+    def __init__(self, connector: Connector, now: Callable[[], datetime]) -> None:
+        self._connector = connector
+        self._rosters = AnswerCache[Mapping[str, Member]](now, {}, ROSTER_KEPT)
+        self._newcomers = AnswerCache[Member](now, Member(""), ROSTER_KEPT)
+
+    async def fetch_entra_ids(self, near: Reference, ids: Iterable[str]) -> dict[str, str]:
+        """Returns the Entra ids of members by the ids that this bot knows, as far as we find them."""
+        entra_ids: dict[str, str] = {}
+        for known_as in list(ids)[:MOST_LOOKUPS]:
+            with suppress(Undelivered):
+                if entra_id := _read_entra_id(await self._fetch_member(near, known_as)):
+                    entra_ids[known_as] = entra_id
+        return entra_ids
+
+    async def fetch_profile(self, near: Reference, user: str) -> Hints:
+        """Returns the name and mail address of a member, according to the tenant."""
+        member = await self._fetch_member(near, user)
+        # Only a guest's own tenant could confirm their address.
+        is_own = member.get("tenantId") in (None, near.tenant)
+        mail = as_text(member.get("email")) if is_own else ""
+        return Hints(name=as_text(member.get("name")), mail=mail, workspace=_read_domain(member))
+
+    async def find_home(self, near: Reference, user: str) -> str:
+        """The tenant of a member's account, which differs in shared channels; empty if it is unknown."""
+        roster = await self.get_roster(near)
+        member = roster.get(user)
+        if member is None and roster:
+
+            async def fetch() -> Member:
+                return _read_member(await self._fetch_member(near, user), near.tenant)
+
+            member = await self._newcomers.get(f"{near.root}/{user}", fetch)
+        return member.home if member else ""
+
+    async def _fetch_member(self, near: Reference, user: str) -> dict[str, Any]:
+        return await self._connector.call(
+            "GET", near, f"/{quote(near.root, safe='')}/members/{quote(user, safe='')}"
+        )
+
+    async def get_roster(self, near: Reference) -> Mapping[str, Member]:
+        return await self._rosters.get(near.root, lambda: self._fetch_roster(near))
+
+    async def _fetch_roster(self, near: Reference) -> Mapping[str, Member]:
+        """The members of a conversation, by their Entra ids and by their ids for this bot.
+
+        Private and shared channels have members of their own.
+        """
+        roster: dict[str, Member] = {}
+        path = f"/{quote(near.root, safe='')}/pagedmembers?pageSize=500"
+        more = ""
+        for _ in range(MOST_PAGES):
+            page = await self._connector.call("GET", near, path + more)
+            for entry in map(as_object, as_list(page.get("members"))):
+                if (member := _read_member(entry, near.tenant)).id:
+                    roster |= {member.id: member, _read_entra_id(entry) or member.id: member}
+            token = page.get("continuationToken")
+            if not isinstance(token, str) or not token:
+                break
+            more = f"&continuationToken={quote(token, safe='')}"
+        return roster
