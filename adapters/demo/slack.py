@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
@@ -18,6 +18,7 @@ from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
 from adapters.slack.people import People
 from adapters.slack.render import render_message
+from adapters.slack.replies import Replies
 from adapters.slack.spans import Place
 from adapters.slack.workspace import Workspace
 from adapters.text.prose import read_markdown
@@ -33,6 +34,8 @@ USER = "U1"
 """Everybody's id, because Slack's ids have no accents. The stage puts the persona's account in its place."""
 ANSWER_SECONDS = 10.0
 """Seconds to wait for an answer that the bot sends after Slack has its 200."""
+_NO_NETWORK: Any = None
+"""Takes the place of a session or a client, which the demonstration never uses."""
 _CHOSEN = {
     "datepicker": "selected_date", "timepicker": "selected_time", "users_select": "selected_user",
 }  # fmt: skip
@@ -65,13 +68,11 @@ class _KnownChannels(Channels):
         return False
 
 
-class _Workspace(Workspace):
+class _Replies(Replies):
     """Keeps what the bot would send to Slack for one person. `views` are their open modals."""
 
-    def __init__(self, tenant: str, speeches: Speeches, now: Callable[[], datetime], views: list[Payload]):
-        super().__init__(SlackConnection(tenant, "", "demo", "demo"), speeches, now)
-        self.people = _KnownPeople(tenant, self.api, now)
-        self.channels = _KnownChannels(self.api, now)
+    def __init__(self, workspace: Workspace, speeches: Speeches, views: list[Payload]) -> None:
+        super().__init__(workspace.connection, _NO_NETWORK, workspace.channels, speeches)
         self.views = views
         self.note: Payload | None = None
 
@@ -136,27 +137,30 @@ class SlackPerson(ChatPerson):
             "channel": {"id": channel}, "channel_id": channel,
             "trigger_id": secrets.token_hex(8), "response_url": "",
         }  # fmt: skip
-        workspace = _Workspace(team, self.speeches, self.now, list(views))
+        workspace = Workspace(SlackConnection(team, "", "demo", "demo"), _NO_NETWORK, self.speeches, self.now)
+        workspace.people = _KnownPeople(team, _NO_NETWORK, self.now)
+        workspace.channels = _KnownChannels(_NO_NETWORK, self.now)
+        workspace.replies = replies = _Replies(workspace, self.speeches, list(views))
         handlers = Handlers(dispatch)
         answer = await Listeners(handlers, Limits()).answer(workspace, {**everywhere, **payload})
         await handlers.close(ANSWER_SECONDS)
-        _apply_answer(workspace, orjson.loads(answer.body or b"{}"))
-        return workspace.note, workspace.views
+        _apply_answer(replies, orjson.loads(answer.body or b"{}"))
+        return replies.note, replies.views
 
 
-def _apply_answer(workspace: _Workspace, answer: Payload) -> None:
+def _apply_answer(replies: _Replies, answer: Payload) -> None:
     """Does what the answer to a command or a modal asks Slack to do."""
     match answer.get("response_action"):
         case None if answer:
-            workspace.keep(answer)
+            replies.keep(answer)
         case "errors":
-            workspace.views[-1] = {**workspace.views[-1], "errors": answer["errors"]}
+            replies.views[-1] = {**replies.views[-1], "errors": answer["errors"]}
         case "update":
-            workspace.views[-1] = answer["view"]
+            replies.views[-1] = answer["view"]
         case "push":
-            workspace.views.append(answer["view"])
+            replies.views.append(answer["view"])
         case "clear":
-            workspace.views.clear()
+            replies.views.clear()
 
 
 def _read_state(view: Payload, fields: Mapping[str, str], persona: Persona) -> Payload:

@@ -31,7 +31,7 @@ _UNNAMED = re.compile(r"<#(\w+)\|?>")
 class Channels:
     """The conversations of one workspace. `now` returns aware UTC."""
 
-    def __init__(self, client: Callable[[], AsyncWebClient], now: Callable[[], datetime]) -> None:
+    def __init__(self, client: AsyncWebClient, now: Callable[[], datetime]) -> None:
         self._client = client
         self._names = AnswerCache(now, "", timedelta(hours=1))
         self._chats = AnswerCache(now, "", timedelta(days=30))
@@ -42,7 +42,7 @@ class Channels:
         if channel in self._between_people:
             return False
         try:
-            answer = await call_slack(self._client().conversations_info(channel=channel))
+            answer = await call_slack(self._client.conversations_info(channel=channel))
         except Gone:  # Slack hides private channels from those who are not in them
             return False
         return value_at(answer.data, "channel", "is_member") is not False
@@ -78,12 +78,12 @@ class Channels:
         return any(names.values())
 
     async def _fetch_chat(self, user: str) -> str:
-        answer = await call_slack(self._client().conversations_open(users=user))
+        answer = await call_slack(self._client.conversations_open(users=user))
         return str(value_at(answer.data, "channel", "id") or "")
 
     async def _fetch_name(self, channel: str) -> str:
         """A private channel has no name here, because other organisations read the text."""
-        answer = await call_slack(self._client().conversations_info(channel=channel))
+        answer = await call_slack(self._client.conversations_info(channel=channel))
         name, is_private = (value_at(answer.data, "channel", key) for key in ("name", "is_private"))
         return escape_text(name, LONGEST_NAME) if isinstance(name, str) and not is_private else ""
 

@@ -65,8 +65,10 @@ class Handlers:
         asking = asyncio.ensure_future(self._dispatch(request))
         if await is_late(asking, WAITS):
             if press.response_url:
-                note = ask_to_wait(workspace.speech(request.identity.user))
-                await _hurry(workspace.respond(press.response_url, workspace.message(note, request)))
+                note = ask_to_wait(workspace.replies.speech(request.identity.user))
+                await _hurry(
+                    workspace.replies.respond(press.response_url, workspace.replies.message(note, request))
+                )
             self._late.run(self._finish_press(workspace, press, asking))
         else:
             self._show_reply(workspace, press, asking.result())
@@ -76,12 +78,12 @@ class Handlers:
         try:
             reply = await finish(asking, lambda: self._dispatch(press.request))
         except Overloaded:
-            reply = answer_busy(press.request, workspace.speech(press.request.identity.user))
+            reply = answer_busy(press.request, workspace.replies.speech(press.request.identity.user))
         self._show_reply(workspace, press, reply)
 
     def _show_reply(self, workspace: Workspace, press: Press, reply: Reply) -> None:
         urgent = isinstance(reply.view, Form) or bool(press.view)
-        (self._modals if urgent else self._receipts).run(workspace.answer_press(press, reply))
+        (self._modals if urgent else self._receipts).run(workspace.replies.answer_press(press, reply))
         if press.home and isinstance(reply.view, Card):
             self._receipts.run(self._update_home(workspace, press.request))
 
@@ -100,9 +102,11 @@ class Handlers:
             return None
         request, reply = asking.result()
         if isinstance(reply.view, Form):
-            self._modals.run(workspace.open_modal(reply, request, command.trigger, command.response_url))
+            self._modals.run(
+                workspace.replies.open_modal(reply, request, command.trigger, command.response_url)
+            )
             return None
-        return None if reply.posted else workspace.message(reply, request)
+        return None if reply.posted else workspace.replies.message(reply, request)
 
     async def _finish_command(
         self, workspace: Workspace, command: Command, asking: asyncio.Task[tuple[Request, Reply]]
@@ -110,7 +114,7 @@ class Handlers:
         """Answers a command that Slack no longer waits for."""
         request, reply = await self._finish(workspace, command.request, asking)
         if not reply.posted:
-            await workspace.respond(command.response_url, workspace.message(reply, request))
+            await workspace.replies.respond(command.response_url, workspace.replies.message(reply, request))
 
     async def _finish(
         self, workspace: Workspace, request: Request, asking: asyncio.Task[tuple[Request, Reply]]
@@ -118,7 +122,7 @@ class Handlers:
         try:
             return await finish(asking, lambda: self._ask(workspace, request))
         except Overloaded:
-            return request, answer_busy(request, workspace.speech(request.identity.user))
+            return request, answer_busy(request, workspace.replies.speech(request.identity.user))
 
     async def answer_submission(self, workspace: Workspace, submission: Submission) -> Json:
         """Returns the acknowledgement. A refusal appears on top of the form, which keeps its input."""
@@ -127,16 +131,16 @@ class Handlers:
         asking = asyncio.create_task(self._ask(workspace, submission.request))
         if await is_late(asking, WAITS):
             self._late.run(self._finish_submission(workspace, submission, asking))
-            note = ask_to_wait(workspace.speech(submission.request.identity.user))
-            view = workspace.modal(note.view, submission.request)
+            note = ask_to_wait(workspace.replies.speech(submission.request.identity.user))
+            view = workspace.replies.modal(note.view, submission.request)
             return {"response_action": "update", "view": view}
         request, reply = asking.result()
         if reply.posted:
             return {"response_action": "clear"}
         if reply.public and not request.conversation.personal:
-            self._posts.run(workspace.post(reply, request))
+            self._posts.run(workspace.replies.post(reply, request))
         action = "push" if reply.refused and isinstance(reply.view, Card) else "update"
-        return {"response_action": action, "view": workspace.modal(reply.view, request)}
+        return {"response_action": action, "view": workspace.replies.modal(reply.view, request)}
 
     async def _finish_submission(
         self, workspace: Workspace, submission: Submission, asking: asyncio.Task[tuple[Request, Reply]]
@@ -144,12 +148,12 @@ class Handlers:
         """Replaces the request to wait by the answer to the form."""
         request, reply = await self._finish(workspace, submission.request, asking)
         if reply.public and not reply.posted and not request.conversation.personal:
-            self._posts.run(workspace.post(reply, request))
-        await workspace.update_modal(submission.view, reply, request)
+            self._posts.run(workspace.replies.post(reply, request))
+        await workspace.replies.update_modal(submission.view, reply, request)
 
     async def show_home(self, workspace: Workspace, request: Request) -> None:
         request, reply = await self._ask(workspace, request)
-        self._modals.run(workspace.publish(reply.view, request))
+        self._modals.run(workspace.replies.publish(reply.view, request))
 
     async def answer_mention(self, workspace: Workspace, mention: Mention) -> None:
         """Answers a message, later if necessary: Slack sends it again after three seconds without a 200.
@@ -166,15 +170,17 @@ class Handlers:
         async def answer(asking: Awaitable[tuple[Request, Reply]]) -> None:
             with suppress(NotForUs):
                 request, reply = await asking
-                self._posts.run(workspace.answer_mention(replace(mention, request=request), reply))
+                self._posts.run(workspace.replies.answer_mention(replace(mention, request=request), reply))
 
         async def answer_late() -> None:
             try:
                 await answer(finish(asking, ask))
             except Overloaded:
                 if not mention.request.unasked:
-                    sorry = answer_busy(mention.request, workspace.speech(mention.request.identity.user))
-                    self._posts.run(workspace.answer_mention(mention, sorry))
+                    sorry = answer_busy(
+                        mention.request, workspace.replies.speech(mention.request.identity.user)
+                    )
+                    self._posts.run(workspace.replies.answer_mention(mention, sorry))
 
         asking = asyncio.ensure_future(ask())
         if await is_late(asking, WAITS):
@@ -221,13 +227,13 @@ class Handlers:
         if not request.origin:  # we only get messages from our own direct messages
             await workspace.channels.identify(request)
         request = replace(workspace.channels.correct(request), hints=await hints)
-        return request, await workspace.add_invite_hint(await self._dispatch(request), request)
+        return request, await workspace.replies.add_invite_hint(await self._dispatch(request), request)
 
     async def _update_home(self, workspace: Workspace, pressed: Request) -> None:
         """Updates the Home tab after somebody has pressed a button on it."""
         start = replace(pressed, id=f"{pressed.id}:home", command="home", args=EVERYTHING, clicked_at=None)
         reply = await self._dispatch(replace(start, in_chat=False))
-        await workspace.publish(reply.view, start)
+        await workspace.replies.publish(reply.view, start)
 
 
 async def _hurry(message: Awaitable[None]) -> None:

@@ -34,14 +34,9 @@ Send = Callable[[Json], Awaitable[AsyncSlackResponse]]
 
 
 class SlackMessenger:
-    """Implements `bot.ports.Messenger`. References have the form "channel:ts".
+    """Implements `bot.ports.Messenger`. References have the form "channel:ts"."""
 
-    `client` returns the Web API once the application has started.
-    """
-
-    def __init__(
-        self, connection: SlackConnection, client: Callable[[], AsyncWebClient], speeches: Speeches
-    ) -> None:
+    def __init__(self, connection: SlackConnection, client: AsyncWebClient, speeches: Speeches) -> None:
         self._connection = connection
         self._client = client
         self._speeches = speeches
@@ -55,7 +50,7 @@ class SlackMessenger:
         metadata = {"event_type": EVENT_TYPE, "event_payload": {"mark": mark}}
 
         async def send(content: Json) -> AsyncSlackResponse:
-            return await self._client().chat_postMessage(
+            return await self._client.chat_postMessage(
                 channel=channel, thread_ts=thread, metadata=metadata, unfurl_links=False, unfurl_media=False,
                 **content,
             )  # fmt: skip
@@ -68,7 +63,7 @@ class SlackMessenger:
         channel, _, ts = reference.partition(":")
 
         async def send(content: Json) -> AsyncSlackResponse:
-            return await self._client().chat_update(channel=channel, ts=ts, **content)
+            return await self._client.chat_update(channel=channel, ts=ts, **content)
 
         await self._send(address, card, send)
 
@@ -78,7 +73,7 @@ class SlackMessenger:
         Slack returns fewer messages to apps outside its Marketplace, and some workspaces return none.
         """
         try:
-            channel, client = await self._channel(address), self._client()
+            channel, client = await self._channel(address), self._client
             if thread := address.under.partition(":")[2]:
                 limit = MOST_REPLIES
                 looking = client.conversations_replies(
@@ -103,7 +98,7 @@ class SlackMessenger:
     async def _channel(self, address: Address) -> str:
         if address.person is None:
             return address.conversation.id
-        opened = await call_slack(self._client().conversations_open(users=address.person.user))
+        opened = await call_slack(self._client.conversations_open(users=address.person.user))
         return str(opened["channel"]["id"])
 
     async def _send(self, address: Address, card: Card, send: Send) -> AsyncSlackResponse:
@@ -114,9 +109,7 @@ class SlackMessenger:
             if address.person is None or str(refused) not in (AMBIGUOUS, LEFT):
                 raise
             if str(refused) == AMBIGUOUS:
-                await call_slack(
-                    self._client().auth_test()
-                )  # this also fails if our own account is the cause
+                await call_slack(self._client.auth_test())  # this also fails if our own account is the cause
             raise Gone(str(refused), Unreachable.CLOSED) from refused
 
     async def _send_simplified(self, card: Card, zone: str, send: Send) -> AsyncSlackResponse:

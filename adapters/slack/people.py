@@ -25,7 +25,7 @@ MOST_NAMED = 10
 class People:
     """The people of one workspace by user id. `now` returns aware UTC."""
 
-    def __init__(self, team: str, client: Callable[[], AsyncWebClient], now: Callable[[], datetime]) -> None:
+    def __init__(self, team: str, client: AsyncWebClient, now: Callable[[], datetime]) -> None:
         self._team = team
         self._client = client
         self._profiles = Profiles(now)
@@ -50,7 +50,7 @@ class People:
         if user not in self._ours:
             try:
                 async with asyncio.timeout(LONGEST_LOOKUP):
-                    answer = await call_slack(self._client().users_info(user=user))
+                    answer = await call_slack(self._client.users_info(user=user))
             except Gone:
                 return False
             teams = value_at(answer["user"], "enterprise_user", "teams")
@@ -62,7 +62,7 @@ class People:
 
         Raises the exceptions of a `Messenger`.
         """
-        answer = await call_slack(self._client().migration_exchange(users=users))
+        answer = await call_slack(self._client.migration_exchange(users=users))
         ids = answer.get("user_id_map")
         return ids if isinstance(ids, dict) else {}
 
@@ -73,7 +73,7 @@ class People:
 
     async def _fetch(self, user: str) -> Hints:
         try:
-            answer = await call_slack(self._client().users_info(user=user, include_locale=True))
+            answer = await call_slack(self._client.users_info(user=user, include_locale=True))
         except SlackClientError as error:
             raise Uncertain(type(error).__name__) from error
         person = answer["user"]
@@ -91,7 +91,7 @@ class People:
         """What the workspace calls itself, asked once."""
         if not self._called:
             try:
-                self._called = optional_text_at((await call_slack(self._client().auth_test())).data, "team")
+                self._called = optional_text_at((await call_slack(self._client.auth_test())).data, "team")
             except Undelivered:
                 return ""
         return self._called

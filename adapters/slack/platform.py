@@ -89,15 +89,14 @@ async def _serve(
             for credentials in workspaces
             if credentials.bot_token.get_secret_value()
         ]
-    client = next((credentials.client for credentials in workspaces if credentials.client), None)
-    app = SlackApp(connections, dispatch, real_now, words, limits, clock, client, changes)
-    if client:
-        app.installer = SlackInstaller(app, client)
-    await app.start()
-    try:
-        yield app
-    finally:
-        await app.close()
+        client = next((credentials.client for credentials in workspaces if credentials.client), None)
+        app = SlackApp(connections, dispatch, real_now, words, session, limits, clock, changes, client)
+        if client:
+            app.installer = SlackInstaller(app, client)
+        try:
+            yield app
+        finally:
+            await app.close()
 
 
 async def _check(workspace: Credentials, session: ClientSession) -> Problem | None:

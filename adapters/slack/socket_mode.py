@@ -30,25 +30,18 @@ class SocketMode:
     def __init__(
         self, app_token: str, api: AsyncWebClient, teams: Mapping[str, SlackConnection], route: Route
     ) -> None:
-        self._app_token = app_token
-        self._api = api
+        """Opens the socket in the background, and again whenever the connection is lost."""
         self._teams = teams
         self._route = route
-        self._client: SocketModeClient | None = None
-        self._opening: asyncio.Task[None] | None = None
-
-    def start(self) -> None:
-        """Opens the socket in the background, and again whenever the connection is lost."""
-        self._client = SocketModeClient(self._app_token, logger=get_quiet_logger(), web_client=self._api)
+        self._client = SocketModeClient(app_token, logger=get_quiet_logger(), web_client=api)
         self._client.socket_mode_request_listeners.append(self._receive)
         # It repeats this until it succeeds, so that an outage of Slack does not delay other platforms.
         self._opening = asyncio.create_task(self._client.connect())  # type: ignore[no-untyped-call]
 
     async def close(self) -> None:
         """Closes the socket. Slack sends unacknowledged payloads again or to another socket."""
-        if self._client is not None and self._opening is not None:
-            self._opening.cancel()
-            await self._client.close()  # type: ignore[no-untyped-call]
+        self._opening.cancel()
+        await self._client.close()  # type: ignore[no-untyped-call]
 
     async def _receive(self, client: AsyncBaseSocketModeClient, request: SocketModeRequest) -> None:
         """Acknowledges successful requests only. Slack then shows the person that a request has failed."""

@@ -17,7 +17,7 @@ LIMITS: dict[str, object] = {
     "adapters.slack.app.DRAIN_SECONDS": SECONDS,
     "adapters.slack.handlers.WAITS": SECONDS,
     "adapters.slack.people.LONGEST_LOOKUP": SECONDS,
-    "adapters.slack.workspace.LONGEST_LOOK": SECONDS,
+    "adapters.slack.replies.LONGEST_LOOK": SECONDS,
     "adapters.teams.handlers.WAITS": SECONDS,
     "adapters.microsoft.TIMEOUT": ClientTimeout(total=SECONDS),
     "adapters.teams.api.TIMEOUT": ClientTimeout(total=SECONDS),

@@ -7,7 +7,7 @@ import hashlib
 import hmac
 import json
 import time
-from collections.abc import AsyncIterator, Callable, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -17,6 +17,7 @@ from urllib.parse import urlencode
 
 import pytest
 
+from adapters.chat.http_client import new_session
 from adapters.chat.rate_limits import Limits
 from adapters.slack import COMMAND, SlackConnection
 from adapters.slack.app import SlackApp
@@ -77,7 +78,6 @@ class Scene:
     core: Core
     people: Client
     url: str
-    app: SlackApp
 
 
 @contextmanager
@@ -98,20 +98,22 @@ def scene(
                 "T1", slack.app.id, slack.signing_secret, "xoxb-1", slack.api_url, command=command
             ),
         )
-        app = SlackApp(all_of_them, core, now, speeches, limits)
-        with in_background(serve_slack(app)) as url:
-            yield Scene(slack, core, slack.client("T1", url), url, app)
+        with in_background(serve_slack(all_of_them, core, limits)) as url:
+            yield Scene(slack, core, slack.client("T1", url), url)
 
 
 @asynccontextmanager
-async def serve_slack(app: SlackApp, *, warm: bool = False) -> AsyncIterator[str]:
+async def serve_slack(
+    connections: Sequence[SlackConnection], core: Core, limits: Limits | None = None, *, warm: bool = False
+) -> AsyncIterator[str]:
     """Runs the application and yields its address. With `warm` it also opens sockets."""
-    await app.start()
-    if warm:
-        await app.warm()
-    async with serve_asgi(app.asgi) as url:
-        yield url
-    await app.close()
+    async with new_session() as session:
+        app = SlackApp(connections, core, now, speeches, session, limits or Limits())
+        if warm:
+            await app.warm()
+        async with serve_asgi(app.asgi) as url:
+            yield url
+        await app.close()
 
 
 def signed_headers(body: bytes, kind: str, secret: str = SECRET, at: float | None = None) -> dict[str, str]:

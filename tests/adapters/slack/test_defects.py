@@ -17,7 +17,7 @@ from yarl import URL
 
 from adapters.chat.rate_limits import Limits
 from adapters.slack import SlackConnection
-from adapters.slack.workspace import find_response_address
+from adapters.slack.replies import find_response_address
 from bot.requests import Reply
 from bot.sending.buckets import Rate
 from bot.views import Actions, Button, Form, Line

@@ -468,7 +468,7 @@ def test_an_uninstalled_workspace_is_noted_and_its_people_forgotten(here: Scene)
 def test_two_connections_of_one_workspace_are_a_mistake() -> None:
     twice = [SlackConnection("T1", "A1", "s", "t"), SlackConnection("T1", "A2", "u", "v")]
     with pytest.raises(ValueError, match="same workspace"):
-        SlackApp(twice, Core(), now, speeches)
+        SlackApp(twice, Core(), now, speeches, None, Limits())
 
 
 def test_a_private_answer_is_tried_again_after_a_failure_that_passes(here: Scene) -> None:

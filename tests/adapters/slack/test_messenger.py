@@ -9,6 +9,8 @@ from typing import Any
 
 import pytest
 
+from adapters.chat.http_client import new_session
+from adapters.chat.rate_limits import Limits
 from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from bot.domain.people.people import IdentityKey, Platform
@@ -41,12 +43,9 @@ class World:
         )
 
         async def run() -> Any:
-            app = SlackApp([connection], Core(), now, speeches)
-            await app.start()
-            try:
+            async with new_session() as session:
+                app = SlackApp([connection], Core(), now, speeches, session, Limits())
                 return await work(app.messengers["T1"])
-            finally:
-                await app.close()
 
         return asyncio.run(run())
 
@@ -267,16 +266,10 @@ def test_the_calls_share_their_connection(world: World) -> None:
     async def work(messenger: Messenger) -> int:
         for n in range(4):
             await messenger.find(CHANNEL, str(n))
-        client = messenger._client()
+        client = messenger._client
         return len([each for each in client.session.connector._conns.values() if each])
 
     assert world.with_messenger(work) == 1
-
-
-def test_before_the_start_nothing_can_be_sent(world: World) -> None:
-    app = SlackApp([SlackConnection("T1", "", "s", "t", world.slack.api_url)], Core(), now, speeches)
-    with pytest.raises(RuntimeError):
-        asyncio.run(app.messengers["T1"].post(CHANNEL, card(), "m", repeat=False))
 
 
 def test_a_reply_stands_in_its_thread_and_is_found_there(world: World) -> None:

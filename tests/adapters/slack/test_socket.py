@@ -9,10 +9,9 @@ import pytest
 
 from adapters.chat.background import Errands
 from adapters.slack import SlackConnection
-from adapters.slack.app import SlackApp
 from bot.requests import Reply
 from bot.views import Actions, Button, Form, Line
-from tests.adapters.slack.rig import Core, card, now, serve_slack, speeches
+from tests.adapters.slack.rig import Core, card, serve_slack
 from tests.rigs.background import in_background
 from tests.rigs.waiting import PATIENCE, until
 from tests.standins.slack import Client, FakeSlack
@@ -37,7 +36,7 @@ def wired() -> Iterator[Wired]:
         connection = SlackConnection(
             "T1", slack.app.id, slack.signing_secret, "xoxb-1", slack.api_url, "xapp-1"
         )
-        with in_background(serve_slack(SlackApp([connection], core, now, speeches), warm=True)):
+        with in_background(serve_slack([connection], core, warm=True)):
             until(lambda: slack.sockets == 1)
             yield Wired(slack, core, slack.client("T1"))
         until(lambda: slack.sockets == 0)  # the stand-in answers first and then updates its counter
@@ -132,6 +131,6 @@ def test_without_being_warmed_no_socket_takes_anything() -> None:
     with FakeSlack() as slack:
         slack.add_workspace("T1", "xoxb-1", app_token="xapp-1")
         connection = SlackConnection("T1", "", slack.signing_secret, "xoxb-1", slack.api_url, "xapp-1")
-        with in_background(serve_slack(SlackApp([connection], Core(), now, speeches))):
+        with in_background(serve_slack([connection], Core())):
             pass
         assert not slack.calls_of("apps.connections.open")

@@ -1,0 +1,251 @@
+"""Decides where a reply appears, and sends it."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from contextlib import suppress
+
+import orjson
+from aiohttp import BytesPayload, ClientError, ClientSession
+from yarl import URL
+
+from adapters.chat.background import send
+from adapters.slack import SlackConnection
+from adapters.slack.acts import Mention, Press
+from adapters.slack.api import call_slack, make_client
+from adapters.slack.channels import DIRECT, Channels
+from adapters.slack.errors import retry_after
+from adapters.slack.modals import build_opener_card, render_home, render_modal
+from adapters.slack.render import render_message
+from adapters.slack.spans import Json, Place
+from bot.domain.refusal import to_type
+from bot.phrases import Speech, Speeches
+from bot.ports import Undelivered
+from bot.requests import Reply, Request
+from bot.sending.bounded_dict import Latest
+from bot.views import Card, Code, Form, Language, View
+
+log = logging.getLogger("plenary.slack")
+
+ATTEMPTS = 3
+LONGEST_PAUSE = 30.0
+LONGEST_LOOK = 1.0
+"""Seconds: Slack waits for three in all."""
+MOST_SPOKEN = 10_000
+"""People whose language is remembered."""
+SLACK_HOSTS = frozenset({"hooks.slack.com", "hooks.slack-gov.com"})
+
+
+class Replies:
+    """Shows replies to the people of one workspace."""
+
+    def __init__(
+        self, connection: SlackConnection, session: ClientSession, channels: Channels, speeches: Speeches
+    ) -> None:
+        self._connection = connection
+        self._session = session
+        self._client = make_client(session, connection.api_url, connection.bot_token)
+        self._channels = channels
+        self._speeches = speeches
+        self._api_origin = URL(connection.api_url).origin()
+        self._spoken = Latest[str, Language](MOST_SPOKEN)
+        self._answers = Latest[str, str](MOST_SPOKEN)
+
+    def message(self, reply: Reply, request: Request) -> Json:
+        """A reply as a message, for the whole conversation or only for the person who asked."""
+        card = reply.view
+        place = self._place(request)
+        self._spoken[request.identity.user] = card.language
+        if isinstance(card, Form):
+            command, *args = reply.opens or (request.command, *request.args.tokens)
+            card = build_opener_card(card, place, command, tuple(args))
+        shown = "in_channel" if reply.public else "ephemeral"
+        return {"response_type": shown, **render_message(card, place)}
+
+    def speech(self, user: str) -> Speech:
+        """The language to use while the store is busy: the person's, or the last one used here."""
+        return self._speeches(self._spoken.get(user) or next(reversed(self._spoken.values()), ""))
+
+    def modal(self, view: View, request: Request) -> Json:
+        """A view as a modal that knows in which conversation it was opened."""
+        conversation = request.conversation
+        return render_modal(view, self._place(request), "" if conversation.personal else conversation.id)
+
+    async def answer_press(self, press: Press, reply: Reply) -> None:
+        """Shows the answer next to the message, in the modal, or in front of the Home tab."""
+        request = press.request
+        if press.view and not press.home:
+            await self.update_modal(press.view, reply, request)
+        elif press.view or isinstance(reply.view, Form):
+            await self.open_modal(reply, request, press.trigger, press.response_url)
+        elif reply.posted:
+            if press.ephemeral:
+                await self._remove_question(press, await self.add_invite_hint(reply, request))
+        else:
+            content = self.message(reply, request)
+            # The answer replaces a private message, but not one that everybody sees.
+            content["replace_original"] = reply.replaces or (press.ephemeral and not reply.public)
+            await self.respond(press.response_url, content)
+
+    async def _remove_question(self, press: Press, reply: Reply) -> None:
+        """Removes a private message once the conversation shows the answer, or says why it cannot."""
+        gone = {"delete_original": True}
+        instead = {**self.message(reply, press.request), "replace_original": True}
+        await self.respond(press.response_url, gone if reply.posted else instead)
+
+    async def update_modal(self, view: str, reply: Reply, request: Request) -> None:
+        """Shows a reply in an open modal."""
+        await call_slack(self._client.views_update(view_id=view, view=self.modal(reply.view, request)))
+
+    async def open_modal(self, reply: Reply, request: Request, trigger: str, response_url: str) -> None:
+        """Opens a modal within Slack's three seconds. If that fails, posts a button to open it."""
+        try:
+            await call_slack(
+                self._client.views_open(trigger_id=trigger, view=self.modal(reply.view, request))
+            )
+        except Undelivered as error:
+            log.warning("a modal did not open: %s", error)
+            if response_url:
+                await self.respond(response_url, self.message(reply, request))
+
+    async def answer_mention(self, mention: Mention, reply: Reply) -> None:
+        """Answers in the mention's thread, only for the person who wrote it unless the answer is public."""
+        request, thread = mention.request, mention.thread or None
+        if reply.replaces and request.is_edit and request.conversation.personal:
+            await self._replace_answer(reply, request, thread)
+            return
+        if reply.posted or reply.replaces:
+            return  # the conversation already has a message with the answer
+        if reply.public or request.conversation.personal:
+            await self.post(reply, request, thread)
+            return
+        content = self.message(reply, request)
+        await send(
+            lambda: call_slack(
+                self._client.chat_postEphemeral(
+                    channel=request.conversation.id,
+                    user=request.identity.user,
+                    text=content["text"],
+                    blocks=content["blocks"],
+                    thread_ts=thread,
+                )
+            )
+        )
+
+    async def _replace_answer(self, reply: Reply, request: Request, thread: str | None) -> None:
+        """Changes our answer to an edited message if this process has sent it; otherwise answers again."""
+        content = self.message(reply, request)
+        if answer := self._answers.get(request.origin):
+            with suppress(Undelivered):
+                shown = {"text": content["text"], "blocks": content["blocks"]}
+                await call_slack(
+                    self._client.chat_update(channel=request.conversation.id, ts=answer, **shown)
+                )
+                return
+        await self.post(reply, request, thread)
+
+    async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
+        """Posts a public answer in the conversation in which somebody asked."""
+        content = self.message(reply, request)
+        posted = await send(
+            lambda: call_slack(
+                self._client.chat_postMessage(
+                    channel=request.conversation.id,
+                    text=content["text"],
+                    blocks=content["blocks"],
+                    thread_ts=thread,
+                    unfurl_links=False,
+                    unfurl_media=False,
+                )
+            )
+        )
+        if request.origin:
+            self._answers[request.origin] = posted["ts"]
+
+    async def publish(self, view: View, request: Request) -> None:
+        """Shows the view on the person's Home tab."""
+        shown = render_home(view, self._place(request))
+        await call_slack(self._client.views_publish(user_id=request.identity.user, view=shown))
+
+    async def respond(self, url: str, content: Json) -> None:
+        """Posts to a response_url and repeats this after temporary errors. Duplicates are harmless there."""
+        target = find_response_address(url, self._api_origin)
+        if target is None:
+            log.error("a response_url leads away from Slack")
+            return
+        for attempt in range(ATTEMPTS):
+            pause = await self._try_respond(target, content)
+            if pause is None:
+                return
+            if attempt + 1 < ATTEMPTS:
+                await asyncio.sleep(min(pause, LONGEST_PAUSE))
+        log.error("a private answer was not delivered")
+
+    async def _try_respond(self, url: URL, content: Json) -> float | None:
+        """Tries once. Returns the seconds to wait before the next attempt, or None to stop."""
+        body = BytesPayload(orjson.dumps(content), content_type="application/json")
+        try:
+            async with self._session.post(url, data=body, allow_redirects=False) as answer:
+                if answer.status == 429:
+                    return retry_after(answer.headers)
+                if answer.status >= 500:
+                    return 1.0
+                if answer.status != 200:
+                    log.error("a private answer was refused with %d", answer.status)
+                return None
+        except (TimeoutError, ClientError):
+            return 1.0
+
+    async def add_invite_hint(self, reply: Reply, request: Request) -> Reply:
+        """Adds to a private reply how to invite us, if we are not in the channel.
+
+        Slack shows answers to slash commands everywhere, but later messages only in channels that we have
+        joined.
+        """
+        if (
+            not (reply.public or reply.posted)
+            or request.conversation.personal
+            or isinstance(reply.view, Form)
+        ):
+            return reply
+        try:
+            async with asyncio.timeout(LONGEST_LOOK):
+                if await self._channels.is_joined(request.conversation.id):
+                    return reply
+        except (Undelivered, TimeoutError) as unknown:
+            log.info("whether we are in a channel is not known: %s", unknown)
+            return reply
+        if not request.conversation.id.startswith(DIRECT):
+            return Reply(self._invite_card(reply.view))
+        if request.written:  # nobody can invite us here, but both people see the answer to a slash command
+            return Reply(reply.view, public=True)
+        speech = self._speeches(reply.view.language)
+        title = speech.words("I cannot write in a conversation between two people")
+        remedy = speech.text(
+            "Ask in a channel or a group chat where I am: {command}", command=to_type("poll")
+        )
+        return Reply(Card(title, (remedy,), speech.language))
+
+    def _invite_card(self, card: Card) -> Card:
+        speech = self._speeches(card.language)
+        invite = speech.text(
+            "Type {command} here. Until then I cannot write in this channel.",
+            command=Code("/invite @Plenary"),
+        )
+        return Card(speech.words("Invite me to this channel"), (invite, *card.body), card.language)
+
+    def _place(self, request: Request) -> Place:
+        ours = self._connection
+        return Place(ours.team, self._speeches, request.hints.zone or "UTC", ours.command)
+
+
+def find_response_address(url: str, api_origin: URL) -> URL | None:
+    """Returns a safe address or None, because anybody with an app's secret can sign any response_url."""
+    try:
+        target = URL(url)
+    except ValueError:
+        return None
+    if target.scheme == "https" and target.host in SLACK_HOSTS and target.explicit_port is None:
+        return target
+    return target if target.absolute and target.origin() == api_origin else None
