@@ -21,7 +21,7 @@ from aiohttp import (
 from aiohttp.abc import AbstractResolver, ResolveResult
 from yarl import URL
 
-from adapters.encryption import Locked, Vault
+from adapters.encryption.vault import Locked, Vault
 from bot.domain.tools.webhooks import Trouble, Webhook, can_connect, find_objection, sign_message
 from bot.ports.webhooks import CallFailed
 

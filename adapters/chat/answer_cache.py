@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 
 from bot.ports import Undelivered
 from bot.requests import Hints
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 
 T = TypeVar("T")
 PAUSE = timedelta(minutes=1)  # after a failure, so that an outage of a platform does not slow every command
@@ -24,7 +24,7 @@ class AnswerCache(Generic[T]):
         self._now = now
         self._nothing = nothing
         self._kept = kept
-        self._known = Latest[str, tuple[datetime, T]](MOST)
+        self._known = BoundedDict[str, tuple[datetime, T]](MOST)
 
     async def get(self, what: str, ask: Callable[[], Awaitable[T]]) -> T:
         """Returns the cached answer, or asks again. If the platform is slow, returns the old answer."""

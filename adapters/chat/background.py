@@ -16,7 +16,7 @@ T = TypeVar("T")
 LONGEST_TRY = 60.0
 """Seconds in which a request that its platform no longer waits for is tried again."""
 PAUSE = 0.5
-PASSING = (Deferred, Throttled, Uncertain)
+TEMPORARY_ERRORS = (Deferred, Throttled, Uncertain)
 """Failures after which the same message may get through: a platform's limit, an outage, a lost answer."""
 ATTEMPTS = 6
 LONGEST_PAUSE = 60.0
@@ -30,7 +30,9 @@ async def is_late(work: asyncio.Future[T], seconds: float) -> bool:
     return not work.done()
 
 
-async def finish(work: Awaitable[T], again: Callable[[], Awaitable[T]], seconds: float | None = None) -> T:
+async def retry_while_busy(
+    work: Awaitable[T], again: Callable[[], Awaitable[T]], seconds: float | None = None
+) -> T:
     """The outcome of `work`. While the store is busy it is done `again`, for `seconds` or for a minute."""
     end = time.monotonic() + (LONGEST_TRY if seconds is None else seconds)
     while True:
@@ -43,7 +45,7 @@ async def finish(work: Awaitable[T], again: Callable[[], Awaitable[T]], seconds:
             work = again()
 
 
-async def send(message: Callable[[], Awaitable[T]], failed: Undelivered | None = None) -> T:
+async def send_patiently(message: Callable[[], Awaitable[T]], failed: Undelivered | None = None) -> T:
     """Sends an answer that somebody waits for, again after each failure that may pass.
 
     `failed` says how a first attempt ended. After a lost answer the message may appear twice.
@@ -53,7 +55,7 @@ async def send(message: Callable[[], Awaitable[T]], failed: Undelivered | None =
             await asyncio.sleep(_find_pause(failed, attempt))
         try:
             return await message()
-        except PASSING as error:
+        except TEMPORARY_ERRORS as error:
             failed = error
             log.info("an answer is sent again: %s", type(error).__name__)
     raise failed or AssertionError("no attempt")

@@ -10,7 +10,7 @@ from enum import Enum
 from functools import partial
 from typing import Protocol
 
-from adapters.encryption import Locked, Vault
+from adapters.encryption.vault import Locked, Vault
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import workspaces
 from bot.people.cards.workspaces import render_greeting

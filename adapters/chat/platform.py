@@ -60,16 +60,16 @@ class ChatPlatform(Generic[C]):
     variables: Mapping[str, str]
     """environment variables that set a single connection, with the fields they set"""
     route: str
-    served: Callable[
+    serve: Callable[
         [Sequence[C], Dispatch, Speeches, Limits, Callable[[], datetime], Changes],
         AbstractAsyncContextManager[ChatApp],
     ]
     """serves the connections; the clock decides when people's profiles are read again"""
-    trouble: Callable[[C, ClientSession], Awaitable[Problem | None]]
+    check: Callable[[C, ClientSession], Awaitable[Problem | None]]
     """checks a connection without sending any message; returns what is wrong"""
-    installable: Callable[[C], bool] = lambda _: False
+    is_installable: Callable[[C], bool] = lambda _: False
     """whether tenants can install our app themselves"""
-    unset: App | None = None
+    without_credentials: App | None = None
     """answers requests to the route while there are no credentials"""
 
 

@@ -26,14 +26,14 @@ def list_places(field: Ranking, speech: Speech) -> tuple[tuple[str, str], ...]:
     return ((NO_PLACE, speech.words("no place")), *numbers, *opinion)
 
 
-def placed_options(field: Ranking) -> Mapping[str, str]:
+def get_given_places(field: Ranking) -> Mapping[str, str]:
     """The places to show by option, as far as its inputs can show them."""
     known = {str(place) for place in range(1, len(field.options) + 1)}
     known |= {NO_OPINION} if field.no_opinion else set()
     return {value: place for value, place in field.places if place in known}
 
 
-def numbers_hint(field: Ranking, speech: Speech) -> str:
+def write_numbers_hint(field: Ranking, speech: Speech) -> str:
     zero = speech.words("Enter 0 where you have no opinion.") if field.no_opinion else ""
     return " ".join(part for part in (field.hint, zero) if part.strip())
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Hashable
 
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 from bot.sending.buckets import Bucket, Rate
 
 REMEMBERED = 20_000
@@ -27,7 +27,7 @@ class Limiter:
     ) -> None:
         self._rate = rate
         self._clock = clock
-        self._buckets = Latest[Hashable, Bucket](remembered)
+        self._buckets = BoundedDict[Hashable, Bucket](remembered)
 
     def take(self, key: Hashable) -> float:
         """Takes a token and returns 0; if there is none, returns the seconds until the next."""

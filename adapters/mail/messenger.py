@@ -19,7 +19,7 @@ from urllib.parse import urlsplit
 import aiosmtplib
 from aiosmtplib import SMTPException, SMTPResponseException
 
-from adapters.encryption import Signer
+from adapters.encryption.signer import Signer
 from adapters.mail import MailServer
 from adapters.mail.render import Writer
 from adapters.microsoft import Login
@@ -120,11 +120,11 @@ class MailMessenger:
         if self._signer and envelope.member_id and not envelope.is_private:
             proof = self._signer.prove_reader(envelope.member_id, address.conversation.id)
         writer = Writer(self._speeches, self._url, address.zone, proof)
-        letter = writer.letter(card, envelope)
+        mail = writer.write_mail(card, envelope)
         message = EmailMessage(policy=SMTPUTF8)
         message["From"] = self._server.sender
         message["To"] = address.conversation.id
-        message["Subject"] = letter.subject
+        message["Subject"] = mail.subject
         message["Date"] = format_datetime(self._now())
         message["Message-ID"] = self._message_id(address, mark)
         message["Auto-Submitted"] = "auto-generated"
@@ -132,8 +132,8 @@ class MailMessenger:
         message["List-Unsubscribe"] = f"<{writer.unsubscribe}>"
         if proof and self._url.startswith("https:"):
             message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
-        message.set_content(letter.text, cte="base64")
-        message.add_alternative(letter.html, subtype="html", cte="base64")
+        message.set_content(mail.text, cte="base64")
+        message.add_alternative(mail.html, subtype="html", cte="base64")
         if envelope.events:
             from adapters.calendar_files import write_calendar  # noqa: PLC0415
 

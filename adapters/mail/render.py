@@ -30,7 +30,7 @@ _ADDRESS = re.compile(r"https?://[^\s<>\"\\]+")
 
 
 @dataclass(frozen=True, slots=True)
-class Letter:
+class Mail:
     subject: str
     text: str
     html: str
@@ -46,7 +46,7 @@ class Writer:
     proof: str = ""
     """lets the reader ask for fewer mails without signing in"""
 
-    def letter(self, card: views.Card, envelope: Envelope = _PLAIN) -> Letter:
+    def write_mail(self, card: views.Card, envelope: Envelope = _PLAIN) -> Mail:
         """Writes a card. The footer says why it came, and has the buttons that few people need."""
         speech = self.speeches(card.language)
         body = [part for part in map(_keep_usual_buttons, card.body) if part]
@@ -60,7 +60,7 @@ class Writer:
         is_headed = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
         blocks = (block for element in body for block in self._write_text(element))
         text = "\n\n".join(filter(None, ("" if is_headed else isolate_names(card.title), *blocks, foot)))
-        html = _load_macros().letter(
+        html = _load_macros().mail(
             title=card.title,
             is_headed=is_headed,
             lang=card.language,
@@ -70,7 +70,7 @@ class Writer:
             links=links,
         )
         subject = cut_text(isolate_names(" ".join(card.title.split())), LONGEST_SUBJECT)
-        return Letter(subject, f"{text}\n", html)
+        return Mail(subject, f"{text}\n", html)
 
     @property
     def unsubscribe(self) -> str:
@@ -104,26 +104,26 @@ class Writer:
                 assert_never(element)
 
     def _write_html(self, element: views.Element) -> str:
-        made: Any = _load_macros()
+        macros: Any = _load_macros()
         match element:
             case views.Text(spans=spans, language=language, style=style):
-                name = made.heading if style is views.Style.HEADING else made.paragraph
+                name = macros.heading if style is views.Style.HEADING else macros.paragraph
                 return str(name(self._render_spans(spans, language), style.value, language))
             case views.Prose():
                 return write_html(nest_blocks(element.lines))
             case views.Fields(pairs=pairs, language=language):
                 rows = [(label, self._render_spans(value, language)) for label, value in pairs]
-                return str(made.fields(rows, language))
+                return str(macros.fields(rows, language))
             case views.Table(header=header, rows=rows, language=language):
                 cells = [[self._render_spans(cell, language) for cell in row] for row in rows]
-                return str(made.table(header, cells, language))
+                return str(macros.table(header, cells, language))
             case views.Chart(title=title, bars=bars, language=language):
-                return str(made.chart(title, bars, language, self._colon(language)))
+                return str(macros.chart(title, bars, language, self._colon(language)))
             case views.Divider():
-                return str(made.divider())
+                return str(macros.divider())
             case views.Actions(buttons=buttons):
                 links = [(b.label, self.link(b), b.style is views.Style.PRIMARY) for b in buttons]
-                return str(made.actions(links))
+                return str(macros.actions(links))
             case _:
                 assert_never(element)
 
@@ -155,21 +155,21 @@ class Writer:
         """The parts of a paragraph. The template escapes plain text."""
         return [self._render_span(span, language) for span in prepare_paragraph(spans)]
 
-    def _render_span(self, span: views.Span, language: views.Language) -> Any:  # noqa: ANN401 - text, or markup that a macro made
-        made: Any = _load_macros()
+    def _render_span(self, span: views.Span, language: views.Language) -> Any:  # noqa: ANN401 - text, or markup that a macro macros
+        macros: Any = _load_macros()
         match span:
             case str():
                 return span
             case views.Strong(text=text):
-                return made.strong(text)
+                return macros.strong(text)
             case views.Code(text=text) | views.Typed(text=text):
-                return made.code(text)
+                return macros.code(text)
             case views.Person(name=name):
-                return made.person(name)
+                return macros.person(name)
             case views.Moment(at=at):
                 return format_moment(at, self.zone, language)
             case views.Link(text=text, url=url):
-                return made.link(text or url, url) if _ADDRESS.fullmatch(url) else text
+                return macros.link(text or url, url) if _ADDRESS.fullmatch(url) else text
             case _:
                 assert_never(span)
 
@@ -201,5 +201,5 @@ def _load_macros() -> ModuleType:
         loader=PackageLoader("adapters.mail"), autoescape=True, undefined=StrictUndefined,
         trim_blocks=True, lstrip_blocks=True,
     )  # fmt: skip
-    made: ModuleType = environment.get_template("letter.html").module  # type: ignore[assignment]
-    return made
+    macros: ModuleType = environment.get_template("mail.html").module  # type: ignore[assignment]
+    return macros

@@ -26,7 +26,7 @@ async def check_connections(settings: Settings) -> list[Problem]:
     ahead: dict[str, timedelta] = {}
     async with new_session(_trace_clocks(ahead)) as session:
         troubles = [
-            await chat.trouble(ours, session) for chat in PLATFORMS for ours in settings.connections(chat)
+            await chat.check(ours, session) for chat in PLATFORMS for ours in settings.connections(chat)
         ]
     others = _check_clock(ahead), _check_sealing(settings), await _check_mail(settings)
     return [problem for problem in (*troubles, *others) if problem]
@@ -57,7 +57,7 @@ def _check_clock(ahead: Mapping[str, timedelta]) -> Problem | None:
 
 def _check_sealing(settings: Settings) -> Problem | None:
     """Reports a missing key if other workspaces can install the app, because their tokens need it."""
-    wanted = any(chat.installable(ours) for chat in PLATFORMS for ours in settings.connections(chat))
+    wanted = any(chat.is_installable(ours) for chat in PLATFORMS for ours in settings.connections(chat))
     if not wanted or settings.secret_keys:
         return None
     what = "Other workspaces cannot install the app: nothing would seal their tokens."

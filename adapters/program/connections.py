@@ -9,11 +9,12 @@ from datetime import datetime
 
 from adapters.chat.asgi import App
 from adapters.chat.changes import Changes
-from adapters.chat.connections import Connections
 from adapters.chat.installing import Installing
+from adapters.chat.messengers import Connections
 from adapters.chat.platform import ChatApp, real_now
 from adapters.chat.rate_limits import Limits
-from adapters.encryption import KeyFolder, Vault
+from adapters.encryption.key_folder import KeyFolder
+from adapters.encryption.vault import Vault
 from adapters.mail.messenger import MailMessenger
 from adapters.microsoft import Login
 from adapters.program.chat_platforms import PLATFORMS
@@ -71,7 +72,7 @@ async def open_platforms(
     for chat in PLATFORMS:
         if ours := settings.connections(chat):
             changes = Changes(store, chat.platform)
-            app = await stack.enter_async_context(chat.served(ours, dispatch, words, limits, clock, changes))
+            app = await stack.enter_async_context(chat.serve(ours, dispatch, words, limits, clock, changes))
             gates[chat.route] = app.asgi
             messengers.update({(chat.platform, tenant): app.messengers[tenant] for tenant in app.messengers})
             logins |= {(chat.platform, tenant): login for tenant, login in app.logins.items()}
@@ -80,8 +81,8 @@ async def open_platforms(
                 installers[chat.platform] = app.installer
             if app.shared:
                 messengers.shared[chat.platform] = app.shared
-        elif chat.unset:
-            gates[chat.route] = chat.unset
+        elif chat.without_credentials:
+            gates[chat.route] = chat.without_credentials
     installing = None
     if installers and settings.secret_keys:
         installing = Installing(store, Vault(settings.secret_keys), words, installers, messengers)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from adapters import community
 from adapters.clock import Clock
-from adapters.encryption import KeyFolder, KeysFolderUnusable
+from adapters.encryption.key_folder import KeyFolder, KeysFolderUnusable
 from adapters.program import highwater
 from adapters.program.client_secrets import find_expiring_secrets
 from adapters.program.connection_checks import check_connections

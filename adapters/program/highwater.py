@@ -21,7 +21,7 @@ from adapters.text.catalogues import load_speeches
 from bot.domain.high_water import HighWater, find_highest, is_older, join_marks, list_forgotten
 from bot.people import erasure
 from bot.ports import Store
-from bot.service.erasure import forget_due
+from bot.service.erasure import erase_due_people
 from bot.votes.restoring import Restored, adopt_copy
 
 NOTE_EVERY = 1.0
@@ -65,7 +65,7 @@ async def forget_again(store: Store, folder: Path) -> None:
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     gone = list_forgotten(marks.known.values(), reached.birth)
     if await store.run(lambda tx: erasure.reschedule_erased(tx, gone)):
-        await forget_due(store, load_speeches(), "")
+        await erase_due_people(store, load_speeches(), "")
 
 
 @asynccontextmanager

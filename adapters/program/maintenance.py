@@ -11,7 +11,7 @@ from typing import TypeVar
 
 from adapters import community
 from adapters.clock import Clock
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 from adapters.program import highwater
 from adapters.program.cli import Progress
 from adapters.program.doctor import diagnose

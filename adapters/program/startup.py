@@ -11,7 +11,8 @@ from pathlib import Path
 from adapters import community, demo
 from adapters.clock import Clock, list_occurrences
 from adapters.community import CommunityErrors
-from adapters.encryption import KeyFolder, KeysFolderUnusable, Vault
+from adapters.encryption.key_folder import KeyFolder, KeysFolderUnusable
+from adapters.encryption.vault import Vault
 from adapters.program import client_secrets, metrics
 from adapters.program.connections import Platforms, open_platforms
 from adapters.program.logs import configure_logging
@@ -37,7 +38,7 @@ from bot.sending import PatientStore, Sender
 from bot.service.all_commands import all_commands
 from bot.service.dispatch import Dispatcher
 from bot.service.duties import Duties
-from bot.service.erasure import forget_due
+from bot.service.erasure import erase_due_people
 from bot.tools.webhook_calls import WebhookCaller
 from store import (
     BackupRefused,
@@ -151,7 +152,7 @@ async def _do_duties(duties: Duties) -> None:
 def _repeat_background_work(
     scheduler: Scheduler, store: Store, platforms: Platforms, words: Speeches, url: str
 ) -> None:
-    scheduler.repeat(partial(forget_due, store, words, url), is_final=True)
+    scheduler.repeat(partial(erase_due_people, store, words, url), is_final=True)
     scheduler.repeat(platforms.refresh)
     scheduler.repeat(
         partial(client_secrets.check_logins, store, platforms.logins), client_secrets.CHECK_EVERY
@@ -175,7 +176,7 @@ async def tick(settings: Settings, clock: Clock) -> None:
         )
         duties = Duties(store, seals, sender, words, list_occurrences, settings.url, lambda: None, calling)
         await duties.deliverer.begin()
-        await forget_due(store, words, settings.url)
+        await erase_due_people(store, words, settings.url)
         await duties.tick()
         await duties.couriers.stop()
 

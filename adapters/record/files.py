@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from adapters.encryption import Signer
+from adapters.encryption.signer import Signer
 from adapters.record import votes
 from adapters.record.proofs import list_covering_subtrees
 from adapters.record.votes import VoteRecord

@@ -18,7 +18,7 @@ from adapters.slack.api import call_slack
 from adapters.slack.plain_text import escape_text
 from bot.ports import Gone
 from bot.requests import Request
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 
 DIRECT = "D"
 """The start of the id of a direct message, with us or between two people."""
@@ -35,7 +35,7 @@ class Channels:
         self._client = client
         self._names = AnswerCache(now, "", timedelta(hours=1))
         self._chats = AnswerCache(now, "", timedelta(days=30))
-        self._between_people = Latest[str, None](MOST)
+        self._between_people = BoundedDict[str, None](MOST)
 
     async def is_joined(self, channel: str) -> bool:
         """Whether we can write in a conversation; raises the exceptions of a `Messenger`."""

@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
-from adapters.chat.background import Errands, finish, is_late
+from adapters.chat.background import Errands, is_late, retry_while_busy
 from adapters.chat.changes import Changes
 from adapters.slack.acts import Command, Mention, Press, Submission
 from adapters.slack.payloads import EVERYTHING
@@ -76,7 +76,7 @@ class Handlers:
     async def _finish_press(self, workspace: Workspace, press: Press, asking: asyncio.Future[Reply]) -> None:
         """Answers somebody who was asked to wait."""
         try:
-            reply = await finish(asking, lambda: self._dispatch(press.request))
+            reply = await retry_while_busy(asking, lambda: self._dispatch(press.request))
         except Overloaded:
             reply = answer_busy(press.request, workspace.replies.speech(press.request.identity.user))
         self._show_reply(workspace, press, reply)
@@ -120,7 +120,7 @@ class Handlers:
         self, workspace: Workspace, request: Request, asking: asyncio.Task[tuple[Request, Reply]]
     ) -> tuple[Request, Reply]:
         try:
-            return await finish(asking, lambda: self._ask(workspace, request))
+            return await retry_while_busy(asking, lambda: self._ask(workspace, request))
         except Overloaded:
             return request, answer_busy(request, workspace.replies.speech(request.identity.user))
 
@@ -174,7 +174,7 @@ class Handlers:
 
         async def answer_late() -> None:
             try:
-                await answer(finish(asking, ask))
+                await answer(retry_while_busy(asking, ask))
             except Overloaded:
                 if not mention.request.unasked:
                     sorry = answer_busy(

@@ -127,8 +127,8 @@ def _option_list(options: list[Json]) -> Json:
 
 def _render_ranking(field: Ranking, speech: Speech) -> list[Json]:
     """Shows a list of places for each option, or number fields if there are many options."""
-    lists, places = len(field.options) <= MOST_LISTED, ranking.placed_options(field)
-    hint = field.hint if lists else ranking.numbers_hint(field, speech)
+    lists, places = len(field.options) <= MOST_LISTED, ranking.get_given_places(field)
+    hint = field.hint if lists else ranking.write_numbers_hint(field, speech)
     options = _render_options(ranking.list_places(field, speech)) if lists else []
     made = [bold(field.label), *([context(hint)] if hint.strip() else [])]
     for value, label in field.options:

@@ -14,7 +14,7 @@ from adapters.chat.fields import optional_text_at, value_at
 from adapters.slack.api import call_slack
 from bot.ports import Gone, Uncertain, Undelivered
 from bot.requests import Hints
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 
 MOST_EXCHANGED = 400
 """Number of people whose new ids Slack returns in one call."""
@@ -29,7 +29,7 @@ class People:
         self._team = team
         self._client = client
         self._profiles = Profiles(now)
-        self._ours = Latest[str, bool](MOST)
+        self._ours = BoundedDict[str, bool](MOST)
         self._called = ""
 
     async def hints(self, user: str) -> Hints:

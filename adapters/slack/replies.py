@@ -10,7 +10,7 @@ import orjson
 from aiohttp import BytesPayload, ClientError, ClientSession
 from yarl import URL
 
-from adapters.chat.background import send
+from adapters.chat.background import send_patiently
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
 from adapters.slack.api import call_slack, make_client
@@ -23,7 +23,7 @@ from bot.domain.refusal import to_type
 from bot.phrases import Speech, Speeches
 from bot.ports import Undelivered
 from bot.requests import Reply, Request
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, Code, Form, Language, View
 
 log = logging.getLogger("plenary.slack")
@@ -49,8 +49,8 @@ class Replies:
         self._channels = channels
         self._speeches = speeches
         self._api_origin = URL(connection.api_url).origin()
-        self._spoken = Latest[str, Language](MOST_SPOKEN)
-        self._answers = Latest[str, str](MOST_SPOKEN)
+        self._spoken = BoundedDict[str, Language](MOST_SPOKEN)
+        self._answers = BoundedDict[str, str](MOST_SPOKEN)
 
     def message(self, reply: Reply, request: Request) -> Json:
         """A reply as a message, for the whole conversation or only for the person who asked."""
@@ -121,7 +121,7 @@ class Replies:
             await self.post(reply, request, thread)
             return
         content = self.message(reply, request)
-        await send(
+        await send_patiently(
             lambda: call_slack(
                 self._client.chat_postEphemeral(
                     channel=request.conversation.id,
@@ -148,7 +148,7 @@ class Replies:
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
         """Posts a public answer in the conversation in which somebody asked."""
         content = self.message(reply, request)
-        posted = await send(
+        posted = await send_patiently(
             lambda: call_slack(
                 self._client.chat_postMessage(
                     channel=request.conversation.id,

@@ -13,7 +13,7 @@ from botbuilder.core import ActivityHandler, BotAdapter, TurnContext
 from botbuilder.schema import Activity, ActivityTypes, ConversationReference, ResourceResponse
 
 from adapters.chat.asgi import Answer
-from adapters.chat.background import PASSING
+from adapters.chat.background import TEMPORARY_ERRORS
 from adapters.teams.handlers import Handlers
 from adapters.teams.payloads import Arrival, as_text
 from adapters.teams.reference import Reference
@@ -138,7 +138,7 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         replies = self._handlers.replies
         try:
             messages = await replies.place(arrival, reply)
-        except PASSING:
+        except TEMPORARY_ERRORS:
             replies.run_later(replies.say(arrival, reply))
             return
         for target, message in messages:

@@ -11,7 +11,7 @@ from typing import Any
 
 from adapters.chat.answer_cache import Profiles
 from adapters.chat.asgi import Answer, Refused
-from adapters.chat.background import finish, is_late
+from adapters.chat.background import is_late, retry_while_busy
 from adapters.chat.changes import Changes
 from adapters.teams import typed_text
 from adapters.teams.messenger import TeamsMessenger
@@ -33,7 +33,7 @@ from bot.commands.rich_text import offer_as_update
 from bot.phrases import Speech, Speeches
 from bot.ports import Overloaded
 from bot.requests import Args, Hints, Reply, Request, Written, split_command
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 from bot.service.dispatch import Dispatch, NotForUs
 from bot.service.refusals import answer_busy, ask_to_wait, quote_written
 from bot.views import View
@@ -71,8 +71,8 @@ class Handlers:
         self.replies = Replies(messengers, speeches)
         self._profiles = profiles
         self._changes = changes
-        self._welcomed = Latest[str, datetime](MOST_WELCOMES)
-        self._heard = Latest[str, str](MOST_HEARD)
+        self._welcomed = BoundedDict[str, datetime](MOST_WELCOMES)
+        self._heard = BoundedDict[str, str](MOST_HEARD)
 
     async def recognise(self, arrival: Arrival) -> Arrival:
         """The arrival with its sender's own tenant, which a shared channel's roster names."""
@@ -187,7 +187,7 @@ class Handlers:
 
         async def finish_press() -> None:
             try:
-                reply = await finish(pressing, lambda: self.press(arrival, data))
+                reply = await retry_while_busy(pressing, lambda: self.press(arrival, data))
             except Overloaded:
                 reply = answer_busy(arrival.request("", Args()), speech)
             await self.replies.say(arrival, reply)

@@ -84,9 +84,12 @@ class _Inputs:
         Number fields are small and easy to use on phones. Lists can name “no opinion” in words, but need more
         space.
         """
-        lists, places = self._lists and field.no_opinion, ranking.placed_options(field)
+        lists, places = self._lists and field.no_opinion, ranking.get_given_places(field)
         heading = self._writing.heading((field.label,), self._speech.language, {"size": "Medium"})
-        blocks = [heading, *self._note(field.hint if lists else ranking.numbers_hint(field, self._speech))]
+        blocks = [
+            heading,
+            *self._note(field.hint if lists else ranking.write_numbers_hint(field, self._speech)),
+        ]
         offered = ranking.list_places(field, self._speech) if lists else ()
         for value, label in field.options:
             block = {"id": f"{INPUT}{ranking_field(field.name, value)}", "label": label or value or " "}

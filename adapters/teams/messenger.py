@@ -21,7 +21,7 @@ from adapters.text.card_text import mark_repeated
 from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Speeches
 from bot.ports import Address, Deferred, Gone, Spoilt, Uncertain, Undelivered
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, View
 
 MOST_VOTERS = 60  # Teams automatically refreshes a card for at most 60 people
@@ -37,7 +37,7 @@ class TeamsMessenger:
         self._connection = connector.connection
         self._speeches = speeches
         self._now = now
-        self._chats = Latest[IdentityKey, str](MOST_CHATS)
+        self._chats = BoundedDict[IdentityKey, str](MOST_CHATS)
         self._without_targeted: set[str] = set()
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002

@@ -10,7 +10,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from adapters.chat.background import PASSING, Errands, send
+from adapters.chat.background import TEMPORARY_ERRORS, Errands, send_patiently
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import Arrival
 from adapters.teams.reference import Reference
@@ -19,7 +19,7 @@ from adapters.teams.spans import Block, Reader
 from bot.phrases import Speeches, marked
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, View
 
 MOST = 10_000  # answers that wait to be sent, and answers whose id we remember
@@ -39,7 +39,7 @@ class Replies:
     def __init__(self, messengers: Mapping[str, TeamsMessenger], speeches: Speeches) -> None:
         self._messengers = messengers
         self._speeches = speeches
-        self._answer_ids = Latest[str, str](MOST)
+        self._answer_ids = BoundedDict[str, str](MOST)
         self._late = Errands(at_once=MOST, most=MOST)
         self._receipts = Errands(RECEIPTS_AT_ONCE, most=MOST)
 
@@ -87,8 +87,8 @@ class Replies:
         attempt = partial(self.messenger(arrival).send, target, message)
         try:
             message_id = await attempt()
-        except PASSING as error:
-            self.run_later(send(attempt, error))
+        except TEMPORARY_ERRORS as error:
+            self.run_later(send_patiently(attempt, error))
             return ""
         if arrival.conversation.personal and arrival.type.startswith("message"):
             self._answer_ids[arrival.id] = message_id
@@ -96,7 +96,7 @@ class Replies:
 
     async def say(self, arrival: Arrival, reply: Reply) -> None:
         """Sends a reply, however long the platform takes to accept it."""
-        for target, message in await send(partial(self.place, arrival, reply)):
+        for target, message in await send_patiently(partial(self.place, arrival, reply)):
             await self.deliver(arrival, target, message)
 
     async def publish(self, arrival: Arrival, reply: Reply) -> None:
@@ -114,7 +114,7 @@ class Replies:
             with suppress(Gone):  # they have blocked us, or their tenant does not have the app
                 await self.messenger(arrival).send(*await self._write_privately(arrival, view))
 
-        self._receipts.run(send(attempt))
+        self._receipts.run(send_patiently(attempt))
 
     def run_later(self, work: Coroutine[Any, Any, Any]) -> None:
         """Continues after Teams has got its answer."""

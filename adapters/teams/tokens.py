@@ -20,7 +20,7 @@ from jwt.types import Options
 from adapters.chat.asgi import Refused
 from adapters.teams import TeamsConnection
 from adapters.teams.clouds import CLOUDS
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 
 ISSUERS = frozenset(cloud.issuer for cloud in CLOUDS.values())
 ALGORITHM = "RS256"
@@ -181,7 +181,7 @@ class Tokens:
     ) -> None:
         self._now = now
         self._connections = {connection.app_id: connection for connection in connections}
-        self._verified = Latest[bytes, Verified](MOST_TOKENS)
+        self._verified = BoundedDict[bytes, Verified](MOST_TOKENS)
         # When the keys change, tokens signed with old keys must be checked again.
         self._keys = {
             connection.openid_url: PublishedKeys(connection.openid_url, session, now, self._verified.clear)

@@ -20,7 +20,7 @@ from starlette.routing import BaseRoute, Route
 from adapters.chat.asgi import App, Disconnected, Refused
 from adapters.chat.installing import Installing
 from adapters.chat.rate_limits import Limits
-from adapters.encryption import Signer
+from adapters.encryption.signer import Signer
 from adapters.web import calendars, live_updates
 from adapters.web.api import routes as api_routes
 from adapters.web.live_updates import Hub

@@ -283,7 +283,7 @@ class Renderer:
                 assert_never(field)
 
     def _render_ranking(self, field: views.Ranking, shared: dict[str, Any]) -> str:
-        places, name = ranking.placed_options(field), field.name
+        places, name = ranking.get_given_places(field), field.name
         rows = [
             (views.ranking_field(name, value), label or value, places.get(value, ""))
             for value, label in field.options

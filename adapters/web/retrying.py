@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import TypeVar
 
-from adapters.chat.background import finish
+from adapters.chat.background import retry_while_busy
 from bot.ports import Store, Transaction
 from bot.requests import Reply, Request
 from bot.service.dispatch import Dispatch
@@ -40,4 +40,4 @@ def retry_requests(dispatch: Dispatch) -> Dispatch:
 
 
 async def _retry(step: Callable[[], Awaitable[T]]) -> T:
-    return await finish(step(), step, LONGEST)
+    return await retry_while_busy(step(), step, LONGEST)

@@ -8,7 +8,7 @@ K = TypeVar("K")
 T = TypeVar("T")
 
 
-class Latest(dict[K, T]):
+class BoundedDict(dict[K, T]):
     """Keeps the `most` entries that were set last."""
 
     def __init__(self, most: int) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from bot.domain.people.people import Platform
 from bot.ports import MAIL, Address
 from bot.ports.messenger import Call, Connection
-from bot.sending.bounded_dict import Latest
+from bot.sending.bounded_dict import BoundedDict
 from bot.sending.buckets import Bucket, Rate
 
 _KEPT = 10_000
@@ -50,7 +50,7 @@ class Budgets:
     """Counts the calls that are still allowed. The caller gives times as seconds of a monotonic clock."""
 
     def __init__(self) -> None:
-        self._buckets = Latest[tuple[str, ...], Bucket](_KEPT)
+        self._buckets = BoundedDict[tuple[str, ...], Bucket](_KEPT)
         self._paused: dict[tuple[str, ...], float] = {}
         self._empty_at: dict[tuple[str, ...], float] = {}
 
@@ -65,7 +65,7 @@ class Budgets:
         for key in [key for key in self._buckets if key[:2] == tenant]:
             del self._buckets[key]
 
-    def free(self, connection: Connection, now: float, call: Call = "post") -> tuple[int, float]:
+    def count_free(self, connection: Connection, now: float, call: Call = "post") -> tuple[int, float]:
         """How many calls of this kind the tenant allows now, and the seconds until there is one."""
         bucket = self._find_bucket((*_build_tenant_key(connection), call), _find_rates(connection, call)[0])
         wait = max(self._wait(connection, call, now), bucket.find_wait(now))

@@ -63,9 +63,9 @@ class Deliverer:
     async def claim(self, connection: Connection, room: int) -> Sequence[Job]:
         """See `bot.sending.courier.Claims`."""
         began, budgets = self.sender.monotonic(), self.sender.budgets
-        posts = min(room, MOST_POSTS, budgets.free(connection, began, "post")[0])
+        posts = min(room, MOST_POSTS, budgets.count_free(connection, began, "post")[0])
         editing = self._edits_under_way[connection]
-        edits = min(room, MOST_EDITS - len(editing), budgets.free(connection, began, "edit")[0])
+        edits = min(room, MOST_EDITS - len(editing), budgets.count_free(connection, began, "edit")[0])
         if posts + edits <= 0 or not await self.store.read(lambda tx: _is_waiting(tx, connection)):
             return ()
         # Copies, because another thread reads them.
@@ -117,7 +117,7 @@ class Deliverer:
     def wait(self, connection: Connection) -> float:
         """Seconds until the connection's budget allows another message, if one has to wait now."""
         now = self.sender.monotonic()
-        waits = [self.sender.budgets.free(connection, now, call)[1] for call in ("post", "edit")]
+        waits = [self.sender.budgets.count_free(connection, now, call)[1] for call in ("post", "edit")]
         return min(filter(None, waits), default=0.0)
 
     async def release(self) -> None:

@@ -74,7 +74,7 @@ AT_ONCE = 100
 """How many messages to search in one snapshot."""
 
 
-async def forget_due(store: Store, words: Speeches, url: str) -> None:
+async def erase_due_people(store: Store, words: Speeches, url: str) -> None:
     """First their name goes from texts of others, because afterwards nobody knows it."""
     for who in await store.read(erasure.list_due):
         if await store.run(partial(erasure.spare_if_needed, member_id=who)):

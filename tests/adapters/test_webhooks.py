@@ -12,7 +12,7 @@ import pytest
 from aiohttp.abc import AbstractResolver, ResolveResult
 
 from adapters import webhooks as outgoing
-from adapters.encryption import Vault
+from adapters.encryption.vault import Vault
 from adapters.webhooks import CheckedResolver, Webhooks
 from bot.domain.tools.webhooks import News, Trouble, Webhook, sign_message
 from bot.ports import Transaction

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 from tests.rights.world import World
 from tests.rigs.migrated import migrated
 

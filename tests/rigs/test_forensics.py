@@ -12,7 +12,7 @@ from collections.abc import Callable
 import pytest
 from sqlalchemy import Connection, create_engine, text
 
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 from tests.rigs.evidence import Evidence, seized, wal_file
 from tests.rigs.forensics import Secret, links, mentions
 

@@ -150,7 +150,7 @@ def test_an_update_with_lists_bold_words_and_awkward_links_looks_the_same_everyw
 
     speech = load_speeches()("en")
     card = speech.card("Training", speech.prose(update.text))
-    letter = Writer(load_speeches(), "https://plenary.example", "UTC").letter(card)
+    letter = Writer(load_speeches(), "https://plenary.example", "UTC").write_mail(card)
     assert f"• Next: Goma\n1. Read Final report <{REPORT}>\n" in letter.text
     assert "<li>24 people, <em>all new</em></li>" in letter.html
     assert re.findall(r'href="(https://example.org[^"]*)"', html.unescape(letter.html)) == [

@@ -69,7 +69,7 @@ def test_a_pause_of_one_call_holds_no_other_back() -> None:
     budgets, here = Budgets(), address().connection
     budgets.pause(here, 30, 0.0, "edit")
 
-    assert budgets.free(here, 10.0, "edit") == (0, 20)
+    assert budgets.count_free(here, 10.0, "edit") == (0, 20)
     assert budgets.take(address(), 10.0, "edit") == 20
     assert budgets.take(address(), 10.0) == 0
 

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from adapters.encryption import Vault
+from adapters.encryption.vault import Vault
 from adapters.webhooks import Webhooks
 from bot.domain.tools.webhooks import LONGEST_LIFE as LONGEST
 from bot.domain.tools.webhooks import SHOWN, SOON, USUAL, TokenScope

@@ -11,7 +11,7 @@ from time import monotonic
 import pytest
 
 from adapters.clock import list_occurrences
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 from adapters.text.catalogues import load_speeches
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import GroupState, GroupStep

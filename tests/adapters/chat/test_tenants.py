@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import cast
 
-from adapters.chat.connections import Connections
+from adapters.chat.messengers import Connections
 from bot.domain.people.people import Platform
 from bot.ports import Messenger
 

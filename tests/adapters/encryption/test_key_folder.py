@@ -16,7 +16,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.encryption import KeyFolder, KeysFolderUnusable
+from adapters.encryption.key_folder import KeyFolder, KeysFolderUnusable
 from bot.ports.votes import KeyLost
 from tests.rigs.nursery import Nursery
 from tests.rigs.server import ROOT

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.encryption import Locked, Vault
+from adapters.encryption.vault import Locked, Vault
 
 PLACE = ("slack", "A1", "T1")
 

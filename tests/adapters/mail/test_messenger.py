@@ -330,7 +330,7 @@ def test_each_scheme_has_its_port_and_passwords_may_hold_any_sign() -> None:
 
 @given(CARDS)
 def test_every_card_can_be_written_and_is_escaped(card: Card) -> None:
-    letter = Writer(WORDS, "https://x.test", "UTC").letter(card)
+    letter = Writer(WORDS, "https://x.test", "UTC").write_mail(card)
 
     assert "\n" not in letter.subject
     assert "<script" not in letter.html

@@ -16,7 +16,7 @@ import pytest
 import yaml
 from typer.main import get_command
 
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 from adapters.program import cli, metrics
 from adapters.program.settings import VARIABLES
 from tests.rigs.server import ROOT

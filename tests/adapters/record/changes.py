@@ -8,7 +8,7 @@ import random
 from collections.abc import Callable
 from typing import Any
 
-from adapters.encryption import Signer
+from adapters.encryption.signer import Signer
 from adapters.record import files
 from manifest import verify
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page
 
-from adapters.encryption import Signer
+from adapters.encryption.signer import Signer
 from manifest import verify
 from tests.adapters.record.changes import CHANGES, told_again
 from tests.adapters.record.years import SIGNER

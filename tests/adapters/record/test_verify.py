@@ -15,7 +15,7 @@ import pytest
 from hypothesis import settings
 from sqlalchemy import update
 
-from adapters.encryption import Signer
+from adapters.encryption.signer import Signer
 from adapters.files import write_zip
 from bot.domain.people.retention import COOLING
 from bot.domain.profiles import Kind

@@ -6,7 +6,7 @@ import random
 from collections.abc import Iterator
 from pathlib import Path
 
-from adapters.encryption import Signer
+from adapters.encryption.signer import Signer
 from adapters.record import files
 from bot.domain.expecting import expect
 from bot.domain.profiles import BallotForm, Kind

@@ -60,7 +60,7 @@ def test_a_name_beside_other_words_is_isolated_without_the_signs_around_it() -> 
 def test_every_platform_shows_a_result_so() -> None:
     card = Card(f"Passed: {CRESCENT}", RESULT, "en")
     slack = render_message(card, Place("T1", WORDS), tables=False)
-    letter = Writer(WORDS, "https://plenary.example.org", "UTC").letter(card)
+    letter = Writer(WORDS, "https://plenary.example.org", "UTC").write_mail(card)
     texts = {
         "slack": json.dumps(slack["blocks"], ensure_ascii=False),
         "notification": slack["text"],

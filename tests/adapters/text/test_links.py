@@ -44,7 +44,7 @@ def test_slack_and_teams_show_it_as_a_link(style: Style) -> None:
 
 def test_pages_and_letters_show_it_as_a_link_too() -> None:
     said = Text((f"See {PAPER}.",), "en")
-    letter = Writer(load_speeches(), "https://plenary.example.org", "UTC").letter(
+    letter = Writer(load_speeches(), "https://plenary.example.org", "UTC").write_mail(
         Card("Update", (said,), "en")
     )
 

@@ -68,7 +68,7 @@ def test_what_teams_gets_later_shows_the_command_for_where_it_stands() -> None:
 
 
 def test_the_web_and_mail_show_the_bare_command() -> None:
-    letter = Writer(WORDS, "https://plenary.example.org", "UTC").letter(CARD)
+    letter = Writer(WORDS, "https://plenary.example.org", "UTC").write_mail(CARD)
 
     assert "Or type vote 12 yes." in letter.text
     assert "vote 12 yes</code>." in letter.html

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 from bot.domain.counting.choices import write_option_key
 from bot.domain.counting.motion import CHOICES
 from bot.domain.groups.groups import Role

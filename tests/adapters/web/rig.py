@@ -22,7 +22,7 @@ from adapters import community
 from adapters.chat.rate_limits import Limits
 from adapters.clock import Clock
 from adapters.demo import Demo, Stage, founding_clock
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 from adapters.web.app import WebApp
 from adapters.web.live_updates import WebMessenger
 from bot.domain.people.people import Platform

@@ -12,7 +12,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Browser as Chromium
 
-from adapters.encryption import Signer
+from adapters.encryption.signer import Signer
 from adapters.mail import MailServer
 from adapters.mail.messenger import MailMessenger
 from adapters.text.catalogues import load_speeches

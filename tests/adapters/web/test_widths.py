@@ -11,7 +11,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page
 
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 from adapters.text.catalogues import languages
 from bot.domain.people.delegations import Rank
 from bot.ports import Transaction

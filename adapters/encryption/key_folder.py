@@ -1,57 +1,25 @@
-"""Encrypts ballots of sealed votes and stored tokens, and signs the record.
+"""Keeps the keys of sealed votes in a folder, and encrypts ballots with them.
 
-The replicas share the folder with the keys of votes. Backups must not contain it.
+The replicas share the folder. Backups must not contain it.
 """
 
 from __future__ import annotations
 
-import hashlib
-import hmac
 import os
 import re
 import secrets
 import stat
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from collections.abc import Sequence
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 
 from cryptography.exceptions import InvalidTag
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
+from adapters.encryption.signer import Signer
 from adapters.files import write_private
 from bot.ports.votes import KeyLost
-
-
-class Signer:
-    """Signs with Ed25519 (RFC 8032). The same message always has the same signature."""
-
-    def __init__(self, secret: bytes) -> None:
-        self._key = Ed25519PrivateKey.from_private_bytes(secret)
-        self._link_key = hmac.digest(secret, b"links in mails", "sha256")
-
-    @classmethod
-    def temporary(cls) -> Signer:
-        """Returns a signer whose key is never stored."""
-        return cls(os.urandom(32))
-
-    @property
-    def public_key(self) -> str:
-        """The public key in hexadecimal."""
-        return self._key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw).hex()
-
-    def sign(self, message: bytes) -> str:
-        """Returns the signature in hexadecimal."""
-        return self._key.sign(message).hex()
-
-    def prove_reader(self, member_id: int, address: str) -> str:
-        """A text for a link, which proves that it is from a mail to this member at this address."""
-        proof = hmac.digest(self._link_key, f"{member_id}:{address}".encode(), "sha256")
-        return f"{member_id}.{proof[:16].hex()}"
-
 
 KEY_BYTES = 32
 NONCE_BYTES = 12
@@ -183,62 +151,3 @@ def _sync_folder(folder: Path) -> None:
 
 def _associated_data(vote_id: int, place: str) -> bytes:
     return f"{vote_id}:{place}".encode()
-
-
-FORMAT = "1"
-
-
-class Locked(Exception):
-    """The text cannot be decrypted."""
-
-
-class Vault:
-    """Encrypts texts with AES-256-GCM, under keys derived from secrets.
-
-    The first secret encrypts and all of them decrypt, so that operators can replace one. Each text is bound
-    to its place and cannot be decrypted anywhere else.
-    """
-
-    def __init__(self, secrets: Sequence[str]) -> None:
-        self._secrets = secrets
-
-    @cached_property
-    def _keys(self) -> dict[str, AESGCM]:
-        """Keys by the short name that is stored with each text.
-
-        Deriving them is slow on purpose, because a secret may be weak.
-        """
-        keys = [
-            hashlib.scrypt(secret.encode(), salt=b"plenary tokens", n=2**14, r=8, p=1, dklen=32)
-            for secret in self._secrets
-        ]
-        return {hashlib.sha256(key).hexdigest()[:8]: AESGCM(key) for key in keys}
-
-    def seal(self, text: str, *place: str) -> str:
-        """Encrypts a text for a place; raises Locked without a key."""
-        if not self._secrets:
-            raise Locked("there is no key")
-        name, key = next(iter(self._keys.items()))
-        nonce = os.urandom(NONCE_BYTES)
-        sealed = key.encrypt(nonce, text.encode(), _associated_data_of_token(place))
-        return f"{FORMAT}.{name}.{urlsafe_b64encode(nonce + sealed).decode()}"
-
-    def open(self, sealed: str, *place: str) -> str:
-        """Decrypts a text; raises Locked if its key is missing, or if it was changed or moved."""
-        _, _, rest = sealed.partition(".")
-        name, _, body = rest.partition(".")
-        if name not in self._keys:
-            raise Locked(f"the key {name} is missing")
-        raw, data = urlsafe_b64decode(body), _associated_data_of_token(place)
-        try:
-            return self._keys[name].decrypt(raw[:NONCE_BYTES], raw[NONCE_BYTES:], data).decode()
-        except InvalidTag:
-            raise Locked("it was changed, or is another's") from None
-
-    def is_current(self, sealed: str) -> bool:
-        """Whether the text was encrypted with the first key."""
-        return sealed.split(".")[1] == next(iter(self._keys))
-
-
-def _associated_data_of_token(place: tuple[str, ...]) -> bytes:
-    return b"".join(b"%d:%b" % (len(part.encode()), part.encode()) for part in place)

@@ -1,0 +1,1 @@
+"""Encrypts ballots of sealed votes and stored tokens, and signs the record."""

@@ -1,0 +1,36 @@
+"""Signs the record, and the links in mails."""
+
+from __future__ import annotations
+
+import hmac
+import os
+
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+
+
+class Signer:
+    """Signs with Ed25519 (RFC 8032). The same message always has the same signature."""
+
+    def __init__(self, secret: bytes) -> None:
+        self._key = Ed25519PrivateKey.from_private_bytes(secret)
+        self._link_key = hmac.digest(secret, b"links in mails", "sha256")
+
+    @classmethod
+    def temporary(cls) -> Signer:
+        """Returns a signer whose key is never stored."""
+        return cls(os.urandom(32))
+
+    @property
+    def public_key(self) -> str:
+        """The public key in hexadecimal."""
+        return self._key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw).hex()
+
+    def sign(self, message: bytes) -> str:
+        """Returns the signature in hexadecimal."""
+        return self._key.sign(message).hex()
+
+    def prove_reader(self, member_id: int, address: str) -> str:
+        """A text for a link, which proves that it is from a mail to this member at this address."""
+        proof = hmac.digest(self._link_key, f"{member_id}:{address}".encode(), "sha256")
+        return f"{member_id}.{proof[:16].hex()}"
