@@ -13,7 +13,7 @@ from bot.requests import ConversationKey
 
 @dataclass(frozen=True, slots=True)
 class Changes:
-    """Stores what a platform reports. If a method raises `Overloaded`, the platform reports it again later."""
+    """Stores what a platform reports. After `Overloaded`, the platform reports it again later."""
 
     store: Store
     platform: Platform

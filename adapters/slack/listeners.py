@@ -170,8 +170,8 @@ class Call:
     async def _redirect_home(self, act: A) -> A:
         """Finds the workspace in which we know a person who belongs to several in an enterprise.
 
-        Button presses name any of their workspaces, and typed commands the current one. Raises `Overloaded` if
-        Slack does not say who they are, because we could act for the wrong person.
+        Button presses name any of their workspaces, and typed commands the current one. Raises `Overloaded`
+        if Slack does not say who they are, because we could act for the wrong person.
         """
         team, who = self.workspace.connection.team, act.request.identity
         try:

@@ -723,7 +723,7 @@ def test_a_welcome_that_came_at_a_busy_moment_is_said_later(
 def test_a_welcome_has_one_id_for_all_its_events(bot: Bot, teams: Client, ann: User) -> None:
     teams.install(ann)
     (first,) = bot.core.requests
-    bot.app._answering._welcomed.clear()  # simulates a restart
+    bot.app._handlers._welcomed.clear()  # simulates a restart
     teams.install(ann)
 
     assert {request.id for request in bot.core.requests} == {first.id}
