@@ -22,8 +22,8 @@ from adapters.demo.panes import build_pane, find_page, number_chat
 from adapters.demo.stage import YEAR, Stage, find_close
 from adapters.demo.tour import BRIEFING, CHATS, MEETING, STEPS, VOTE, Tour
 from adapters.web import session
-from adapters.web.pages.decisions import build_board
-from adapters.web.pages.sign_in import A_YEAR
+from adapters.web.language import A_YEAR
+from adapters.web.pages.board import build_board
 from adapters.web.render import Reader
 from adapters.web.site import Site
 from adapters.web.visits import LANGUAGE_COOKIE, Visit, own_path, preferred_language

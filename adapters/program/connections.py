@@ -19,7 +19,7 @@ from adapters.mail.messenger import MailMessenger
 from adapters.microsoft import Login
 from adapters.program.chat_platforms import PLATFORMS
 from adapters.program.settings import Settings
-from adapters.web.live_updates import WebMessenger
+from adapters.web.messenger import WebMessenger
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
 from bot.ports import Store

@@ -15,18 +15,18 @@ from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
 from adapters.web import session
-from adapters.web.pages.home import find_latest_time
+from adapters.web.pages.home import fingerprint_home
 from adapters.web.parts import hall
-from adapters.web.parts.vote_panel import fingerprint_home, format_turnout
+from adapters.web.parts.vote_panel import format_turnout
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
 from bot.facts.votes import list_open_votes
-from bot.ports import Address, Overloaded, Transaction
+from bot.ports import Overloaded, Transaction
 from bot.prompts.cards.desk import progress
 from bot.prompts.planning import count_recent_sendings
-from bot.views import Card, plain
+from bot.views import plain
 from bot.votes.cards.votes import say_missing_votes
 
 MOST = 500
@@ -46,7 +46,7 @@ class Page:
         self._hub = hub
         self.woken = asyncio.Event()
 
-    async def news(self, within: float = HEARTBEAT) -> bool:
+    async def wait_for_news(self, within: float) -> bool:
         """Waits until something may have changed. Returns False if the process is stopping."""
         with suppress(TimeoutError):
             await asyncio.wait_for(self.woken.wait(), within)
@@ -79,7 +79,7 @@ class Hub:
             raise Refused(503, "too many open pages", 60)
 
     @contextmanager
-    def page(self, person: Hashable) -> Iterator[Page]:
+    def register(self, person: Hashable) -> Iterator[Page]:
         """Registers a page of `person` while the block runs."""
         page = Page(self)
         self._pages.add(page)
@@ -89,20 +89,6 @@ class Hub:
         finally:
             self._pages.discard(page)
             self._persons -= Counter({person: 1})  # the subtraction also removes people without pages
-
-
-class WebMessenger:
-    """Implements `bot.ports.Messenger`. Sends nothing, because pages read messages from the store."""
-
-    async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
-        return mark
-
-    async def edit(self, address: Address, reference: str, card: Card) -> None:
-        """Does nothing, because pages always show the current state."""
-
-    async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
-        """Finds nothing: without the mark “delivered”, a message was never shown."""
-        return ""
 
 
 SENDING = 2.0
@@ -115,12 +101,12 @@ class Live:
     """The state that an open page gets: counts by vote, and a fingerprint of the whole page."""
 
     turnout: Mapping[str, Mapping[str, int | str]]
-    shown: str
+    fingerprint: str
     sending: bool = False
     """whether the counts change on their own"""
 
 
-Look = Callable[[Transaction, Visit, str], Live | None]
+ReadLive = Callable[[Transaction, Visit, str], Live | None]
 """Reads the state for one kind of page, from the fingerprint of what it shows; None after the session."""
 
 
@@ -130,53 +116,48 @@ def routes(site: Site, hub: Hub) -> list[Route]:
         if visit.session is None or not visit.sees:
             raise Refused(403, "no events without a sign-in")
         hub.admit(visit.session.identity)
-        look = _read_desk if visit.runs and "desk" in request.query_params else _read_votes
-        news = _stream(site, hub, visit, request.query_params.get("shown", ""), look)
+        read = _read_desk if visit.runs and "desk" in request.query_params else _read_votes
+        news = _stream(site, hub, visit, request.query_params.get("shown", ""), read)
         return StreamingResponse(news, 200, _HEADERS, "text/event-stream")
 
     return [Route("/chat/events", events)]
 
 
-async def _stream(site: Site, hub: Hub, visit: Visit, known: str, look: Look) -> AsyncIterator[str]:
-    with hub.page(expect(visit.session).identity) as page:
-        yield "retry: 5000\n\n"
-        async for part in _stream_news(site, page, visit, known, look):
-            yield part
-
-
-async def _stream_news(site: Site, page: Page, visit: Visit, known: str, look: Look) -> AsyncIterator[str]:
+async def _stream(site: Site, hub: Hub, visit: Visit, known: str, read: ReadLive) -> AsyncIterator[str]:
     sent: dict[str, Mapping[str, int | str]] = {}
-    while True:
-        try:
-            live = await site.store.read(lambda tx: look(tx, visit, known))  # noqa: B023 - read at once
-        except Overloaded:
-            return  # the browser connects again
-        if live is None:
-            return
-        fresh = {vote: counts for vote, counts in live.turnout.items() if sent.get(vote) != counts}
-        if fresh:
-            sent.update(fresh)
-            yield f"event: turnout\ndata: {json.dumps(fresh)}\n\n"
-        if live.shown != known:
-            known = live.shown
-            yield "event: news\ndata: {}\n\n"
-        yield "data:\n\n"  # shows the page that it is still connected
-        if not await page.news(SENDING if live.sending else HEARTBEAT):
-            return
+    with hub.register(expect(visit.session).identity) as page:
+        yield "retry: 5000\n\n"
+        while True:
+            try:
+                live = await site.store.read(lambda tx: read(tx, visit, known))  # noqa: B023 - read at once
+            except Overloaded:
+                return  # the browser connects again
+            if live is None:
+                return
+            fresh = {vote: counts for vote, counts in live.turnout.items() if sent.get(vote) != counts}
+            if fresh:
+                sent.update(fresh)
+                yield f"event: turnout\ndata: {json.dumps(fresh)}\n\n"
+            if live.fingerprint != known:
+                known = live.fingerprint
+                yield "event: news\ndata: {}\n\n"
+            yield "data:\n\n"  # shows the page that it is still connected
+            if not await page.wait_for_news(SENDING if live.sending else HEARTBEAT):
+                return
 
 
 def _read_desk(tx: Transaction, visit: Visit, known: str) -> Live | None:
     """The progress of reminders and invitations; None after the session has ended."""
-    if session.look(tx, visit.token) is None:
+    if session.find(tx, visit.token) is None:
         return None
-    sent = count_recent_sendings(tx)
-    counts = {key: {"said": words} for key, words in progress(sent, visit.speech)}
-    return Live(counts, known, any(sending.under_way for sending in sent))
+    sendings = count_recent_sendings(tx)
+    counts = {key: {"said": words} for key, words in progress(sendings, visit.speech)}
+    return Live(counts, known, any(sending.under_way for sending in sendings))
 
 
 def _read_votes(tx: Transaction, visit: Visit, known: str) -> Live | None:
     """The current counts and the page's fingerprint; None after the session has ended."""
-    if visit.member is None or session.look(tx, visit.token) is None:
+    if visit.member is None or session.find(tx, visit.token) is None:
         return None
     turnout: dict[str, dict[str, int | str]] = {}
     open_now = list_open_votes(tx)
@@ -193,4 +174,4 @@ def _read_votes(tx: Transaction, visit: Visit, known: str) -> Live | None:
     meeting = hall.find_meeting_of(tx, known)
     if meeting:
         return Live(turnout, hall.fingerprint_hall(tx, meeting))
-    return Live(turnout, fingerprint_home((vote.id for vote in open_now), find_latest_time(tx, visit.member)))
+    return Live(turnout, fingerprint_home(tx, visit.member, (vote.id for vote in open_now)))

@@ -133,9 +133,9 @@ class Renderer:
                 return self._render_table(element)
             case views.Chart(title=title, bars=bars, language=language):
                 most = max((number for _, number in bars), default=0)
-                shown = [(label, number, _measure_bar(number, most)) for label, number in bars]
+                measured = [(label, number, _measure_bar(number, most)) for label, number in bars]
                 long = any(len(label) > BESIDE for label, _ in bars)
-                return self._call("chart", title=title, bars=shown, lang=self._lang(language), long=long)
+                return self._call("chart", title=title, bars=measured, lang=self._lang(language), long=long)
             case views.Divider():
                 return self._call("divider")
             case views.Actions(buttons=buttons):
@@ -164,7 +164,7 @@ class Renderer:
             return ""
         is_chosen = buttons[0].command == "vote" and buttons[0].style is views.Style.PRIMARY  # in a mail
         is_ballot = kind == "ballot" or (sum(b.command in _VOTING for b in buttons) > 1 and not is_chosen)
-        pressed = [
+        described = [
             (
                 b.label,
                 json.dumps((b.command, *b.args)),
@@ -176,7 +176,7 @@ class Renderer:
         ]
         at_once = sum(1 for _ in takewhile(lambda button: button.style is not views.Style.MUTED, buttons))
         return self._call(
-            "actions", buttons=pressed[: at_once or None], folded=pressed[at_once:] if at_once else (),
+            "actions", buttons=described[: at_once or None], folded=described[at_once:] if at_once else (),
             more=self._reader.speech.words("More"), keys=self.keys, root=self._root, kind=kind,
             labelled_by=labelled_by,
             reason=reason and replace(reason, hint=add_limit(reason, self._reader.speech)),
@@ -239,8 +239,8 @@ class Renderer:
             "form",
             form=form,
             intro=self.elements(form.intro, level + 1 if level else 3),
-            inputs=[made for name, made in inputs if name not in folded],
-            folded=[made for name, made in inputs if name in folded],
+            inputs=[html for name, html in inputs if name not in folded],
+            folded=[html for name, html in inputs if name in folded],
             unfolds=any(name in errors for name in folded),
             keys=self.keys,
             lang=self._lang(form.language),
@@ -325,8 +325,8 @@ class Renderer:
         return self._call("all", pieces=pieces)
 
     def _call(self, macro: str, **values: Any) -> str:  # noqa: ANN401 - whatever the macro takes
-        made: str = getattr(self._macros, macro)(**values)
-        return made
+        html: str = getattr(self._macros, macro)(**values)
+        return html
 
 
 def render_prose(text: views.Prose | str) -> str:

@@ -27,8 +27,8 @@ if TYPE_CHECKING:
 
 READ, FILLED_IN = timedelta(hours=1), timedelta(days=1)
 """How long an answer can be loaded again, and how long one that contains a form."""
-OF_DESK = ("nudge", "invitations")
-"""Commands that write to many people. The desk shows their progress."""
+DONE = "done"
+"""The parameter of an address that names the answer to show above the page."""
 _KIND = "answer"
 
 

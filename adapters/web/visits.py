@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
 from babel import negotiate_locale
 from starlette.requests import Request as HttpRequest
 
+from adapters.text.times import format_length, format_near
 from adapters.web.render import Reader
 from adapters.web.session import Session
 from adapters.web.stored_answers import Answer
@@ -20,6 +21,7 @@ from bot.domain.people.people import Member
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Args, Hints, Request
+from bot.views import Spans, Strong
 
 HERE = ""
 """Our own address in links on our pages, which are relative."""
@@ -41,6 +43,7 @@ class Visit:
     token: str
     path: str
     """the path of the page on our site"""
+    query: Mapping[str, str] = field(default_factory=dict)
     body: str = ""
     """the name of the group of all organisations"""
     session: Session | None = None
@@ -64,6 +67,11 @@ class Visit:
     def clock(self) -> str:
         """The name of the reader's time zone, for example “Panama”."""
         return self.zone.rpartition("/")[2].replace("_", " ")
+
+    def describe_time_left(self, until: datetime, now: datetime) -> Spans:
+        left = format_length(until - now, self.speech.language)
+        at = format_near(until, self.zone, self.speech.language)
+        return self.speech.say("{time} left, until {at}", time=Strong(left), at=at)
 
     def request(self, key: str, command: str, args: Args) -> Request:
         """A request that the reader makes with a form. `key` identifies the form."""

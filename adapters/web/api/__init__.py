@@ -1,1 +1,1 @@
-"""An HTTP interface with the content of the pages as JSON, for other tools."""
+"""The API: the content of the pages as JSON, for other tools."""

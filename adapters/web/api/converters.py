@@ -1,4 +1,4 @@
-"""Converts groups, meetings, decisions and results to the objects that the interface returns."""
+"""Converts groups, meetings, decisions and results to the objects that the API returns."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from adapters.web.api import schemas
-from adapters.web.pages.vote import is_for_all
+from adapters.web.public import is_for_all
 from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally

@@ -1,4 +1,4 @@
-"""The resources of the interface. Routes, checks of parameters and the description come from this list."""
+"""The resources of the API. Routes, checks of parameters and the description come from this list."""
 
 from __future__ import annotations
 
@@ -77,16 +77,16 @@ def _read_number(key: str) -> int:
 
 
 def _slice_list(
-    reader: Reader, every: Sequence[Any], params: Paging, describe: Callable[[Reader, Any], S]
+    reader: Reader, items: Sequence[Any], params: Paging, describe: Callable[[Reader, Any], S]
 ) -> Found[S]:
     """The part of a short list after the item in the cursor."""
-    places = {str(item.id): place for place, item in enumerate(every, 1)}
+    places = {str(item.id): place for place, item in enumerate(items, 1)}
     if params.cursor is not None and params.cursor not in places:
         raise Wrong("cursor", NO_CURSOR)
     begin = places[params.cursor] if params.cursor is not None else 0
-    shown = every[begin : begin + params.limit]
-    cursor = str(shown[-1].id) if begin + len(shown) < len(every) else None
-    return Found([describe(reader, item) for item in shown], cursor)
+    part = items[begin : begin + params.limit]
+    cursor = str(part[-1].id) if begin + len(part) < len(items) else None
+    return Found([describe(reader, item) for item in part], cursor)
 
 
 def _list_groups(reader: Reader, params: Paging) -> Found[schemas.Group]:
@@ -109,10 +109,10 @@ def _get_meeting(reader: Reader, key: str) -> schemas.Meeting | None:
 
 def _list_pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[Piece]:
     """Pieces of the archive, newest first. Without a member's token, only those of the global meeting."""
-    every = {group.slug: group for group in reader.tx.groups.all()}
-    if params.group is not None and params.group not in every:
+    by_slug = {group.slug: group for group in reader.tx.groups.all()}
+    if params.group is not None and params.group not in by_slug:
         raise Wrong("group", "there is no group with this id")
-    groups = [every[params.group]] if params.group is not None else list(every.values())
+    groups = [by_slug[params.group]] if params.group is not None else list(by_slug.values())
     if not reader.is_member:
         groups = [group for group in groups if group.kind is GroupKind.PLENARY]
         kinds = tuple(kind for kind in kinds if kind is PieceKind.VOTE)
@@ -121,9 +121,9 @@ def _list_pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[
     room = (NO_GROUP,) if any(group.kind is GroupKind.PLENARY for group in groups) else ()
     wanted = Wanted(kinds=kinds, groups=(*(group.id for group in groups), *room), since=params.since)
     pieces = reader.tx.archive.list_after(_read_cursor(params.cursor), wanted, params.limit + 1)
-    shown = pieces[: params.limit]
-    more = "-".join(map(str, shown[-1][0])) if len(pieces) > len(shown) else None
-    return Found([piece for _, piece in shown], more)
+    part = pieces[: params.limit]
+    more = "-".join(map(str, part[-1][0])) if len(pieces) > len(part) else None
+    return Found([piece for _, piece in part], more)
 
 
 def _read_cursor(cursor: str | None) -> Place | None:

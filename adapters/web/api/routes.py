@@ -1,4 +1,4 @@
-"""Serves the interface: checks tokens, limits and parameters, and supports ETags."""
+"""Serves the API: checks tokens, limits and parameters, and supports ETags."""
 
 from __future__ import annotations
 
@@ -6,16 +6,15 @@ import hashlib
 import logging
 import math
 import secrets
-from collections.abc import Awaitable, Callable, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import partial
+from functools import cache, partial
 from http import HTTPStatus
 from typing import Any
 
 import orjson
 from pydantic import BaseModel, ValidationError
-from pydantic.json_schema import models_json_schema
 from starlette.applications import Starlette
 from starlette.background import BackgroundTask
 from starlette.exceptions import HTTPException
@@ -28,87 +27,13 @@ from starlette.routing import Mount, Route
 from adapters.chat.asgi import Refused
 from adapters.chat.rate_limits import Limits
 from adapters.web.api.converters import Reader
+from adapters.web.api.openapi import HIDDEN, describe_api
 from adapters.web.api.resources import RESOURCES, Resource, Wrong
 from adapters.web.api.schemas import Problem
 from adapters.web.site import Site
 from bot.domain.tools.webhooks import Token
 from bot.ports import CommitUnknown, Overloaded, Transaction
 from bot.sending.buckets import Rate
-
-Json = dict[str, Any]
-
-
-ABOUT = """\
-What the community decides, as its members read it on the pages. Every text comes in all its languages.
-`worth` and `notice` say what a decision is worth, and belong wherever its text is shown. Instants are in UTC.
-
-Send the token as `Authorization: Bearer plenary_…`, from a server: other sites' pages may not read here.
-Answers have an `ETag`; send it back as `If-None-Match`, and nothing comes twice."""
-REFUSALS = {
-    "400": "A parameter cannot be understood; `parameter` names it.",
-    "401": "The token is missing, unknown or has ended.",
-    "429": "Too many requests; `Retry-After` says for how many seconds to wait.",
-    "503": "Too busy; `Retry-After` says when to ask again.",
-}
-HIDDEN = "The token does not see this. Whether it exists is not said."
-
-
-def describe_api(url: str) -> Json:
-    """Returns the whole document. `url` is our address."""
-    shapes = [shape for resource in RESOURCES for shape in (resource.shape, resource.part)]
-    every: list[tuple[type[BaseModel], Any]] = [(shape, "serialization") for shape in (*shapes, Problem)]
-    _, schemas = models_json_schema(every, ref_template="#/components/schemas/{model}")
-    return {
-        "openapi": "3.1.0",
-        "info": {"title": "Plenary", "version": "1", "description": ABOUT},
-        "servers": [{"url": f"{url}/api/v1"}],
-        "security": [{"token": []}],
-        "paths": dict(_describe_paths()),
-        "components": {
-            "schemas": schemas["$defs"],
-            "securitySchemes": {"token": {"type": "http", "scheme": "bearer"}},
-        },
-    }
-
-
-def _describe_paths() -> Iterator[tuple[str, Json]]:
-    for resource in RESOURCES:
-        item = resource.shape.__name__
-        key = {"name": "id", "in": "path", "required": True, "schema": {"type": "string"}}
-        yield (
-            f"/{resource.name}",
-            _describe_operation(
-                resource.name, resource.about, resource.part.__name__, [*_describe_parameters(resource)], {}
-            ),
-        )
-        known = {"403": HIDDEN, "404": "There is none with this `id`."}
-        yield (
-            f"/{resource.name}/{{id}}",
-            _describe_operation(f"{resource.name}_one", f"One of them: {item}.", item, [key], known),
-        )
-
-
-def _describe_operation(
-    name: str, about: str, shape: str, parameters: list[Json], refusals: dict[str, str]
-) -> Json:
-    answers: Json = {
-        "200": {"description": "Here it is.", "content": _refer_to("application/json", shape)},
-        "304": {"description": "Nothing has changed since the answer with this `ETag`."},
-    }
-    for status, why in sorted((REFUSALS | refusals).items()):
-        answers[status] = {"description": why, "content": _refer_to("application/problem+json", "Problem")}
-    return {"get": {"operationId": name, "summary": about, "parameters": parameters, "responses": answers}}
-
-
-def _refer_to(kind: str, shape: str) -> Json:
-    return {kind: {"schema": {"$ref": f"#/components/schemas/{shape}"}}}
-
-
-def _describe_parameters(resource: Resource[Any, Any]) -> Iterator[Json]:
-    for name, schema in resource.params.model_json_schema()["properties"].items():
-        about = schema.pop("description", "")
-        yield {"name": name, "in": "query", "description": about, "schema": schema}
-
 
 log = logging.getLogger("plenary.api")
 
@@ -119,7 +44,7 @@ Serve = Callable[[HttpRequest], Awaitable[Response]]
 Read = Callable[[HttpRequest, Reader], BaseModel]
 
 
-def routes(site: Site) -> list[Mount]:
+def mount_api(site: Site) -> Mount:
     api = Api(site)
     paths = [Route("/openapi.json", _serve_description(site.url))]
     for resource in RESOURCES:
@@ -129,8 +54,8 @@ def routes(site: Site) -> list[Mount]:
         ]
     errors = (Refused, Wrong, HTTPException, Overloaded, Exception)
     # Compression is safe here: other sites cannot make a browser send the token.
-    shrunk, handlers = Middleware(GZipMiddleware), dict.fromkeys(errors, _answer_error)
-    return [Mount("/api/v1", Starlette(routes=paths, exception_handlers=handlers, middleware=[shrunk]))]
+    gzip, handlers = Middleware(GZipMiddleware), dict.fromkeys(errors, _answer_error)
+    return Mount("/api/v1", Starlette(routes=paths, exception_handlers=handlers, middleware=[gzip]))
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +64,6 @@ class Api:
     limits: Limits = field(default_factory=lambda: Limits(TOKEN, ADDRESS))
 
     def serve_list(self, resource: Resource[Any, Any]) -> Serve:
-
         def read_part(request: HttpRequest, reader: Reader) -> BaseModel:
             page = resource.list_items(reader, _read_params(request, resource))
             here = request.url.include_query_params(cursor=page.cursor)
@@ -187,11 +111,11 @@ class Api:
 
 def _read_params(request: HttpRequest, resource: Resource[Any, Any]) -> Any:  # noqa: ANN401 - the resource's own type
     """Parses the query; refuses unknown and repeated parameters."""
-    given = request.query_params
-    if twice := next((name for name in given if len(given.getlist(name)) > 1), None):
+    query = request.query_params
+    if twice := next((name for name in query if len(query.getlist(name)) > 1), None):
         raise Wrong(twice, "it came twice")
     try:
-        return resource.params.model_validate(dict(given))
+        return resource.params.model_validate(dict(query))
     except ValidationError as error:
         first = error.errors()[0]
         raise Wrong(str(first["loc"][0]), first["msg"]) from None
@@ -199,12 +123,10 @@ def _read_params(request: HttpRequest, resource: Resource[Any, Any]) -> Any:  # 
 
 def _serve_description(url: str) -> Serve:
     """Everybody may read the description, because it contains no data."""
-    made: list[bytes] = []
+    write = cache(lambda: orjson.dumps(describe_api(url)))
 
     async def serve(request: HttpRequest) -> Response:
-        if not made:
-            made.append(orjson.dumps(describe_api(url)))
-        return _send_content(request, made[0])
+        return _send_content(request, write())
 
     return serve
 

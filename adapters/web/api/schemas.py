@@ -1,4 +1,4 @@
-"""The objects that the interface returns. Its description is generated from them."""
+"""The objects that the API returns. Its description is generated from them."""
 
 from __future__ import annotations
 

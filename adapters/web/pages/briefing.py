@@ -15,17 +15,12 @@ from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
 from bot.meetings.cards.briefing import Briefing, collect_briefing, render_document
 from bot.ports import Transaction
-from bot.views import plain
 
 ROOM, SHORTEST = 30_000, 300
 """Characters of all texts on the page, and of one at least. The files always have the whole texts."""
 
 
 def routes(site: Site) -> list[Route]:
-    async def page(request: HttpRequest, visit: Visit) -> Response:
-        number = request.path_params["number"]
-        return await site.show(visit, "briefing.html", lambda tx: _build_page(tx, number, visit))
-
     async def file(request: HttpRequest, visit: Visit) -> Response:
         number, ending = request.path_params["number"], request.path_params["ending"]
         if ending not in MEDIA:
@@ -35,7 +30,7 @@ def routes(site: Site) -> list[Route]:
         return attach_file(content, MEDIA[ending], f"briefing-{number}.{document.language}.{ending}")
 
     return [
-        Route("/meetings/{number:int}/briefing", site.for_members(page, confirmed=True)),
+        site.route("/meetings/{number:int}/briefing", "briefing.html", _build_page, confirmed=True),
         Route("/meetings/{number:int}/briefing.{ending}", site.for_members(file, confirmed=True)),
     ]
 
@@ -46,7 +41,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         return None
     briefing = collect_briefing(tx, meeting, speech, visit.url)
     reports = sum(bool(report.background.text) for report in briefing.reports)
-    size = speech.count(
+    size = speech.count_words(
         "{votes} and {reports}. About {count} minute to read.",
         "{votes} and {reports}. About {count} minutes to read.",
         briefing.minutes,
@@ -56,7 +51,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     return {
         "number": meeting.id,
         "title": speech.title(meeting),
-        "size": plain(size),
+        "size": size,
         "briefing": briefing,
         "room": _find_room(briefing),
         "days": [
@@ -85,7 +80,6 @@ def _build_document(tx: Transaction, number: int, visit: Visit) -> Document | No
     if meeting is None:
         return None
     card = render_document(tx, meeting, visit.zone, visit.speech, visit.url)
-    today = tx.now.replace(
-        hour=0, minute=0, second=0, microsecond=0
-    )  # so that the file is written once a day
+    # With the day as its time, the file is written once a day.
+    today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
     return Document(card, visit.zone, today, visit.community, card.title)

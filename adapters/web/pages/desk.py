@@ -13,11 +13,13 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.chat.asgi import Refused, read_body
-from adapters.text.times import format_length, format_near
+from adapters.text.times import format_near
 from adapters.text_files import read_table_text
 from adapters.web import forms, session
-from adapters.web.pages import answer
+from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
+from adapters.web.stored_answers import Answer
+from adapters.web.submissions import carry_out
 from adapters.web.visits import Visit
 from bot.domain.people.organisation_import import COLUMNS, LARGEST, TOO_LARGE
 from bot.domain.tables import ListRefused
@@ -26,18 +28,18 @@ from bot.people.commands.organisation_import import PAGE
 from bot.prompts.cards import desk as cards
 from bot.prompts.commands.desk import build_desk
 from bot.requests import Args, Reply
-from bot.views import Spans, Strong
+from bot.views import Spans
 
 
 def routes(site: Site) -> list[Route]:
     async def desk(_: HttpRequest, visit: Visit) -> Response:
         _refuse_others(visit)
-        now, shown = await site.store.read(
+        now, content = await site.store.read(
             lambda tx: (tx.now, build_desk(tx, visit.speech, mails=site.mails))
         )
         return await site.page(
-            visit, "desk.html", desk=shown, cards=cards,
-            ends=lambda at: _time_left(at, now, visit), header=",".join(COLUMNS),
+            visit, "desk.html", desk=content, cards=cards,
+            ends=lambda at: _describe_deadline(at, now, visit), header=",".join(COLUMNS),
         )  # fmt: skip
 
     async def upload(request: HttpRequest) -> Response:
@@ -47,27 +49,25 @@ def routes(site: Site) -> list[Route]:
             return site.ask_to_sign_in(request)
         _refuse_others(visit)
         try:
-            form, content = await read_upload(request)
+            form, content = await _read_upload(request)
             session.refuse_forged(form.get("token", ""), visit.token)
             saved = await asyncio.to_thread(read_table_text, content)
         except ListRefused as refused:
             wrong = organisation_import.render_problems(refused.problems, visit.speech)
             card = visit.speech.card(visit.speech.words("Load a list"), *wrong)
-            return await answer.show_reply(site, visit, Reply(card, refused=True))
+            return await redirect_to_answer(site, visit, Answer(Reply(card, refused=True)))
         args = Args.from_form({"list": forms.clean_text(saved.text), PAGE: "yes"})
         asked = visit.request(forms.request_id(form), "load", args)
-        return await answer.show_answer(site, request, visit, asked)
+        return await carry_out(site, request, visit, asked)
 
     return [Route("/desk", site.for_members(desk)), Route("/desk", upload, methods=["POST"])]
 
 
-def _time_left(at: datetime, now: datetime, visit: Visit) -> Spans:
+def _describe_deadline(at: datetime, now: datetime, visit: Visit) -> Spans:
     """The time until a deadline and the deadline itself; only the latter if it has passed."""
-    language = visit.speech.language
     if at <= now:
-        return visit.speech.say("It was due {at}", at=format_near(at, visit.zone, language))
-    left, until = format_length(at - now, language), format_near(at, visit.zone, language)
-    return visit.speech.say("{time} left, until {at}", time=Strong(left), at=until)
+        return visit.speech.say("It was due {at}", at=format_near(at, visit.zone, visit.speech.language))
+    return visit.describe_time_left(at, now)
 
 
 def _refuse_others(visit: Visit) -> None:
@@ -75,7 +75,7 @@ def _refuse_others(visit: Visit) -> None:
         raise Refused(403, "only the secretariat has a desk")
 
 
-async def read_upload(request: HttpRequest) -> tuple[dict[str, str], bytes]:
+async def _read_upload(request: HttpRequest) -> tuple[dict[str, str], bytes]:
     """Returns the fields of a form and its file; raises ListRefused if the file is too large."""
     try:
         body = await read_body(request.scope, request.receive, LARGEST)

@@ -7,10 +7,13 @@ from datetime import datetime, time, timedelta
 from itertools import islice
 from zoneinfo import ZoneInfo
 
+from starlette.routing import Route
+
 from adapters.text.times import format_day, format_day_of, format_distance
 from adapters.web.pages.new_vote import list_doors
 from adapters.web.pages.report import TONES, describe_progress, find_working_group
 from adapters.web.parts.vote_panel import build_panel
+from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.groups.groups import (
     ACTIVE_STATES,
@@ -24,6 +27,7 @@ from bot.domain.groups.groups import (
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
+from bot.domain.spelling import read_number
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.drafts import Door
 from bot.domain.votes.endorsements import Subject
@@ -46,8 +50,12 @@ Measure = tuple[str, int, int]
 """A bar: its meaning in words, and its done and late parts in per cent of its length."""
 
 
-def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) -> Content | None:
-    """None if there is no such group. Only members see names, votes, and the news `before` an update."""
+def routes(site: Site) -> list[Route]:
+    return [site.route("/groups/{slug}", "group.html", _build_page, visitors=True)]
+
+
+def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
+    """None if there is no such group. Only members see names, votes, and news."""
     group = find_working_group(tx, slug)
     if group is None:
         return None
@@ -80,7 +88,7 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
         "limit": LIMIT,
         "channels": len(tx.conversations.followers(group.id)),
         "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
-        **_list_news(tx, group, visit, before, runs=runs),
+        **_list_news(tx, group, visit, runs=runs),
         "call": call,
         "call_is_in": format_distance(call.starts_at, tx.now, speech.language) if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
@@ -93,15 +101,16 @@ def build_group_page(tx: Transaction, slug: str, visit: Visit, before: int = 0) 
     }
 
 
-def _list_news(tx: Transaction, group: Group, visit: Visit, before: int, *, runs: bool) -> Content:
+def _list_news(tx: Transaction, group: Group, visit: Visit, *, runs: bool) -> Content:
     """A page of updates, newest first. The first page also has the latest outputs."""
+    before = read_number(visit.query.get("before", ""))
     latest = tx.updates.list_latest(group.id, MOST_NEWS + 1, before or None)
-    shown = (
+    visible = (
         u for u in latest[:MOST_NEWS] if u.hidden or (u.withdrawn_at is None and (u.text or u.is_report))
     )
     outputs = () if before else tx.outputs.list_latest(group.id)[:MOST_OUTPUTS]
     news = [
-        *(_describe_update(tx, update, visit, runs=runs) for update in shown),
+        *(_describe_update(tx, update, visit, runs=runs) for update in visible),
         *(_describe_output(tx, output, visit) for output in outputs),
     ]
     return {
@@ -175,19 +184,21 @@ def _describe_people(tx: Transaction, people: Sequence[Membership], speech: Spee
 def _measure_mandate(tx: Transaction, mandate: Mandate, speech: Speech) -> list[Measure]:
     """Two bars: how many deliverables are done, and how much of the time has passed."""
     zone = tx.community.zone
-    come = sort_deliverables(mandate, tx.now, zone)
+    progress = sort_deliverables(mandate, tx.now, zone)
     time_over = _measure_time(mandate, tx.now, zone, speech)
-    return [_measure_deliverables(come, speech), time_over] if come.total else [time_over]
+    return [_measure_deliverables(progress, speech), time_over] if progress.total else [time_over]
 
 
-def _measure_deliverables(come: DeliverableProgress, speech: Speech) -> Measure:
-    done, late = len(come.done), len(come.overdue)
+def _measure_deliverables(progress: DeliverableProgress, speech: Speech) -> Measure:
+    done, late = len(progress.done), len(progress.overdue)
     words = (
-        speech.words("{done} of {of} deliverables done, {late} overdue", done=done, of=come.total, late=late)
+        speech.words(
+            "{done} of {of} deliverables done, {late} overdue", done=done, of=progress.total, late=late
+        )
         if late
-        else speech.words("{done} of {of} deliverables done", done=done, of=come.total)
+        else speech.words("{done} of {of} deliverables done", done=done, of=progress.total)
     )
-    return words, 100 * done // come.total, 100 * late // come.total
+    return words, 100 * done // progress.total, 100 * late // progress.total
 
 
 def _measure_time(mandate: Mandate, now: datetime, zone: str, speech: Speech) -> Measure:

@@ -66,17 +66,13 @@ def routes(site: Site) -> list[Route]:
         card = speech.card(speech.words("Meeting"), speech.text("No meeting is planned yet."))
         return await site.page(visit, "card.html", page=card)
 
-    async def meeting(request: HttpRequest, visit: Visit) -> Response:
-        number = request.path_params["number"]
-        return await site.show(visit, "meeting.html", lambda tx: build_meeting_page(tx, number, visit))
-
     return [
         Route("/meetings", current),
-        Route("/meetings/{number:int}", site.for_members(meeting, visitors=True)),
+        site.route("/meetings/{number:int}", "meeting.html", _build_page, visitors=True),
     ]
 
 
-def build_meeting_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
+def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """The page of a meeting. Names, agenda and the link to take part are only for members."""
     meeting = tx.meetings.get(number)
     if meeting is None:
@@ -110,10 +106,10 @@ def build_meeting_page(tx: Transaction, number: int, visit: Visit) -> Content | 
         "may_propose": is_next and is_held and (visit.runs or bool(visit.organisation and not is_closed)),
         "papers_due": speech.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
         "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
-        "note": _name_record(tx, meeting, visit),
+        "minutes": _name_minutes(tx, meeting, visit),
         "to_vote": next((panel["number"] for panel in panels if panel and panel["waiting"]), 0),
         "leads": may_lead(tx, visit),
-        "shown": fingerprint_hall(tx, meeting) if sees else "",
+        "fingerprint": fingerprint_hall(tx, meeting) if sees else "",
         "link": meeting.link if hall else "",
         "online": meeting.link if sees else "",
         "facts": cards.facts(meeting, speech, link=False)[-1:],
@@ -168,10 +164,10 @@ def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content
 def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:
     """The items, each with buttons for what the reader can change."""
     items, speech = list_agenda_items(tx, meeting), visit.speech
-    where = find_progress(items) if is_under_way(meeting, tx.now) else Progress(None, None, frozenset())
-    states = dict.fromkeys(where.done, speech.words("finished"))
-    states |= {where.next.id: speech.words("next")} if where.next else {}
-    states |= {where.now.id: speech.words("now")} if where.now else {}
+    progress = find_progress(items) if is_under_way(meeting, tx.now) else Progress(None, None, frozenset())
+    states = dict.fromkeys(progress.done, speech.words("finished"))
+    states |= {progress.next.id: speech.words("next")} if progress.next else {}
+    states |= {progress.now.id: speech.words("now")} if progress.now else {}
     reader, can_change = visit.find_asker(tx), meeting.is_ahead(tx.now) and len(items) <= MOST_CHANGEABLE
     return [
         {
@@ -179,7 +175,7 @@ def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Conten
             "title": agenda.title(tx, item, speech),
             "papers": len(read_background(tx, item).papers),
             "state": states.get(item.id, ""),
-            "is_now": item == where.now,
+            "is_now": item == progress.now,
             "is_proposed": _is_proposed(item, visit) and meeting.starts_at > tx.now,
             "buttons": agenda.build_item_buttons(tx, reader, item, (place, len(items)), speech)
             if can_change
@@ -194,8 +190,8 @@ def _is_proposed(item: Item, visit: Visit) -> bool:
     return item.state is ItemState.PROPOSED and (visit.runs or item.source is None)
 
 
-def _name_record(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
-    """The title of the meeting's record, if the reader may see it. Visitors only see published records."""
+def _name_minutes(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
+    """The title of the meeting's minutes, if the reader may see them. Visitors only see published minutes."""
     minutes = tx.minutes.get(meeting.id)
     return (
         minutes_cards.title(tx, minutes, visit.speech) if minutes and (visit.sees or minutes.number) else ""

@@ -77,17 +77,21 @@ def routes(site: Site) -> list[Route]:
                 return _build_downloads(tx, wanted, site, visit)
             return _find_file(tx, wanted, name, site) if name else _build_page(tx, wanted, visit)
 
-        shown = await site.store.read(read)
-        if shown is None and visit.session is None:
+        content = await site.store.read(read)
+        if content is None and visit.session is None:
             return site.ask_to_sign_in(request)
-        if shown is None:
+        if content is None:
             raise NoSuchPage
-        if isinstance(shown, dict):
-            return await site.page(visit, "minutes_files.html" if name else "minutes.html", page=shown)
+        if isinstance(content, dict):
+            return await site.page(visit, "minutes_files.html" if name else "minutes.html", page=content)
         ending = name.rpartition(".")[2]
-        file = shown if isinstance(shown, bytes) else await asyncio.to_thread(write_document, shown, ending)
-        saved = f"minutes-{path['meeting']}-{path.get('version', 'draft')}-{name}"
-        return attach_file(file, MEDIA.get(ending, "application/json"), saved)
+        file = (
+            content
+            if isinstance(content, bytes)
+            else await asyncio.to_thread(write_document, content, ending)
+        )
+        file_name = f"minutes-{path['meeting']}-{path.get('version', 'draft')}-{name}"
+        return attach_file(file, MEDIA.get(ending, "application/json"), file_name)
 
     paths = ("", "/{version:int}", "/{version:int}/{file}", "/{file}")
     return [Route(f"/notes/{{meeting:int}}{path}", show) for path in paths]
@@ -124,7 +128,7 @@ class Section:
 
 def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
     speech, minutes, edition = visit.speech, wanted.minutes, wanted.editions[0]
-    written = wanted.read_content(tx, speech)
+    content = wanted.read_content(tx, speech)
     is_present = wanted.version is None or (
         wanted.version is minutes.latest and wanted.state is not MinutesState.DRAFT
     )
@@ -132,7 +136,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
     corrects = (
         visit.runs and is_present and bool(minutes.versions) and can_take(MinutesStep.DRAFT, wanted.state)
     )
-    overview = written.find_outcomes(speech.language)
+    overview = content.find_outcomes(speech.language)
     summary, *decided = show_persons(tx, overview, edition) if overview else (None,)
     items: list[MinutedItem] = list_minuted_items(tx, wanted.meeting, speech) if edits else []
     word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
@@ -153,7 +157,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
                 "text": (text := write_part(card)),
                 "began": {f"{part}-was": digest_text(text)},
             }
-            for part, card in written.list_parts(speech.language)
+            for part, card in content.list_parts(speech.language)
         ],
         "items": {minuted.heading: minuted for minuted in items},
         "decisions": [e for e in tx.decisions.of_meeting(minutes.meeting_id) if e.is_decision]
@@ -235,13 +239,13 @@ def _find_file(tx: Transaction, wanted: MinutesPage, name: str, site: Site) -> D
 
 def _build_document(tx: Transaction, wanted: MinutesPage, edition: Edition, speech: Speech) -> Document:
     minutes, version = wanted.minutes, wanted.version
-    written = wanted.read_content(tx, speech)
-    card = cards.render_edition(tx, minutes, written, version, edition, speech)
+    content = wanted.read_content(tx, speech)
+    card = cards.render_edition(tx, minutes, content, version, edition, speech)
     # The details begin a new page, and the hash follows them. Early versions have no such order.
-    details = {part.title for which, part in written.list_parts(speech.language) if which in _FOLDED}
+    details = {part.title for which, part in content.list_parts(speech.language) if which in _FOLDED}
     headings = [part for part in card.body if isinstance(part, Text) and part.style is Style.HEADING]
     annex = next(
-        (heading for heading in headings if written.outcomes and plain(heading.spans) in details),
+        (heading for heading in headings if content.outcomes and plain(heading.spans) in details),
         headings[-1],
     )
     at = minutes.published_at or (version.at if version else tx.now)

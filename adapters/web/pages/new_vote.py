@@ -41,21 +41,17 @@ _FORM = re.compile(r"start/(?P<door>ask|decide|choose)|drafts/(?P<draft>\d{1,9})
 
 
 def routes(site: Site) -> list[Route]:
-    async def start(request: HttpRequest, visit: Visit) -> Response:
-        group = request.query_params.get("group", "")
-        return await site.show(visit, "new_vote.html", lambda tx: build_start_page(tx, visit, group))
-
-    async def begin(request: HttpRequest, visit: Visit) -> Response:
+    async def begin(_: HttpRequest, visit: Visit) -> Response:
         at = visit.path.strip("/")
-        page = await site.store.read(lambda tx: _build_form_page(tx, at, request.query_params, visit))
+        page = await site.store.read(lambda tx: _build_form_page(tx, at, visit))
         if page is None:
             return site.redirect("/start")
         return await site.page(
-            visit, "new_vote_form.html", site.renderer(replace(visit, back="/chat"), at=at), page=page
+            visit, "new_vote_form.html", site.make_renderer(replace(visit, back="/chat"), at=at), page=page
         )
 
     return [
-        Route("/start", site.for_members(start)),
+        site.route("/start", "new_vote.html", _build_page),
         Route("/start/{door}", site.for_members(begin)),
         Route("/drafts/{number:int}/change", site.for_members(begin)),
     ]
@@ -101,10 +97,11 @@ def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Cont
     return f"/start/{door}?like={vote.id}" if fits else ""
 
 
-def build_start_page(tx: Transaction, visit: Visit, group: str) -> Content:
-    """Everything that the reader can start, and their drafts. The forms keep the `group` they come from."""
+def _build_page(tx: Transaction, visit: Visit) -> Content:
+    """Everything that the reader can start, and their drafts. The forms keep the group in the query."""
     member, speech, open_to = expect(visit.member), visit.speech, list_doors(tx, visit)
     decides = not open_to.keys().isdisjoint({Door.DECIDE, Door.CHOOSE})
+    group = visit.query.get("group", "")
     come_from = f"?{urlencode({'group': group})}" if group else ""
     closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True) if open_to else ()
     leads = () if decides else tuple(_list_leads(tx, member, speech))
@@ -114,7 +111,7 @@ def build_start_page(tx: Transaction, visit: Visit, group: str) -> Content:
             (f"/start/{door}{come_from}", speech.words(TITLES[door]), speech.words(MEANS[door]))
             for door in open_to
         ],
-        "who": () if decides else _who_may_start(tx, visit),
+        "who": () if decides else _explain_who_may_start(tx, visit),
         "leads": (Fields(leads, speech.language),) if leads else (),
         "drafts": [
             _list_item(tx, vote, f"/drafts/{vote.id}", speech)
@@ -135,7 +132,7 @@ def _list_item(tx: Transaction, vote: Vote, address: str, speech: Speech) -> Con
     }
 
 
-def _who_may_start(tx: Transaction, visit: Visit) -> Spans:
+def _explain_who_may_start(tx: Transaction, visit: Visit) -> Spans:
     action = Action.DRAFT_GROUP_VOTE
     return visit.speech.phrase(
         build_refusal(action, ANYTHING, visit.find_asker(tx), tx, visit.speech.language).phrase
@@ -149,11 +146,11 @@ def _list_leads(tx: Transaction, member: Member, speech: Speech) -> Iterator[tup
             yield tx.groups.get(group_id).name_in(speech.language), (", ".join(names),)
 
 
-def _build_form_page(tx: Transaction, at: str, asked: Mapping[str, str], visit: Visit) -> Content | None:
+def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
     """The refused form with its errors, or an empty form with the values from the page's address."""
-    answer = stored_answers.find_answer(tx, asked.get("answer", ""), visit)
-    vote = tx.votes.get(parse_vote_number(asked.get("like", "")))
-    values = {"group": asked.get("group", "")}
+    answer = stored_answers.find_answer(tx, visit.query.get("answer", ""), visit)
+    vote = tx.votes.get(parse_vote_number(visit.query.get("like", "")))
+    values = {"group": visit.query.get("group", "")}
     if vote and find_repeat_address(tx, vote, list_doors(tx, visit)):
         values = new_votes.list_repeated_values(tx, vote, visit.speech)
     form = answer.form if answer and answer.form else find_form(tx, at, visit, values)

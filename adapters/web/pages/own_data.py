@@ -1,4 +1,4 @@
-"""Everything stored about a member, on a page and as files to download; and their profile."""
+"""Everything stored about a member, on a page and as files to download."""
 
 from __future__ import annotations
 
@@ -13,10 +13,8 @@ from starlette.routing import Route
 
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
-from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.facts.own_data import collect_own_data
-from bot.home.cards import start
 from bot.people.cards import own_data as cards
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
@@ -24,9 +22,6 @@ from bot.views import Moment, Spans, Table, plain
 
 
 def routes(site: Site) -> list[Route]:
-    async def page(_: HttpRequest, visit: Visit) -> Response:
-        return await site.show(visit, "own_data.html", lambda tx: _build_page(tx, visit))
-
     async def file(request: HttpRequest, visit: Visit) -> Response:
         match request.path_params["ending"]:
             case "html":
@@ -39,13 +34,9 @@ def routes(site: Site) -> list[Route]:
             case _:
                 raise NoSuchPage
 
-    async def me(_: HttpRequest, visit: Visit) -> Response:
-        return await site.show(visit, "profile.html", lambda tx: build_profile(tx, visit))
-
     return [
-        Route("/my-data", site.for_members(page)),
+        site.route("/my-data", "own_data.html", _build_page),
         Route("/my-data.{ending}", site.for_members(file)),
-        Route("/me", site.for_members(me)),
     ]
 
 
@@ -68,12 +59,12 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
 
 def _render_table(tx: Transaction, rows: Sequence[StoredRow], visit: Visit) -> Table:
     speech = visit.speech
-    written = sorted(
+    dated_rows = sorted(
         ((_find_time(row), row) for row in rows), key=lambda pair: (pair[0] is None, pair[0]), reverse=True
     )
     lines = tuple(
         ((Moment(at),) if at else ("–",), _name_place(tx, row, visit), (_describe_row(row),))
-        for at, row in written
+        for at, row in dated_rows
     )
     return Table((speech.words("When"), speech.words("Where"), speech.words("What")), lines, speech.language)
 
@@ -132,15 +123,4 @@ def _write_data(tx: Transaction, visit: Visit) -> str:
 def _write_times(values: Mapping[str, Any]) -> dict[str, Any]:
     return {
         name: value.isoformat() if isinstance(value, datetime) else value for name, value in values.items()
-    }
-
-
-def build_profile(tx: Transaction, visit: Visit) -> Content:
-    """The member's profile without its heading, and the names of their groups by address."""
-    member = expect(visit.member)
-    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
-    groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
-    return {
-        "about": start.render_profile(tx, member, visit.speech)[1:],
-        "groups": [(f"/groups/{group.slug}", group.name_in(visit.speech.language)) for group in groups],
     }

@@ -1,11 +1,9 @@
-"""The pages about organisations and their people. Only the secretariat sees mail addresses."""
+"""The page “People”: all organisations with a search, and the people who wait to be confirmed."""
 
 from __future__ import annotations
 
 from urllib.parse import urlencode
 
-from starlette.requests import Request as HttpRequest
-from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.web.site import Site
@@ -28,27 +26,12 @@ LONGEST_SEARCH = 100
 
 
 def routes(site: Site) -> list[Route]:
-    async def people(request: HttpRequest, visit: Visit) -> Response:
-        words, start = request.query_params.get("q", "")[:LONGEST_SEARCH].strip(), _read_start(request)
-        return await site.show(visit, "people.html", lambda tx: build_directory(tx, visit, words, start))
-
-    async def organisation(request: HttpRequest, visit: Visit) -> Response:
-        number, start = request.path_params["number"], _read_start(request)
-        return await site.show(
-            visit, "organisation.html", lambda tx: build_organisation(tx, visit, number, start)
-        )
-
-    return [
-        Route("/people", site.for_members(people, confirmed=True)),
-        Route("/organisations/{number:int}", site.for_members(organisation, confirmed=True)),
-    ]
+    return [site.route("/people", "people.html", _build_page, confirmed=True)]
 
 
-def _read_start(request: HttpRequest) -> int:
-    return read_number(request.query_params.get("after", ""))
-
-
-def build_directory(tx: Transaction, visit: Visit, words: str, start: int) -> Content:
+def _build_page(tx: Transaction, visit: Visit) -> Content:
+    words = visit.query.get("q", "")[:LONGEST_SEARCH].strip()
+    start = read_number(visit.query.get("after", ""))
     entries = list_entries(tx)
     hits, end = search_entries(entries, words, by_address=visit.runs), start + PER_PAGE
     waiting = _list_claims(tx, visit)
@@ -94,28 +77,4 @@ def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit:
         "delegate": delegate.name if delegate else "",
         "is_awaited": delegate is not None and not tx.accounts.of_member(delegate.id),
         "groups": directory.name_groups(entry.groups, speech),
-    }
-
-
-def build_organisation(tx: Transaction, visit: Visit, number: int, start: int) -> Content | None:
-    organisation = next((listed for listed in tx.organisations.all() if listed.id == number), None)
-    if organisation is None:
-        return None
-    (entry,), speech, end = list_entries(tx, organisation), visit.speech, start + PER_PAGE
-    return {
-        "number": number,
-        "name": organisation.name,
-        "about": " · ".join(directory.list_facts(tx, organisation, speech)),
-        "people": [
-            {
-                "number": member.id,
-                "name": member.name,
-                "about": directory.describe_person(tx, member, speech, with_address=visit.runs),
-                "is_awaited": not tx.accounts.of_member(member.id),
-            }
-            for member in entry.people[start:end]
-        ],
-        "next": urlencode({"after": end}) if len(entry.people) > end else "",
-        "groups": directory.name_groups(entry.groups, speech),
-        "buttons": directory.build_upkeep_buttons(organisation, speech) if visit.runs else (),
     }

@@ -31,10 +31,6 @@ def _route_pages(site: Site) -> list[Route]:
     async def record(_: HttpRequest, visit: Visit) -> Response:
         return await site.page(visit, "record.html", key=site.signer.public_key)
 
-    async def check(request: HttpRequest, visit: Visit) -> Response:
-        number = request.path_params["number"]
-        return await site.show(visit, "record_check.html", lambda tx: _find_checked(tx, number, visit))
-
     async def receipt(request: HttpRequest, visit: Visit) -> Response:
         code = request.path_params.get("code") or request.query_params.get("code", "")
         page = await site.store.read(lambda tx: _find_receipt(tx, code, visit))
@@ -42,7 +38,7 @@ def _route_pages(site: Site) -> list[Route]:
 
     return [
         Route("/record", site.for_members(record, confirmed=True)),
-        Route("/votes/{number:int}/check", site.for_members(check, confirmed=True)),
+        site.route("/votes/{number:int}/check", "record_check.html", _build_check_page, confirmed=True),
         Route("/receipts", site.for_members(receipt, confirmed=True)),
         Route("/receipts/{code}", site.for_members(receipt, confirmed=True)),
     ]
@@ -96,7 +92,7 @@ async def _log_download(site: Site, visit: Visit, subject: str) -> None:
     await site.store.run(lambda tx: tx.vote_exports.add(subject, expect(visit.member).id))
 
 
-def _find_checked(tx: Transaction, number: int, visit: Visit) -> Content | None:
+def _build_check_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """A vote whose result can be checked after it has closed."""
     scope = files.find_scope(tx, "vote", number)
     if scope is None:
@@ -113,10 +109,10 @@ def _find_checked(tx: Transaction, number: int, visit: Visit) -> Content | None:
 
 def _find_receipt(tx: Transaction, code: str, visit: Visit) -> Content:
     """A ballot in the record, if there is one. Only its voter gets the `file`, which names them."""
-    sought = receipts.find_by_receipt(tx, code)
-    if sought is None or visit.member is None:
+    ballot = receipts.find_by_receipt(tx, code)
+    if ballot is None or visit.member is None:
         return {"code": code, "entry": (), "file": None}
-    vote, entry = sought
+    vote, entry = ballot
     return {
         "code": write_receipt(entry.nonce),
         "entry": receipts.render_entry(tx, vote, entry, visit.member, visit.speech),

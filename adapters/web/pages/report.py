@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from starlette.routing import Route
+
 from adapters.text.times import format_weekday
+from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group, find_represented
-from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST
+from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT
 from bot.domain.groups.updates import ReportState, Update
 from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting, Phase
@@ -28,6 +31,10 @@ TONES: Mapping[ReportState | None, str] = {
 """The look of each state's badge."""
 EXCERPT = 400
 """Characters of the previous report that the page shows."""
+
+
+def routes(site: Site) -> list[Route]:
+    return [site.route("/groups/{slug}/report", "report.html", _build_page, confirmed=True)]
 
 
 def find_working_group(tx: Transaction, slug: str) -> Group | None:
@@ -70,7 +77,7 @@ def _name_progress(report: Update | None, speech: Speech) -> str:
     return speech.words("Sent") if report.text else speech.words("Nothing to report")
 
 
-def build_report_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
+def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     """The form with its draft, for those who may write the report. Others see how far it is."""
     group, speech = find_working_group(tx, slug), visit.speech
     if group is None:
@@ -88,7 +95,7 @@ def build_report_page(tx: Transaction, slug: str, visit: Visit) -> Content | Non
         "draft": draft,
         "hint": hint,
         "states": [(state.value, cards.name_state(state, speech)) for state in ReportState],
-        "limits": {"text": LONGEST_REPORT, "request": LONGEST_REQUEST},
+        "limit": LONGEST_REPORT,
         "since": cards.name_period(tx, facts, speech),
         "facts": list(cards.describe_facts(tx, facts, speech, HERE)),
         "organisations": len(organisations),

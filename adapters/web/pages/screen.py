@@ -7,8 +7,6 @@ from datetime import timedelta
 from functools import lru_cache
 from math import ceil
 
-from starlette.requests import Request as HttpRequest
-from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.text.times import format_distance
@@ -36,14 +34,10 @@ _KINDS = {"no": "against", "abstain": "none"}
 
 
 def routes(site: Site) -> list[Route]:
-    async def screen(request: HttpRequest, visit: Visit) -> Response:
-        number = request.path_params["number"]
-        return await site.show(visit, "screen.html", lambda tx: _build_screen(tx, number, visit))
-
-    return [Route("/meetings/{number:int}/screen", site.for_members(screen, confirmed=True))]
+    return [site.route("/meetings/{number:int}/screen", "screen.html", _build_page, confirmed=True)]
 
 
-def _build_screen(tx: Transaction, number: int, visit: Visit) -> Content | None:
+def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """Times are in the meeting's own zone."""
     meeting = tx.meetings.get(number)
     if meeting is None:
@@ -58,7 +52,7 @@ def _build_screen(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "title": visit.speech.title(meeting),
         "away": format_distance(meeting.starts_at, tx.now, visit.speech.language) if is_coming else "",
         "hall": hall,
-        "shown": fingerprint_hall(tx, meeting),
+        "fingerprint": fingerprint_hall(tx, meeting),
         "clock": f"{wall(tx.now, meeting.zone):%H:%M}",
         "left": _describe_time_left(tx, item, visit) if item else "",
         "topic": _build_topic(tx, meeting, item, visit) if item else None,
@@ -73,8 +67,8 @@ def _describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
         return ""
     left = ceil(item.minutes - (tx.now - item.begun_at) / MINUTE)
     if left > 0:
-        return plain(visit.speech.count("{count} minute left", "{count} minutes left", left))
-    return plain(visit.speech.count("{count} minute over", "{count} minutes over", 1 - left))
+        return visit.speech.count_words("{count} minute left", "{count} minutes left", left)
+    return visit.speech.count_words("{count} minute over", "{count} minutes over", 1 - left)
 
 
 def _build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> Topic:

@@ -1,8 +1,7 @@
-"""Signing in with a link or an invitation, signing out, the welcome page, and a visitor's language."""
+"""Signing in with a link, a mail address or an invitation, and signing out."""
 
 from __future__ import annotations
 
-import secrets
 from collections.abc import Mapping
 from functools import cache
 from urllib.parse import parse_qsl, urlencode
@@ -13,69 +12,29 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.web import forms, session, unsent_forms
-from adapters.web.pages import answer
+from adapters.chat.rate_limits import Limits
+from adapters.web import session, unsent_forms
 from adapters.web.session import Session
 from adapters.web.site import Site
-from adapters.web.visits import LANGUAGE_COOKIE, Content, Visit, own_path
-from bot.domain.expecting import expect
-from bot.domain.groups.groups import can_be_joined
+from adapters.web.visits import own_path
 from bot.domain.people.mail import read_address
-from bot.facts.people import describe_affiliation
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_waiting_votes
-from bot.groups.cards.joining import find_purpose
-from bot.home.cards.start import explain_plenary
 from bot.people.code_mails import send_sign_in_link
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
-from bot.requests import Args, Hints
-
-_GROUP = "group-"
+from bot.requests import Hints
+from bot.sending.buckets import Rate
 
 _list_zones = cache(available_timezones)
 """Each call would open some hundred files."""
 
 
-def welcome_routes(site: Site) -> list[Route]:
-    async def welcome(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        if visit.session is None or not visit.sees:
-            return site.redirect("/chat")
-        return await site.show(visit, "welcome.html", lambda tx: build_welcome(tx, visit))
-
-    async def joined(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        form = await site.read_form(request, visit)
-        if visit.session is None:
-            return site.redirect("/sign-in")
-        for slug in (name.removeprefix(_GROUP) for name in form if name.startswith(_GROUP)):
-            once = f"{forms.request_id(form)}:{slug}"
-            reply = await site.dispatch(visit.request(once, "join", Args.from_button(slug)))
-            if reply.refused:
-                return await answer.show_reply(site, visit, reply)
-        return site.redirect("/chat")
-
-    return [Route("/welcome", welcome), Route("/welcome", joined, methods=["POST"])]
-
-
-def build_welcome(tx: Transaction, visit: Visit) -> Content:
-    member = expect(visit.member)
-    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
-    groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in mine)
-    return {
-        "about": explain_plenary(tx, visit.speech).spans,
-        "who": describe_affiliation(tx, member, visit.speech) if member.organisation_id else (),
-        "groups": [
-            (g.slug, g.name_in(visit.speech.language), find_purpose(tx, g, visit.speech)) for g in groups
-        ],
-    }
-
-
 LONGEST_CODE, LONGEST_PATH = 100, 1000
-A_YEAR = 365 * 24 * 3600
 COOKIE, LIFETIME = "plenary-answered", 600
+MAILED_LINKS = Rate(burst=3, per_second=1 / 600)
+"""Limit for links to sign in that go to the same mail address."""
 
 
 def routes(site: Site) -> list[Route]:
@@ -85,8 +44,9 @@ def routes(site: Site) -> list[Route]:
         answered = _read_answers(request) if "answered" in query else {}
         mails = site.mails and await site.store.read(lambda tx: BY_MAIL not in tx.senders.list_broken())
         code, press, to = (answered.get(name, query.get(name, "")) for name in ("code", "press", "to"))
+        html = site.make_renderer(visit, forms=True)
         return await site.page(
-            visit, "sign_in.html", site.renderer(visit, forms=True), code=code[:LONGEST_CODE], press=press,
+            visit, "sign_in.html", html, code=code[:LONGEST_CODE], press=press,
             to=own_path(to), failed="failed" in answered, mailed=answered.get("mailed", "") if mails else "",
             odd=answered.get("odd"), mails=mails, kept=bool(unsent_forms.read_kept_form(request)),
         )  # fmt: skip
@@ -117,16 +77,11 @@ def routes(site: Site) -> list[Route]:
         site.cookie.drop(response)
         return response
 
-    async def language(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        form = await (site.read_form(request, visit) if visit.session else site.form(request))
-        return await _change_language(site, visit, form.get("language", ""), form.get("page", ""))
-
     return [
         Route("/sign-in", ask),
         Route("/sign-in", enter, methods=["POST"]),
         Route("/sign-out", leave, methods=["POST"]),
-        Route("/language", language, methods=["POST"]),
+        *([_route_mailed_link(site)] if site.mails else []),
     ]
 
 
@@ -163,30 +118,18 @@ def _sign_in(tx: Transaction, code: str, hints: Hints, before: str) -> str | Non
 
 def _find_first_page(tx: Transaction, token: str) -> str:
     """The first page for a newcomer, or for the secretary of an empty community."""
-    begun = session.look(tx, token)
-    known = tx.accounts.get(begun.identity) if begun else None
-    if known is None:
+    signed_in = session.find(tx, token)
+    account = tx.accounts.get(signed_in.identity) if signed_in else None
+    if account is None:
         return ""
-    member = tx.people.member(known.member_id)
+    member = tx.people.member(account.member_id)
     if member.organisation_id is not None and not tx.memberships.of_member(member.id):
         return "" if list_waiting_votes(tx, member) else "/welcome"
     return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.all() else ""
 
 
-async def _change_language(site: Site, visit: Visit, language: str, page: str) -> Response:
-    """Back to the page, in another language: the member's from now on, or this browser's."""
-    response = site.redirect(own_path(page) or "/")
-    if language not in visit.languages:
-        return response
-    if visit.session:
-        await site.dispatch(visit.request(secrets.token_hex(16), "language", Args.from_button(language)))
-    else:
-        site.remember(response, LANGUAGE_COOKIE, language, A_YEAR)
-    return response
-
-
-def letters_routes(site: Site) -> list[Route]:
-    """The route that sends a link to sign in, if we can send mail."""
+def _route_mailed_link(site: Site) -> Route:
+    limits = Limits(MAILED_LINKS)
 
     async def ask(request: HttpRequest) -> Response:
         """Looks for the address after the response, which therefore never reveals who is a member."""
@@ -198,11 +141,11 @@ def letters_routes(site: Site) -> list[Route]:
         if not address:
             return _redirect_with_result(site, odd=typed[:LONGEST_CODE], to=to)
         response = _redirect_with_result(site, mailed=address, to=to)
-        if not site.letters.take(address.casefold(), "mail"):
+        if not limits.take(address.casefold(), "mail"):
             response.background = BackgroundTask(
                 site.store.run,
                 lambda tx: send_sign_in_link(tx, address, to if len(to) < LONGEST_PATH else ""),
             )
         return response
 
-    return [Route("/sign-in/mail", ask, methods=["POST"])] if site.mails else []
+    return Route("/sign-in/mail", ask, methods=["POST"])

@@ -1,4 +1,4 @@
-"""The pages that install our Slack app in a workspace, and the privacy page."""
+"""The pages that install our Slack app in a workspace."""
 
 from __future__ import annotations
 
@@ -39,12 +39,12 @@ def routes(site: Site, installing: Installing) -> list[Route]:
 
     async def back(request: HttpRequest) -> Response:
         visit = await site.visit(request)
-        given = request.query_params
+        query = request.query_params
         try:
-            if "error" in given:
-                raise NotInstalled(Failure.CANCELLED, given["error"][:60])
-            await _check_state(site, given.get("state", ""), visit)
-            await installing.install(Platform.SLACK, given.get("code", ""), site.url + BACK)
+            if "error" in query:
+                raise NotInstalled(Failure.CANCELLED, query["error"][:60])
+            await _check_state(site, query.get("state", ""), visit)
+            await installing.install(Platform.SLACK, query.get("code", ""), site.url + BACK)
         except NotInstalled as failed:
             return await _show_link(site, installing, visit, failed.why)
         return site.redirect("/slack/installed")
@@ -66,7 +66,7 @@ async def _show_link(
     )
     agree = installing.installers[Platform.SLACK].page(state, site.url + BACK)
     return await site.page(
-        visit, "slack_install.html", site.renderer(visit, forms=True), status=400 if why else 200,
+        visit, "slack_install.html", site.make_renderer(visit, forms=True), status=400 if why else 200,
         agree=agree, why=visit.speech.words(_WHY[why]) if why else "",
     )  # fmt: skip
 
@@ -80,13 +80,3 @@ async def _check_state(site: Site, state: str, visit: Visit) -> None:
 
 def _hash(token: str) -> str:
     return hashlib.sha256(token.encode()).hexdigest()
-
-
-def privacy_routes(site: Site) -> list[Route]:
-    """The route of the privacy page. The app's package and its install page link to it."""
-
-    async def privacy(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        return await site.page(visit, "privacy.html")
-
-    return [Route("/privacy", privacy)]

@@ -16,6 +16,7 @@ from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, 
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, is_allowed
+from bot.domain.spelling import read_number
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
@@ -24,7 +25,7 @@ from bot.facts.hall import is_complete, is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_votes_held, number_sessions
 from bot.meetings.cards import agenda, sessions
 from bot.ports import Transaction
-from bot.views import Button, Spans, Style, plain
+from bot.views import Button, Spans, Style
 from bot.votes.cards.questions import say_question
 from bot.votes.cards.results import name_outcome
 
@@ -59,32 +60,42 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
     """Describes a running meeting; None if it is not running."""
     if not is_under_way(meeting, tx.now):
         return None
-    speech, where = visit.speech, find_progress(list_agenda_items(tx, meeting))
-    held = [(number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)]
-    votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
-    first = _find_current_vote(votes, where.now)
-    results = [
-        v for v in _list_counted(tx, meeting) if _is_under(v, where.now) and v.ended_at > tx.now - HOUR
+    speech, progress = visit.speech, find_progress(list_agenda_items(tx, meeting))
+    running = [
+        (number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)
     ]
-    last = max(results, key=lambda vote: vote.ended_at, default=None)
-    if first and last and last.opened_at and first.opened_at and first.opened_at < last.opened_at:
-        first = None  # a vote that is open for days does not hide the result of a show of hands
-    others = [vote for vote in votes if vote != first]
-    there = _count_present(tx, meeting)
+    votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
+    current = _find_current_vote(votes, progress.now)
+    results = [
+        v for v in _list_counted(tx, meeting) if _is_under(v, progress.now) and v.ended_at > tx.now - HOUR
+    ]
+    counted = max(results, key=lambda vote: vote.ended_at, default=None)
+    if (
+        current
+        and counted
+        and counted.opened_at
+        and current.opened_at
+        and current.opened_at < counted.opened_at
+    ):
+        current = None  # a vote that is open for days does not hide the result of a show of hands
+    others = [vote for vote in votes if vote != current]
+    gathering = _count_present(tx, meeting)
     return {
-        "session": " · ".join(sessions.name_session(session, number, speech) for number, session in held),
-        "now": agenda.title(tx, where.now, speech) if where.now else "",
-        "since": f"{wall(where.now.begun_at, visit.zone):%H:%M}" if where.now and where.now.begun_at else "",
-        "next": agenda.title(tx, where.next, speech) if where.next else "",
-        "vote": build_panel(tx, first, visit) if first else None,
+        "session": " · ".join(sessions.name_session(session, number, speech) for number, session in running),
+        "now": agenda.title(tx, progress.now, speech) if progress.now else "",
+        "since": f"{wall(progress.now.begun_at, visit.zone):%H:%M}"
+        if progress.now and progress.now.begun_at
+        else "",
+        "next": agenda.title(tx, progress.next, speech) if progress.next else "",
+        "vote": build_panel(tx, current, visit) if current else None,
         "votes": [build_panel(tx, vote, visit) for vote in others[: MOST_VOTES - 1]],
         "has_more": len(others) >= MOST_VOTES,
-        "item": where.now,
-        "counted": last,
+        "item": progress.now,
+        "counted": counted,
         "closable": [vote.id for vote in votes if may_lead(tx, visit) and is_complete(tx, vote)],
-        "there": there,
-        "here": _describe_presence(there, visit),
-        "enough": _describe_quorum(there, visit),
+        "there": gathering,
+        "here": _describe_presence(gathering, visit),
+        "enough": _describe_quorum(gathering, visit),
         "lead": _list_chair_buttons(tx, meeting, visit),
     }
 
@@ -103,40 +114,40 @@ def _is_under(vote: Vote, item: Item | None) -> bool:
 
 def _count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     """Counts who is at the current session; during a break, who was at any session."""
-    on = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
+    running = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
     marks = list_marks_with_voters(tx, meeting)
-    there = facts.count_gathering(tx, meeting, [mark for mark in marks if not on or mark.session_id in on])
+    gathering = facts.count_gathering(
+        tx, meeting, [mark for mark in marks if not running or mark.session_id in running]
+    )
     # A secret vote does not say who has voted, but at least so many are here.
-    shown = (
+    shows_of_hands = (
         vote
         for vote in list_votes_held(tx, meeting)
         if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - HOUR
     )
-    return replace(there, here=max([there.here, *(tx.ballots.turnout(vote.id).cast for vote in shown)]))
-
-
-def _describe_presence(there: Gathering, visit: Visit) -> str:
-    if not there.here:
-        return visit.speech.words("Nobody has checked in yet")
-    return plain(
-        visit.speech.count(
-            "{count} of {all} voting organisations is here",
-            "{count} of {all} voting organisations are here",
-            there.here,
-            all=there.eligible,
-        )
+    return replace(
+        gathering, here=max([gathering.here, *(tx.ballots.turnout(vote.id).cast for vote in shows_of_hands)])
     )
 
 
-def _describe_quorum(there: Gathering, visit: Visit) -> str:
-    if not there.needed:
+def _describe_presence(gathering: Gathering, visit: Visit) -> str:
+    if not gathering.here:
+        return visit.speech.words("Nobody has checked in yet")
+    return visit.speech.count_words(
+        "{count} of {all} voting organisations is here",
+        "{count} of {all} voting organisations are here",
+        gathering.here,
+        all=gathering.eligible,
+    )
+
+
+def _describe_quorum(gathering: Gathering, visit: Visit) -> str:
+    if not gathering.needed:
         return ""
-    if not there.missing:
+    if not gathering.missing:
         return visit.speech.words("Enough to decide.")
-    return plain(
-        visit.speech.count(
-            "{count} more is needed to decide.", "{count} more are needed to decide.", there.missing
-        )
+    return visit.speech.count_words(
+        "{count} more is needed to decide.", "{count} more are needed to decide.", gathering.missing
     )
 
 
@@ -167,8 +178,7 @@ def fingerprint_hall(tx: Transaction, meeting: Meeting) -> str:
     return f"{meeting.id}.{hashlib.sha256(repr(parts).encode()).hexdigest()[:12]}"
 
 
-def find_meeting_of(tx: Transaction, shown: str) -> Meeting | None:
+def find_meeting_of(tx: Transaction, fingerprint: str) -> Meeting | None:
     """The meeting to whose page a fingerprint belongs; None for other pages."""
-    number, dot, _ = shown.partition(".")
-    known = dot and number.isascii() and number.isdecimal() and len(number) < 10
-    return tx.meetings.get(int(number)) if known else None
+    number, dot, _ = fingerprint.partition(".")
+    return tx.meetings.get(read_number(number)) if dot else None

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 from functools import partial
+from itertools import accumulate
 
-from adapters.text.times import format_length, format_near
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind
@@ -15,6 +15,7 @@ from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
 from bot.facts.page_parts import render_part
+from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.votes import Turnout
 from bot.views import Button, Element, Form, Strong, Style, Text, plain
@@ -36,10 +37,12 @@ from bot.votes.cards.votes import say_missing_votes
 
 SOON = timedelta(days=2)
 """A vote is urgent if it closes within this time."""
+BALLOT, ROOM = 180, 780
+"""Heights in characters: everything around a question with its buttons, and two screens of a phone."""
 
 
 def list_panels(tx: Transaction, visit: Visit, most: int | None = None) -> list[Content]:
-    """The open votes, the one that closes first first."""
+    """The open votes, in the order in which they close."""
     votes = facts.list_open_votes(tx)[:most]
     panels = (render_part(partial(build_panel, tx, vote, visit), None) for vote in votes)
     return [panel for panel in panels if panel]
@@ -54,16 +57,14 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """
     speech, ends = visit.speech, facts.find_call(tx, vote).ends_at
     group = tx.groups.get(vote.group_id)
-    calls = vote.rule.kind is Kind.CONSENSUS
-    acting = tx.voters.find_unit_of(vote, visit.member.id) if visit.member and not calls else None
+    is_consensus = vote.rule.kind is Kind.CONSENSUS
+    acting = tx.voters.find_unit_of(vote, visit.member.id) if visit.member and not is_consensus else None
     turnout = tx.ballots.turnout(vote.id)
     has_cast = acting is not None and facts.find_own_ballot(tx, vote, *acting) is not None
-    buttons = _list_buttons(tx, vote, visit, votes=acting is not None)
+    buttons = _list_buttons(tx, vote, visit, has_vote=acting is not None)
     fill = next((button.label for button in buttons if button.command == "fill"), "")
-    left = format_length(ends - tx.now, speech.language)
-    until = format_near(ends, visit.zone, speech.language)
-    own = _render_objections(tx, vote, visit) if calls else _render_status(tx, vote, acting, visit)
-    lines = [part.spans for part in own if isinstance(part, Text)] or [()]
+    status = _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, acting, visit)
+    lines = [part.spans for part in status if isinstance(part, Text)] or [()]
     return {
         "number": vote.id,
         "name": name_vote(vote, speech),
@@ -76,18 +77,18 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         ),
         "options": render_options(vote, speech),
         "means": say_effect(vote.rule, group, speech),
-        "stands": own,
+        "stands": status,
         "unit": lines[0],
         "stand": lines[:2][-1],
         "buttons": tuple(button for button in buttons if button.command != "fill"),
         "fill": fill,
         "form": _build_form(tx, vote, acting, visit) if acting and fill else None,
         "reason": build_reason_field(speech) if acting and takes_reasons(vote.rule) else None,
-        "turnout": None if calls else turnout,
+        "turnout": None if is_consensus else turnout,
         "said": format_turnout(turnout, visit),
         "tally": render_running_tally(tx, vote, speech),
         "missing": plain(say_missing_votes(vote, turnout, speech)),
-        "until": speech.say("{time} left, until {at}", time=Strong(left), at=until),
+        "until": visit.describe_time_left(ends, tx.now),
         "soon": ends - tx.now < SOON,
         "secrecy": say_secrecy(vote.rule, speech),
         "rules": _render_rules(vote, turnout, visit),
@@ -108,9 +109,9 @@ def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Eleme
     return (*consensus.render_objections(tx, vote, visit.speech), *own)
 
 
-def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, votes: bool) -> tuple[Button, ...]:
+def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, has_vote: bool) -> tuple[Button, ...]:
     """What the reader can do. If that is nothing, a button explains why."""
-    if votes:
+    if has_vote:
         return build_ballot_buttons(vote, visit.speech).buttons
     if (
         vote.rule.kind is Kind.CONSENSUS
@@ -144,7 +145,25 @@ def _render_rules(vote: Vote, turnout: Turnout, visit: Visit) -> tuple[Element, 
     )
 
 
-def fingerprint_home(votes: Iterable[int], newest: datetime | None) -> str:
-    """Changes when the page would show something new. Open pages compare it."""
-    numbers = "-".join(map(str, sorted(votes)))
-    return f"{numbers or 'none'}_{int(newest.timestamp()) if newest else 0}"
+def select_waiting(panels: Sequence[Content], speech: Speech) -> Content:
+    """The votes that wait for the reader, and examples to type. `folded` are those that do not fit."""
+    waiting = [panel for panel in panels if panel["waiting"]]
+    room, units = _count_fitting(waiting), {panel["unit"] for panel in waiting}
+    return {
+        "unit": units.pop() if len(units) == 1 else (),
+        "waiting": waiting[:room],
+        "folded": waiting[room:],
+        "typed": (*(panel["typed"] for panel in panels[:1]), speech.name("verb", "help")),
+    }
+
+
+def _count_fitting(waiting: Sequence[Content]) -> int:
+    """How many ballots fit on the page, at least one."""
+    heights = accumulate(
+        BALLOT + len(plain(panel["question"])) + _count_characters(panel["about"]) for panel in waiting
+    )
+    return max(1, sum(height <= ROOM for height in heights))
+
+
+def _count_characters(about: Iterable[Element]) -> int:
+    return sum(len(plain(part.spans)) for part in about if isinstance(part, Text))

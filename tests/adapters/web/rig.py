@@ -24,7 +24,7 @@ from adapters.clock import Clock
 from adapters.demo import Demo, Stage, founding_clock
 from adapters.encryption.key_folder import KeyFolder
 from adapters.web.app import WebApp
-from adapters.web.live_updates import WebMessenger
+from adapters.web.messenger import WebMessenger
 from bot.domain.people.people import Platform
 from bot.meetings.calendar import plan_calendar
 from bot.ports import MAIL, Messenger, Store, Transaction

@@ -207,7 +207,7 @@ def test_who_is_recorded_is_told_so_though_the_rest_of_the_page_fails(
         raise error
 
     monkeypatch.setattr("adapters.web.retrying.LONGEST", 0)
-    monkeypatch.setattr("adapters.web.pages.home.build_home", fail)
+    monkeypatch.setattr("adapters.web.pages.answer.list_panels", fail)
     page = ana.post("/chat", fields)
 
     assert page.status == 200

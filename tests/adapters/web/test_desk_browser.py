@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 from adapters.chat.rate_limits import Limits
-from adapters.web.live_updates import WebMessenger
+from adapters.web.messenger import WebMessenger
 from bot.domain.people.delegations import Rank
 from bot.ports import Transaction
 from bot.sending.buckets import Rate

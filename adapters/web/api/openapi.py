@@ -1,0 +1,84 @@
+"""The OpenAPI description of the API, generated from its resources and schemas."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from pydantic import BaseModel
+from pydantic.json_schema import models_json_schema
+
+from adapters.web.api.resources import RESOURCES, Resource
+from adapters.web.api.schemas import Problem
+
+Json = dict[str, Any]
+ABOUT = """\
+What the community decides, as its members read it on the pages. Every text comes in all its languages.
+`worth` and `notice` say what a decision is worth, and belong wherever its text is shown. Instants are in UTC.
+
+Send the token as `Authorization: Bearer plenary_…`, from a server: other sites' pages may not read here.
+Answers have an `ETag`; send it back as `If-None-Match`, and nothing comes twice."""
+REFUSALS = {
+    "400": "A parameter cannot be understood; `parameter` names it.",
+    "401": "The token is missing, unknown or has ended.",
+    "429": "Too many requests; `Retry-After` says for how many seconds to wait.",
+    "503": "Too busy; `Retry-After` says when to ask again.",
+}
+HIDDEN = "The token does not see this. Whether it exists is not said."
+
+
+def describe_api(url: str) -> Json:
+    """Returns the whole document. `url` is our address."""
+    shapes = [shape for resource in RESOURCES for shape in (resource.shape, resource.part)]
+    every: list[tuple[type[BaseModel], Any]] = [(shape, "serialization") for shape in (*shapes, Problem)]
+    _, schemas = models_json_schema(every, ref_template="#/components/schemas/{model}")
+    return {
+        "openapi": "3.1.0",
+        "info": {"title": "Plenary", "version": "1", "description": ABOUT},
+        "servers": [{"url": f"{url}/api/v1"}],
+        "security": [{"token": []}],
+        "paths": dict(_describe_paths()),
+        "components": {
+            "schemas": schemas["$defs"],
+            "securitySchemes": {"token": {"type": "http", "scheme": "bearer"}},
+        },
+    }
+
+
+def _describe_paths() -> Iterator[tuple[str, Json]]:
+    for resource in RESOURCES:
+        item = resource.shape.__name__
+        key = {"name": "id", "in": "path", "required": True, "schema": {"type": "string"}}
+        yield (
+            f"/{resource.name}",
+            _describe_operation(
+                resource.name, resource.about, resource.part.__name__, [*_describe_parameters(resource)], {}
+            ),
+        )
+        refusals = {"403": HIDDEN, "404": "There is none with this `id`."}
+        yield (
+            f"/{resource.name}/{{id}}",
+            _describe_operation(f"{resource.name}_one", f"One of them: {item}.", item, [key], refusals),
+        )
+
+
+def _describe_operation(
+    name: str, about: str, shape: str, parameters: list[Json], refusals: dict[str, str]
+) -> Json:
+    answers: Json = {
+        "200": {"description": "Here it is.", "content": _refer_to("application/json", shape)},
+        "304": {"description": "Nothing has changed since the answer with this `ETag`."},
+    }
+    for status, why in sorted((REFUSALS | refusals).items()):
+        answers[status] = {"description": why, "content": _refer_to("application/problem+json", "Problem")}
+    return {"get": {"operationId": name, "summary": about, "parameters": parameters, "responses": answers}}
+
+
+def _refer_to(kind: str, shape: str) -> Json:
+    return {kind: {"schema": {"$ref": f"#/components/schemas/{shape}"}}}
+
+
+def _describe_parameters(resource: Resource[Any, Any]) -> Iterator[Json]:
+    for name, schema in resource.params.model_json_schema()["properties"].items():
+        about = schema.pop("description", "")
+        yield {"name": name, "in": "query", "description": about, "schema": schema}

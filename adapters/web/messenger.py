@@ -1,0 +1,20 @@
+"""The messenger for people who only use the browser."""
+
+from __future__ import annotations
+
+from bot.ports import Address
+from bot.views import Card
+
+
+class WebMessenger:
+    """Implements `bot.ports.Messenger`. Sends nothing, because pages read messages from the store."""
+
+    async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
+        return mark
+
+    async def edit(self, address: Address, reference: str, card: Card) -> None:
+        """Does nothing, because pages always show the current state."""
+
+    async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
+        """Finds nothing: without the mark “delivered”, a message was never shown."""
+        return ""

@@ -1,0 +1,71 @@
+"""What every response gets: security headers, and compression where it is safe."""
+
+from __future__ import annotations
+
+import logging
+import re
+import secrets
+from collections.abc import MutableMapping
+from typing import Any
+
+from starlette.middleware.gzip import GZipMiddleware
+
+from adapters.chat.asgi import Answer, App, Receive, Scope, Send
+from adapters.web.stored_answers import DONE
+
+log = logging.getLogger("plenary.web")
+_POLICY = (
+    "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; "
+    "form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
+)
+HEADERS = (
+    (b"content-security-policy", _POLICY.encode()),
+    (b"referrer-policy", b"no-referrer"),
+    (b"x-content-type-options", b"nosniff"),
+    (b"cross-origin-opener-policy", b"same-origin"),
+    (b"cross-origin-resource-policy", b"same-origin"),
+)
+_ONLY_DONE = re.compile(rf"({DONE}=[\w-]+)?".encode())
+
+
+class Compressed:
+    """Compresses answers, because many connections are slow.
+
+    Answers to addresses with a query stay uncompressed. Such a page can repeat words chosen by an attacker,
+    and its compressed size would reveal whether they also occur elsewhere on the page (BREACH). The name of
+    an answer is never repeated.
+    """
+
+    def __init__(self, app: App) -> None:
+        self._app = app
+        self._compressing = GZipMiddleware(app)
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        app = self._compressing if _ONLY_DONE.fullmatch(scope.get("query_string", b"")) else self._app
+        await app(scope, receive, send)
+
+
+class Guard:
+    """Adds security headers to every answer, and answers if `app` fails before it has sent anything."""
+
+    def __init__(self, app: App) -> None:
+        self._app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        begun = False
+
+        async def guard(message: MutableMapping[str, Any]) -> None:
+            nonlocal begun
+            if message["type"] == "http.response.start":
+                begun = True
+                message["headers"] = [*message.get("headers", ()), *HEADERS]
+            await send(message)
+
+        try:
+            await self._app(scope, receive, guard)
+        except Exception:
+            if not begun:  # otherwise the error is already logged and answered
+                reference = secrets.token_hex(4)
+                log.exception("page failed", extra={"reference": reference})
+                content = {"error": "something went wrong here", "reference": reference}
+                await Answer.json(content, 500).send(guard)

@@ -1,0 +1,104 @@
+"""Error pages: not found, not allowed, too busy, failed, and a form that is too long."""
+
+from __future__ import annotations
+
+import logging
+import math
+import secrets
+from collections.abc import Awaitable, Callable
+from typing import Any
+from urllib.parse import urlencode
+
+from starlette.exceptions import HTTPException
+from starlette.requests import Request as HttpRequest
+from starlette.responses import JSONResponse, Response
+
+from adapters.chat.asgi import Disconnected, Refused
+from adapters.web import forms, session
+from adapters.web.site import Site
+from adapters.web.stored_answers import DONE
+from adapters.web.visits import Visit, own_path
+from bot.phrases import marked
+from bot.ports import Overloaded
+
+log = logging.getLogger("plenary.web")
+_FAILURES = {
+    403: marked("This page is too old, or not open to you. Load it again."),
+    404: marked("This page does not exist."),
+    410: marked("This person is forgotten already."),
+    413: marked("That was too long."),
+    429: marked("Too many requests. Wait a moment, then try again."),
+    500: marked("I could not do this. Nothing changed."),
+    503: marked("Too busy right now. Nothing changed. Try again in a moment."),
+}
+_FAILED_VIEWS = _FAILURES | {
+    500: marked("I could not show this page. Try again in a moment."),
+    503: marked("Too busy right now. Load this page again in a moment."),
+}
+"""For pages that people only open. “Nothing changed” could sound as if an earlier step had failed."""
+_NOT_UNDERSTOOD = marked("I did not understand what your browser sent. Nothing changed.")
+Handler = Callable[[HttpRequest, Exception], Awaitable[Response]]
+
+
+def make_handlers(site: Site) -> dict[Any, Handler]:
+    async def answer_error(request: HttpRequest, error: Exception) -> Response:
+        done = request.query_params.get(DONE)
+        match error:
+            case Refused(status=403 | 404) if done and request.method == "GET":
+                return site.redirect(f"/chat?{urlencode({DONE: done})}")  # the button has removed its page
+            case Refused():
+                return await _refuse(site, request, error.status, error.reason, error.wait)
+            case HTTPException():
+                response = await _refuse(site, request, error.status_code, "no such page")
+                response.headers.update(error.headers or {})  # such as the allowed methods
+                return response
+            case Disconnected():
+                return Response(status_code=400)  # the client has already gone
+            case Overloaded():
+                return await _refuse(site, request, 503, "too busy", 2)
+            case _:
+                return await _refuse(site, request, 500, "page failed", error=error)
+
+    return dict.fromkeys((Refused, HTTPException, Disconnected, Overloaded, Exception), answer_error)
+
+
+async def _refuse(
+    site: Site,
+    request: HttpRequest,
+    status: int,
+    reason: str,
+    wait: float = 0,
+    error: Exception | None = None,
+) -> Response:
+    reference = secrets.token_hex(4)
+    log.log(
+        logging.ERROR if error else logging.INFO, "refused with %d: %s", status, reason,
+        extra={"reference": reference}, exc_info=error,
+    )  # fmt: skip
+    if "text/html" in request.headers.get("accept", ""):
+        response = await _show_error(site, request, status, reference)
+    else:
+        response = JSONResponse({"error": reason, "reference": reference}, status)
+    if wait:
+        response.headers["retry-after"] = str(math.ceil(wait))
+    return response
+
+
+async def _show_error(site: Site, request: HttpRequest, status: int, reference: str) -> Response:
+    try:
+        visit = await site.identify(request)
+    except Exception:  # noqa: BLE001 - the store itself may have failed, which is already logged
+        visit = site.make_stranger(request)
+    if request.method == "GET":
+        sentence = visit.speech.words(_FAILED_VIEWS.get(status, _NOT_UNDERSTOOD))
+    else:
+        sentence = visit.speech.words(_FAILURES.get(status, _NOT_UNDERSTOOD))
+    return await site.page(visit, "error.html", status=status, sentence=sentence, reference=reference)
+
+
+async def refuse_too_long(site: Site, request: HttpRequest, visit: Visit) -> Response:
+    """Refuses a form that is too long, and shows its texts, which the browser may have dropped."""
+    form = await forms.read_fields(request, forms.LARGEST_RETURNED)
+    session.refuse_forged(form.get("token", ""), visit.token)
+    back = own_path(form.get("back", "")) or "/chat"
+    return await site.page(visit, "error_too_long.html", status=413, texts=forms.list_texts(form), back=back)

@@ -1,0 +1,40 @@
+"""The page with the latest messages to a member."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from starlette.routing import Route
+
+from adapters.web.site import Site
+from adapters.web.visits import HERE, Content, Visit
+from bot.domain.expecting import expect
+from bot.facts.page_parts import render_part
+from bot.facts.prompts import REWRITTEN
+from bot.ports import Transaction
+from bot.prompts import kinds
+
+MOST = 20
+
+
+def routes(site: Site) -> list[Route]:
+    return [site.route("/messages", "messages.html", _list_messages)]
+
+
+def _list_messages(tx: Transaction, visit: Visit) -> list[Content]:
+    """The latest messages, newest first. If several ask for the same thing, only the last one.
+
+    Once a message is outdated, its `card` is None and `about` names its subject.
+    """
+    member, speech = expect(visit.member), visit.speech
+    messages: dict[tuple[str, int, str], Content] = {}
+    for prompt, at in tx.messages.list_sent_to(member.id, MOST):
+        key = (prompt.kind, prompt.subject_id, prompt.unit)
+        if key not in messages and prompt.kind != REWRITTEN.name:
+            messages[key] = {
+                "sent": speech.say("Sent {at}", at=at),
+                "about": kinds.name_topic(tx, prompt, speech),
+                "card": render_part(partial(kinds.render_prompt, tx, prompt, member, speech, HERE), None)
+                or render_part(partial(kinds.render_answer, tx, prompt, member, speech, HERE), None),
+            }
+    return list(messages.values())

@@ -1,0 +1,44 @@
+"""The page of an organisation with its people. Only the secretariat sees mail addresses."""
+
+from __future__ import annotations
+
+from urllib.parse import urlencode
+
+from starlette.routing import Route
+
+from adapters.web.pages.people import PER_PAGE
+from adapters.web.site import Site
+from adapters.web.visits import Content, Visit
+from bot.domain.spelling import read_number
+from bot.people.cards import directory
+from bot.people.directory import list_entries
+from bot.ports import Transaction
+
+
+def routes(site: Site) -> list[Route]:
+    return [site.route("/organisations/{number:int}", "organisation.html", _build_page, confirmed=True)]
+
+
+def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
+    organisation = tx.organisations.by_id().get(number)
+    if organisation is None:
+        return None
+    start = read_number(visit.query.get("after", ""))
+    (entry,), speech, end = list_entries(tx, organisation), visit.speech, start + PER_PAGE
+    return {
+        "number": number,
+        "name": organisation.name,
+        "about": " · ".join(directory.list_facts(tx, organisation, speech)),
+        "people": [
+            {
+                "number": member.id,
+                "name": member.name,
+                "about": directory.describe_person(tx, member, speech, with_address=visit.runs),
+                "is_awaited": not tx.accounts.of_member(member.id),
+            }
+            for member in entry.people[start:end]
+        ],
+        "next": urlencode({"after": end}) if len(entry.people) > end else "",
+        "groups": directory.name_groups(entry.groups, speech),
+        "buttons": directory.build_upkeep_buttons(organisation, speech) if visit.runs else (),
+    }

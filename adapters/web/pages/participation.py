@@ -1,0 +1,41 @@
+"""Charts of who takes part, for a group or an organisation."""
+
+from __future__ import annotations
+
+from starlette.routing import Route
+
+from adapters.web.site import Site
+from adapters.web.visits import Visit
+from bot.domain.groups.standing import has_standing
+from bot.groups.cards import standing
+from bot.ports import Transaction
+from bot.views import Card
+
+
+def routes(site: Site) -> list[Route]:
+    return [
+        site.route("/groups/{slug}/standing", "card.html", _render_group_chart, confirmed=True),
+        site.route(
+            "/organisations/{number:int}/standing", "card.html", _render_organisation_chart, confirmed=True
+        ),
+    ]
+
+
+def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None:
+    """A group's chart; None if participation does not matter in this group."""
+    group = next((g for g in tx.groups.all() if g.slug == slug), None)
+    if group is None or visit.member is None or not has_standing(group):
+        return None
+    title = visit.speech.words("Taking part: {group}", group=group.name_in(visit.speech.language))
+    chart = standing.render_group_chart(tx, group, visit.member, visit.speech, brief=False)
+    return visit.speech.card(title, *chart)
+
+
+def _render_organisation_chart(tx: Transaction, number: int, visit: Visit) -> Card | None:
+    """An organisation's chart; None if there is no such organisation."""
+    organisation = tx.organisations.by_id().get(number)
+    if organisation is None or visit.member is None:
+        return None
+    title = visit.speech.words("Taking part: {organisation}", organisation=organisation.name)
+    chart = standing.render_organisation_chart(tx, organisation, visit.member, visit.speech, brief=False)
+    return visit.speech.card(title, *chart)

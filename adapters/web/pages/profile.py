@@ -1,0 +1,27 @@
+"""The page “About you”: a member's settings and groups."""
+
+from __future__ import annotations
+
+from starlette.routing import Route
+
+from adapters.web.site import Site
+from adapters.web.visits import Content, Visit
+from bot.domain.community import GroupKind
+from bot.domain.expecting import expect
+from bot.home.cards import start
+from bot.ports import Transaction
+
+
+def routes(site: Site) -> list[Route]:
+    return [site.route("/me", "profile.html", _build_page)]
+
+
+def _build_page(tx: Transaction, visit: Visit) -> Content:
+    """The member's profile without its heading, and the names of their groups by address."""
+    member = expect(visit.member)
+    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
+    groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
+    return {
+        "about": start.render_profile(tx, member, visit.speech)[1:],
+        "groups": [(f"/groups/{group.slug}", group.name_in(visit.speech.language)) for group in groups],
+    }

@@ -1,0 +1,57 @@
+"""The first page of a newcomer, on which they choose their groups."""
+
+from __future__ import annotations
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.web import forms
+from adapters.web.pages.answer import redirect_to_answer
+from adapters.web.site import Site
+from adapters.web.stored_answers import Answer
+from adapters.web.visits import Content, Visit
+from bot.domain.expecting import expect
+from bot.domain.groups.groups import can_be_joined
+from bot.facts.people import describe_affiliation
+from bot.groups.cards.joining import find_purpose
+from bot.home.cards.start import explain_plenary
+from bot.ports import Transaction
+from bot.requests import Args
+
+_GROUP = "group-"
+
+
+def routes(site: Site) -> list[Route]:
+    async def welcome(request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        if visit.session is None or not visit.sees:
+            return site.redirect("/chat")
+        return await site.show(visit, "welcome.html", lambda tx: _build_page(tx, visit))
+
+    async def join(request: HttpRequest) -> Response:
+        visit = await site.visit(request)
+        form = await site.read_form(request, visit)
+        if visit.session is None:
+            return site.redirect("/sign-in")
+        for slug in (name.removeprefix(_GROUP) for name in form if name.startswith(_GROUP)):
+            once = f"{forms.request_id(form)}:{slug}"
+            reply = await site.dispatch(visit.request(once, "join", Args.from_button(slug)))
+            if reply.refused:
+                return await redirect_to_answer(site, visit, Answer(reply))
+        return site.redirect("/chat")
+
+    return [Route("/welcome", welcome), Route("/welcome", join, methods=["POST"])]
+
+
+def _build_page(tx: Transaction, visit: Visit) -> Content:
+    member = expect(visit.member)
+    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
+    groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in mine)
+    return {
+        "about": explain_plenary(tx, visit.speech).spans,
+        "who": describe_affiliation(tx, member, visit.speech) if member.organisation_id else (),
+        "groups": [
+            (g.slug, g.name_in(visit.speech.language), find_purpose(tx, g, visit.speech)) for g in groups
+        ],
+    }

@@ -1,0 +1,40 @@
+"""Which results and outputs visitors may see, on the pages and in the API."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+
+from bot.domain.meetings.search import PieceKind, Wanted
+from bot.domain.profiles import Body
+from bot.domain.votes.endorsements import SubjectKind
+from bot.domain.votes.votes import LIVE_STATES, Vote
+from bot.facts.endorsements import find_endorsement, list_endorsed_versions
+from bot.ports import Transaction
+
+SEARCHED_VOTES = 1000
+Numbers = Mapping[PieceKind, Collection[int]]
+
+
+def is_for_all(tx: Transaction, vote: Vote) -> bool:
+    """Whether a result may be public: only votes of the global meeting, and no elections of people."""
+    return vote.rule.body == Body.PLENARY and tx.elections.of_vote(vote.id) is None
+
+
+def list_public_pieces(tx: Transaction) -> Numbers:
+    """What visitors may see: results of the global meeting except elections, and endorsed outputs."""
+    pieces = tx.archive.find(Wanted(kinds=(PieceKind.VOTE,), groups=(tx.groups.plenary.id,)), SEARCHED_VOTES)
+    votes = (tx.votes.get(piece.number) for piece in pieces)
+    ended = [v.id for v in votes if v and v.state not in LIVE_STATES and is_for_all(tx, v)]
+    return {PieceKind.VOTE: ended, PieceKind.OUTPUT: list_endorsed_pieces(tx)[PieceKind.OUTPUT]}
+
+
+def list_endorsed_pieces(tx: Transaction) -> Numbers:
+    """Outputs whose latest version is endorsed, and the votes that endorsed something."""
+    votes, outputs = set(), set()
+    for subject in list_endorsed_versions(tx):
+        vote = find_endorsement(tx, subject).vote
+        votes |= {vote.id} if vote else set()
+        output = tx.outputs.get(int(subject.key)) if subject.kind is SubjectKind.OUTPUT else None
+        if output and output.latest.number == subject.version:
+            outputs.add(output.id)
+    return {PieceKind.VOTE: votes, PieceKind.OUTPUT: outputs}

@@ -1,0 +1,177 @@
+"""Carries out the forms that pages send to /chat, and decides where the answer appears."""
+
+from __future__ import annotations
+
+import logging
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.chat.asgi import Refused
+from adapters.web import forms, session, stored_answers, unsent_forms
+from adapters.web.pages import fewer_mails, new_vote
+from adapters.web.pages.answer import OF_DESK, redirect_to_answer, render_answer, show_answer
+from adapters.web.pages.error import refuse_too_long
+from adapters.web.refused_forms import refill_form
+from adapters.web.site import Site
+from adapters.web.stored_answers import Answer
+from adapters.web.visits import HERE, Visit, own_path
+from bot.domain.expecting import expect
+from bot.domain.votes import stamps
+from bot.domain.votes.remarks import RemarkKind
+from bot.domain.votes.votes import UNOPENED_STATES
+from bot.facts import votes as facts
+from bot.phrases import Speech
+from bot.ports import Overloaded, Transaction
+from bot.prompts.cards.mail_buttons import describe_press
+from bot.prompts.previews import SURE
+from bot.requests import Args, Reply, Request
+from bot.service.all_commands import all_commands
+from bot.service.refusals import quote_written
+from bot.views import Actions, Button, Card, Code, Form, Style, Text
+from bot.votes.cards import ballot_forms, remark_forms
+
+log = logging.getLogger("plenary.web")
+_BALLOT = re.compile(r"vote(\d{1,9})(?:#.*)?", re.DOTALL)
+_COMMANDS = all_commands(()).commands
+
+
+def routes(site: Site) -> list[Route]:
+    return [Route("/chat", partial(_take_form, site), methods=["POST"])]
+
+
+async def _take_form(site: Site, request: HttpRequest) -> Response:
+    visit = await site.visit(request)
+    if "fewer" in request.query_params:
+        return await fewer_mails.answer_link(site, request, visit) or site.redirect("/sign-in")
+    if visit.session and forms.is_too_long(request):
+        return await refuse_too_long(site, request, visit)
+    form = await site.read_unchecked_form(request)
+    command, args = forms.parse_form(form)
+    if visit.session is None:
+        return unsent_forms.keep_form(site, form)
+    try:
+        session.refuse_forged(form.get("token", ""), visit.token)
+    except Refused as forged:  # the page was loaded before its reader signed in again
+        answer = await site.store.read(lambda tx: build_unsent_answer(tx, form, visit))
+        return await show_answer(site, visit, answer, status=forged.status)
+    if "press" in form and command == "home" and (form.get("at") or form.get("back")):
+        return site.redirect("/chat")  # links in mails have neither, and get the card
+    visit = replace(visit, back=own_path(form.get("back", "")))
+    asked = visit.request(forms.request_id(form), command, args)
+    return await carry_out(site, request, visit, asked, form.get("at", ""), form.get("text", ""))
+
+
+async def carry_out(
+    site: Site, request: HttpRequest, visit: Visit, asked: Request, at: str = "", typed: str = ""
+) -> Response:
+    """Carries out a request and redirects to its answer. It came from a form `at` a page, or was `typed`."""
+    try:
+        reply = await site.dispatch(asked)
+    except Overloaded:
+        raise Refused(503, "too busy just now; nothing was done", 2) from None
+    answer, back = Answer(reply), visit.back
+    try:
+        # The request may have changed the reader's language, time zone, name or rights.
+        after = await site.identify(request)
+        is_sent = not reply.refused and asked.command in OF_DESK and SURE in asked.args.fields
+        if is_sent and back in ("", "/chat", "/desk"):
+            return site.redirect("/desk")  # the desk shows the progress
+        if asked.command == "report" and isinstance(reply.view, Form) and len(asked.args.tokens) < 2:
+            return site.redirect(f"/groups/{dict(reply.view.args)['group']}/report")  # it also has the facts
+        if after.session:
+            answer = await site.store.read(lambda tx: _build_answer(tx, reply, asked, at, after, typed))
+            answer = replace(answer, back=back)
+            command = _COMMANDS.get(asked.command)
+            if back and answer.news and not typed and not (command and command.reads):
+                if reply.refused and asked.args.fields:
+                    answer = Answer(reply, back=back, unsent=(asked.command, dict(asked.args.fields)))
+                return await redirect_to_answer(site, after, answer, at, goes_back=True)
+            return await redirect_to_answer(site, after, answer, at)
+    except Exception:  # the request was successful, and an error page would deny it
+        log.exception("the page of an answer failed")
+    return await render_answer(site, visit, answer)
+
+
+def _build_answer(
+    tx: Transaction, reply: Reply, asked: Request, at: str, visit: Visit, typed: str = ""
+) -> Answer:
+    """Builds the answer to a request. If it was refused, people can correct the form or the `typed` line."""
+    fields = asked.args.fields
+    form = reply.view if isinstance(reply.view, Form) and reply.view.command == asked.command else None
+    is_preview = ballot_forms.LOOK in fields
+    if is_preview or (
+        fields and ((form and new_vote.is_form(at)) or (reply.refused and isinstance(reply.view, Card)))
+    ):
+        form = _find_form(tx, at, asked.command, visit)
+        form = refill_form(form, fields) if form else None
+    if reply.refused:
+        texts = (text for name, text in fields.items() if not form and not _BALLOT.fullmatch(name))
+        return Answer(quote_written(reply, texts, visit.speech), form, typed=typed)
+    return Answer(
+        reply, form if fields else None, 0 if is_preview else _find_vote_number(asked.command, asked.args)
+    )
+
+
+def _find_form(tx: Transaction, at: str, command: str, visit: Visit) -> Form | None:
+    return next((form for form in _list_forms(tx, at, visit) if form and form.command == command), None)
+
+
+def _list_forms(tx: Transaction, at: str, visit: Visit) -> Iterator[Form | None]:
+    if new_vote.is_form(at):
+        yield new_vote.find_form(tx, at, visit)
+    page, _, name = at.partition("/")
+    if page == "answers":
+        answer = stored_answers.find_answer(tx, name, visit)
+        view = answer.reply.view if answer else None
+        yield (answer.form if answer else None) or (view if isinstance(view, Form) else None)
+    vote = tx.votes.get(stamps.parse_vote_number(name)) if page == "votes" and visit.sees else None
+    if vote is None or vote.state in UNOPENED_STATES:
+        return
+    yield from (remark_forms.build_remark_form(vote, kind, visit.speech) for kind in RemarkKind)
+    if visit.member and facts.find_open_vote(tx, vote.id):
+        acting = tx.voters.find_unit_of(vote, visit.member.id)
+        yield ballot_forms.build_ballot_form(tx, [(vote, *acting)], visit.speech, HERE) if acting else None
+
+
+def _find_vote_number(command: str, args: Args) -> int:
+    """The vote in which a request casts a ballot; 0 if there is none, or more than one."""
+    if command == "vote":
+        return stamps.parse_vote_number(args.tokens[0] if args.tokens else args.fields.get("vote", ""))
+    numbers = {int(ballot[1]) for name in args.fields if (ballot := _BALLOT.fullmatch(name))}
+    return numbers.pop() if command == "cast" and len(numbers) == 1 else 0
+
+
+def build_unsent_answer(tx: Transaction, unsent: Mapping[str, str], visit: Visit) -> Answer:
+    """Shows what somebody wrote before their session ended. They can check it and send it now."""
+    speech = visit.speech
+    warning = speech.text("Your session had ended, so I did not get this. Check it, then send it.")
+    title = speech.words("Not sent yet")
+    if "press" in unsent:
+        typed, send = _describe_sending(*forms.parse_form(unsent), speech)
+        return Answer(Reply(speech.card(title, warning, speech.paragraph(typed), send)))
+    form = _find_form(tx, unsent.get("at", ""), unsent["form"], visit) if "form" in unsent else None
+    if form:
+        fields = forms.parse_form(unsent)[1].fields
+        return Answer(Reply(speech.card(title, warning)), refill_form(form, fields))
+    lines = (
+        () if "text" in unsent else tuple(Text((text,), speech.language) for text in forms.list_texts(unsent))
+    )
+    return Answer(Reply(speech.card(title, warning, *lines)), typed=unsent.get("text", ""))
+
+
+def _describe_sending(command: str, args: Args, speech: Speech) -> tuple[Code, Actions]:
+    typed = " ".join((speech.name("verb", command), *map(stamps.drop_stamp, args.tokens)))
+    return Code(typed), Actions((Button(speech.words("Send"), command, args.tokens, Style.PRIMARY),))
+
+
+def confirm_link(tx: Transaction, press: str, visit: Visit) -> Card:
+    """Asks before a link in a mail takes effect, because opening a page must not change anything."""
+    command, args = forms.parse_button(press)
+    button = Button("", command, args.tokens)
+    return describe_press(tx, button, expect(visit.member), _COMMANDS, visit.speech, HERE)
