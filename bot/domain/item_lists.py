@@ -29,6 +29,15 @@ _ANNOUNCING = frozenset(
     choisissez opciones alternativas respuestas candidatos elija elige""")
 )
 """Words of a heading that only announces the list."""
+_DAY = re.compile(r"\d{1,2}\.\s*([^\W\d]+)")
+"""“1. Mai”, if the word is a month"""
+_MONTHS = frozenset(
+    split_texts("""januar jänner februar märz april mai juni juli august september oktober november dezember
+    january february march may june july october december jan feb mar apr jun jul aug sep sept okt oct nov dez
+    dec janvier février mars avril juin juillet août septembre octobre novembre décembre enero febrero marzo
+    abril mayo junio julio agosto septiembre octubre noviembre diciembre""")
+)
+"""German has no catalogue, but its speakers write a dot after the day, in other languages too."""
 
 
 @name_parameter("options")
@@ -47,7 +56,7 @@ def split_items(text: str) -> tuple[str, ...]:
             line=headings[0],
             remedy="Remove this line, or add its words to the question or to the options.",
         )
-    while bare := drop_marks(items):
+    while not are_days(items) and (bare := drop_marks(items)):
         items = bare
     return items
 
@@ -55,6 +64,12 @@ def split_items(text: str) -> tuple[str, ...]:
 def announces_items(line: str) -> bool:
     """Whether a line is a heading such as “Options:”."""
     return bool(_HEADING.fullmatch(line)) and not _ANNOUNCING.isdisjoint(split_texts(line))
+
+
+def are_days(items: Iterable[str]) -> bool:
+    """Whether every item begins with a day and a month, so that its number is no mark: “1. Mai”."""
+    days = map(_DAY.match, items)
+    return all(day and _MONTHS.issuperset(split_texts(day[1])) for day in days)
 
 
 def drop_marks(lines: Sequence[str]) -> tuple[str, ...] | None:

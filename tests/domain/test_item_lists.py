@@ -50,6 +50,7 @@ def test_marks_and_commas_are_no_part_of_an_item(marks: tuple[str, ...], end: st
         ("1.5 days", "2.5 days"),
         ("1. May", "2. May", "3. May"),
         ("3. May", "4. June"),
+        ("1. Mai", "2. Juni"),
         ("- 5 °C", "+ 5 °C"),
         ("Dakar, Senegal", "Lima, Peru"),
         ("A. Reyes", "B. Lee", "Somebody else"),
@@ -60,6 +61,11 @@ def test_marks_and_commas_are_no_part_of_an_item(marks: tuple[str, ...], end: st
 )
 def test_what_only_looks_like_a_mark_stays(items: tuple[str, ...]) -> None:
     assert split_items("\n".join(items)) == items
+
+
+@pytest.mark.parametrize("text", ["- 1. Mai\n- 2. Juni", "1. 1. Mai\n2. 2. Juni"])
+def test_days_in_a_list_lose_only_the_marks_of_the_list(text: str) -> None:
+    assert split_items(text) == ("1. Mai", "2. Juni")
 
 
 @pytest.mark.parametrize("heading", ["Options:", "*Choices:*", "Les réponses :", "Elija una:"])

@@ -6,6 +6,8 @@ import re
 from collections.abc import Iterable
 from string import ascii_lowercase
 
+from bot.domain.item_lists import are_days
+
 _MARK = re.compile(r".*?\?(?=\s+\S)|[^:]*?:(?=\s+\S)", re.DOTALL)
 _NUMBER = re.compile(r"(?:^|\s)\(?(\d{1,2}|[a-z])[).]\s+", re.IGNORECASE)
 """“1) pizza 2) salad”, “a. pizza b. salad”"""
@@ -34,16 +36,29 @@ def split_poll(line: str, ors: Iterable[str]) -> tuple[str, tuple[str, ...]]:
 
 
 def _split_choices(text: str, between: str) -> tuple[str, ...]:
-    """Splits choices at their numbers, or at commas and similar marks, but not within a number or brackets.
+    """Splits choices at their numbers or letters, otherwise at marks. A day keeps its number: “1. Mai”."""
+    numbers = [number.casefold() for number in _NUMBER.findall(text)]
+    counting_up = ([*"123456789"][: len(numbers)], [*ascii_lowercase][: len(numbers)])
+    if len(numbers) < 2 or numbers not in counting_up:
+        return _split_at_marks(text, between)
+    before, *choices = _NUMBER.split(text)[::2]
+    names = tuple(choice.strip(_ENDS) for choice in choices)
+    numbered = tuple(
+        f"{mark[0].strip()} {name}" for mark, name in zip(_NUMBER.finditer(text), names, strict=True)
+    )
+    if are_days(numbered):
+        days = _split_at_marks(text, between)
+        return days if len(days) > 1 or before.strip() else numbered
+    if before.strip():
+        return ()
+    return names if len({*names}) == len(names) else _split_at_marks(text, between)
+
+
+def _split_at_marks(text: str, between: str) -> tuple[str, ...]:
+    """Splits choices at bullets, commas and similar marks, but not within a number or brackets.
 
     Between semicolons a choice may have commas: “Dakar, Senegal; Lima, Peru”.
     """
-    numbers = [number.casefold() for number in _NUMBER.findall(text)]
-    if len(numbers) > 1 and numbers in ([*"123456789"][: len(numbers)], [*ascii_lowercase][: len(numbers)]):
-        before, *choices = _NUMBER.split(text)[::2]
-        names = tuple(choice.strip(_ENDS) for choice in choices)
-        if before.strip() or len({*names}) == len(names):  # in “1. Mai, 2. Mai” the numbers are days
-            return () if before.strip() else names
     if point := _POINT.match(text.strip()):
         points = re.split(rf"(?:^|\s+){re.escape(point[1])}\s+", text)
         return tuple(choice.strip(_ENDS) for choice in points if choice.strip(_ENDS))
