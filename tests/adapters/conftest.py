@@ -1,22 +1,21 @@
-"""Fixtures for web tests. Their story is played once, and each test gets a copy."""
+"""Fixtures for several adapters. The story of the web is played once, and each test gets a copy."""
 
 from __future__ import annotations
 
 import asyncio
-import fcntl
 import os
 import shutil
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, sync_playwright
 
-from tests.adapters.slack.rig import Scene, scene
-from tests.adapters.web.rig import Website, begins, play_story, website
+from tests.adapters.web.rig import Website, play_story, prepare_once, website
 from tests.rigs.patient import lengthen
 from tests.rigs.waiting import PATIENCE
+from tests.standins.mail import MailHost, MailServerHere
 
 
 def pytest_make_parametrize_id(val: object) -> str | None:
@@ -32,28 +31,15 @@ def patient_adapters() -> Iterator[None]:
         yield
 
 
-def _prepare_once(factory: pytest.TempPathFactory, name: str, fill: Callable[[Path], None]) -> Path:
-    """A folder whose database one process fills for all."""
-    base = factory.getbasetemp()
-    folder = (base.parent if "PYTEST_XDIST_WORKER" in os.environ else base) / name
-    with folder.with_suffix(".lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if not folder.exists():
-            fresh = factory.mktemp(name)
-            fill(fresh / "plenary.sqlite")
-            fresh.rename(folder)
-    return folder
-
-
 @pytest.fixture(scope="session")
 def played(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """An SQLite file with the community of `story.py`."""
+    """An SQLite file with the community of `web/story.py`."""
 
     def play(file: Path) -> None:
         with ThreadPoolExecutor(1) as thread:  # Playwright may have a loop in this one
             thread.submit(asyncio.run, play_story(file)).result()
 
-    return _prepare_once(tmp_path_factory, "played", play) / "plenary.sqlite"
+    return prepare_once(tmp_path_factory, "played", play) / "plenary.sqlite"
 
 
 @pytest.fixture
@@ -91,44 +77,7 @@ def chromium() -> Iterator[Browser]:
 
 
 @pytest.fixture
-def hall(story: Path) -> Iterator[Website]:
-    """The story's next meeting, ten minutes after its start."""
-    with website(story) as site:
-        begins(site)
-        yield site
-
-
-@pytest.fixture(scope="session")
-def staged(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The folder of a demonstration that nobody has visited yet."""
-
-    def stage(file: Path) -> None:
-        with website(file, demo=True):
-            pass
-
-    return _prepare_once(tmp_path_factory, "staged", stage)
-
-
-@pytest.fixture
-def demo_file(staged: Path, tmp_path: Path) -> Path:
-    return shutil.copytree(staged, tmp_path / "demo") / "plenary.sqlite"
-
-
-@pytest.fixture
-def demo(demo_file: Path) -> Iterator[Website]:
-    with website(demo_file, demo=True) as running:
-        yield running
-
-
-@pytest.fixture(scope="module")
-def shared_story(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A copy of the story for all tests of a module."""
-    return Path(shutil.copy(played, tmp_path_factory.mktemp("story") / "plenary.sqlite"))
-
-
-@pytest.fixture
-def here() -> Iterator[Scene]:
-    """Slack with our application in it. After the test, Slack must have no complaints."""
-    with scene() as made:
-        yield made
-        assert made.slack.violations == []
+def mail_port(host: MailHost) -> Iterator[int]:
+    """The port of a mail server that delivers to `host`."""
+    with MailServerHere(host) as server:
+        yield server.port

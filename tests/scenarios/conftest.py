@@ -7,8 +7,10 @@ bot uses SQLite, unless the module lists its DATABASES. The first of them is use
 from __future__ import annotations
 
 import shutil
+import sys
 import zlib
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -18,11 +20,19 @@ import pytest
 from tests.rigs.databases import PostgresServer
 from tests.rigs.migrated import migrated
 from tests.rigs.nursery import NursedServer, Nursery
-from tests.rigs.server import Server
+from tests.rigs.server import ROOT, Server
+from tests.scenarios.authors import Authors
+from tests.scenarios.circle import Circle
 from tests.scenarios.company import Company
+from tests.scenarios.names import SOL
+from tests.scenarios.people import AddPeople, Person
+from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import CLOCKED, FIRST_DAY, PLATFORMS, Town, csv, found_town, settings, stand_ins
 from tests.scenarios.waiting import outgoing
+from tests.standins.mail import MailHost, MailServerHere
+from tests.standins.teams import Channel
 
+HEEDFUL = (sys.executable, str(ROOT / "tests" / "rigs" / "heedful.py"))
 Founding = Callable[[str, Path], str]
 """Creates a database with the community and its organisations. Any files are in the folder."""
 
@@ -100,13 +110,18 @@ def postgres_founding(
 def town(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, hatchery: Nursery
 ) -> Iterator[Town]:
-    """The bot of a module, with its COMMUNITY and SETTINGS. If it is REAL, it starts without preparation."""
+    """The bot of a module, with its COMMUNITY and SETTINGS, and with a mail server if it HAS_MAIL.
+
+    If it is REAL, it starts without preparation.
+    """
     community = getattr(request.module, "COMMUNITY", "logistics")
     folder = tmp_path_factory.mktemp("town")
-    founding: Founding = request.getfixturevalue(f"{request.param}_founding")
-    url = founding(community, folder)
+    url = request.getfixturevalue(f"{request.param}_founding")(community, folder)
+    more = getattr(request.module, "SETTINGS", {})
+    if getattr(request.module, "HAS_MAIL", False):
+        more = more | request.getfixturevalue("mail_settings")
     with stand_ins() as (slack, teams):
-        given = settings(folder, slack, teams, community) | getattr(request.module, "SETTINGS", {})
+        given = settings(folder, slack, teams, community) | more
         server = (
             Server(folder, url, given, CLOCKED)
             if getattr(request.module, "REAL", False)
@@ -114,8 +129,8 @@ def town(
         )
         if "PLENARY_SMTP_URL" in given:
             server.settings = {**given, "PLENARY_URL": server.url}
-        with found_town(server, slack, teams) as made:
-            yield made
+        with found_town(server, slack, teams) as town:
+            yield town
 
 
 @pytest.fixture
@@ -134,3 +149,155 @@ def stage(town: Town) -> Iterator[Town]:
 @pytest.fixture(scope="module")
 def company(town: Town) -> Company:
     return Company.met(town)
+
+
+@pytest.fixture(scope="module")
+def circle(town: Town) -> Circle:
+    return Circle.met(town)
+
+
+@pytest.fixture(scope="module")
+def authors(town: Town) -> Authors:
+    return Authors.met(town)
+
+
+@pytest.fixture(scope="module")
+def formats_group(town: Town) -> list[Person]:
+    """Eight organisations in the Formats Group, each with a delegate, on every platform."""
+    platforms = ("slack", "teams", "web", "slack", "web", "web", "web", "web")
+    people = [town.delegate(platform) for platform in platforms]
+    for person in people:
+        assert "You represent" in person.says("join formats")
+    return people
+
+
+@pytest.fixture(scope="module")
+def teams_voters(town: Town) -> list[TeamsPerson]:
+    """Two delegates in the group Procurement."""
+    delegates = [town.delegate("teams") for _ in range(2)]
+    for delegate in delegates:
+        delegate.says("join procurement")
+    town.settle()
+    return delegates
+
+
+@pytest.fixture(scope="module")
+def teams_channel(town: Town, teams_voters: list[TeamsPerson]) -> Channel:
+    """The channel with the group's votes. The delegates and somebody without a vote are members."""
+    reader = town.newcomer("teams")
+    team = town.teams.add_team(town.teams.tenant, "Procurement", *(v.user for v in teams_voters), reader.user)
+    teams_voters[0].client.install(team, by=teams_voters[0].user)
+    town.makes_lead(teams_voters[0], "procurement")
+    teams_voters[0].says_in(team.general, "follow procurement in en")
+    return team.general
+
+
+@pytest.fixture
+def add_maintainers(stage: Town) -> Iterator[AddPeople]:
+    """Makes new people maintainers during the scenario."""
+    joined: list[Person] = []
+
+    def join(*platforms: str, of: str = "") -> list[Person]:
+        people = [stage.member(platform, of or next(stage.organisations)) for platform in platforms]
+        for person in people:
+            assert "You represent" in person.says("join maintainers")
+        joined.extend(people)
+        return people
+
+    yield join
+    for person in joined:
+        stage.secretary.says(f"left {person.mail} yes")
+
+
+@pytest.fixture(scope="module")
+def mailboxes() -> MailHost:
+    """The mailboxes behind the mail server of a module."""
+    return MailHost()
+
+
+@pytest.fixture(scope="module")
+def mail_settings(mailboxes: MailHost) -> Iterator[dict[str, str]]:
+    with MailServerHere(mailboxes) as mail:
+        yield _describe_mail(mail)
+
+
+def _describe_mail(mail: MailServerHere) -> dict[str, str]:
+    return {
+        "PLENARY_SMTP_URL": f"smtp://127.0.0.1:{mail.port}",
+        "PLENARY_MAIL_FROM": "Plenary <bot@example.org>",
+    }
+
+
+def _prepare_new_bot(hatchery: Nursery, folder: Path, given: dict[str, str]) -> Server:
+    """A bot with an empty database, which knows its own address."""
+    server = NursedServer(folder, f"sqlite:///{folder / 'plenary.db'}", given, CLOCKED, nursery=hatchery)
+    server.settings = {**given, "PLENARY_URL": server.url}
+    return server
+
+
+@pytest.fixture
+def mail_only_bot(hatchery: Nursery, tmp_path: Path, host: MailHost) -> Iterator[Server]:
+    """A new bot without chat platforms. Its secretary is `SOL`."""
+    server = NursedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", nursery=hatchery)
+    with MailServerHere(host) as mail:
+        server.settings = {
+            "PLENARY_URL": server.url,
+            "PLENARY_SECRETARIES": f"web:{SOL}",
+            **_describe_mail(mail),
+        }
+        with server:
+            yield server
+
+
+@pytest.fixture
+def town_with_mail(hatchery: Nursery, tmp_path: Path, mail_settings: dict[str, str]) -> Iterator[Town]:
+    """A new town without organisations, which sends mail to `mailboxes`."""
+    with stand_ins() as (slack, teams):
+        given = settings(tmp_path, slack, teams, "logistics") | mail_settings
+        with found_town(_prepare_new_bot(hatchery, tmp_path, given), slack, teams) as town:
+            yield town
+
+
+@pytest.fixture
+def installable_town(hatchery: Nursery, tmp_path: Path) -> Iterator[Town]:
+    """A new town without organisations, whose app other workspaces can install."""
+    with stand_ins() as (slack, teams):
+        given = settings(tmp_path, slack, teams, "logistics") | {
+            "SLACK_CLIENT_ID": slack.app.client_id,
+            "SLACK_CLIENT_SECRET": slack.app.client_secret,
+            "SLACK_SIGNING_SECRET": slack.signing_secret,
+            "SLACK_API_URL": slack.api_url,
+            "PLENARY_SECRET_KEY": "a secret of the operator’s, long and random",
+        }
+        with found_town(_prepare_new_bot(hatchery, tmp_path, given), slack, teams) as town:
+            yield town
+
+
+@contextmanager
+def _run_town_with_keys(hatchery: Nursery, folder: Path, founding: Founding) -> Iterator[Town]:
+    url = founding("logistics", folder)
+    with stand_ins() as (slack, teams):
+        given = {**settings(folder, slack, teams, "logistics"), "PLENARY_KEYS": str(folder / "keys")}
+        with found_town(NursedServer(folder, url, given, CLOCKED, nursery=hatchery), slack, teams) as town:
+            yield town
+
+
+@pytest.fixture(params=["sqlite", "postgres"])
+def own_town(request: pytest.FixtureRequest, hatchery: Nursery, tmp_path: Path) -> Iterator[Town]:
+    """A town for one test, on each database. Its keys and high-water marks are in the folder `keys`."""
+    with _run_town_with_keys(
+        hatchery, tmp_path, request.getfixturevalue(f"{request.param}_founding")
+    ) as town:
+        yield town
+
+
+@pytest.fixture(scope="module")
+def replicas(
+    tmp_path_factory: pytest.TempPathFactory, hatchery: Nursery, postgres_founding: Founding
+) -> Iterator[tuple[Town, Server]]:
+    """A town, and a second process with the same settings and database."""
+    with _run_town_with_keys(hatchery, tmp_path_factory.mktemp("town"), postgres_founding) as town:
+        first, folder = town.server, tmp_path_factory.mktemp("other")
+        with NursedServer(folder, first.database_url, first.settings, HEEDFUL, nursery=hatchery) as other:
+            yield town, other
+        assert '"level": "error"' not in other.log_text()

@@ -21,3 +21,5 @@ MINISTRIES = ("Ministry of Bridges", "Ministry of Harbours")
 """Governmental organisations, for communities that have such a class."""
 FAMILIES = tuple((f"{sea} Federation", f"{sea} North", f"{sea} South") for sea in _SEAS)
 """Related organisations: a parent and its children."""
+SOL = "sol@example.org"
+"""A secretary whom the settings name by mail address."""

@@ -56,6 +56,10 @@ class Person(Protocol):
         ...
 
 
+AddPeople = Callable[..., list[Person]]
+"""Adds one person for each platform that it gets."""
+
+
 def is_note(answer: str) -> bool:
     """Whether it only says that the bot is busy, so that the answer is still to come."""
     return any(words in answer for words in ("I am saving this", "j’enregistre", "lo estoy guardando"))

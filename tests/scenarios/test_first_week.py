@@ -5,11 +5,10 @@ from __future__ import annotations
 import re
 import urllib.request
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-
-import pytest
 
 from tests.rigs.finding import find_in
 from tests.rigs.nursery import NursedServer, Nursery
@@ -113,8 +112,8 @@ class Week:
         self.sees(person)
 
 
-@pytest.fixture
-def week(hatchery: Nursery, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
+@contextmanager
+def set_up(hatchery: Nursery, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
     """The state after `plenary setup`. The secretary has opened the link that it prints."""
     host, clock = MailHost(), tmp_path / "clock"
     days = until_first_day()
@@ -136,18 +135,17 @@ def week(hatchery: Nursery, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
         assert '"level": "error"' not in server.log_text()
 
 
-def test_the_first_week_goes_as_its_page_says(week: tuple[Week, WebPerson]) -> None:
-    office, sol = week
-
-    people = _invited(office, sol)
-    office.later(1)
-    _prepared(office, sol, *people)
-    office.later(1)
-    _decided(office, *people)
-    office.later(1)
-    _asked(office, sol, people[0])
-    office.later(1.3)  # the meeting begins in the afternoon
-    _endorsed(office, sol, *people)
+def test_the_first_week_goes_as_its_page_says(hatchery: Nursery, tmp_path: Path) -> None:
+    with set_up(hatchery, tmp_path) as (office, sol):
+        people = _invited(office, sol)
+        office.later(1)
+        _prepared(office, sol, *people)
+        office.later(1)
+        _decided(office, *people)
+        office.later(1)
+        _asked(office, sol, people[0])
+        office.later(1.3)  # the meeting begins in the afternoon
+        _endorsed(office, sol, *people)
 
     told = {*re.findall(r"`[^`]+`|(?<!\w)\*[^*]+\*", STEPS)}
     assert told - office.done == set()

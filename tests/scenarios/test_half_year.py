@@ -5,7 +5,6 @@ secretary who only presses buttons. `pytest -s` prints every message that each o
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from email.message import EmailMessage
@@ -17,20 +16,12 @@ from tests.scenarios.people import Person, counted, sure, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import CHANNEL, Town
 from tests.scenarios.web_person import WebPerson
-from tests.standins.mail import MailHost, MailServerHere, read_text
+from tests.standins.mail import MailHost, read_text
 
 pytestmark = pytest.mark.lab
-SETTINGS: dict[str, str] = {"PLENARY_MAIL_FROM": "Plenary <bot@example.org>"}
+HAS_MAIL = True
 MEETING = datetime(2027, 4, 20, 12, tzinfo=UTC)
 HOUR, DAY = timedelta(hours=1), timedelta(days=1)
-
-
-@pytest.fixture(scope="module", autouse=True)
-def host() -> Iterator[MailHost]:
-    mails = MailHost()
-    with MailServerHere(mails) as here:
-        SETTINGS["PLENARY_SMTP_URL"] = f"smtp://127.0.0.1:{here.port}"
-        yield mails
 
 
 @dataclass
@@ -164,9 +155,9 @@ def hold_meeting(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPers
 
 
 @pytest.mark.timeout(900)
-def test_everybody_hears_what_they_need_from_joining_to_the_minutes(stage: Town, host: MailHost) -> None:
+def test_everybody_hears_what_they_need_from_joining_to_the_minutes(stage: Town, mailboxes: MailHost) -> None:
     slack, teams, mekong = stage.delegate("slack"), stage.delegate("teams"), next(stage.organisations)
-    mail = MailPerson(stage.server.url, "Sok Dara", "sok@web.example", host=host)
+    mail = MailPerson(stage.server.url, "Sok Dara", "sok@web.example", host=mailboxes)
     diary = Diary(stage, {"slack": slack, "teams": teams, "mail": mail, "secretary": stage.secretary})
 
     try:

@@ -4,24 +4,22 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
 
 from tests.adapters.web.rig import Browser, Page
-from tests.rigs.nursery import NursedServer, Nursery
+from tests.rigs.nursery import NursedServer
 from tests.rigs.waiting import until
 from tests.scenarios.names import ORGANISATIONS, PEOPLE
 from tests.scenarios.people import counted
 from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.town import CLOCKED, Town, found_town, settings, stand_ins
+from tests.scenarios.town import Town
 from tests.standins.slack import FakeSlack
 
 pytestmark = pytest.mark.lab
 TEAMS = [f"T1PARTNER{number:02}" for number in range(12)]
-KEY = "a secret of the operator’s, long and random"
 
 
 @dataclass
@@ -80,24 +78,6 @@ def follow(browser: Browser, address: str) -> Page:
     return browser.get(address.removeprefix(browser.url))
 
 
-@pytest.fixture
-def partners(hatchery: Nursery, tmp_path: Path) -> Iterator[Partners]:
-    with stand_ins() as (slack, teams):
-        given = settings(tmp_path, slack, teams, "logistics")
-        server = NursedServer(
-            tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", given, CLOCKED, nursery=hatchery
-        )
-        app = {
-            "SLACK_CLIENT_ID": slack.app.client_id,
-            "SLACK_CLIENT_SECRET": slack.app.client_secret,
-            "SLACK_SIGNING_SECRET": slack.signing_secret,
-            "SLACK_API_URL": slack.api_url,
-        }
-        server.settings = {**given, **app, "PLENARY_SECRET_KEY": KEY, "PLENARY_URL": server.url}
-        with found_town(server, slack, teams) as town:
-            yield Partners(town)
-
-
 def _listed(partners: Partners) -> None:
     """Makes everybody the delegate of an organisation on the list."""
     clerk = partners.town.secretary
@@ -124,7 +104,8 @@ def _admitted(partners: Partners) -> None:
         assert "Welcome to Training" in person.says("join training")
 
 
-def test_workspaces_install_the_app_and_a_vote_outlives_that_some_leave(partners: Partners) -> None:
+def test_workspaces_install_the_app_and_a_vote_outlives_that_some_leave(installable_town: Town) -> None:
+    partners = Partners(installable_town)
     town, clerk = partners.town, partners.town.secretary
     _listed(partners)
     _admitted(partners)
@@ -161,7 +142,8 @@ def test_workspaces_install_the_app_and_a_vote_outlives_that_some_leave(partners
     assert re.search(r"\b5 for, 7 against", sheet), sheet
 
 
-def test_a_link_to_install_works_once_and_in_its_own_browser(partners: Partners) -> None:
+def test_a_link_to_install_works_once_and_in_its_own_browser(installable_town: Town) -> None:
+    partners = Partners(installable_town)
     partners.add(TEAMS[0])
     browser, other = Browser(partners.town.server.url), Browser(partners.town.server.url)
     back = partners.agreed(browser, TEAMS[0])
@@ -176,7 +158,8 @@ def test_a_link_to_install_works_once_and_in_its_own_browser(partners: Partners)
     assert "Nothing was installed" in browser.get("/slack/oauth_redirect?error=access_denied").text
 
 
-def test_no_token_stands_in_the_database_the_log_or_a_backup(partners: Partners, tmp_path: Path) -> None:
+def test_no_token_stands_in_the_database_the_log_or_a_backup(installable_town: Town, tmp_path: Path) -> None:
+    partners = Partners(installable_town)
     partners.add(TEAMS[0])
     partners.install(TEAMS[0])
     server = partners.town.server

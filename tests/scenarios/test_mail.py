@@ -3,33 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from pathlib import Path
-
-import pytest
 
 from tests.adapters.web.rig import Browser
 from tests.rigs.finding import find_in
-from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import Server
 from tests.rigs.waiting import until
-from tests.standins.mail import MailHost, MailServerHere, read_text
-
-SOL = "sol@example.org"
-
-
-@pytest.fixture
-def server(tmp_path: Path, host: MailHost, hatchery: Nursery) -> Iterator[Server]:
-    with MailServerHere(host) as here:
-        made = NursedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", nursery=hatchery)
-        made.settings = {
-            "PLENARY_URL": made.url,
-            "PLENARY_SECRETARIES": f"web:{SOL}",
-            "PLENARY_SMTP_URL": f"smtp://127.0.0.1:{here.port}",
-            "PLENARY_MAIL_FROM": "Plenary <bot@example.org>",
-        }
-        with made:
-            yield made
+from tests.scenarios.names import SOL
+from tests.standins.mail import MailHost, read_text
 
 
 def found(host: MailHost, pattern: str) -> str:
@@ -37,20 +17,20 @@ def found(host: MailHost, pattern: str) -> str:
 
 
 def test_a_secretary_with_only_a_mailbox_signs_in_and_is_written_to_once_though_an_answer_is_lost(
-    server: Server, host: MailHost
+    mail_only_bot: Server, host: MailHost
 ) -> None:
     until(lambda: host.received)
     assert host.received[0]["Subject"].startswith("Plenary is ready for")
-    welcomed = Browser(server.url)
-    welcome = found(host, rf"{re.escape(server.url)}(/sign-in\?code=\S+)>")
+    welcomed = Browser(mail_only_bot.url)
+    welcome = found(host, rf"{re.escape(mail_only_bot.url)}(/sign-in\?code=\S+)>")
     assert "Sign out" in welcomed.press(welcomed.get(welcome), "Sign in").text
     host.received.clear()
 
-    sol = Browser(server.url)
+    sol = Browser(mail_only_bot.url)
     form = sol.get("/sign-in").form("mail")
     sol.post(form.action, {**form.fields, "mail": SOL})
     until(lambda: len(host.received) == 1)
-    link = found(host, rf"{re.escape(server.url)}(/sign-in\?code=\S+)>")
+    link = found(host, rf"{re.escape(mail_only_bot.url)}(/sign-in\?code=\S+)>")
     assert "Sign out" in sol.press(sol.get(link), "Sign in").text
     assert f"You get mail at {SOL}" in sol.says("mail").text
 
@@ -69,13 +49,13 @@ def test_a_secretary_with_only_a_mailbox_signs_in_and_is_written_to_once_though_
 
 
 def test_a_member_writes_to_the_secretariat_and_gets_its_reply_by_mail(
-    server: Server, host: MailHost
+    mail_only_bot: Server, host: MailHost
 ) -> None:
     def open_mail(words: str, link: str) -> str:
         until(lambda: host.received and words in host.received[-1]["Subject"])
-        return found(host, rf"{link}\W*{re.escape(server.url)}([^\s>]+)")
+        return found(host, rf"{link}\W*{re.escape(mail_only_bot.url)}([^\s>]+)")
 
-    sol, ana = Browser(server.url), Browser(server.url)
+    sol, ana = Browser(mail_only_bot.url), Browser(mail_only_bot.url)
     sol.press(sol.get(open_mail("Plenary is ready", "")), "Sign in")
     sol.says("add organisation “Atlas Aid” as ngo")
     sol.says("invite “Atlas Aid” Ana Reyes ana@example.org")

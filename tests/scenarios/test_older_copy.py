@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import shutil
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -12,12 +12,11 @@ from typing import Any
 import pytest
 
 from tests.rigs.databases import PostgresServer
-from tests.rigs.nursery import NursedServer, Nursery
-from tests.scenarios.conftest import Founding
+from tests.rigs.nursery import NursedServer
 from tests.scenarios.people import Person, counted
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.town import CLOCKED, PLATFORMS, Town, found_town, settings, stand_ins
+from tests.scenarios.town import PLATFORMS, Town
 from tests.scenarios.web_person import WebPerson
 
 pytestmark = pytest.mark.lab
@@ -52,30 +51,24 @@ class Copied:
         return said[: said.index(" have voted")].rpartition(" of ")[0].rpartition(" ")[2]
 
 
-@pytest.fixture(params=["sqlite", "postgres"])
-def copied(request: pytest.FixtureRequest, tmp_path: Path, hatchery: Nursery) -> Iterator[Copied]:
-    """Delegates on every platform are in the group, and then the copy is made."""
-    founding: Founding = request.getfixturevalue(f"{request.param}_founding")
-    url = founding("logistics", tmp_path)
-    with stand_ins() as (slack, teams):
-        given = {**settings(tmp_path, slack, teams, "logistics"), "PLENARY_KEYS": str(tmp_path / "keys")}
-        server = NursedServer(tmp_path, url, given, CLOCKED, nursery=hatchery)
-        with found_town(server, slack, teams) as town:
-            voters = {platform: town.delegate(platform) for platform in PLATFORMS}
-            for voter in voters.values():
-                voter.says(f"join {GROUP}")
-            kept = town.opens(GROUP, "Is this one kept?")
-            for voter in voters.values():
-                voter.says(f"vote {kept}")
-            server.stop()
-            back = _copy(request, server)
-            server.start()
-            yield Copied(town, server, voters, kept, tmp_path / "keys", back)
+def make_copy(town: Town, request: pytest.FixtureRequest) -> Copied:
+    """Delegates on every platform join the group, and then the copy is made."""
+    voters = {platform: town.delegate(platform) for platform in PLATFORMS}
+    for voter in voters.values():
+        voter.says(f"join {GROUP}")
+    kept = town.opens(GROUP, "Is this one kept?")
+    for voter in voters.values():
+        voter.says(f"vote {kept}")
+    server = town.server
+    server.stop()
+    back = _copy(request, server)
+    server.start()
+    return Copied(town, server, voters, kept, server.folder / "keys", back)
 
 
 def _copy(request: pytest.FixtureRequest, server: NursedServer) -> Callable[[], None]:
     """Copies the database of a stopped server. Returns a function that puts the copy in its place."""
-    if request.param == "sqlite":
+    if server.database_url.startswith("sqlite"):
         file = Path(server.database_url.removeprefix("sqlite:///"))
         copy = shutil.copy(file, file.with_suffix(".copy"))
         return lambda: shutil.copy(copy, file) and None
@@ -89,7 +82,10 @@ def _copy(request: pytest.FixtureRequest, server: NursedServer) -> Callable[[], 
     return put_back
 
 
-def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(copied: Copied) -> None:
+def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(
+    own_town: Town, request: pytest.FixtureRequest
+) -> None:
+    copied = make_copy(own_town, request)
     before = copied.opens("Is this one gone?")
     for voter in copied.voters.values():
         voter.says(f"vote {before}")
@@ -112,7 +108,10 @@ def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(copied: Cop
         assert counted(copied.voters[platform].presses("No", "Is this one kept?"), "No")
 
 
-def test_without_the_marks_a_vote_gets_an_old_number_and_no_ballot_of_the_old_one(copied: Copied) -> None:
+def test_without_the_marks_a_vote_gets_an_old_number_and_no_ballot_of_the_old_one(
+    own_town: Town, request: pytest.FixtureRequest
+) -> None:
+    copied = make_copy(own_town, request)
     question, ranking = copied.opens("Is this one gone?"), copied.opens("Where was it?", CITIES)
     for voter in copied.voters.values():
         voter.says(f"vote {question}")
@@ -131,8 +130,9 @@ def test_without_the_marks_a_vote_gets_an_old_number_and_no_ballot_of_the_old_on
 
 
 def test_without_the_marks_what_was_open_goes_on_and_a_form_is_for_the_votes_that_it_showed(
-    copied: Copied,
+    own_town: Town, request: pytest.FixtureRequest
 ) -> None:
+    copied = make_copy(own_town, request)
     ranking = copied.opens("Where was it?", CITIES)
     for voter in copied.voters.values():
         assert "Where was it?" in voter.says(f"fill {ranking}")
@@ -151,7 +151,10 @@ def test_without_the_marks_what_was_open_goes_on_and_a_form_is_for_the_votes_tha
         assert counted(voter.presses("No", "Is this one kept?"), "No")
 
 
-def test_whoever_presses_a_button_from_before_there_were_stamps_is_asked(copied: Copied) -> None:
+def test_whoever_presses_a_button_from_before_there_were_stamps_is_asked(
+    own_town: Town, request: pytest.FixtureRequest
+) -> None:
+    copied = make_copy(own_town, request)
     vote = copied.opens("Is this one new?")
 
     for platform, voter in copied.voters.items():

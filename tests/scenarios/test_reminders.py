@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from dataclasses import dataclass, field
 from email.message import EmailMessage
-from pathlib import Path
 
 import pytest
 
 from tests.rigs.finding import code_in
-from tests.rigs.nursery import NursedServer, Nursery
+from tests.rigs.nursery import NursedServer
 from tests.rigs.waiting import until
 from tests.scenarios.names import ORGANISATIONS, PEOPLE
 from tests.scenarios.people import Person
-from tests.scenarios.town import CLOCKED, OTHER_TEAM, TEAM, Town, found_town, settings, stand_ins
+from tests.scenarios.town import OTHER_TEAM, TEAM, Town
 from tests.scenarios.web_person import WebPerson
-from tests.standins.mail import MailHost, MailServerHere
+from tests.standins.mail import MailHost
 
 pytestmark = pytest.mark.lab
 HEADER = "name,class,parent,votes,delegate,alternate,mail,language\n"
@@ -127,24 +125,6 @@ class Dozen:
         return until(lambda: said if not _on_their_way(said := self.desk()) else "")
 
 
-@pytest.fixture
-def dozen(hatchery: Nursery, tmp_path: Path) -> Iterator[Dozen]:
-    host = MailHost()
-    with stand_ins() as (slack, teams), MailServerHere(host) as here:
-        given = settings(tmp_path, slack, teams, "logistics")
-        server = NursedServer(
-            tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", given, CLOCKED, nursery=hatchery
-        )
-        server.settings = {
-            **given,
-            "PLENARY_URL": server.url,
-            "PLENARY_SMTP_URL": f"smtp://127.0.0.1:{here.port}",
-            "PLENARY_MAIL_FROM": "Plenary <bot@example.org>",
-        }
-        with found_town(server, slack, teams) as town:
-            yield Dozen(town, host)
-
-
 def _count(said: str, words: str) -> int:
     found = re.search(words, said)
     return int(found[1]) if found else 0
@@ -198,7 +178,10 @@ def _reminded(dozen: Dozen) -> str:
     return dozen.town.secretary.fills()
 
 
-def test_the_desk_counts_whom_reminders_have_reached_and_names_the_six_whom_none_can(dozen: Dozen) -> None:
+def test_the_desk_counts_whom_reminders_have_reached_and_names_the_six_whom_none_can(
+    town_with_mail: Town, mailboxes: MailHost
+) -> None:
+    dozen = Dozen(town_with_mail, mailboxes)
     _listed(dozen)
     assert _unreached(dozen.desk()) == 12
 

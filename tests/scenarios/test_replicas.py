@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import sys
 import time
 import urllib.request
-from collections.abc import Iterator
 from contextlib import closing
 
 import psycopg
@@ -14,39 +12,14 @@ import pytest
 from adapters.community import find
 from tests.rigs.databases import libpq_url
 from tests.rigs.finding import code_in
-from tests.rigs.nursery import NursedServer, Nursery
-from tests.rigs.server import ROOT, Server
+from tests.rigs.server import Server
 from tests.rigs.waiting import PATIENCE
-from tests.scenarios.conftest import Founding
 from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.town import CLOCKED, TEAM, Town, settings, stand_ins
+from tests.scenarios.town import TEAM, Town
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack.delivery import post
 
 pytestmark = pytest.mark.lab
-
-HEEDFUL = (sys.executable, str(ROOT / "tests" / "rigs" / "heedful.py"))
-
-
-@pytest.fixture(scope="module")
-def pair(
-    tmp_path_factory: pytest.TempPathFactory, hatchery: Nursery, postgres_founding: Founding
-) -> Iterator[tuple[Town, Server]]:
-    """A town with a second process with the same settings."""
-    folder = tmp_path_factory.mktemp("town")
-    url = postgres_founding("logistics", folder)
-    with stand_ins() as (slack, teams):
-        given = {**settings(folder, slack, teams, "logistics"), "PLENARY_KEYS": str(folder / "keys")}
-        (folder / "other").mkdir()
-        with (
-            NursedServer(folder, url, given, CLOCKED, nursery=hatchery) as server,
-            NursedServer(folder / "other", url, given, HEEDFUL, nursery=hatchery) as other,
-        ):
-            made = Town(server, slack, teams, folder / "clock")
-            made.admit()
-            yield made, other
-        made.assert_nothing_went_wrong()
-        assert '"level": "error"' not in other.log_text()
 
 
 def elsewhere(town: Town, person: SlackPerson, other: Server) -> SlackPerson:
@@ -60,8 +33,8 @@ def browser(person: WebPerson, other: Server) -> WebPerson:
     return WebPerson(other.url, person.name, person.mail, person.language, jar=person.jar)
 
 
-def test_codes_and_sessions_of_one_process_hold_in_the_other(pair: tuple[Town, Server]) -> None:
-    town, other = pair
+def test_codes_and_sessions_of_one_process_hold_in_the_other(replicas: tuple[Town, Server]) -> None:
+    town, other = replicas
     organisation = next(town.organisations)
     invited = code_in(town.secretary.says(f"invite “{organisation}” Mira Novak mira@web.example"))
     person = WebPerson(other.url, "Mira Novak", "mira@web.example")
@@ -72,8 +45,8 @@ def test_codes_and_sessions_of_one_process_hold_in_the_other(pair: tuple[Town, S
     assert organisation in browser(person, town.server).says("me")
 
 
-def test_a_page_open_on_one_hears_of_a_ballot_on_the_other(pair: tuple[Town, Server]) -> None:
-    town, other = pair
+def test_a_page_open_on_one_hears_of_a_ballot_on_the_other(replicas: tuple[Town, Server]) -> None:
+    town, other = replicas
     voter, watcher = town.delegate("slack"), town.delegate("web")
     number = town.opens("training", "Do they hear?", voter, watcher, closes="in 20d")
     page = browser(watcher, other)
@@ -88,8 +61,8 @@ def test_a_page_open_on_one_hears_of_a_ballot_on_the_other(pair: tuple[Town, Ser
         assert next(line for line in stream if b'"cast": 1' in line)
 
 
-def test_the_same_request_at_both_is_carried_out_once(pair: tuple[Town, Server]) -> None:
-    town, other = pair
+def test_the_same_request_at_both_is_carried_out_once(replicas: tuple[Town, Server]) -> None:
+    town, other = replicas
     lead = town.secretary
 
     first = lead.client.command(lead.user, "/wg", "motion training “Only once?” closes in 5d")
@@ -103,8 +76,8 @@ def test_the_same_request_at_both_is_carried_out_once(pair: tuple[Town, Server])
     assert drafts == (1,)
 
 
-def test_what_is_loaded_beside_them_is_known_to_both_at_once(pair: tuple[Town, Server]) -> None:
-    town, other = pair
+def test_what_is_loaded_beside_them_is_known_to_both_at_once(replicas: tuple[Town, Server]) -> None:
+    town, other = replicas
     file = town.server.folder / "renamed.yaml"
     file.write_text(find("logistics")[0].replace("{en: Training,", "{en: Training together,"), "utf-8")
 

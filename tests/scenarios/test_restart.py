@@ -10,7 +10,6 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Iterator
 from http.client import HTTPConnection
 from pathlib import Path
 
@@ -23,14 +22,8 @@ pytestmark = pytest.mark.lab
 ACTIVATED = (sys.executable, str(ROOT / "tests" / "rigs" / "activated.py"))
 
 
-@pytest.fixture
-def held() -> Iterator[socket.socket]:
-    """A listening socket that stays open across restarts."""
-    with socket.create_server(("127.0.0.1", 0), backlog=128) as listening:
-        yield listening
-
-
-def test_no_connection_is_refused_while_the_bot_restarts(held: socket.socket, tmp_path: Path) -> None:
+def test_no_connection_is_refused_while_the_bot_restarts(tmp_path: Path) -> None:
+    held = socket.create_server(("127.0.0.1", 0), backlog=128)  # stays open across restarts
     port = held.getsockname()[1]
     command = (*ACTIVATED, str(held.fileno()), *SERVE)
     url = f"sqlite:///{tmp_path / 'plenary.db'}"
@@ -47,7 +40,7 @@ def test_no_connection_is_refused_while_the_bot_restarts(held: socket.socket, tm
             time.sleep(0.02)
 
     asking = threading.Thread(target=ask)
-    with server:
+    with held, server:
         asking.start()
         before = until(lambda: len(answers))
         assert server.stop() == 0

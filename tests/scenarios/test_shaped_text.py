@@ -5,24 +5,19 @@ from __future__ import annotations
 import html
 import io
 import re
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
 import docx
 import pytest
-from sqlalchemy import NullPool, create_engine, select
 
 from adapters.documents import Document, write_document
 from adapters.mail.render import Writer
 from adapters.text.catalogues import load_speeches
-from store.schema.groups import updates
 from tests.rigs.waiting import until
+from tests.scenarios.authors import Authors
 from tests.scenarios.people import counted, told
-from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import CHANNEL, TEAM, Town
-from tests.scenarios.web_person import WebPerson
 from tests.standins.teams import text_of
 
 REPORT = "https://example.org/files/Report%20(final).pdf"
@@ -72,39 +67,8 @@ def rich_text(first: str) -> dict[str, Any]:
     return {"type": "rich_text", "elements": [section(f"{first}The pilot is finished.\n"), *lists]}
 
 
-@dataclass
-class Members:
-    town: Town
-    slack: SlackPerson
-    teams: TeamsPerson
-    web: WebPerson
-
-    def list_updates(self) -> list[Any]:
-        with create_engine(self.town.server.database_url, poolclass=NullPool).connect() as connection:
-            return list(connection.execute(select(updates).order_by(updates.c.id)))
-
-    def write_in_slack(self, text: str, **more: Any) -> str:
-        """Writes in the private conversation, and returns the answer."""
-        seen = len(self.slack.direct())
-        self.slack.client.say(self.slack.user, text, alter=lambda payload: payload["event"].update(more))
-        return until(lambda: self.slack.reads()[seen:])[-1]
-
-    def find_own_message(self, channel: str) -> Any:
-        return [m for m in self.town.slack.messages(TEAM, channel) if m.author == self.slack.user][-1]
-
-
-@pytest.fixture(scope="module")
-def members(town: Town) -> Members:
-    on_slack, on_teams, on_web = (town.delegate(platform) for platform in ("slack", "teams", "web"))
-    for person in (on_slack, on_teams, on_web):
-        person.says("join training")
-    town.secretary.says("follow training in en", channel=CHANNEL)
-    town.settle()
-    return Members(town, on_slack, on_teams, on_web)
-
-
-def paste(members: Members, way: str) -> None:
-    slack, teams = members.slack, members.teams
+def paste(authors: Authors, way: str) -> None:
+    slack, teams = authors.slack, authors.teams
     match way:
         case "slack-command":
             slack.client.command(slack.user, "/wg", f"update training {MRKDWN}", raw=True)
@@ -112,41 +76,41 @@ def paste(members: Members, way: str) -> None:
             twin = {"attachments": [{"contentType": "text/html", "content": HTML}]}
             teams.says(re.sub("<.*?>", "", HTML), activity=twin)
         case "slack-message":
-            members.write_in_slack(f"update training {MRKDWN}", blocks=[rich_text("update training ")])
+            authors.write_in_slack(f"update training {MRKDWN}", blocks=[rich_text("update training ")])
         case "teams-markdown":
             teams.says(f"update training {MARKDOWN}")
         case "slack-modal":
             slack.says("update training")
             slack.client.submit(slack.user, values={"text": rich_text("")})
         case _:
-            members.web.says("update training")
-            members.web.fills(text=FROM_WORD)
+            authors.web.says("update training")
+            authors.web.fills(text=FROM_WORD)
 
 
 @pytest.mark.parametrize(
     "way", ["slack-command", "teams-html", "slack-message", "teams-markdown", "slack-modal", "web"]
 )
 def test_an_update_with_lists_bold_words_and_awkward_links_looks_the_same_everywhere(
-    stage: Town, members: Members, way: str
+    stage: Town, authors: Authors, way: str
 ) -> None:
-    before = len(members.list_updates())
-    paste(members, way)
-    (update,) = until(lambda: members.list_updates()[before:])
+    before = len(authors.list_updates())
+    paste(authors, way)
+    (update,) = until(lambda: authors.list_updates()[before:])
 
-    members.slack.says(f"history {update.id}")
-    in_slack = members.slack.private()[-1]
+    authors.slack.says(f"history {update.id}")
+    in_slack = authors.slack.private()[-1]
     assert LINES in stage.slack.text_of(in_slack)
     assert re.findall(r"'url': '([^']*)'", repr(in_slack.content)) == [REPORT, STOCK, DRAFTS]
     assert re.search(r"'Next: ?', 'style': {'bold': True}", repr(in_slack.content))
 
-    members.teams.says(f"history {update.id}")
-    in_teams = members.teams.chat()[-1]
+    authors.teams.says(f"history {update.id}")
+    in_teams = authors.teams.chat()[-1]
     assert LINES in text_of(in_teams)
     links = re.findall(r"\]\((\S+?)\)", repr(in_teams.card))
     assert links == [REPORT.replace("(", "%28").replace(")", "%29"), STOCK, DRAFTS]
 
-    members.web.says(f"history {update.id}")
-    assert {REPORT, STOCK, DRAFTS} <= {address for *_, address in members.web.front.links}
+    authors.web.says(f"history {update.id}")
+    assert {REPORT, STOCK, DRAFTS} <= {address for *_, address in authors.web.front.links}
 
     speech = load_speeches()("en")
     card = speech.card("Training", speech.prose(update.text))
@@ -170,13 +134,13 @@ def test_an_update_with_lists_bold_words_and_awkward_links_looks_the_same_everyw
     assert b"/LI" in pdf
 
 
-def test_files_are_linked_or_said_to_be_left_out(stage: Town, members: Members) -> None:
+def test_files_are_linked_or_said_to_be_left_out(stage: Town, authors: Authors) -> None:
     stock = {"name": "stock.xlsx", "permalink": "https://example.org/stock.xlsx"}
-    answer = members.write_in_slack("update training Our figures", files=[stock, {"name": "map.png"}])
+    answer = authors.write_in_slack("update training Our figures", files=[stock, {"name": "map.png"}])
     assert "I keep only a link to stock.xlsx. Others may need access" in answer
     assert "I left out map.png" in answer
-    assert members.list_updates()[-1].text == "Our figures\n\n[stock.xlsx](https://example.org/stock.xlsx)"
-    assert "I left out stock.xlsx" in members.write_in_slack("groups", files=[stock])
+    assert authors.list_updates()[-1].text == "Our figures\n\n[stock.xlsx](https://example.org/stock.xlsx)"
+    assert "I left out stock.xlsx" in authors.write_in_slack("groups", files=[stock])
 
     plan = {
         "contentType": "reference",
@@ -184,23 +148,23 @@ def test_files_are_linked_or_said_to_be_left_out(stage: Town, members: Members) 
         "contentUrl": "https://example.org/Our plan.docx",
     }
     picture = {"contentType": "image/*", "contentUrl": "https://example.org/v3/attachments/1"}
-    answer = members.teams.says("update training Our plan", activity={"attachments": [plan, picture]})
+    answer = authors.teams.says("update training Our plan", activity={"attachments": [plan, picture]})
     assert "I left out an attachment" in answer
-    assert members.list_updates()[-1].text == "Our plan\n\n[Plan.docx](https://example.org/Our%20plan.docx)"
+    assert authors.list_updates()[-1].text == "Our plan\n\n[Plan.docx](https://example.org/Our%20plan.docx)"
 
 
 def test_slacks_codes_for_people_and_channels_become_words_that_notify_nobody(
-    stage: Town, members: Members
+    stage: Town, authors: Authors
 ) -> None:
-    members.write_in_slack(
-        f"update training Ask <@{members.slack.user}> in <#C0GENERAL|> or <#C1|depot> <!here>"
+    authors.write_in_slack(
+        f"update training Ask <@{authors.slack.user}> in <#C0GENERAL|> or <#C1|depot> <!here>"
     )
 
-    assert members.list_updates()[-1].text == f"Ask @{members.slack.name} in #general or #depot @here"
+    assert authors.list_updates()[-1].text == f"Ask @{authors.slack.name} in #general or #depot @here"
 
 
-def test_the_channel_shows_the_lines_of_an_update(stage: Town, members: Members) -> None:
-    members.slack.says("update training Done:\n• module A\nNot done:\n• module B")
+def test_the_channel_shows_the_lines_of_an_update(stage: Town, authors: Authors) -> None:
+    authors.slack.says("update training Done:\n• module A\nNot done:\n• module B")
 
     until(
         lambda: any(
@@ -210,36 +174,36 @@ def test_the_channel_shows_the_lines_of_an_update(stage: Town, members: Members)
     )
 
 
-def test_a_shortened_update_links_to_the_whole_address_or_not_at_all(stage: Town, members: Members) -> None:
+def test_a_shortened_update_links_to_the_whole_address_or_not_at_all(stage: Town, authors: Authors) -> None:
     link = "https://docs.example.org/document/d/1AbCdEfGhIjKlMnOpQrStUvWxYz0123456789abcdefg/edit"
-    members.slack.says(f"update training {link} is our report")
+    authors.slack.says(f"update training {link} is our report")
 
     for command in ("updates", "updates training"):
-        members.slack.says(command)
-        assert re.findall(r"'url': '(https://docs[^']*)'", repr(members.slack.private()[-1].content)) == [
+        authors.slack.says(command)
+        assert re.findall(r"'url': '(https://docs[^']*)'", repr(authors.slack.private()[-1].content)) == [
             link
         ]
 
 
-def test_a_text_that_begins_with_a_number_is_no_list_in_teams(stage: Town, members: Members) -> None:
-    members.teams.says(f"update training 1. Mai is a holiday, see {STOCK}")
+def test_a_text_that_begins_with_a_number_is_no_list_in_teams(stage: Town, authors: Authors) -> None:
+    authors.teams.says(f"update training 1. Mai is a holiday, see {STOCK}")
 
-    assert r"'1\\. Mai is a holiday" in repr(members.teams.chat()[-1].card)
-    assert "1. Mai is a holiday" in members.teams.says("updates training")
+    assert r"'1\\. Mai is a holiday" in repr(authors.teams.chat()[-1].card)
+    assert "1. Mai is a holiday" in authors.teams.says("updates training")
 
 
-def test_an_oversized_text_is_refused(stage: Town, members: Members, platform: str) -> None:
-    before = len(members.list_updates())
-    person = getattr(members, platform)
+def test_an_oversized_text_is_refused(stage: Town, authors: Authors, platform: str) -> None:
+    before = len(authors.list_updates())
+    person = getattr(authors, platform)
 
     assert "Too long" in person.says("update training " + "word " * 1000)
     assert "Too long" in person.says("update training " + "word " * 22_000)
-    assert len(members.list_updates()) == before
+    assert len(authors.list_updates()) == before
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
-def test_a_form_names_its_limit_and_keeps_a_longer_text(stage: Town, members: Members, platform: str) -> None:
-    person, text = getattr(members, platform), f"{'word ' * 700}{platform}"
+def test_a_form_names_its_limit_and_keeps_a_longer_text(stage: Town, authors: Authors, platform: str) -> None:
+    person, text = getattr(authors, platform), f"{'word ' * 700}{platform}"
     assert "At most 3000 characters" in person.says("update training")
 
     assert "Too long: 3505 characters of 3000" in person.fills(text=text)
@@ -254,8 +218,8 @@ def test_a_form_names_its_limit_and_keeps_a_longer_text(stage: Town, members: Me
 
 
 @pytest.mark.parametrize("where", ["private", "channel", "teams"])
-def test_editing_the_message_edits_its_update(stage: Town, members: Members, where: str) -> None:
-    slack, teams, before = members.slack, members.teams, len(members.list_updates())
+def test_editing_the_message_edits_its_update(stage: Town, authors: Authors, where: str) -> None:
+    slack, teams, before = authors.slack, authors.teams, len(authors.list_updates())
     mention = f"<@{stage.slack.world.workspaces[TEAM].bot_user}> " if where == "channel" else ""
     words = f"update training 14 pallets, {where}"
     if where == "teams":
@@ -263,8 +227,8 @@ def test_editing_the_message_edits_its_update(stage: Town, members: Members, whe
     elif where == "channel":
         slack.client.mention(slack.user, CHANNEL, words)
     else:
-        members.write_in_slack(words)
-    until(lambda: members.list_updates()[before:])
+        authors.write_in_slack(words)
+    until(lambda: authors.list_updates()[before:])
 
     for count in (41, 14, 41):
         words = f"{mention}update training {count} pallets, {where}"
@@ -272,22 +236,22 @@ def test_editing_the_message_edits_its_update(stage: Town, members: Members, whe
             teams.client.edit(teams.answered, words)
         else:
             slack.client.rewrite(
-                members.find_own_message(CHANNEL if mention else slack.direct()[-1].channel), words
+                authors.find_own_message(CHANNEL if mention else slack.direct()[-1].channel), words
             )
         until(
             lambda count=count: (
-                [u.text for u in members.list_updates()[before:]] == [f"{count} pallets, {where}"]
+                [u.text for u in authors.list_updates()[before:]] == [f"{count} pallets, {where}"]
             )
         )
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
-def test_editing_the_message_changes_its_preview(stage: Town, members: Members, platform: str) -> None:
-    person, before = getattr(members, platform), len(members.list_updates())
+def test_editing_the_message_changes_its_preview(stage: Town, authors: Authors, platform: str) -> None:
+    person, before = getattr(authors, platform), len(authors.list_updates())
     words = f"update Training of trainers took place in Gomma, {platform}"
-    assert "Post this to Training?" in (members.write_in_slack if platform == "slack" else person.says)(words)
+    assert "Post this to Training?" in (authors.write_in_slack if platform == "slack" else person.says)(words)
 
-    typed = members.find_own_message(person.direct()[-1].channel) if platform == "slack" else person.answered
+    typed = authors.find_own_message(person.direct()[-1].channel) if platform == "slack" else person.answered
     (person.client.rewrite if platform == "slack" else person.client.edit)(
         typed, words.replace("Gomma", "Goma")
     )
@@ -295,22 +259,22 @@ def test_editing_the_message_changes_its_preview(stage: Town, members: Members, 
     assert not any("Gomma" in message for message in person.reads())
     person.presses("Post it", "Goma")
 
-    assert [u.text for u in members.list_updates()[before:]] == [
+    assert [u.text for u in authors.list_updates()[before:]] == [
         f"Training of trainers took place in Goma, {platform}"
     ]
 
 
-def test_other_edited_messages_do_nothing_again(stage: Town, members: Members) -> None:
-    slack, teams = members.slack, members.teams
+def test_other_edited_messages_do_nothing_again(stage: Town, authors: Authors) -> None:
+    slack, teams = authors.slack, authors.teams
     number = stage.opens("training", "Do we sell the van?")
     slack.client.mention(slack.user, CHANNEL, f"vote {number} yes")
-    ballot = members.find_own_message(CHANNEL)
+    ballot = authors.find_own_message(CHANNEL)
     until(lambda: counted(slack.says(f"vote {number}"), "Yes"))
     teams.says(f"vote {number} yes")
     typed = teams.answered
     assert all(counted(person.says(f"vote {number} no"), "No") for person in (slack, teams))
     slack.client.mention(slack.user, CHANNEL, "poll Do we meet on Mondy?")
-    poll, seen = members.find_own_message(CHANNEL), len(slack.private())
+    poll, seen = authors.find_own_message(CHANNEL), len(slack.private())
 
     slack.client.rewrite(ballot, f"{ballot.text}.")
     slack.client.rewrite(poll, poll.text.replace("Mondy", "Monday"))
@@ -323,13 +287,13 @@ def test_other_edited_messages_do_nothing_again(stage: Town, members: Members) -
     assert not any("Monday" in stage.slack.text_of(message) for message in polls)
 
 
-def test_any_message_can_be_posted_as_an_update_from_its_menu(stage: Town, members: Members) -> None:
-    slack, teams = members.slack, members.teams
+def test_any_message_can_be_posted_as_an_update_from_its_menu(stage: Town, authors: Authors) -> None:
+    slack, teams = authors.slack, authors.teams
     message, _ = slack.client.talk(slack.user, CHANNEL, MRKDWN)
     slack.client.shortcut(slack.user, message, "post_as_update")
     until(lambda: any("Post this to Training?" in stage.slack.text_of(m) for m in slack.private()[-1:]))
     assert "update posted" in slack.presses("Post it", "The pilot")
-    assert members.list_updates()[-1].text == MARKDOWN
+    assert authors.list_updates()[-1].text == MARKDOWN
 
     teams.says("help")
     typed = next(m for m in reversed(stage.teams.log.all()) if m.by is teams.user)

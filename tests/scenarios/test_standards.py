@@ -25,21 +25,13 @@ def _cast(number: int, people: Sequence[Person], *choices: str) -> None:
         assert counted(person.says(f"vote {number} {choice}"))
 
 
-@pytest.fixture(scope="module")
-def members(town: Town) -> list[Person]:
-    """Eight organisations in the Formats Group, each with a delegate, on every platform."""
-    platforms = ("slack", "teams", "web", "slack", "web", "web", "web", "web")
-    people = [town.delegate(platform) for platform in platforms]
-    for person in people:
-        assert "You represent" in person.says("join formats")
-    return people
-
-
-def test_a_confidential_approval_shows_how_many_and_never_who(stage: Town, members: list[Person]) -> None:
+def test_a_confidential_approval_shows_how_many_and_never_who(
+    stage: Town, formats_group: list[Person]
+) -> None:
     francophone = stage.delegate("teams", locale="fr-FR")
     assert "Groupe Formats" in francophone.says("rejoindre “Groupe Formats”")
     number = open_motion(stage.secretary, "formats “Who edits?” “Ana” “Bo” “Cleo” “Dara” as editors")
-    slack, teams, web, typist, *_ = members
+    slack, teams, web, typist, *_ = formats_group
 
     for person, approved in ((slack, "a,b"), (teams, "b,c"), (web, "b")):
         form = person.says(f"fill {number}")
@@ -64,12 +56,12 @@ def test_a_confidential_approval_shows_how_many_and_never_who(stage: Town, membe
 
 
 def test_three_to_one_meets_at_least_three_quarters_and_is_not_more(
-    stage: Town, members: list[Person]
+    stage: Town, formats_group: list[Person]
 ) -> None:
     enough = open_motion(stage.secretary, "formats “At least?” as group-decision")
     stricter = open_motion(stage.secretary, "formats “More than?” as stricter-decision")
     for number in (enough, stricter):
-        _cast(number, members, *["yes"] * 6, *["no"] * 2)
+        _cast(number, formats_group, *["yes"] * 6, *["no"] * 2)
 
     assert "Rejected. 6 for, 2 against" in _result(stage, stricter, days=7)
 
@@ -79,9 +71,9 @@ def test_three_to_one_meets_at_least_three_quarters_and_is_not_more(
     assert "Quorum reached (3)." in passed
 
 
-def test_an_abstention_spoils_unanimity_of_all_ballots(stage: Town, members: list[Person]) -> None:
+def test_an_abstention_spoils_unanimity_of_all_ballots(stage: Town, formats_group: list[Person]) -> None:
     number = open_motion(stage.secretary, "formats “All of us?” as unanimity")
-    _cast(number, members, "yes", "yes", "yes", "yes", "yes", "abstain")
+    _cast(number, formats_group, "yes", "yes", "yes", "yes", "yes", "abstain")
 
     result = _result(stage, number, days=7)
 

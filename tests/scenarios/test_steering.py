@@ -3,36 +3,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
 
 import pytest
 
 from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, await_result, counted, open_motion, told
+from tests.scenarios.people import AddPeople, Person, await_result, counted, open_motion, told
 from tests.scenarios.town import CHANNEL, PLATFORMS, Town
 
 pytestmark = pytest.mark.lab
 COMMUNITY = "steering"
-
-Joining = Callable[..., list[Person]]
-
-
-@pytest.fixture
-def joining(stage: Town) -> Iterator[Joining]:
-    """Makes new people maintainers during the scenario."""
-    joined: list[Person] = []
-
-    def join(*platforms: str, of: str = "") -> list[Person]:
-        people = [stage.member(platform, of or next(stage.organisations)) for platform in platforms]
-        for person in people:
-            assert "You represent" in person.says("join maintainers")
-        joined.extend(people)
-        return people
-
-    yield join
-    for person in joined:
-        stage.secretary.says(f"left {person.mail} yes")
 
 
 def _opens(stage: Town, motion: str) -> int:
@@ -46,9 +26,9 @@ def _result(stage: Town, number: int, *, days: float = 0) -> str:
 
 
 def test_a_candidate_of_whom_most_have_no_opinion_is_compared_with_nobody_by_them(
-    stage: Town, joining: Joining
+    stage: Town, add_maintainers: AddPeople
 ) -> None:
-    people = joining(*PLATFORMS)
+    people = add_maintainers(*PLATFORMS)
     candidates = "“Ana” “Bo” “Cleo” as steering-seats seats 1"
     known = _opens(stage, f"“Who steers, with no opinion?” {candidates}")
     unknown = _opens(stage, f"“Who steers, without?” {candidates}")
@@ -76,9 +56,9 @@ def _places(number: int, **places: str) -> dict[str, str]:
 
 
 def test_a_press_against_asks_for_the_reason_of_the_veto(
-    stage: Town, joining: Joining, platform: str
+    stage: Town, add_maintainers: AddPeople, platform: str
 ) -> None:
-    people = joining(platform, "web", "web", "web")
+    people = add_maintainers(platform, "web", "web", "web")
     critic, *others = people
     vetoed = _opens(stage, f"“Rewrite it, {platform}?” as change")
     mended = _opens(stage, f"“Rewrite it later, {platform}?” as change")
@@ -103,8 +83,8 @@ def test_a_press_against_asks_for_the_reason_of_the_veto(
     assert "Passed. 4 for, 0 against" in _result(stage, mended)
 
 
-def test_fewer_than_the_minimum_for_do_not_pass(stage: Town, joining: Joining) -> None:
-    people = joining("slack", "teams", "web")
+def test_fewer_than_the_minimum_for_do_not_pass(stage: Town, add_maintainers: AddPeople) -> None:
+    people = add_maintainers("slack", "teams", "web")
     number = _opens(stage, "“Merge it?” as change")
     for person in people[:2]:
         person.says(f"vote {number} yes")
@@ -121,9 +101,9 @@ def test_fewer_than_the_minimum_for_do_not_pass(stage: Town, joining: Joining) -
     [(4, 3, 1), (5, 4, 1), (7, 5, 1), (9, 6, 2)],
 )
 def test_two_thirds_of_all_with_at_most_a_quarter_against(
-    stage: Town, joining: Joining, roll: int, fewest_for: int, most_against: int
+    stage: Town, add_maintainers: AddPeople, roll: int, fewest_for: int, most_against: int
 ) -> None:
-    people = joining(*["web"] * roll)
+    people = add_maintainers(*["web"] * roll)
     outcomes = {(fewest_for, most_against): "Passed.", (fewest_for - 1, 0): "Rejected."}
     if fewest_for + most_against < roll:
         outcomes[fewest_for, most_against + 1] = "Rejected."
@@ -150,8 +130,8 @@ def _links(gone: Person, kept: Person) -> None:
     kept.says("link pending")
 
 
-def test_two_accounts_of_one_person_have_one_ballot(stage: Town, joining: Joining) -> None:
-    person, twin = joining("slack")[0], stage.newcomer("teams")
+def test_two_accounts_of_one_person_have_one_ballot(stage: Town, add_maintainers: AddPeople) -> None:
+    person, twin = add_maintainers("slack")[0], stage.newcomer("teams")
     stranger = stage.member("web", next(stage.organisations))
     number = _opens(stage, "“Move to a new forge?” as charter")
     person.says(f"vote {number} yes")
@@ -166,16 +146,18 @@ def test_two_accounts_of_one_person_have_one_ballot(stage: Town, joining: Joinin
     assert "You vote for yourself." in person.says(f"why {number}")
 
 
-def test_two_people_on_a_roll_become_one_only_once_it_has_closed(stage: Town, joining: Joining) -> None:
-    one, two = joining("slack", "slack", of=next(stage.organisations))
+def test_two_people_on_a_roll_become_one_only_once_it_has_closed(
+    stage: Town, add_maintainers: AddPeople
+) -> None:
+    one, two = add_maintainers("slack", "slack", of=next(stage.organisations))
     number = _opens(stage, "“Rename the branch?” as charter")
     _links(two, one)
 
     assert f"can vote for themselves in vote {number}" in one.presses("Yes, that is me")
 
 
-def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, joining: Joining) -> None:
-    people = joining(*PLATFORMS)
+def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, add_maintainers: AddPeople) -> None:
+    people = add_maintainers(*PLATFORMS)
     stage.secretary.says("follow maintainers", channel=CHANNEL)
     draft = stage.secretary.says("motion maintainers “Tabs or spaces?” “Tabs” “Spaces” as mood")
     assert "nothing is decided" in draft
@@ -199,8 +181,8 @@ def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, joinin
     assert "Straw poll, nothing is decided. Ahead: Spaces. 3 of 3 voted." in result
 
 
-def test_people_object_for_themselves(stage: Town, joining: Joining) -> None:
-    one, two = joining("slack", "web")
+def test_people_object_for_themselves(stage: Town, add_maintainers: AddPeople) -> None:
+    one, two = add_maintainers("slack", "web")
     number = _opens(stage, "“Meet in the evening?” as lazy-consensus")
     assert "You can object." in one.says(f"vote {number}")
 

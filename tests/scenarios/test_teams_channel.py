@@ -13,27 +13,6 @@ from tests.standins.teams import Channel, Message, buttons, text_of
 DATABASES = ("sqlite", "postgres")
 
 
-@pytest.fixture(scope="module")
-def voters(town: Town) -> list[TeamsPerson]:
-    """Two delegates in the same group."""
-    found = [town.delegate("teams") for _ in range(2)]
-    for one in found:
-        one.says("join procurement")
-    town.settle()
-    return [one for one in found if isinstance(one, TeamsPerson)]
-
-
-@pytest.fixture(scope="module")
-def channel(town: Town, voters: list[TeamsPerson]) -> Channel:
-    """The channel with the group's votes. The delegates and somebody without a vote are members."""
-    reader = town.newcomer("teams")
-    team = town.teams.add_team(town.teams.tenant, "Procurement", *(v.user for v in voters), reader.user)
-    voters[0].client.install(team, by=voters[0].user)
-    town.makes_lead(voters[0], "procurement")
-    voters[0].says_in(team.general, "follow procurement in en")
-    return team.general
-
-
 def notice(stage: Town, channel: Channel, words: str) -> Message:
     """The newest message in the channel with these words, after the bot has stored its id."""
     found = until(
@@ -44,12 +23,12 @@ def notice(stage: Town, channel: Channel, words: str) -> Message:
 
 
 def test_a_vote_stays_confirmed_for_whoever_gave_it(
-    stage: Town, voters: list[TeamsPerson], channel: Channel
+    stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
-    first, second = voters
+    first, second = teams_voters
     stage.opens("procurement", "Shall we rent a van?")
-    shown = notice(stage, channel, "Shall we rent a van?")
-    assert {v.user.mri(stage.teams.app) for v in voters} <= {*shown.card["refresh"]["userIds"]}
+    shown = notice(stage, teams_channel, "Shall we rent a van?")
+    assert {v.user.mri(stage.teams.app) for v in teams_voters} <= {*shown.card["refresh"]["userIds"]}
 
     first.presses("Yes", "Shall we rent a van?")
     until(lambda: "1 of" in text_of(shown))  # the shared card has been edited
@@ -63,12 +42,12 @@ def test_a_vote_stays_confirmed_for_whoever_gave_it(
 
 
 def test_a_ballot_to_fill_in_lies_in_a_dialog_that_no_edit_reaches(
-    stage: Town, voters: list[TeamsPerson], channel: Channel
+    stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
-    first, second = voters
+    first, second = teams_voters
     among = "“Dakar” “Nairobi” “Panama” as group-ranking"
     number = stage.opens("procurement", "Which towns?", among=among)
-    shown = notice(stage, channel, "Which towns?")
+    shown = notice(stage, teams_channel, "Which towns?")
 
     first.presses("Rank 3 options", "Which towns?")
     second.presses("Abstain", "Which towns?")
@@ -82,45 +61,45 @@ def test_a_ballot_to_fill_in_lies_in_a_dialog_that_no_edit_reaches(
 
 
 def test_a_bare_ballot_under_the_notice_counts_and_other_talk_does_not(
-    stage: Town, voters: list[TeamsPerson], channel: Channel
+    stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
-    first = voters[0]
-    stage.teams.directory.consent(stage.teams.app, channel.team)
+    first = teams_voters[0]
+    stage.teams.directory.consent(stage.teams.app, teams_channel.team)
     stage.opens("procurement", "Shall we paint the van?")
     stage.opens("procurement", "Shall we wash the van?")
-    shown = notice(stage, channel, "Shall we paint the van?")
+    shown = notice(stage, teams_channel, "Shall we paint the van?")
 
     told_before = len(first.reads())
     for words in ("Yes, that is what Ana told me too", "Who has the keys?", "yes?", "", "help"):
-        first.client.talk(first.user, channel, words, thread=shown)
-    first.client.talk(first.user, channel, "yes")
-    stranger = channel.team.members[-1]
-    first.client.talk(stranger, channel, "yes", thread=shown)
+        first.client.talk(first.user, teams_channel, words, thread=shown)
+    first.client.talk(first.user, teams_channel, "yes")
+    stranger = teams_channel.team.members[-1]
+    first.client.talk(stranger, teams_channel, "yes", thread=shown)
     assert not [text for text in first.reads()[told_before:] if "is open" not in text]
     assert "Nobody has voted" in text_of(shown) or "0 of" in text_of(shown)
-    typed = first.client.talk(first.user, channel, "yes", thread=shown)
+    typed = first.client.talk(first.user, teams_channel, "yes", thread=shown)
 
     assert told(first, "You voted Yes", "Shall we paint the van?")
-    first.client.talk(first.user, channel, "no", thread=shown)  # to somebody else
+    first.client.talk(first.user, teams_channel, "no", thread=shown)  # to somebody else
     first.client.edit(typed, "abstain")
     assert told(first, "You voted Abstain", "Shall we paint the van?")
     assert not any("You voted No" in text for text in first.reads())
 
-    voters[1].client.mention(voters[1].user, channel, "no", thread=shown)
-    assert told(voters[1], "You voted No", "Shall we paint the van?")
+    teams_voters[1].client.mention(teams_voters[1].user, teams_channel, "no", thread=shown)
+    assert told(teams_voters[1], "You voted No", "Shall we paint the van?")
 
 
-def test_who_has_no_vote_sees_the_card_of_all(stage: Town, channel: Channel) -> None:
+def test_who_has_no_vote_sees_the_card_of_all(stage: Town, teams_channel: Channel) -> None:
     stage.opens("procurement", "Shall we sell the van?")
-    shown = notice(stage, channel, "Shall we sell the van?")
-    reader = channel.team.members[-1]
+    shown = notice(stage, teams_channel, "Shall we sell the van?")
+    reader = teams_channel.team.members[-1]
 
     with pytest.raises(LookupError):
         stage.teams.client(stage.server.url).refresh(reader, shown)
 
 
-def test_a_colleague_who_is_mentioned_is_shown_by_name(stage: Town, voters: list[TeamsPerson]) -> None:
-    first, second = voters
+def test_a_colleague_who_is_mentioned_is_shown_by_name(stage: Town, teams_voters: list[TeamsPerson]) -> None:
+    first, second = teams_voters
     named = {"mentioning": (second.user,)}
 
     first._sent(
@@ -133,36 +112,38 @@ def test_a_colleague_who_is_mentioned_is_shown_by_name(stage: Town, voters: list
 
 
 def test_an_option_with_a_long_name_is_pressed_by_its_letter(
-    stage: Town, voters: list[TeamsPerson], channel: Channel
+    stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
     place = "The Nairobi humanitarian logistics hub"
     stage.opens("procurement", "Which place?", among=f"“Dakar” “{place}” as group-choice")
-    shown = notice(stage, channel, "Which place?")
+    shown = notice(stage, teams_channel, "Which place?")
 
     assert buttons(shown)[:2] == ["Dakar", "2. The Nairobi…"]
-    assert f"You voted {place}" in voters[0].presses(place, "Which place?")
+    assert f"You voted {place}" in teams_voters[0].presses(place, "Which place?")
 
 
 def test_a_typed_answer_to_a_poll_is_confirmed_to_its_writer_alone(
-    stage: Town, voters: list[TeamsPerson], channel: Channel
+    stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
-    _, second = voters
-    second.says_in(channel, "poll What do we eat? Soup, Rice")
-    shown = notice(stage, channel, "What do we eat?")
+    _, second = teams_voters
+    second.says_in(teams_channel, "poll What do we eat? Soup, Rice")
+    shown = notice(stage, teams_channel, "What do we eat?")
 
-    second.client.mention(second.user, channel, "Rice", thread=shown)
+    second.client.mention(second.user, teams_channel, "Rice", thread=shown)
 
-    copies = [message for message in stage.teams.channel(channel) if "What do we eat?" in text_of(message)]
+    copies = [
+        message for message in stage.teams.channel(teams_channel) if "What do we eat?" in text_of(message)
+    ]
     assert [message.only_for for message in copies] == [None, second.user]
     assert "Your answer: Rice" in text_of(copies[1])
 
 
 def test_a_poll_for_a_date_is_in_the_zone_of_each_reader(
-    stage: Town, voters: list[TeamsPerson], channel: Channel
+    stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
-    first, second = voters
-    second.says_in(channel, "poll When do we call? tomorrow 10:00 UTC, tomorrow 15:00 UTC")
-    shown = notice(stage, channel, "When do we call?")
+    first, second = teams_voters
+    second.says_in(teams_channel, "poll When do we call? tomorrow 10:00 UTC, tomorrow 15:00 UTC")
+    shown = notice(stage, teams_channel, "When do we call?")
     in_kathmandu = {"entities": [{"type": "clientInfo", "timezone": "Asia/Kathmandu"}]}
 
     assert "15:45" in text_of(second.client.refresh(second.user, shown, activity=in_kathmandu).card or {})

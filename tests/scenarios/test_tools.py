@@ -6,10 +6,7 @@ import json
 import re
 import urllib.error
 import urllib.request
-from collections.abc import Iterator
 from typing import Any
-
-import pytest
 
 from tests.rigs.finding import find_in
 from tests.rigs.server import free_port
@@ -21,12 +18,6 @@ from tests.standins.tool import Receiver, receiving
 DATABASES = ("sqlite", "postgres")
 PORT = free_port()
 SETTINGS = {"PLENARY_WEBHOOK_HOSTS": f"127.0.0.1:{PORT}", "PLENARY_SECRET_KEY": "long and random"}
-
-
-@pytest.fixture
-def tool() -> Iterator[Receiver]:
-    with receiving(Receiver(port=PORT)) as receiver:
-        yield receiver
 
 
 def read(stage: Town, path: str, secret: str) -> tuple[int, Any]:
@@ -69,24 +60,25 @@ def test_a_tool_reads_until_its_token_is_ended(stage: Town, platform: str) -> No
     assert read(stage, "results", token)[0] == 401
 
 
-def test_a_tool_hears_that_a_vote_opens_and_closes(stage: Town, platform: str, tool: Receiver) -> None:
-    person = clerk(stage, platform)
-    made = person.says(f"webhook {tool.address}/{platform} opened closed")
-    assert "whsec_" in made
-    assert "I send 127.0.0.1" in person.presses("Send a test")
-    until(lambda: [one["type"] for one in tool.heard] == ["ping"])
+def test_a_tool_hears_that_a_vote_opens_and_closes(stage: Town, platform: str) -> None:
+    with receiving(Receiver(port=PORT)) as tool:
+        person = clerk(stage, platform)
+        made = person.says(f"webhook {tool.address}/{platform} opened closed")
+        assert "whsec_" in made
+        assert "I send 127.0.0.1" in person.presses("Send a test")
+        until(lambda: [one["type"] for one in tool.heard] == ["ping"])
 
-    tool.answers = [500]
-    number = stage.opens("training", f"Does it hear {platform}?", stage.delegate("slack"))
-    until(lambda: "It answers with error 500." in person.says("tools"))
-    tool.answers = [200]
-    stage.later(days=6)
+        tool.answers = [500]
+        number = stage.opens("training", f"Does it hear {platform}?", stage.delegate("slack"))
+        until(lambda: "It answers with error 500." in person.says("tools"))
+        tool.answers = [200]
+        stage.later(days=6)
 
-    def heard() -> list[object]:
-        """Only the news about this vote, because others in the town open and close too."""
-        told: list[Any] = tool.heard
-        return [one["type"] for one in told if one["data"].get("id") == number]
+        def heard() -> list[object]:
+            """Only the news about this vote, because others in the town open and close too."""
+            told: list[Any] = tool.heard
+            return [one["type"] for one in told if one["data"].get("id") == number]
 
-    until(lambda: heard() == ["vote.opened", "vote.closed"])
-    listed = find_in(person.says("tools"), r"Webhook (\d+): 127")
-    assert "gets no more news" in person.presses(f"End webhook {listed}")
+        until(lambda: heard() == ["vote.opened", "vote.closed"])
+        listed = find_in(person.says("tools"), r"Webhook (\d+): 127")
+        assert "gets no more news" in person.presses(f"End webhook {listed}")

@@ -1,55 +1,19 @@
 """The stand-in signs like Slack, and has its limits of rate and time."""
 
 import json
-from collections.abc import Iterator
 from contextlib import closing
-from dataclasses import dataclass
 from http.client import HTTPConnection
+from types import SimpleNamespace
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
-import pytest
 from slack_sdk import signature
 
+from tests.rigs.hand import Hand
 from tests.standins.slack import FORGERIES, Client, Delivery, FakeSlack
-from tests.standins.tool import Receiver, receiving
 
 WORDS = {"type": "plain_text", "text": "Ask"}
 MODAL = {"type": "modal", "title": WORDS, "blocks": [{"type": "header", "text": WORDS}]}
-
-
-@dataclass
-class Clock(signature.Clock):
-    seconds: float = 1_800_000_000.0
-
-    def now(self) -> float:
-        return self.seconds
-
-
-@pytest.fixture
-def clock() -> Clock:
-    return Clock()
-
-
-@pytest.fixture
-def slack(clock: Clock) -> Iterator[FakeSlack]:
-    with FakeSlack(clock=clock.now) as slack:
-        slack.add_workspace("T1", "xoxb-1")
-        slack.add_user("T1", "U1", "ada")
-        slack.add_channel("T1", "C1", "general", ["U1"])
-        yield slack
-
-
-@pytest.fixture(scope="module")
-def product() -> Iterator[Receiver]:
-    """It answers nothing, because these tests only look at the requests."""
-    with receiving(Receiver([404])) as receiver:
-        yield receiver
-
-
-@pytest.fixture
-def people(slack: FakeSlack, product: Receiver) -> Client:
-    return slack.client("T1", product.address)
 
 
 def post(url: str, **body: Any) -> dict[str, Any]:
@@ -66,33 +30,33 @@ def type_command(people: Client) -> dict[str, str]:
     return dict(parse_qsl(people.command("U1", "/wg").sent.body.decode()))
 
 
-def is_genuine(slack: FakeSlack, clock: Clock, delivery: Delivery) -> bool:
+def is_genuine(slack: FakeSlack, clock: Hand, delivery: Delivery) -> bool:
     """Whether slack_sdk accepts the signature. A request that it cannot read is not genuine either."""
-    verifier = signature.SignatureVerifier(slack.signing_secret, clock)
+    verifier = signature.SignatureVerifier(slack.signing_secret, SimpleNamespace(now=clock))
     try:
         return verifier.is_valid_request(delivery.sent.body, dict(delivery.sent.headers))
     except (ValueError, TypeError, OverflowError):
         return False
 
 
-def test_requests_are_signed_as_slack_signs(slack: FakeSlack, people: Client, clock: Clock) -> None:
+def test_requests_are_signed_as_slack_signs(slack: FakeSlack, people: Client, clock: Hand) -> None:
     assert is_genuine(slack, clock, people.command("U1", "/wg", "join @ben & #general"))
     assert is_genuine(slack, clock, people.mention("U1", "C1", "héllo"))
-    assert not is_genuine(slack, clock, people.command("U1", "/wg", at=clock.seconds - 301))
+    assert not is_genuine(slack, clock, people.command("U1", "/wg", at=clock.now - 301))
 
 
-def test_no_forgery_is_one_of_slacks(slack: FakeSlack, people: Client, clock: Clock) -> None:
+def test_no_forgery_is_one_of_slacks(slack: FakeSlack, people: Client, clock: Hand) -> None:
     forged = {name: people.command("U1", "/wg", tamper=forgery) for name, forgery in FORGERIES.items()}
 
     assert [name for name, delivery in forged.items() if is_genuine(slack, clock, delivery)] == []
 
 
-def test_a_channel_takes_a_short_burst_then_one_message_a_second(slack: FakeSlack, clock: Clock) -> None:
+def test_a_channel_takes_a_short_burst_then_one_message_a_second(slack: FakeSlack, clock: Hand) -> None:
     url = f"{slack.api_url}chat.postMessage"
 
     assert [post(url, channel="C1", text="x")["wait"] for _ in range(6)] == [None] * 5 + ["1"]
     assert post(url, channel="U1", text="x")["ok"]
-    clock.seconds += 1
+    clock.now += 1
     assert post(url, channel="C1", text="x")["ok"]
 
 
@@ -104,22 +68,22 @@ def test_a_workspace_takes_fifty_edits_a_minute(slack: FakeSlack) -> None:
     assert slack.messages("T1", "C1")[0].text == "49"
 
 
-def test_a_response_url_works_five_times_within_thirty_minutes(people: Client, clock: Clock) -> None:
+def test_a_response_url_works_five_times_within_thirty_minutes(people: Client, clock: Hand) -> None:
     first, second = (type_command(people)["response_url"] for _ in range(2))
-    clock.seconds += 1800
+    clock.now += 1800
 
     assert [post(first, text="x").get("error") for _ in range(6)] == [None] * 5 + ["used_url"]
-    clock.seconds += 1
+    clock.now += 1
     assert post(second, text="x")["error"] == "expired_url"
 
 
 def test_a_trigger_opens_one_modal_within_three_seconds(
-    slack: FakeSlack, people: Client, clock: Clock
+    slack: FakeSlack, people: Client, clock: Hand
 ) -> None:
     url = f"{slack.api_url}views.open"
     first, second = (type_command(people)["trigger_id"] for _ in range(2))
 
     assert post(url, trigger_id=first, view=MODAL)["ok"]
     assert post(url, trigger_id=first, view=MODAL)["error"] == "exchanged_trigger_id"
-    clock.seconds += 3.01
+    clock.now += 3.01
     assert post(url, trigger_id=second, view=MODAL)["error"] == "expired_trigger_id"

@@ -1,7 +1,7 @@
 """Each of the token cases notices a missing check."""
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 import jwt
@@ -12,12 +12,6 @@ from jwt.types import Options
 from tests.standins.teams import TOKEN_CASES, FakeTeams, TokenCase
 
 SIGNATURE_ONLY: Options = {"verify_exp": False, "verify_nbf": False, "verify_aud": False, "verify_iat": False}
-
-
-@pytest.fixture(scope="module")
-def fake() -> Iterator[FakeTeams]:
-    with FakeTeams() as fake:
-        yield fake
 
 
 def gate(fake: FakeTeams, headers: Mapping[str, str], body: bytes, leaving_out: str = "") -> int:
@@ -70,8 +64,8 @@ def verified(fake: FakeTeams, token: str, leaving_out: str) -> tuple[list[str], 
 
 
 @pytest.mark.parametrize("case", TOKEN_CASES, ids=lambda case: case.name)
-def test_a_careful_gate_answers_each_case_as_expected(fake: FakeTeams, case: TokenCase) -> None:
-    status = gate(fake, *case.build(fake))
+def test_a_careful_gate_answers_each_case_as_expected(shared_teams: FakeTeams, case: TokenCase) -> None:
+    status = gate(shared_teams, *case.build(shared_teams))
 
     assert case.allows(status), status
 
@@ -101,25 +95,26 @@ SLIPS = {
 
 @pytest.mark.parametrize(("check", "names"), SLIPS.items())
 def test_a_gate_that_leaves_one_check_out_lets_exactly_its_cases_in(
-    fake: FakeTeams, check: str, names: list[str]
+    shared_teams: FakeTeams, check: str, names: list[str]
 ) -> None:
     let_in = [
         case.name
         for case in TOKEN_CASES
-        if case.expected != "accepted" and gate(fake, *case.build(fake), leaving_out=check) == 200
+        if case.expected != "accepted"
+        and gate(shared_teams, *case.build(shared_teams), leaving_out=check) == 200
     ]
 
     assert let_in == names
 
 
-def test_the_tokens_of_entra_are_signed_with_no_key_of_the_bot_framework(fake: FakeTeams) -> None:
+def test_the_tokens_of_entra_are_signed_with_no_key_of_the_bot_framework(shared_teams: FakeTeams) -> None:
     words = ("emulator", "outbound token", "skill", "Entra")
     entra = [case for case in TOKEN_CASES if any(word in case.name for word in words)]
     kids = {
-        jwt.get_unverified_header(case.build(fake)[0]["Authorization"].removeprefix("Bearer "))["kid"]
+        jwt.get_unverified_header(case.build(shared_teams)[0]["Authorization"].removeprefix("Bearer "))["kid"]
         for case in entra
     }
 
     assert len(entra) == 5
-    assert kids == {fake.login.key.kid}
-    assert fake.login.key.kid not in {key["kid"] for key in fake.keys.jwks()["keys"]}
+    assert kids == {shared_teams.login.key.kid}
+    assert shared_teams.login.key.kid not in {key["kid"] for key in shared_teams.keys.jwks()["keys"]}

@@ -12,18 +12,7 @@ from typer.testing import CliRunner
 
 from adapters.program import cli
 
-RULES = (
-    "5 3\n4 1 0\n2 2 1 0\n8 3 4 0\n4 3 5 0\n1 4 0\n1 5 0\n0\n" + '"O"\n"P"\n"C"\n"S"\n"B"\n"Twenty ballots"\n'
-)
-TABLE = "Ada,Bob,Cy\n1,2,3\n1,2,3\n2,1,No opinion\n"
-
-
-@pytest.fixture
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    (tmp_path / "rules.blt").write_text(RULES)
-    (tmp_path / "table.csv").write_text(TABLE)
-    monkeypatch.chdir(tmp_path)
-    return tmp_path
+pytestmark = pytest.mark.usefixtures("ballots_folder")
 
 
 def plenary(words: str) -> Result:
@@ -38,7 +27,6 @@ def counted(words: str) -> dict[str, Any]:
     return cast("dict[str, Any]", json.loads(line))
 
 
-@pytest.mark.usefixtures("folder")
 def test_a_count_is_a_line_of_json_with_the_keys_others_rely_on() -> None:
     count = counted("count rules.blt --method stv-scottish --json")
 
@@ -62,21 +50,19 @@ def test_a_count_is_a_line_of_json_with_the_keys_others_rely_on() -> None:
     assert [stage["excluded"] for stage in count["stages"]] == [[], [], ["P"], ["B"]]
 
 
-@pytest.mark.usefixtures("folder")
 def test_each_file_is_a_line() -> None:
     result = plenary("count rules.blt table.csv --seats 1 --method approval --json")
 
     assert [json.loads(line)["file"] for line in result.stdout.splitlines()] == ["rules.blt", "table.csv"]
 
 
-@pytest.mark.usefixtures("folder")
 def test_the_seats_asked_for_win_over_the_files() -> None:
     assert counted("count rules.blt --method stv --seats 1 --json")["seats"] == 1
     assert counted("count rules.blt --method stv --json")["seats"] == 3
 
 
-def test_a_file_that_says_no_seats_is_counted_for_those_asked_for(folder: Path) -> None:
-    (folder / "none.blt").write_text('2 0\n1 1 0\n0\n"A"\n"B"\n')
+def test_a_file_that_says_no_seats_is_counted_for_those_asked_for(ballots_folder: Path) -> None:
+    (ballots_folder / "none.blt").write_text('2 0\n1 1 0\n0\n"A"\n"B"\n')
 
     assert counted("count none.blt --method stv --seats 1 --json")["winners"] == ["A"]
     assert plenary("count none.blt --method stv").stderr == (
@@ -84,7 +70,6 @@ def test_a_file_that_says_no_seats_is_counted_for_those_asked_for(folder: Path) 
     )
 
 
-@pytest.mark.usefixtures("folder")
 def test_a_table_says_nothing_of_seats_and_irv_fills_one() -> None:
     assert counted("count table.csv --method irv --json")["winners"] == ["Ada"]
 
@@ -94,7 +79,6 @@ def test_a_table_says_nothing_of_seats_and_irv_fills_one() -> None:
     assert three.stderr == "rules.blt: irv fills one seat, not 3; add `--seats 1`, or count with stv\n"
 
 
-@pytest.mark.usefixtures("folder")
 def test_schulze_shows_its_pairs() -> None:
     count = counted("count table.csv --method schulze --seats 2 --json")
 
@@ -105,8 +89,8 @@ def test_schulze_shows_its_pairs() -> None:
     assert stage["paths"]["Bob"] == {"Ada": 0, "Cy": 2}
 
 
-def test_a_lot_is_drawn_from_the_key_or_from_the_ballots_and_shown(folder: Path) -> None:
-    (folder / "tie.blt").write_text('3 1\n3 1 0\n2 2 0\n2 3 0\n0\n"A"\n"B"\n"C"\n')
+def test_a_lot_is_drawn_from_the_key_or_from_the_ballots_and_shown(ballots_folder: Path) -> None:
+    (ballots_folder / "tie.blt").write_text('3 1\n3 1 0\n2 2 0\n2 3 0\n0\n"A"\n"B"\n"C"\n')
 
     given = counted("count tie.blt --method stv-scottish --lot 1./ --json")["ties"][0]
     made = [counted("count tie.blt --method stv-scottish --json")["ties"][0] for _ in range(2)]
@@ -124,7 +108,6 @@ def test_a_lot_is_drawn_from_the_key_or_from_the_ballots_and_shown(folder: Path)
     assert plenary("count tie.blt --method stv --lot seven").exit_code == 2
 
 
-@pytest.mark.usefixtures("folder")
 def test_exact_votes_are_rounded_to_five_places() -> None:
     Path("thirds.blt").write_text('3 2\n6 1 2 0\n1 1 3 0\n1 2 0\n1 3 0\n0\n"A"\n"B"\n"C"\n')
 
@@ -132,14 +115,12 @@ def test_exact_votes_are_rounded_to_five_places() -> None:
     assert counted("count thirds.blt --method stv-scottish --json")["stages"][1]["totals"]["B"] == "3.57142"
 
 
-@pytest.mark.usefixtures("folder")
 def test_the_text_shows_every_stage_the_chart_and_who_is_elected() -> None:
     text = plenary("count rules.blt --method stv-scottish").stdout
 
     assert text == Path(__file__).with_name("count.txt").read_text()
 
 
-@pytest.mark.usefixtures("folder")
 def test_the_text_of_schulze_is_a_matrix() -> None:
     lines = plenary("count table.csv --method schulze --seats 1").stdout.splitlines()
 
@@ -148,9 +129,9 @@ def test_the_text_of_schulze_is_a_matrix() -> None:
     assert lines[-2:] == ["Elected", "  1. Ada"]
 
 
-def test_ties_are_told_as_sentences(folder: Path) -> None:
-    (folder / "tie.blt").write_text('3 1\n3 1 0\n2 2 0\n2 3 0\n0\n"A"\n"B"\n"C"\n')
-    (folder / "late.blt").write_text('4 1\n5 1 0\n3 2 0\n2 3 0\n1 4 3 0\n0\n"A"\n"B"\n"C"\n"D"\n')
+def test_ties_are_told_as_sentences(ballots_folder: Path) -> None:
+    (ballots_folder / "tie.blt").write_text('3 1\n3 1 0\n2 2 0\n2 3 0\n0\n"A"\n"B"\n"C"\n')
+    (ballots_folder / "late.blt").write_text('4 1\n5 1 0\n3 2 0\n2 3 0\n1 4 3 0\n0\n"A"\n"B"\n"C"\n"D"\n')
 
     lot = plenary("count tie.blt --method stv-scottish --lot 1./").stdout
     stage = plenary("count late.blt --method stv-scottish --seats 1").stdout
@@ -163,8 +144,8 @@ def test_ties_are_told_as_sentences(folder: Path) -> None:
     assert seat.endswith("Elected\n  1. A\n  Seats left open by a tie: 1\n")
 
 
-def test_a_file_with_errors_does_not_keep_the_others_from_being_counted(folder: Path) -> None:
-    (folder / "bad.blt").write_text("2 1\n1 3 0\n0\nA\nB\n")
+def test_a_file_with_errors_does_not_keep_the_others_from_being_counted(ballots_folder: Path) -> None:
+    (ballots_folder / "bad.blt").write_text("2 1\n1 3 0\n0\nA\nB\n")
 
     result = plenary("count bad.blt rules.blt --method stv-scottish --json")
 
@@ -173,8 +154,8 @@ def test_a_file_with_errors_does_not_keep_the_others_from_being_counted(folder: 
     assert json.loads(result.stdout)["file"] == "rules.blt"
 
 
-def test_a_guessed_encoding_is_said_beside_the_result(folder: Path) -> None:
-    (folder / "old.csv").write_bytes("Zoë,Max\n1,2\n".encode("latin-1"))
+def test_a_guessed_encoding_is_said_beside_the_result(ballots_folder: Path) -> None:
+    (ballots_folder / "old.csv").write_bytes("Zoë,Max\n1,2\n".encode("latin-1"))
 
     result = plenary("count old.csv --method plurality --seats 1 --json")
 

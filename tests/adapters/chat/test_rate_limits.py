@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
-import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -70,19 +67,13 @@ def test_everybody_in_a_large_workspace_may_press_at_the_same_moment() -> None:
     assert [usual.take(f"voter {n}", "T1") for n in range(5000)] == [0] * 5000
 
 
-@pytest.fixture
-def limits() -> Callable[[], Limits]:
-    clock = Hand(1000.0)
-    return lambda: Limits(Rate(2, 1), Rate(3, 1), clock)
-
-
-def test_a_flood_of_one_person_leaves_the_tenant_its_tokens(limits: Callable[[], Limits]) -> None:
-    both = limits()
+def test_a_flood_of_one_person_leaves_the_tenant_its_tokens() -> None:
+    both = Limits(Rate(2, 1), Rate(3, 1), Hand(1000.0))
     assert [both.take("ann", "T1") == 0 for _ in range(100)].count(True) == 2
     assert both.take("bob", "T1") == 0
 
 
-def test_a_flood_of_one_tenant_leaves_the_others_alone(limits: Callable[[], Limits]) -> None:
-    both = limits()
+def test_a_flood_of_one_tenant_leaves_the_others_alone() -> None:
+    both = Limits(Rate(2, 1), Rate(3, 1), Hand(1000.0))
     assert [both.take(f"person {n}", "T1") == 0 for n in range(100)].count(True) == 3
     assert both.take("ann", "T2") == 0

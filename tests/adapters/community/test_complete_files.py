@@ -24,21 +24,10 @@ from bot.domain.profiles import Body, ElectionRules, Kind, Profile, QuorumOf, Se
 from bot.domain.spelling import fold_text
 from bot.prompts.kinds import PLANNED
 from manifest import list_communities
-from tests.rigs.server import ROOT
+from tests.adapters.community.conftest import COUNCIL
 
-COUNCIL = ROOT / "tests" / "fixtures" / "communities" / "council.yaml"
 HALF = Share(Fraction(1, 2), at_least=False)
 HOUR, DAY, WEEK = timedelta(hours=1), timedelta(days=1), timedelta(weeks=1)
-
-
-@pytest.fixture(scope="module")
-def logistics() -> Community:
-    return read_community(*find("logistics"))
-
-
-@pytest.fixture(scope="module")
-def council() -> Community:
-    return read_community(*find(str(COUNCIL)))
 
 
 def profile(community: Community, slug: str) -> Profile:

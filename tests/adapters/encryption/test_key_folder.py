@@ -29,95 +29,81 @@ choices = st.text(st.characters(codec="utf-8"), max_size=LONGEST).filter(lambda 
 places = st.builds("o{}:{}".format, st.integers(1), st.sampled_from(["delegate", "alternate"]))
 
 
-@pytest.fixture(scope="module")
-def keys(tmp_path_factory: pytest.TempPathFactory) -> KeyFolder:
-    """A folder with the keys of votes 1 and 2."""
-    made = KeyFolder(tmp_path_factory.mktemp("seals") / "keys")
-    made.create(1)
-    made.create(2)
-    return made
-
-
-@pytest.fixture
-def folder(tmp_path: Path) -> Path:
-    """A keys folder with the key of vote 12."""
-    KeyFolder(tmp_path / "keys").create(12)
-    return tmp_path / "keys"
-
-
 @given(choice=choices)
-def test_what_was_sealed_is_what_is_unsealed(keys: KeyFolder, choice: str) -> None:
-    assert keys.unseal(1, PLACE, keys.seal(1, PLACE, choice, LONGEST)) == choice
+def test_what_was_sealed_is_what_is_unsealed(shared_keys: KeyFolder, choice: str) -> None:
+    assert shared_keys.unseal(1, PLACE, shared_keys.seal(1, PLACE, choice, LONGEST)) == choice
 
 
 @given(one=choices, other=choices)
-def test_every_choice_is_equally_long_once_sealed(keys: KeyFolder, one: str, other: str) -> None:
-    assert len(keys.seal(1, PLACE, one, LONGEST)) == len(keys.seal(1, "o7:alternate", other, LONGEST))
+def test_every_choice_is_equally_long_once_sealed(shared_keys: KeyFolder, one: str, other: str) -> None:
+    assert len(shared_keys.seal(1, PLACE, one, LONGEST)) == len(
+        shared_keys.seal(1, "o7:alternate", other, LONGEST)
+    )
 
 
-def test_the_same_choice_is_never_sealed_alike(keys: KeyFolder) -> None:
-    assert len({keys.seal(1, PLACE, "yes", 3) for _ in range(100)}) == 100
+def test_the_same_choice_is_never_sealed_alike(shared_keys: KeyFolder) -> None:
+    assert len({shared_keys.seal(1, PLACE, "yes", 3) for _ in range(100)}) == 100
 
 
-def test_a_choice_longer_than_the_longest_is_not_sealed(keys: KeyFolder) -> None:
+def test_a_choice_longer_than_the_longest_is_not_sealed(shared_keys: KeyFolder) -> None:
     with pytest.raises(ValueError, match="longest"):
-        keys.seal(1, PLACE, "ja", 1)
+        shared_keys.seal(1, PLACE, "ja", 1)
 
 
 @given(choice=choices, at=st.integers(0), bit=st.integers(0, 7))
-def test_a_changed_bit_is_noticed(keys: KeyFolder, choice: str, at: int, bit: int) -> None:
-    raw = bytearray(urlsafe_b64decode(keys.seal(1, PLACE, choice, LONGEST)))
+def test_a_changed_bit_is_noticed(shared_keys: KeyFolder, choice: str, at: int, bit: int) -> None:
+    raw = bytearray(urlsafe_b64decode(shared_keys.seal(1, PLACE, choice, LONGEST)))
     raw[at % len(raw)] ^= 1 << bit
     with pytest.raises(KeyLost):
-        keys.unseal(1, PLACE, urlsafe_b64encode(raw).decode())
+        shared_keys.unseal(1, PLACE, urlsafe_b64encode(raw).decode())
 
 
 @given(text=st.one_of(st.text(), st.binary().map(lambda raw: urlsafe_b64encode(raw).decode())))
-def test_a_text_that_was_never_sealed_is_noticed(keys: KeyFolder, text: str) -> None:
+def test_a_text_that_was_never_sealed_is_noticed(shared_keys: KeyFolder, text: str) -> None:
     with pytest.raises(KeyLost):
-        keys.unseal(1, PLACE, text)
+        shared_keys.unseal(1, PLACE, text)
 
 
 @given(two=st.lists(places, min_size=2, max_size=2, unique=True))
-def test_a_ballot_moved_to_another_place_is_noticed(keys: KeyFolder, two: list[str]) -> None:
+def test_a_ballot_moved_to_another_place_is_noticed(shared_keys: KeyFolder, two: list[str]) -> None:
     with pytest.raises(KeyLost):
-        keys.unseal(1, two[1], keys.seal(1, two[0], "yes", 3))
+        shared_keys.unseal(1, two[1], shared_keys.seal(1, two[0], "yes", 3))
 
 
-def test_a_ballot_moved_to_another_vote_is_noticed_even_under_a_copied_key(folder: Path) -> None:
-    keys = KeyFolder(folder)
+def test_a_ballot_moved_to_another_vote_is_noticed_even_under_a_copied_key(keys_folder: Path) -> None:
+    keys = KeyFolder(keys_folder)
     sealed = keys.seal(12, PLACE, "yes", 3)
-    (folder / "vote-13.key").write_bytes((folder / "vote-12.key").read_bytes())
+    (keys_folder / "vote-13.key").write_bytes((keys_folder / "vote-12.key").read_bytes())
     with pytest.raises(KeyLost):
         keys.unseal(13, PLACE, sealed)
 
 
 @pytest.mark.parametrize("broken", [None, b"", b"x" * 31, b"x" * 32, b"x" * 33])
-def test_a_key_that_is_gone_truncated_or_another_is_lost(folder: Path, broken: bytes | None) -> None:
-    keys = KeyFolder(folder)
+def test_a_key_that_is_gone_truncated_or_another_is_lost(keys_folder: Path, broken: bytes | None) -> None:
+    keys = KeyFolder(keys_folder)
     sealed = keys.seal(12, PLACE, "yes", 3)
     if broken is None:
-        (folder / "vote-12.key").unlink()
+        (keys_folder / "vote-12.key").unlink()
     else:
-        (folder / "vote-12.key").write_bytes(broken)
+        (keys_folder / "vote-12.key").write_bytes(broken)
     with pytest.raises(KeyLost):
         keys.unseal(12, PLACE, sealed)
 
 
-def test_a_key_that_cannot_be_read_for_now_is_not_lost(folder: Path) -> None:
-    keys = KeyFolder(folder)
+def test_a_key_that_cannot_be_read_for_now_is_not_lost(keys_folder: Path) -> None:
+    keys = KeyFolder(keys_folder)
     sealed = keys.seal(12, PLACE, "yes", 3)
-    (folder / "vote-12.key").rename(folder / "away")
-    (folder / "vote-12.key").mkdir()
+    (keys_folder / "vote-12.key").rename(keys_folder / "away")
+    (keys_folder / "vote-12.key").mkdir()
     with pytest.raises(OSError, match="directory"):
         keys.unseal(12, PLACE, sealed)
-    (folder / "vote-12.key").rmdir()
-    (folder / "away").rename(folder / "vote-12.key")
+    (keys_folder / "vote-12.key").rmdir()
+    (keys_folder / "away").rename(keys_folder / "vote-12.key")
     assert keys.unseal(12, PLACE, sealed) == "yes"
 
 
-def test_a_replica_notices_at_once_that_a_key_is_gone(folder: Path) -> None:
-    one, other = KeyFolder(folder), KeyFolder(folder)
+def test_a_replica_notices_at_once_that_a_key_is_gone(keys_folder: Path) -> None:
+    one, other = KeyFolder(keys_folder), KeyFolder(keys_folder)
     sealed = one.seal(12, PLACE, "yes", 3)
     assert other.unseal(12, PLACE, sealed) == "yes"
     one.destroy(12)
@@ -127,26 +113,26 @@ def test_a_replica_notices_at_once_that_a_key_is_gone(folder: Path) -> None:
         other.seal(12, PLACE, "yes", 3)
 
 
-def test_making_a_key_again_changes_nothing(folder: Path) -> None:
-    before = (folder / "vote-12.key").read_bytes()
-    KeyFolder(folder).create(12)
-    assert (folder / "vote-12.key").read_bytes() == before
+def test_making_a_key_again_changes_nothing(keys_folder: Path) -> None:
+    before = (keys_folder / "vote-12.key").read_bytes()
+    KeyFolder(keys_folder).create(12)
+    assert (keys_folder / "vote-12.key").read_bytes() == before
     assert len(before) == 32
 
 
-def test_the_key_of_a_quicker_replica_stays(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_key_of_a_quicker_replica_stays(keys_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     link, quicker = os.link, []
 
     def overtaken(source: Path, target: Path) -> None:
         monkeypatch.setattr(os, "link", link)
-        KeyFolder(folder).create(14)
+        KeyFolder(keys_folder).create(14)
         quicker.append(target.read_bytes())
         os.link(source, target)
 
-    keys = KeyFolder(folder)
+    keys = KeyFolder(keys_folder)
     monkeypatch.setattr(os, "link", overtaken)
     keys.create(14)
-    assert quicker == [(folder / "vote-14.key").read_bytes()]
+    assert quicker == [(keys_folder / "vote-14.key").read_bytes()]
     assert keys.list_votes() == {12, 14}
 
 
@@ -190,29 +176,29 @@ def test_replicas_that_make_a_key_at_once_have_the_same(tmp_path: Path) -> None:
     assert len(list((tmp_path / "keys").iterdir())) == 100
 
 
-def test_what_a_crash_left_is_no_key_and_goes_with_it(folder: Path) -> None:
-    (folder / "vote-12.key.1f").hardlink_to(folder / "vote-12.key")
-    (folder / "vote-12.key.2f").write_bytes(b"half")
-    (folder / "vote-13.key.3f").write_bytes(b"half")
-    keys = KeyFolder(folder)
+def test_what_a_crash_left_is_no_key_and_goes_with_it(keys_folder: Path) -> None:
+    (keys_folder / "vote-12.key.1f").hardlink_to(keys_folder / "vote-12.key")
+    (keys_folder / "vote-12.key.2f").write_bytes(b"half")
+    (keys_folder / "vote-13.key.3f").write_bytes(b"half")
+    keys = KeyFolder(keys_folder)
     assert keys.list_votes() == {12}
     keys.create(13)
     assert keys.unseal(13, PLACE, keys.seal(13, PLACE, "yes", 3)) == "yes"
     keys.destroy(12)
     keys.destroy(13)
-    assert list(folder.iterdir()) == []
+    assert list(keys_folder.iterdir()) == []
 
 
-def test_destroying_overwrites_the_key_and_may_be_done_twice(folder: Path) -> None:
-    with (folder / "vote-12.key").open("rb") as opened:
-        KeyFolder(folder).destroy(12)
+def test_destroying_overwrites_the_key_and_may_be_done_twice(keys_folder: Path) -> None:
+    with (keys_folder / "vote-12.key").open("rb") as opened:
+        KeyFolder(keys_folder).destroy(12)
         assert opened.read() == bytes(32)
-    KeyFolder(folder).destroy(12)
-    assert list(folder.iterdir()) == []
+    KeyFolder(keys_folder).destroy(12)
+    assert list(keys_folder.iterdir()) == []
 
 
-def test_destroying_a_key_leaves_those_whose_number_begins_alike(folder: Path) -> None:
-    keys = KeyFolder(folder)
+def test_destroying_a_key_leaves_those_whose_number_begins_alike(keys_folder: Path) -> None:
+    keys = KeyFolder(keys_folder)
     keys.create(1)
     keys.create(123)
     keys.destroy(12)
@@ -220,9 +206,9 @@ def test_destroying_a_key_leaves_those_whose_number_begins_alike(folder: Path) -
 
 
 def test_a_key_is_on_the_disk_before_its_name_and_its_name_before_anything_is_sealed(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
+    keys_folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    keys, steps = KeyFolder(folder), []
+    keys, steps = KeyFolder(keys_folder), []
     fsync, link = os.fsync, os.link
 
     def synced(descriptor: int) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Awaitable, Iterator
+from collections.abc import Awaitable
 from datetime import UTC, datetime
 from html import escape
 from pathlib import Path
@@ -90,16 +90,10 @@ def post(by: MailMessenger, address: Address | None = None, *, repeat: bool = Fa
     return run(by.post(address or to(), CARD, "delivery:7", repeat=repeat))
 
 
-@pytest.fixture
-def port(host: MailHost) -> Iterator[int]:
-    with MailServerHere(host) as here:
-        yield here.port
-
-
 def test_a_card_arrives_as_text_and_html_with_the_heads_of_an_automatic_message(
-    host: MailHost, port: int
+    host: MailHost, mail_port: int
 ) -> None:
-    reference = post(sender(port))
+    reference = post(sender(mail_port))
 
     (message,) = host.received
     assert host.recipients == ["ana@example.org"]
@@ -128,8 +122,8 @@ def test_a_card_arrives_as_text_and_html_with_the_heads_of_an_automatic_message(
     assert 'href="https://x.test/p"' in marked
 
 
-def test_a_button_is_a_link_to_the_page_that_asks_again(host: MailHost, port: int) -> None:
-    post(sender(port))
+def test_a_button_is_a_link_to_the_page_that_asks_again(host: MailHost, mail_port: int) -> None:
+    post(sender(mail_port))
 
     body = host.received[0].get_body(("plain",))
     assert body is not None
@@ -140,20 +134,20 @@ def test_a_button_is_a_link_to_the_page_that_asks_again(host: MailHost, port: in
     ]
 
 
-def test_a_repeat_says_so_and_has_the_id_of_the_first(host: MailHost, port: int) -> None:
-    first, again = post(sender(port)), post(sender(port), repeat=True)
+def test_a_repeat_says_so_and_has_the_id_of_the_first(host: MailHost, mail_port: int) -> None:
+    first, again = post(sender(mail_port)), post(sender(mail_port), repeat=True)
 
     assert first == again
     assert host.received[1]["Subject"] == f"The same message again: {CARD.title}"
-    other = MailMessenger(sender(port)._server, WORDS, "https://x.test", "another database", lambda: NOW)
+    other = MailMessenger(sender(mail_port)._server, WORDS, "https://x.test", "another database", lambda: NOW)
     assert post(other) != first
-    assert post(sender(port), to("bob@example.org")) != first
+    assert post(sender(mail_port), to("bob@example.org")) != first
 
 
 def test_letters_of_any_script_are_taken_in_an_address_where_the_server_takes_them(
-    host: MailHost, port: int
+    host: MailHost, mail_port: int
 ) -> None:
-    post(sender(port), to("añá@exämple.org"))
+    post(sender(mail_port), to("añá@exämple.org"))
 
     assert host.recipients == ["añá@exämple.org"]
 
@@ -180,12 +174,12 @@ def test_letters_of_any_script_are_taken_in_an_address_where_the_server_takes_th
 )
 @pytest.mark.parametrize("where", ["refuse_rcpt", "refuse_data"])
 def test_what_the_server_answers_parks_defers_or_pauses(
-    host: MailHost, port: int, where: str, answer: str, outcome: type[Exception]
+    host: MailHost, mail_port: int, where: str, answer: str, outcome: type[Exception]
 ) -> None:
     setattr(host, where, answer)
 
     with pytest.raises(outcome) as raised:
-        post(sender(port))
+        post(sender(mail_port))
 
     assert raised.type is outcome
     if outcome is not Throttled:
@@ -195,42 +189,42 @@ def test_what_the_server_answers_parks_defers_or_pauses(
 
 @pytest.mark.parametrize(("answer", "outcome"), [("550 not from you", Severed), ("451 busy", Throttled)])
 def test_a_server_that_does_not_want_us_parks_nobody(
-    host: MailHost, port: int, answer: str, outcome: type[Exception]
+    host: MailHost, mail_port: int, answer: str, outcome: type[Exception]
 ) -> None:
     host.refuse_mail = answer
 
     with pytest.raises(outcome):
-        post(sender(port))
+        post(sender(mail_port))
 
 
 def test_a_connection_lost_after_the_message_leaves_open_whether_it_was_taken(
-    host: MailHost, port: int
+    host: MailHost, mail_port: int
 ) -> None:
     host.hang_up = True
 
     with pytest.raises(Uncertain):
-        post(sender(port))
+        post(sender(mail_port))
 
     assert len(host.received) == 1
 
 
 def test_a_server_that_is_slow_before_the_message_has_taken_nothing(
-    host: MailHost, port: int, monkeypatch: pytest.MonkeyPatch
+    host: MailHost, mail_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     host.slow = 3600
     monkeypatch.setattr(messenger, "LONGEST_CALL", 0.3)
 
     with pytest.raises(Throttled):
-        post(sender(port))
+        post(sender(mail_port))
 
     assert host.received == []
 
 
-def test_a_server_that_is_not_there_is_tried_later(host: MailHost, port: int) -> None:
+def test_a_server_that_is_not_there_is_tried_later(host: MailHost, mail_port: int) -> None:
     with pytest.raises(Throttled):
         post(sender(1))
     assert "1" in run(sender(1).check())
-    assert run(sender(port).check()) == ""
+    assert run(sender(mail_port).check()) == ""
 
 
 def test_a_server_known_by_its_certificate_gets_mail_and_password(
@@ -296,9 +290,11 @@ def test_a_server_with_a_wrong_certificate_gets_neither(
     assert (host.received, host.logins) == ([], [])
 
 
-def test_a_server_without_encryption_gets_nothing_where_it_is_asked_for(host: MailHost, port: int) -> None:
+def test_a_server_without_encryption_gets_nothing_where_it_is_asked_for(
+    host: MailHost, mail_port: int
+) -> None:
     with pytest.raises(Throttled):
-        post(sender(port, "smtp+starttls"))
+        post(sender(mail_port, "smtp+starttls"))
 
     assert host.received == []
 
@@ -339,8 +335,10 @@ def test_every_card_can_be_written_and_is_escaped(card: Card) -> None:
     ).as_bytes()
 
 
-def test_ten_mails_at_once_reach_a_server_that_takes_three_connections(host: MailHost, port: int) -> None:
-    host.most_at_once, host.slow, by = 3, 0.02, sender(port)
+def test_ten_mails_at_once_reach_a_server_that_takes_three_connections(
+    host: MailHost, mail_port: int
+) -> None:
+    host.most_at_once, host.slow, by = 3, 0.02, sender(mail_port)
 
     async def post_ten() -> None:
         await asyncio.gather(

@@ -8,7 +8,6 @@ import re
 import resource
 import shutil
 import sqlite3
-from collections.abc import Iterator
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -27,29 +26,15 @@ from bot.service.diagnosis import Diagnosis, Problem
 from store import back_up
 from store.schema.groups import community
 from tests.standins.slack import FakeSlack
-from tests.store.scene import Database, found, person
-
-
-@pytest.fixture
-def settings(tmp_path: Path) -> Settings:
-    return Settings(data=tmp_path)
-
-
-@pytest.fixture
-def running(settings: Settings) -> Iterator[Database]:
-    """The database while another process writes to it."""
-    database = Database(settings.database)
-    database.run(found)
-    yield database
-    database.close()
+from tests.store.scene import Database, person
 
 
 def codes(settings: Settings) -> list[str]:
     return [problem.code for problem in asyncio.run(diagnose(settings)).problems]
 
 
-def test_beside_a_bot_that_runs_all_is_well(settings: Settings, running: Database) -> None:
-    running.now = None
+def test_beside_a_bot_that_runs_all_is_well(settings: Settings, open_database: Database) -> None:
+    open_database.now = None
     diagnosis = asyncio.run(diagnose(settings))
 
     assert diagnosis.problems == ()
@@ -77,27 +62,31 @@ def test_a_database_that_is_not_there_or_does_not_fit_is_told(settings: Settings
 
 
 def test_a_running_community_without_a_secretary_is_told_after_what_can_cost_votes(
-    settings: Settings, running: Database, tmp_path: Path
+    settings: Settings, open_database: Database, tmp_path: Path
 ) -> None:
-    running.now = None
-    running.run(lambda tx: tx.record.set_public_key("key"))  # as at the first start; the record is empty
+    open_database.now = None
+    open_database.run(
+        lambda tx: tx.record.set_public_key("key")
+    )  # as at the first start; the record is empty
 
     assert codes(settings) == ["secretary"]
     (tmp_path / "keys").chmod(0o755)
     assert codes(settings) == ["keys", "secretary"]
 
-    running.run(lambda tx: tx.people.grant(person(tx, "Sol").id, "secretary"))
+    open_database.run(lambda tx: tx.people.grant(person(tx, "Sol").id, "secretary"))
     assert codes(settings) == ["keys"]
 
 
-def test_a_backup_put_in_place_by_hand_is_told(settings: Settings, running: Database, tmp_path: Path) -> None:
+def test_a_backup_put_in_place_by_hand_is_told(
+    settings: Settings, open_database: Database, tmp_path: Path
+) -> None:
     back_up(settings.database, tmp_path / "backup", lambda *_: None)
     elsewhere = settings.model_copy(update={"database_url": f"sqlite:///{tmp_path / 'backup'}"})
 
     assert codes(elsewhere) == ["backup"]
 
 
-@pytest.mark.usefixtures("running")
+@pytest.mark.usefixtures("open_database")
 def test_a_full_disk_and_a_folder_for_everybody_are_told(
     settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -107,7 +96,7 @@ def test_a_full_disk_and_a_folder_for_everybody_are_told(
     assert codes(settings) == ["keys", "disk", "disk"]
 
 
-@pytest.mark.usefixtures("running")
+@pytest.mark.usefixtures("open_database")
 def test_a_limit_for_the_files_of_the_bot_is_told(settings: Settings, tmp_path: Path) -> None:
     size = (tmp_path / "plenary.sqlite").stat().st_size
     usual = resource.getrlimit(resource.RLIMIT_FSIZE)
@@ -123,14 +112,14 @@ def test_a_limit_for_the_files_of_the_bot_is_told(settings: Settings, tmp_path: 
     assert "ulimit -f" in problems[0].remedy
 
 
-def test_a_clock_behind_the_record_is_told(settings: Settings, running: Database) -> None:
-    running.now = datetime.now(UTC) + timedelta(days=400)
-    running.run(lambda tx: tx.log.append("thing-done", "vote:1", {}))
+def test_a_clock_behind_the_record_is_told(settings: Settings, open_database: Database) -> None:
+    open_database.now = datetime.now(UTC) + timedelta(days=400)
+    open_database.run(lambda tx: tx.log.append("thing-done", "vote:1", {}))
 
     assert ("clock", "machine") in {(p.code, p.about) for p in asyncio.run(diagnose(settings)).problems}
 
 
-@pytest.mark.usefixtures("running")
+@pytest.mark.usefixtures("open_database")
 @pytest.mark.parametrize(("wrong", "said"), [(600, "ahead of"), (-90, "behind")])
 def test_a_wrong_clock_is_told_by_the_answers_of_a_platform(
     settings: Settings, monkeypatch: pytest.MonkeyPatch, wrong: int, said: str
@@ -152,7 +141,7 @@ def test_a_wrong_clock_is_told_by_the_answers_of_a_platform(
     assert (int(found[1]) == pytest.approx(abs(wrong), abs=20), found[2]) == (True, said)
 
 
-@pytest.mark.usefixtures("running")
+@pytest.mark.usefixtures("open_database")
 def test_connections_are_asked_and_nothing_is_sent(settings: Settings) -> None:
     with FakeSlack() as slack:
         slack.add_workspace("T1", "xoxb-right", app_token="xapp-right")
@@ -211,9 +200,9 @@ def test_programs_get_json_and_an_exit_code() -> None:
     assert CliRunner().invoke(well, ["doctor"]).exit_code == 0
 
 
-def test_a_file_in_the_settings_that_is_ignored_is_named(settings: Settings, running: Database) -> None:
-    running.now = None
-    running.run(lambda tx: tx._sql.execute(update(community).values(instead_of=settings.community)))
+def test_a_file_in_the_settings_that_is_ignored_is_named(settings: Settings, open_database: Database) -> None:
+    open_database.now = None
+    open_database.run(lambda tx: tx._sql.execute(update(community).values(instead_of=settings.community)))
 
     diagnosis = asyncio.run(diagnose(settings))
 

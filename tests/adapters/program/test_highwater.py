@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import shutil
 from collections.abc import Callable
-from dataclasses import dataclass, field
 from datetime import timedelta
 from pathlib import Path
 from typing import TypeVar
@@ -36,15 +35,11 @@ def drafted(tx: Transaction) -> int:
     return number
 
 
-@dataclass
 class Installation:
     """The folders of a bot. Every action is a new start, as for an operator's command."""
 
-    folder: Path
-    keys: Path
-    settings: Settings = field(init=False)
-
-    def __post_init__(self) -> None:
+    def __init__(self, root: Path, name: str = "data") -> None:
+        self.folder, self.keys = root / name, root / "keys"
         self.keys.mkdir(mode=0o700, parents=True, exist_ok=True)
         self.settings = Settings(data=self.folder, keys=self.keys)
 
@@ -66,22 +61,19 @@ class Installation:
         return [problem.code for problem in asyncio.run(diagnose(self.settings)).problems]
 
 
-@pytest.fixture
-def bot(tmp_path: Path) -> Installation:
-    return Installation(tmp_path / "data", tmp_path / "keys")
-
-
 def test_a_start_after_an_ordinary_end_leaves_no_number_out(
-    bot: Installation, caplog: pytest.LogCaptureFixture
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
+    bot = Installation(tmp_path)
     assert [bot.drafts() for _ in range(3)] == [1, 2, 3]
     assert bot.problems() == []
     assert caplog.messages == []
 
 
 def test_an_older_copy_goes_on_beyond_what_was_given_and_only_once(
-    bot: Installation, tmp_path: Path, caplog: pytest.LogCaptureFixture
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
+    bot = Installation(tmp_path)
     bot.drafts()
     shutil.copy(bot.file, tmp_path / "copy")
     lost = [bot.drafts() for _ in range(3)][-1]
@@ -98,7 +90,8 @@ def test_an_older_copy_goes_on_beyond_what_was_given_and_only_once(
     assert bot.problems() == ["copy"]
 
 
-def test_the_newest_database_put_back_again_is_as_it_was(bot: Installation, tmp_path: Path) -> None:
+def test_the_newest_database_put_back_again_is_as_it_was(tmp_path: Path) -> None:
+    bot = Installation(tmp_path)
     bot.drafts()
     shutil.copy(bot.file, tmp_path / "older")
     newest = bot.drafts()
@@ -113,8 +106,9 @@ def test_the_newest_database_put_back_again_is_as_it_was(bot: Installation, tmp_
 
 
 def test_a_restored_backup_is_no_older_copy(
-    bot: Installation, tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    bot = Installation(tmp_path)
     monkeypatch.setattr("adapters.program.maintenance.read_settings", lambda: bot.settings)
     bot.drafts()
     maintenance.Maintenance().backup(tmp_path / "backup", lambda *_: None)
@@ -128,7 +122,8 @@ def test_a_restored_backup_is_no_older_copy(
     assert (bot.epoch(), bot.problems(), caplog.messages) == (2, [], [])
 
 
-def test_a_new_database_beside_old_marks_begins_beyond_them(bot: Installation) -> None:
+def test_a_new_database_beside_old_marks_begins_beyond_them(tmp_path: Path) -> None:
+    bot = Installation(tmp_path)
     before = [bot.drafts() for _ in range(3)][-1]
     shutil.rmtree(bot.folder)
 
@@ -137,12 +132,11 @@ def test_a_new_database_beside_old_marks_begins_beyond_them(bot: Installation) -
     assert bot.problems() == []
 
 
-def test_two_communities_that_share_a_keys_folder_do_not_disturb_each_other(
-    bot: Installation, tmp_path: Path
-) -> None:
+def test_two_communities_that_share_a_keys_folder_do_not_disturb_each_other(tmp_path: Path) -> None:
+    bot = Installation(tmp_path)
     for _ in range(3):
         bot.drafts()
-    other = Installation(tmp_path / "other", bot.keys)
+    other = Installation(tmp_path, "other")  # with the same keys folder
 
     numbers = [(bot.drafts(), other.drafts()) for _ in range(3)]
 
@@ -151,8 +145,9 @@ def test_two_communities_that_share_a_keys_folder_do_not_disturb_each_other(
 
 
 def test_without_marks_it_starts_and_says_what_cannot_be_told(
-    bot: Installation, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    bot = Installation(tmp_path)
     bot.drafts()
     (mark,) = bot.keys.iterdir()
     monkeypatch.setattr("adapters.program.doctor.JUST_BEGUN", timedelta(0))
@@ -169,8 +164,10 @@ def test_without_marks_it_starts_and_says_what_cannot_be_told(
 
 
 def test_marks_that_cannot_be_written_keep_nobody_from_anything(
-    bot: Installation, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    bot = Installation(tmp_path)
+
     def full(folder: Path, reached: object) -> None:
         raise OSError("no space left")
 
@@ -180,7 +177,9 @@ def test_marks_that_cannot_be_written_keep_nobody_from_anything(
     assert "no space left" in caplog.messages[0]
 
 
-def test_a_demonstration_leaves_no_mark(bot: Installation) -> None:
+def test_a_demonstration_leaves_no_mark(tmp_path: Path) -> None:
+    bot = Installation(tmp_path)
+
     async def played() -> None:
         async with maintenance.open_checked_store(bot.settings, Clock(), staged=True) as store:
             await store.run(lambda tx: tx.log.append("something", "vote:1", {}))
@@ -191,8 +190,9 @@ def test_a_demonstration_leaves_no_mark(bot: Installation) -> None:
 
 
 def test_what_is_given_while_it_runs_is_noted_before_the_end(
-    bot: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    bot = Installation(tmp_path)
     bot.drafts()
     shutil.copy(bot.file, tmp_path / "copy")
     (mark,) = bot.keys.iterdir()
@@ -213,8 +213,9 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
 
 
 def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
-    bot: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    bot = Installation(tmp_path)
     monkeypatch.setattr("adapters.program.maintenance.read_settings", lambda: bot.settings)
     bot.drafts()
     ana = bot.does(lambda tx: tx.people.add("Ana Reyes", "en", "UTC").id)

@@ -5,10 +5,8 @@ from __future__ import annotations
 import asyncio
 import logging
 import socket
-from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import timedelta
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -22,17 +20,8 @@ from adapters.program.settings import SettingsErrors
 from bot.domain.people.people import Platform
 from bot.ports import Gone, Throttled, Uncertain
 from tests.rigs.hand import Hand
-from tests.rigs.migrated import migrated
 from tests.rigs.waiting import comes
-from tests.store.scene import START, Database, found
-
-
-@pytest.fixture
-def database(tmp_path: Path) -> Iterator[Database]:
-    made = Database(migrated(tmp_path))
-    made.run(found)
-    yield made
-    made.close()
+from tests.store.scene import START, Database
 
 
 @dataclass

@@ -10,7 +10,7 @@ import subprocess
 import sys
 import time
 import tomllib
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -28,22 +28,15 @@ from tests.standins.slack import FakeSlack
 COMMAND = ("-m", "bot", "setup")
 SECRETARY = "--secretary=sol@example.org"
 
-Setup = Callable[..., tuple[int, str]]
-
 
 def environment(folder: Path) -> dict[str, str]:
     return {**INHERITED, "HOME": str(folder), "PYTHONPATH": str(ROOT), "TERM": "dumb"}
 
 
-@pytest.fixture
-def setup(hatchery: Nursery, tmp_path: Path) -> Setup:
+def run_setup(hatchery: Nursery, folder: Path, *options: str, **variables: str) -> tuple[int, str]:
     """Runs the command without a terminal; returns its exit code and output."""
-
-    def ran(*options: str, **variables: str) -> tuple[int, str]:
-        given = {**environment(tmp_path), **variables}
-        return hatchery.run([*COMMAND, *options], tmp_path, given, tmp_path.with_suffix(".log"))
-
-    return ran
+    given = environment(folder) | variables
+    return hatchery.run([*COMMAND, *options], folder, given, folder.with_suffix(".log"))
 
 
 @dataclass
@@ -99,9 +92,9 @@ def settings(folder: Path) -> dict[str, Any]:
 
 
 def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
-    setup: Setup, tmp_path: Path
+    hatchery: Nursery, tmp_path: Path
 ) -> None:
-    code, said = setup(SECRETARY, "--url=https://plenary.example.org/", "--yes")
+    code, said = run_setup(hatchery, tmp_path, SECRETARY, "--url=https://plenary.example.org/", "--yes")
 
     assert code == 0, said
     # From 2027 on, a note about the built-in community's mandates follows.
@@ -114,14 +107,16 @@ def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
     assert (read.community, read.secretaries) == ("logistics", ("web:sol@example.org",))
     assert (read.data / "plenary.sqlite").exists()
 
-    _, again = setup(SECRETARY, "--yes")
+    _, again = run_setup(hatchery, tmp_path, SECRETARY, "--yes")
     assert "plenary invite-secretary NAME" in again  # the first link is shown only once
 
 
 def test_without_a_terminal_it_names_the_options_that_are_missing_and_writes_nothing(
-    setup: Setup, tmp_path: Path
+    hatchery: Nursery, tmp_path: Path
 ) -> None:
-    code, said = setup("--url=plenary.example.org", "--teams-app-id=app", SLACK_SIGNING_SECRET="a")
+    code, said = run_setup(
+        hatchery, tmp_path, "--url=plenary.example.org", "--teams-app-id=app", SLACK_SIGNING_SECRET="a"
+    )
 
     assert code == 2
     for line in (
@@ -160,14 +155,17 @@ def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path
 
 
 def test_for_a_trial_it_names_the_port_and_offers_no_sender_that_mail_refuses(
-    setup: Setup, tmp_path: Path
+    hatchery: Nursery, tmp_path: Path
 ) -> None:
     given = (SECRETARY, "--url=http://127.0.0.1:4100", "--smtp-url=smtp://127.0.0.1:9", "--yes")
-    code, said = setup(*given)
+    code, said = run_setup(hatchery, tmp_path, *given)
 
     assert code == 2
     assert "--mail-from: is missing. " in said
-    assert "plenary serve --port 4100\n" in setup(SECRETARY, "--url=http://127.0.0.1:4100", "--yes")[1]
+    assert (
+        "plenary serve --port 4100\n"
+        in run_setup(hatchery, tmp_path, SECRETARY, "--url=http://127.0.0.1:4100", "--yes")[1]
+    )
 
 
 def test_stopped_half_way_it_leaves_nothing(tmp_path: Path) -> None:
@@ -185,7 +183,7 @@ def test_stopped_half_way_it_leaves_nothing(tmp_path: Path) -> None:
 
 
 def test_a_file_that_is_there_is_shown_without_secrets_and_kept_unless_told_otherwise(
-    setup: Setup, tmp_path: Path
+    hatchery: Nursery, tmp_path: Path
 ) -> None:
     file = tmp_path / "plenary.toml"
     file.write_text('url = "https://a.org"\n\n[[slack]]\nsigning_secret = "canary"\nbot_token = "canary"\n')
@@ -197,17 +195,19 @@ def test_a_file_that_is_there_is_shown_without_secrets_and_kept_unless_told_othe
         assert "canary" not in shown
         operator.answers("Overwrite it?", "n")
         assert operator.process.wait(PATIENCE) != 0
-    code, said = setup(SECRETARY)
+    code, said = run_setup(hatchery, tmp_path, SECRETARY)
 
     assert (code, file.read_text()) == (2, before)
     assert "--yes overwrites it" in said
 
 
-def test_without_a_database_it_keeps_the_earlier_settings(setup: Setup, tmp_path: Path) -> None:
+def test_without_a_database_it_keeps_the_earlier_settings(hatchery: Nursery, tmp_path: Path) -> None:
     file = tmp_path / "plenary.toml"
     file.write_text('url = "https://a.org"\n')
 
-    code, said = setup(SECRETARY, "--yes", PLENARY_DATABASE_URL=f"sqlite:///{file}/none.sqlite")
+    code, said = run_setup(
+        hatchery, tmp_path, SECRETARY, "--yes", PLENARY_DATABASE_URL=f"sqlite:///{file}/none.sqlite"
+    )
 
     assert code == 2, said
     assert "Wrote" not in said
@@ -216,12 +216,12 @@ def test_without_a_database_it_keeps_the_earlier_settings(setup: Setup, tmp_path
 
 @pytest.mark.parametrize(("token", "code"), [("xoxb-1", 0), ("xoxb-2", 1)])
 def test_it_says_what_is_wrong_with_credentials_and_what_to_do(
-    setup: Setup, tmp_path: Path, token: str, code: int
+    hatchery: Nursery, tmp_path: Path, token: str, code: int
 ) -> None:
     with FakeSlack() as slack:
         slack.add_workspace("T1", "xoxb-1")
         given = {"SLACK_API_URL": slack.api_url, "SLACK_SIGNING_SECRET": "a", "SLACK_BOT_TOKEN": token}
-        ended, said = setup(SECRETARY, "--yes", **given)
+        ended, said = run_setup(hatchery, tmp_path, SECRETARY, "--yes", **given)
 
     assert ended == code, said
     assert ("Check SLACK_BOT_TOKEN." in said) == (code == 1)

@@ -4,35 +4,19 @@ from __future__ import annotations
 
 import json
 import random
-from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Page
 
 from adapters.encryption.signer import Signer
 from manifest import verify
 from tests.adapters.record.changes import CHANGES, told_again
 from tests.adapters.record.years import SIGNER
-from tests.rigs.server import ROOT
 
 pytestmark = pytest.mark.lab
 
-SCRIPT = ROOT / "adapters" / "web" / "static" / "check.js"
 Exports = dict[int, dict[str, bytes]]
 KINDS = ("plurality", "approval", "irv", "schulze", "stv", "stv-scottish")
-
-
-@pytest.fixture(scope="module")
-def page(exports: Exports, chromium: Browser) -> Iterator[Page]:
-    """An empty page with the script, on which WebCrypto is available."""
-    with chromium.new_context() as context:
-        page = context.new_page()
-        page.route(
-            "http://localhost/", lambda route: route.fulfill(body="<!doctype html>", content_type="text/html")
-        )
-        page.goto("http://localhost/")
-        page.add_script_tag(path=SCRIPT)
-        yield page
 
 
 def found(page: Page, exported: dict[str, bytes]) -> tuple[str, list[str]]:
@@ -41,14 +25,14 @@ def found(page: Page, exported: dict[str, bytes]) -> tuple[str, list[str]]:
     return answer["found"], answer["wrong"]
 
 
-def test_every_vote_is_accepted(page: Page, exports: Exports) -> None:
-    answers = {number: found(page, exported) for number, exported in exports.items()}
+def test_every_vote_is_accepted(checking_page: Page, exports: Exports) -> None:
+    answers = {number: found(checking_page, exported) for number, exported in exports.items()}
 
     assert {number: wrong for number, (_, wrong) in answers.items() if wrong} == {}
     assert {said for said, _ in answers.values()} == {"counted", "secret", "whole"}
 
 
-def test_every_change_is_refused(page: Page, exports: Exports) -> None:
+def test_every_change_is_refused(checking_page: Page, exports: Exports) -> None:
     chance, refused = random.Random(3), set()
     for exported in exports.values():
         lines = [exported[f"{name}.jsonl"].splitlines() for name in ("log", "votes")]
@@ -61,12 +45,12 @@ def test_every_change_is_refused(page: Page, exports: Exports) -> None:
             change(chance, log, told)
             refused.add(change.__name__)
 
-            assert found(page, told_again(exported, log, told, SIGNER))[1], change.__name__
+            assert found(checking_page, told_again(exported, log, told, SIGNER))[1], change.__name__
 
     assert len(refused) == len(CHANGES)
 
 
-def test_it_counts_as_the_program_does(page: Page) -> None:
+def test_it_counts_as_the_program_does(checking_page: Page) -> None:
     chance, cases = random.Random(5), []
     for _ in range(600):
         kind, options = chance.choice(KINDS), list("abcde")[: chance.randint(2, 5)]
@@ -82,7 +66,7 @@ def test_it_counts_as_the_program_does(page: Page) -> None:
         lot = [str(chance.getrandbits(62)), str(chance.randint(0, 99))]
         cases.append([kind, choices, options, seats, lot])
 
-    said = page.evaluate(
+    said = checking_page.evaluate(
         "(cases) => cases.map(([kind, choices, ...rest]) => elect(kind, ballotsOf(choices), ...rest))", cases
     )
 
@@ -91,8 +75,8 @@ def test_it_counts_as_the_program_does(page: Page) -> None:
         assert (theirs["winners"], theirs["places"]) == (winners, places), (kind, choices, rest)
 
 
-def test_a_foreign_signature_is_refused(page: Page, exports: Exports) -> None:
+def test_a_foreign_signature_is_refused(checking_page: Page, exports: Exports) -> None:
     exported = dict(next(iter(exports.values())))
     exported["record.sig"] = f"{Signer(bytes(32)).sign(exported['record.json'])}\n".encode()
 
-    assert found(page, exported)[1] == ["signature"]
+    assert found(checking_page, exported)[1] == ["signature"]

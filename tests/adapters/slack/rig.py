@@ -7,9 +7,9 @@ import hashlib
 import hmac
 import json
 import time
-from collections.abc import AsyncIterator, Callable, Iterator, Sequence
-from contextlib import asynccontextmanager, contextmanager
-from dataclasses import dataclass, field
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
+from contextlib import AbstractContextManager, asynccontextmanager, contextmanager
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from gettext import NullTranslations
 from typing import Any
@@ -17,18 +17,22 @@ from urllib.parse import urlencode
 
 import pytest
 
+from adapters.chat.asgi import ACKNOWLEDGED, Answer
 from adapters.chat.http_client import new_session
 from adapters.chat.rate_limits import Limits
-from adapters.slack import COMMAND, SlackConnection
+from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from adapters.slack.gate import Gate
 from bot.phrases import Speech
 from bot.requests import Reply, Request
 from bot.views import Card, Text
+from tests.adapters.blocking import BlockingMessenger
 from tests.rigs.background import in_background, serve_asgi
-from tests.rigs.waiting import PATIENCE
-from tests.standins.slack import Client, FakeSlack
+from tests.rigs.waiting import PATIENCE, until
+from tests.standins.slack import USUAL_SCOPES, Client, FakeSlack
 
+CANARY = "canaryword"
+"""A member's word, which must not appear in any log."""
 SECRET = "stand-in signing secret"
 CONNECTION = SlackConnection("T1", "A0PLENARY", SECRET, "xoxb-1")
 
@@ -77,43 +81,70 @@ class Scene:
     slack: FakeSlack
     core: Core
     people: Client
-    url: str
+
+
+@contextmanager
+def serve_workspace(scopes: Iterable[str] = USUAL_SCOPES) -> Iterator[FakeSlack]:
+    """Ann and Bob are in T1, where the channel #coordination is C1."""
+    with FakeSlack() as slack, pytest.MonkeyPatch.context() as patch:
+        # On a busy machine a modal may open late.
+        patch.setattr("tests.standins.slack.views.TRIGGER_SECONDS", PATIENCE)
+        slack.add_workspace("T1", "xoxb-1", scopes, app_token="xapp-1")
+        slack.add_user("T1", "UANN", "ann", email="ann@example.org")
+        slack.add_user("T1", "UBOB", "bob", tz="Asia/Kathmandu", locale="en-GB")
+        slack.add_channel("T1", "C1", "coordination", ["UANN", "UBOB"])
+        yield slack
 
 
 @contextmanager
 def scene(
-    *connections: SlackConnection, limits: Limits | None = None, command: str = COMMAND
+    *connections: SlackConnection, limits: Limits | None = None, warm: bool = False, **changes: str
 ) -> Iterator[Scene]:
-    """Ann and Bob are in T1, where the channel #coordination is C1. More connections are possible."""
-    with FakeSlack() as slack, pytest.MonkeyPatch.context() as patch:
-        # On a busy machine a modal may open late.
-        patch.setattr("tests.standins.slack.views.TRIGGER_SECONDS", PATIENCE)
-        slack.add_workspace("T1", "xoxb-1", app_token="xapp-1")
-        slack.add_user("T1", "UANN", "ann", email="ann@example.org")
-        slack.add_user("T1", "UBOB", "bob", tz="Asia/Kathmandu", locale="en-GB")
-        slack.add_channel("T1", "C1", "coordination", ["UANN", "UBOB"])
-        core = Core()
-        all_of_them = connections or (
-            SlackConnection(
-                "T1", slack.app.id, slack.signing_secret, "xoxb-1", slack.api_url, command=command
-            ),
-        )
-        with in_background(serve_slack(all_of_them, core, limits)) as url:
-            yield Scene(slack, core, slack.client("T1", url), url)
+    """Serves the application for that workspace, with `changes` to its connection, or for `connections`."""
+    with serve_workspace() as slack:
+        core, usual = Core(), replace(CONNECTION, api_url=slack.api_url, **changes)
+        with in_background(_serve(connections or (usual,), core, limits or Limits(), warm=warm)) as url:
+            yield Scene(slack, core, slack.client("T1", url))
+        until(lambda: slack.sockets == 0)  # the stand-in answers first and then updates its counter
 
 
 @asynccontextmanager
-async def serve_slack(
-    connections: Sequence[SlackConnection], core: Core, limits: Limits | None = None, *, warm: bool = False
+async def _serve(
+    connections: Sequence[SlackConnection], core: Core, limits: Limits, *, warm: bool
 ) -> AsyncIterator[str]:
     """Runs the application and yields its address. With `warm` it also opens sockets."""
     async with new_session() as session:
-        app = SlackApp(connections, core, now, speeches, session, limits or Limits())
+        app = SlackApp(connections, core, now, speeches, session, limits)
         if warm:
             await app.warm()
         async with serve_asgi(app.asgi) as url:
             yield url
         await app.close()
+
+
+def open_messenger(api_url: str) -> AbstractContextManager[BlockingMessenger]:
+    """The messenger of an application that calls Slack at this address."""
+
+    @asynccontextmanager
+    async def start() -> AsyncIterator[BlockingMessenger]:
+        async with new_session() as session:
+            app = SlackApp([replace(CONNECTION, api_url=api_url)], Core(), now, speeches, session, Limits())
+            yield BlockingMessenger(app.messengers["T1"])
+
+    return in_background(start())
+
+
+class Routed:
+    """Stores the accepted payloads."""
+
+    def __init__(self) -> None:
+        self.payloads: list[dict[str, Any]] = []
+        self.teams: list[str] = []
+
+    async def __call__(self, teams: Any, payload: dict[str, Any]) -> Answer:
+        self.payloads.append(payload)
+        self.teams = sorted(teams)
+        return ACKNOWLEDGED
 
 
 def signed_headers(body: bytes, kind: str, secret: str = SECRET, at: float | None = None) -> dict[str, str]:

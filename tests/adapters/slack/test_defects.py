@@ -11,50 +11,27 @@ from typing import Any
 from urllib.parse import urlencode
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 from yarl import URL
 
-from adapters.chat.rate_limits import Limits
 from adapters.slack import SlackConnection
 from adapters.slack.replies import find_response_address
 from bot.requests import Reply
-from bot.sending.buckets import Rate
 from bot.views import Actions, Button, Form, Line
-from tests.adapters.slack.rig import Scene, card, form_of, scene
+from tests.adapters.slack.rig import CANARY, Scene, card, form_of, scene
 from tests.rigs.waiting import until
 from tests.standins.slack import FORGERIES, Delivery, FakeSlack
 
 JSON = "application/json"
-WORD = "canaryword"
-BROAD = Limits(Rate(10**6, 10**6), Rate(10**6, 10**6))
-VOTE = card("Vote 12", Actions((Button("Yes", "vote", ("12", WORD)),)))
+VOTE = card("Vote 12", Actions((Button("Yes", "vote", ("12", CANARY)),)))
 INPUTS = (
-    Line("question", "Question", WORD),
+    Line("question", "Question", CANARY),
     Line("person", "Person", holds="person"),
     Line("closes", "Closes", holds="moment"),
     Line("hours", "Hours", optional=True, holds="hours"),
 )
 FORM = Form("Draft", "motion", INPUTS, "Draft", "en", (("group", "7"),))
-
-
-@pytest.fixture(scope="module")
-def shared() -> Iterator[Scene]:
-    with scene(limits=BROAD) as made:
-        yield made
-
-
-@pytest.fixture
-def here(shared: Scene, caplog: pytest.LogCaptureFixture) -> Iterator[Scene]:
-    """The scene before any request. After the test, no log may contain a member's text."""
-    caplog.set_level(logging.DEBUG)
-    logging.getLogger("slack_sdk").setLevel(logging.DEBUG)
-    logging.getLogger("slack_bolt").setLevel(logging.DEBUG)
-    shared.core.replies.clear()
-    shared.core.requests.clear()
-    yield shared
-    assert WORD not in caplog.text
-    assert "Traceback" not in caplog.text
 
 
 def _notice(here: Scene) -> Any:
@@ -70,34 +47,34 @@ def _refused(delivery: Delivery) -> None:
 
 
 @pytest.mark.parametrize("name", FORGERIES)
-def test_a_forgery_is_refused(here: Scene, name: str) -> None:
-    notice = _notice(here)
+def test_a_forgery_is_refused(watched: Scene, name: str) -> None:
+    notice = _notice(watched)
     for delivery in (
-        here.people.press("UANN", notice, "Yes", tamper=FORGERIES[name]),
-        here.people.command("UANN", "/wg", f"update water {WORD}", tamper=FORGERIES[name]),
-        here.people.event({"type": "app_mention", "text": WORD}, tamper=FORGERIES[name]),
+        watched.people.press("UANN", notice, "Yes", tamper=FORGERIES[name]),
+        watched.people.command("UANN", "/wg", f"update water {CANARY}", tamper=FORGERIES[name]),
+        watched.people.event({"type": "app_mention", "text": CANARY}, tamper=FORGERIES[name]),
     ):
         assert delivery.status in (400, 401)
         assert set(delivery.json) == {"error", "reference"}
-    assert not here.core.requests
+    assert not watched.core.requests
 
 
 @pytest.mark.parametrize("age", [301 + 5, -305, 3600, 10**9])
-def test_a_stale_request_is_refused(here: Scene, age: float) -> None:
-    _refused(here.people.press("UANN", _notice(here), "Yes", at=time.time() - age))
-    assert not here.core.requests
+def test_a_stale_request_is_refused(watched: Scene, age: float) -> None:
+    _refused(watched.people.press("UANN", _notice(watched), "Yes", at=time.time() - age))
+    assert not watched.core.requests
 
 
-def test_one_event_delivered_three_times_is_one_request_to_the_core(here: Scene) -> None:
+def test_one_event_delivered_three_times_is_one_request_to_the_core(watched: Scene) -> None:
     event = {"type": "app_mention", "user": "UANN", "channel": "C1", "text": "<@U0> help", "ts": "1.000001"}
     for retry in (None, 1, 2):
-        assert here.people.event(event, event_id="Ev123", retry_num=retry).ok
-    assert {request.id for request in here.core.requests} == {"slack:Ev123"}
+        assert watched.people.event(event, event_id="Ev123", retry_num=retry).ok
+    assert {request.id for request in watched.core.requests} == {"slack:Ev123"}
 
 
-def test_one_command_and_one_submission_sent_twice_are_one_request_each(here: Scene) -> None:
-    here.people.resend(here.people.command("UANN", "/wg", "help"))
-    assert len({request.id for request in here.core.requests}) == 1
+def test_one_command_and_one_submission_sent_twice_are_one_request_each(watched: Scene) -> None:
+    watched.people.resend(watched.people.command("UANN", "/wg", "help"))
+    assert len({request.id for request in watched.core.requests}) == 1
 
 
 @pytest.mark.parametrize(
@@ -108,11 +85,11 @@ def test_one_command_and_one_submission_sent_twice_are_one_request_each(here: Sc
         (b"[" * 10**7, JSON),
     ],
 )
-def test_a_huge_body_is_refused_quickly_signed_or_not(here: Scene, body: bytes, kind: str) -> None:
+def test_a_huge_body_is_refused_quickly_signed_or_not(watched: Scene, body: bytes, kind: str) -> None:
     started = time.process_time()
-    assert here.people.send(body, kind).status in (0, 413)  # 0: disconnected while still sending
+    assert watched.people.send(body, kind).status in (0, 413)  # 0: disconnected while still sending
     assert time.process_time() - started < 3
-    assert here.people.command("UANN", "/wg", "help").ok
+    assert watched.people.command("UANN", "/wg", "help").ok
 
 
 def _deep(levels: int) -> Any:
@@ -179,22 +156,22 @@ def _deep(levels: int) -> Any:
         },
     ],
 )
-def test_signed_nonsense_is_a_refusal(here: Scene, payload: dict[str, Any]) -> None:
-    _refused(here.people.send(json.dumps(payload).encode(), JSON))
-    _refused(here.people.send(form_of(payload)))
-    assert not here.core.requests
+def test_signed_nonsense_is_a_refusal(watched: Scene, payload: dict[str, Any]) -> None:
+    _refused(watched.people.send(json.dumps(payload).encode(), JSON))
+    _refused(watched.people.send(form_of(payload)))
+    assert not watched.core.requests
 
 
 @pytest.mark.parametrize("team", ["T9", "", None, 7, ["T1"], {"id": {"id": "T1"}}])
-def test_a_workspace_that_is_not_connected_is_refused(here: Scene, team: Any) -> None:
+def test_a_workspace_that_is_not_connected_is_refused(watched: Scene, team: Any) -> None:
     def moved(payload: dict[str, Any]) -> None:
         payload["team"] = {"id": team}
 
-    notice = _notice(here)
-    delivery = here.people.press("UANN", notice, "Yes", alter=moved)
+    notice = _notice(watched)
+    delivery = watched.people.press("UANN", notice, "Yes", alter=moved)
     assert delivery.status == 403
-    assert here.people.command("UANN", "/wg", "help", alter=lambda p: {**p, "team_id": team}).status == 403
-    assert not here.core.requests
+    assert watched.people.command("UANN", "/wg", "help", alter=lambda p: {**p, "team_id": team}).status == 403
+    assert not watched.core.requests
 
 
 def test_an_apps_secret_does_not_open_another_apps_workspace() -> None:
@@ -226,15 +203,15 @@ def test_an_apps_secret_does_not_open_another_apps_workspace() -> None:
         (("actions", 0, "action_ts"), "١.١"),
     ],
 )
-def test_a_tampered_press_is_refused(here: Scene, place: tuple[Any, ...], value: Any) -> None:
+def test_a_tampered_press_is_refused(watched: Scene, place: tuple[Any, ...], value: Any) -> None:
     def tampered(payload: dict[str, Any]) -> None:
         inside: Any = payload
         for step in place[:-1]:
             inside = inside[step]
         inside[place[-1]] = value
 
-    _refused(here.people.press("UANN", _notice(here), "Yes", alter=tampered))
-    assert not here.core.requests
+    _refused(watched.people.press("UANN", _notice(watched), "Yes", alter=tampered))
+    assert not watched.core.requests
 
 
 @pytest.mark.parametrize(
@@ -251,14 +228,16 @@ def test_an_address_that_only_looks_like_slacks_is_not_used(url: str) -> None:
     assert find_response_address(url, URL("https://slack.com")) is None
 
 
-def test_no_answer_goes_anywhere_but_to_slack(here: Scene, caplog: pytest.LogCaptureFixture) -> None:
+def test_no_answer_goes_anywhere_but_to_slack(watched: Scene, caplog: pytest.LogCaptureFixture) -> None:
     with FakeSlack() as other:
         changed = {"response_url": f"{other.url}/elsewhere"}
-        assert here.people.press("UANN", _notice(here), "Yes", alter=lambda payload: payload | changed).ok
+        assert watched.people.press(
+            "UANN", _notice(watched), "Yes", alter=lambda payload: payload | changed
+        ).ok
         until(lambda: "leads away from Slack" in caplog.text)
 
 
-def test_a_bot_that_mentions_us_is_not_answered(here: Scene) -> None:
+def test_a_bot_that_mentions_us_is_not_answered(watched: Scene) -> None:
     event = {
         "type": "app_mention",
         "bot_id": "B1",
@@ -267,21 +246,21 @@ def test_a_bot_that_mentions_us_is_not_answered(here: Scene) -> None:
         "text": "<@U0> help",
         "ts": "1.1",
     }
-    assert here.people.event(event).ok
-    assert not here.core.requests
+    assert watched.people.event(event).ok
+    assert not watched.core.requests
 
 
-def test_bolt_does_not_silence_our_own_logs(here: Scene, caplog: pytest.LogCaptureFixture) -> None:
+def test_bolt_does_not_silence_our_own_logs(watched: Scene, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO)
-    assert here.people.command("UANN", "/wg", "show").ok
+    assert watched.people.command("UANN", "/wg", "show").ok
     for name in ("plenary", "plenary.server"):
         logging.getLogger(name).info("%s goes on", name)
         assert f"{name} goes on" in caplog.text
 
 
-def test_a_failure_of_ours_is_a_500_with_a_reference_and_no_words(here: Scene) -> None:
-    here.core.replies["broken"] = RuntimeError(WORD)
-    delivery = here.people.command("UANN", "/wg", "broken")
+def test_a_failure_of_ours_is_a_500_with_a_reference_and_no_words(watched: Scene) -> None:
+    watched.core.replies["broken"] = RuntimeError(CANARY)
+    delivery = watched.people.command("UANN", "/wg", "broken")
     assert delivery.status == 500
     assert set(delivery.json) == {"error", "reference"}
 
@@ -318,36 +297,38 @@ def _changed(payload: Any, choose: st.DataObject) -> Any:
     return changed
 
 
-@pytest.fixture(scope="module")
-def recorded(shared: Scene) -> list[tuple[dict[str, Any], bool]]:
+def _record_payloads(here: Scene) -> list[tuple[dict[str, Any], bool]]:
     """One payload of each kind that Slack sends, and whether it is a form."""
     kept: list[tuple[dict[str, Any], bool]] = []
 
     def keep(form: bool) -> Callable[[dict[str, Any]], None]:
         return lambda payload: kept.append((payload, form))
 
-    notice = _notice(shared)
-    shared.people.press("UANN", notice, "Yes", alter=keep(True))
-    shared.people.event({"type": "app_home_opened", "tab": "home", "user": "UANN"}, alter=keep(False))
-    shared.people.mention("UANN", "C1", "help", alter=keep(False))
-    shared.core.replies["motion"] = Reply(FORM)
-    shared.people.command("UANN", "/wg", "motion", channel="C1", alter=keep(False))
-    until(lambda: shared.slack.modals("T1", "UANN"))
+    notice = _notice(here)
+    here.people.press("UANN", notice, "Yes", alter=keep(True))
+    here.people.event({"type": "app_home_opened", "tab": "home", "user": "UANN"}, alter=keep(False))
+    here.people.mention("UANN", "C1", "help", alter=keep(False))
+    here.core.replies["motion"] = Reply(FORM)
+    here.people.command("UANN", "/wg", "motion", channel="C1", alter=keep(False))
+    until(lambda: here.slack.modals("T1", "UANN"))
     picked = {"person.picked": "UBOB", "closes.picked": 1810306800, "hours.picked": "19:00"}
-    shared.people.submit("UANN", values=picked, alter=keep(True))
+    here.people.submit("UANN", values=picked, alter=keep(True))
     assert len(kept) == 5
+    here.core.replies.clear()
     return kept
 
 
-@settings(suppress_health_check=[HealthCheck.function_scoped_fixture])
-@given(st.data())
-def test_no_change_of_a_genuine_payload_is_a_5xx(here: Scene, recorded: Any, data: st.DataObject) -> None:
-    payload, form = data.draw(st.sampled_from(recorded))
-    for _ in range(data.draw(st.integers(1, 3))):
-        payload = _changed(payload, data) if payload else payload
-    if "command" in payload:
-        body, kind = urlencode({k: str(v) for k, v in payload.items()}).encode(), None
-    else:
-        body, kind = (form_of(payload), None) if form else (json.dumps(payload).encode(), JSON)
-    delivery = here.people.send(body, kind) if kind else here.people.send(body)
-    assert 200 <= delivery.status < 500
+def test_no_change_of_a_genuine_payload_is_a_5xx(watched: Scene) -> None:
+    @given(st.sampled_from(_record_payloads(watched)), st.data())
+    def send_changed(genuine: tuple[Any, bool], data: st.DataObject) -> None:
+        payload, form = genuine
+        for _ in range(data.draw(st.integers(1, 3))):
+            payload = _changed(payload, data) if payload else payload
+        if "command" in payload:
+            body, kind = urlencode({k: str(v) for k, v in payload.items()}).encode(), None
+        else:
+            body, kind = (form_of(payload), None) if form else (json.dumps(payload).encode(), JSON)
+        delivery = watched.people.send(body, kind) if kind else watched.people.send(body)
+        assert 200 <= delivery.status < 500
+
+    send_changed()

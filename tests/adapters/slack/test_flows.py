@@ -17,6 +17,7 @@ from bot.sending.buckets import Rate
 from bot.views import Actions, Button, Card, Choice, Form, Line, Paragraph, Text
 from tests.adapters.slack.rig import Core, Scene, card, now, scene, speeches
 from tests.rigs.waiting import until
+from tests.standins.slack import Message
 
 VOTE = card("Vote 12", Actions((Button("Yes", "vote", ("12", "yes")), Button("No", "vote", ("12", "no")))))
 FORM = Form(
@@ -35,15 +36,16 @@ FORM = Form(
 ANN = IdentityKey(Platform.SLACK, "T1", "UANN")
 
 
-def _notice(here: Scene, channel: str = "C1", view: Card = VOTE) -> None:
+def _notice(here: Scene, channel: str = "C1", view: Card = VOTE) -> Message:
     """Shows a notice in the channel, as the answer to a public command."""
     here.core.replies["show"] = Reply(view, public=True)
     assert here.people.command("UANN", "/wg", "show", channel=channel).ok
+    (notice,) = here.slack.messages("T1", channel)
+    return notice
 
 
 def test_a_press_on_a_notice_is_dispatched_and_answered_privately(here: Scene) -> None:
-    _notice(here)
-    (notice,) = here.slack.messages("T1", "C1")
+    notice = _notice(here)
     delivery = here.people.press("UBOB", notice, "Yes", action_ts="1810306800.000123")
     assert (delivery.status, delivery.body) == (200, b"")
     request = here.core.last
@@ -62,8 +64,7 @@ def test_a_press_on_a_notice_is_dispatched_and_answered_privately(here: Scene) -
 
 
 def test_the_same_press_sent_again_is_the_same_request(here: Scene) -> None:
-    _notice(here)
-    (notice,) = here.slack.messages("T1", "C1")
+    notice = _notice(here)
     first = here.people.press("UBOB", notice, "Yes")
     assert here.people.resend(first).ok
     assert here.core.requests[-1] == here.core.requests[-2]
@@ -95,8 +96,7 @@ def test_what_does_not_fit_beside_three_buttons_is_chosen_from_a_menu(here: Scen
     groups = [
         Button(f"Show {name}", "show", (name,)) for name in ("Fuel", "Customs", "Air", "Sea", "Training")
     ]
-    _notice(here, view=card("Groups", Actions(tuple(groups))))
-    (notice,) = here.slack.messages("T1", "C1")
+    notice = _notice(here, view=card("Groups", Actions(tuple(groups))))
 
     assert [e["type"] for e in notice.blocks[-1]["elements"]] == ["button", "button", "button", "overflow"]
     here.people.press("UBOB", notice, "Show Training")
@@ -106,8 +106,7 @@ def test_what_does_not_fit_beside_three_buttons_is_chosen_from_a_menu(here: Scen
 def test_all_options_of_a_ballot_are_buttons(here: Scene) -> None:
     options = [Button(f"Option {n}", "vote", ("12", str(n))) for n in range(1, 6)]
     details = [Button("Details", "result", ("12",)), Button("Help", "help")]
-    _notice(here, view=card("Vote 12", Actions((*options, *details))))
-    (notice,) = here.slack.messages("T1", "C1")
+    notice = _notice(here, view=card("Vote 12", Actions((*options, *details))))
 
     *buttons, menu = notice.blocks[-1]["elements"]
     assert [each["text"]["text"] for each in buttons] == [*(each.label for each in options), "Details"]
@@ -116,8 +115,7 @@ def test_all_options_of_a_ballot_are_buttons(here: Scene) -> None:
 
 def test_many_answers_to_one_question_are_one_menu(here: Scene) -> None:
     options = tuple(Button(f"Option {n}", "answer", ("3", str(n))) for n in range(1, 13))
-    _notice(here, view=card("Lunch?", Actions(options, "Choose")))
-    (notice,) = here.slack.messages("T1", "C1")
+    notice = _notice(here, view=card("Lunch?", Actions(options, "Choose")))
 
     (menu,) = notice.blocks[-1]["elements"]
     assert (menu["type"], menu["placeholder"]["text"], len(menu["options"])) == (
@@ -132,8 +130,7 @@ def test_many_answers_to_one_question_are_one_menu(here: Scene) -> None:
 def test_a_stranger_from_another_workspace_keeps_their_own_home(here: Scene) -> None:
     here.slack.add_user("T1", "UCEM", "cem", home_team="T9")
     here.slack.add_channel("T1", "C2", "shared", ["UCEM", "UANN"])
-    _notice(here, "C2")
-    (notice,) = here.slack.messages("T1", "C2")
+    notice = _notice(here, "C2")
     here.people.press("UCEM", notice, "Yes")
     assert here.core.last.identity == IdentityKey(Platform.SLACK, "T9", "UCEM")
     assert here.core.last.conversation.tenant == "T1"
@@ -266,9 +263,8 @@ def test_a_public_answer_to_a_form_is_posted_where_it_was_opened(here: Scene) ->
 
 
 def test_a_press_may_open_a_form(here: Scene) -> None:
-    _notice(here)
+    notice = _notice(here)
     here.core.replies["vote"] = Reply(FORM)
-    (notice,) = here.slack.messages("T1", "C1")
     here.people.press("UBOB", notice, "Yes")
     until(lambda: here.slack.modals("T1", "UBOB"))
 
@@ -368,9 +364,8 @@ def test_a_form_asked_for_by_mention_is_a_button_that_opens_it(here: Scene) -> N
 
 
 def test_a_busy_core_is_a_503_that_says_when_to_come_again(here: Scene) -> None:
-    _notice(here)
+    notice = _notice(here)
     here.core.replies.update(vote=Overloaded(), help=Overloaded())
-    (notice,) = here.slack.messages("T1", "C1")
     for delivery in (
         here.people.press("UBOB", notice, "Yes"),
         here.people.command("UANN", "/wg", "help"),

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
-import logging
 import time
-from collections.abc import Iterator
 from typing import Any
 from urllib.parse import parse_qsl, urlencode
 
@@ -14,47 +12,21 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from adapters.chat.asgi import ACKNOWLEDGED, Answer, Refused, is_deeper_than
+from adapters.chat.asgi import Answer, Refused, is_deeper_than
 from adapters.slack import SlackConnection
 from adapters.slack.fields import DEEPEST
 from adapters.slack.gate import MOST_BYTES, Gate, answer_challenges, parse_form
-from tests.adapters.slack.rig import CONNECTION, form_of, knock, now, signed_headers
+from tests.adapters.slack.rig import CANARY, CONNECTION, Routed, form_of, knock, now, signed_headers
 
 FORM = "application/x-www-form-urlencoded"
 JSON = "application/json"
-WORD = "canary-in-the-body"
-PRESS = form_of({"type": "block_actions", "team": {"id": "T1"}, "said": WORD})
-
-
-class Routed:
-    """Stores the accepted payloads."""
-
-    def __init__(self) -> None:
-        self.payloads: list[dict[str, Any]] = []
-        self.teams: list[str] = []
-
-    async def __call__(self, teams: Any, payload: dict[str, Any]) -> Answer:
-        self.payloads.append(payload)
-        self.teams = sorted(teams)
-        return ACKNOWLEDGED
-
-
-@pytest.fixture
-def routed() -> Routed:
-    return Routed()
-
-
-@pytest.fixture
-def gate(routed: Routed, caplog: pytest.LogCaptureFixture) -> Iterator[Gate]:
-    caplog.set_level(logging.DEBUG)
-    yield Gate([CONNECTION], now, routed)
-    assert WORD not in caplog.text
+PRESS = form_of({"type": "block_actions", "team": {"id": "T1"}, "said": CANARY})
 
 
 def test_a_signed_request_is_let_through_as_it_was_sent(gate: Gate, routed: Routed) -> None:
     got = knock(gate, PRESS, signed_headers(PRESS, FORM))
     assert (got.status, got.body) == (200, b"")
-    assert routed.payloads == [{"type": "block_actions", "team": {"id": "T1"}, "said": WORD}]
+    assert routed.payloads == [{"type": "block_actions", "team": {"id": "T1"}, "said": CANARY}]
 
 
 def test_a_body_in_pieces_is_one_body(gate: Gate, routed: Routed) -> None:
@@ -229,16 +201,16 @@ def test_a_body_that_never_ends_is_given_up(
 
 def test_a_mistake_of_ours_is_a_500_with_a_reference_and_no_words(caplog: pytest.LogCaptureFixture) -> None:
     async def broken(teams: Any, payload: Any) -> Answer:
-        raise RuntimeError(WORD)
+        raise RuntimeError(CANARY)
 
     got = knock(Gate([CONNECTION], now, broken), PRESS, signed_headers(PRESS, FORM))
     assert got.status == 500
     assert got.json["reference"] in caplog.text
-    assert WORD not in caplog.text
+    assert CANARY not in caplog.text
     assert "RuntimeError" in caplog.text
 
 
-def test_a_wait_becomes_retry_after(routed: Routed) -> None:
+def test_a_wait_becomes_retry_after() -> None:
     async def throttled(teams: Any, payload: Any) -> Answer:
         raise Refused(429, "too many requests", 0.2)
 

@@ -38,23 +38,25 @@ EVENTS = {
 ADDRESS = "https://wg.example.org/slack/events"
 
 
-@pytest.fixture
-def app() -> dict[str, Any]:
+def read_manifest() -> dict[str, Any]:
     return yaml.safe_load(write_manifest("https://wg.example.org/"))
 
 
-def test_it_asks_for_these_scopes_and_no_others(app: dict[str, Any]) -> None:
+def test_it_asks_for_these_scopes_and_no_others() -> None:
+    app = read_manifest()
     assert list(app["oauth_config"]["scopes"]) == ["bot"]
     assert sorted(app["oauth_config"]["scopes"]["bot"]) == sorted(SCOPES)
 
 
-def test_it_hears_of_these_events_and_of_no_others(app: dict[str, Any]) -> None:
+def test_it_hears_of_these_events_and_of_no_others() -> None:
+    app = read_manifest()
     events = app["settings"]["event_subscriptions"]
     assert set(events["bot_events"]) == EVENTS
     assert events["request_url"] == ADDRESS
 
 
-def test_any_message_can_be_put_to_a_vote(app: dict[str, Any]) -> None:
+def test_any_message_can_be_put_to_a_vote() -> None:
+    app = read_manifest()
     shortcut, update = app["features"]["shortcuts"]
     assert (update["type"], update["callback_id"]) == ("message", POST_AS_UPDATE)
     assert (shortcut["type"], shortcut["callback_id"]) == ("message", PUT_TO_VOTE)
@@ -62,14 +64,16 @@ def test_any_message_can_be_put_to_a_vote(app: dict[str, Any]) -> None:
     assert len(shortcut["description"]) <= 150
 
 
-def test_the_command_escapes_people_and_everything_goes_to_one_address(app: dict[str, Any]) -> None:
+def test_the_command_escapes_people_and_everything_goes_to_one_address() -> None:
+    app = read_manifest()
     (command,) = app["features"]["slash_commands"]
     assert (command["command"], command["should_escape"], command["url"]) == ("/wg", True, ADDRESS)
     assert app["settings"]["interactivity"] == {"is_enabled": True, "request_url": ADDRESS}
     assert app["oauth_config"]["redirect_urls"] == ["https://wg.example.org/slack/oauth_redirect"]
 
 
-def test_it_uses_http_and_tokens_that_stay(app: dict[str, Any]) -> None:
+def test_it_uses_http_and_tokens_that_stay() -> None:
+    app = read_manifest()
     settings = app["settings"]
     assert not settings["socket_mode_enabled"]
     assert not settings["token_rotation_enabled"]

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import UTC, datetime
-
-import pytest
 
 from bot.requests import Reply
 from bot.views import Form, Line
-from tests.adapters.slack.rig import Scene, scene
+from tests.adapters.slack.rig import Scene
 from tests.rigs.waiting import until
 
 FORM = Form(
@@ -27,20 +24,17 @@ FORM = Form(
 AT = datetime(2027, 5, 14, 15, 30, tzinfo=UTC)
 
 
-@pytest.fixture
-def here() -> Iterator[Scene]:
-    with scene() as made:
-        made.core.replies["act"] = Reply(FORM)
-        made.people.command("UANN", "/wg", "act", channel="C1")
-        until(lambda: made.slack.modals("T1", "UANN"))
-        yield made
-        assert made.slack.violations == []
+def _submit_form(here: Scene, values: dict[str, object]) -> None:
+    here.core.replies["act"] = Reply(FORM)
+    here.people.command("UANN", "/wg", "act", channel="C1")
+    until(lambda: here.slack.modals("T1", "UANN"))
+    here.people.submit("UANN", values=values)
 
 
 def test_what_is_picked_reaches_the_command_as_it_would_be_typed(here: Scene) -> None:
     picked = {"person.picked": "UBOB", "due.picked": "2027-05-10", "closes.picked": int(AT.timestamp())}
     picked |= {"hours.picked": "19:00", "hours.picked.to": "08:00"}
-    here.people.submit("UANN", values=picked)
+    _submit_form(here, picked)
 
     assert here.core.last.args.fields == {
         "person": "<@UBOB>",
@@ -51,15 +45,14 @@ def test_what_is_picked_reaches_the_command_as_it_would_be_typed(here: Scene) ->
 
 
 def test_words_are_enough(here: Scene) -> None:
-    here.people.submit("UANN", values={"person": "Ana Reyes"})
+    _submit_form(here, {"person": "Ana Reyes"})
 
     assert here.core.last.args.fields == {"person": "Ana Reyes", "due": "in 5d", "closes": "", "hours": ""}
 
 
 def test_what_is_needed_is_asked_for_under_its_picker(here: Scene) -> None:
-    asked = len(here.core.requests)
-    here.people.submit("UANN")
+    _submit_form(here, {})
 
     (modal,) = here.slack.modals("T1", "UANN")
     assert modal.errors == {"person.picked": "This is needed."}
-    assert len(here.core.requests) == asked
+    assert [request.command for request in here.core.requests] == ["act"]

@@ -3,53 +3,25 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator
 
 import pytest
 
 from adapters.chat.background import Errands
-from adapters.slack import SlackConnection
 from bot.requests import Reply
 from bot.views import Actions, Button, Form, Line
-from tests.adapters.slack.rig import Core, card, serve_slack
-from tests.rigs.background import in_background
+from tests.adapters.slack.rig import Scene, card, scene
 from tests.rigs.waiting import PATIENCE, until
-from tests.standins.slack import Client, FakeSlack
 
 VOTE = card("Vote 12", Actions((Button("Yes", "vote", ("12", "yes")),)))
 
 
-class Wired:
-    """A workspace that is only connected by a socket."""
-
-    def __init__(self, slack: FakeSlack, core: Core, people: Client) -> None:
-        self.slack, self.core, self.people = slack, core, people
-
-
-@pytest.fixture
-def wired() -> Iterator[Wired]:
-    with FakeSlack() as slack:
-        slack.add_workspace("T1", "xoxb-1", app_token="xapp-1")
-        slack.add_user("T1", "UANN", "ann")
-        slack.add_channel("T1", "C1", "coordination", ["UANN"])
-        core = Core()
-        connection = SlackConnection(
-            "T1", slack.app.id, slack.signing_secret, "xoxb-1", slack.api_url, "xapp-1"
-        )
-        with in_background(serve_slack([connection], core, warm=True)):
-            until(lambda: slack.sockets == 1)
-            yield Wired(slack, core, slack.client("T1"))
-        until(lambda: slack.sockets == 0)  # the stand-in answers first and then updates its counter
-        assert slack.violations == []
-
-
-def test_a_command_over_the_socket_is_answered(wired: Wired) -> None:
+def test_a_command_over_the_socket_is_answered(wired: Scene) -> None:
     assert wired.people.command("UANN", "/wg", "help", channel="C1").ok
     assert wired.core.last.command == "help"
     assert "Vote recorded" in wired.slack.text_of(wired.slack.ephemerals("T1", "UANN")[-1])
 
 
-def test_a_press_over_the_socket_is_answered(wired: Wired) -> None:
+def test_a_press_over_the_socket_is_answered(wired: Scene) -> None:
     wired.core.replies["show"] = Reply(VOTE, public=True)
     wired.people.command("UANN", "/wg", "show", channel="C1")
     assert wired.people.press("UANN", wired.slack.messages("T1", "C1")[0], "Yes").ok
@@ -57,7 +29,7 @@ def test_a_press_over_the_socket_is_answered(wired: Wired) -> None:
     until(lambda: wired.slack.ephemerals("T1", "UANN"))
 
 
-def test_a_form_over_the_socket_is_answered_in_its_modal(wired: Wired) -> None:
+def test_a_form_over_the_socket_is_answered_in_its_modal(wired: Scene) -> None:
     wired.core.replies["motion"] = Reply(Form("Draft", "motion", (Line("question", "Question"),), "Go", "en"))
     wired.people.command("UANN", "/wg", "motion")
     until(lambda: wired.slack.modals("T1", "UANN"))
@@ -66,13 +38,13 @@ def test_a_form_over_the_socket_is_answered_in_its_modal(wired: Wired) -> None:
     assert "Vote recorded" in wired.slack.text_of(wired.slack.modals("T1", "UANN")[-1])
 
 
-def test_a_mention_and_the_home_tab_come_over_the_socket(wired: Wired) -> None:
+def test_a_mention_and_the_home_tab_come_over_the_socket(wired: Scene) -> None:
     assert wired.people.mention("UANN", "C1", "help").ok
     assert wired.people.open_home("UANN").ok
     until(lambda: wired.slack.home("T1", "UANN") and wired.slack.ephemerals("T1", "UANN"))
 
 
-def test_nonsense_over_the_socket_is_not_acknowledged_and_the_next_is(wired: Wired) -> None:
+def test_nonsense_over_the_socket_is_not_acknowledged_and_the_next_is(wired: Scene) -> None:
     impatient = wired.slack.client("T1", patience=0.2)
     assert not impatient.command("UANN", "/wg", "help", alter=lambda p: {**p, "user_id": "?"}).ok
     wired.core.replies["broken"] = RuntimeError()
@@ -80,7 +52,7 @@ def test_nonsense_over_the_socket_is_not_acknowledged_and_the_next_is(wired: Wir
     assert wired.people.command("UANN", "/wg", "help").ok
 
 
-def test_a_socket_that_slack_closes_is_opened_again(wired: Wired) -> None:
+def test_a_socket_that_slack_closes_is_opened_again(wired: Scene) -> None:
     impatient = wired.slack.client("T1", patience=1)  # as in Slack, a closing socket may lose a command
     wired.slack.disconnect_sockets()
     until(lambda: impatient.command("UANN", "/wg", "help").ok)
@@ -128,9 +100,6 @@ def test_errands_that_fail_or_take_too_long_are_noted_without_their_words(
 
 
 def test_without_being_warmed_no_socket_takes_anything() -> None:
-    with FakeSlack() as slack:
-        slack.add_workspace("T1", "xoxb-1", app_token="xapp-1")
-        connection = SlackConnection("T1", "", slack.signing_secret, "xoxb-1", slack.api_url, "xapp-1")
-        with in_background(serve_slack([connection], Core())):
-            pass
-        assert not slack.calls_of("apps.connections.open")
+    with scene(app_token="xapp-1") as here:
+        pass
+    assert not here.slack.calls_of("apps.connections.open")

@@ -13,15 +13,15 @@ from tests.standins.slack import Message
 WORDS = "Who pays for the fuel?"
 
 
-@pytest.fixture
-def notice(here: Scene) -> Message:
+def _post_notice(here: Scene) -> Message:
     """A message of ours in a channel."""
     bot = here.slack.world.workspaces["T1"].bot_user
     content = {"text": "Vote 12 is open"}
     return here.slack.world.post(Message("T1", "C1", here.slack.world.new_ts(), bot, content))
 
 
-def test_a_reply_under_a_message_of_ours_is_heard_with_both_references(here: Scene, notice: Message) -> None:
+def test_a_reply_under_a_message_of_ours_is_heard_with_both_references(here: Scene) -> None:
+    notice = _post_notice(here)
     said, told = here.people.talk("UANN", "C1", f"{WORDS} <@UBOB>", thread=notice)
 
     assert told.ok
@@ -31,9 +31,8 @@ def test_a_reply_under_a_message_of_ours_is_heard_with_both_references(here: Sce
     assert request.args.line.startswith(f"{WORDS} <@UBOB|")
 
 
-def test_other_words_and_none_come_without_the_message_that_was_answered(
-    here: Scene, notice: Message
-) -> None:
+def test_other_words_and_none_come_without_the_message_that_was_answered(here: Scene) -> None:
+    notice = _post_notice(here)
     said, _ = here.people.talk("UANN", "C1", WORDS, thread=notice)
     here.people.rewrite(said, "Who pays?")
     here.people.erase(said)
@@ -43,7 +42,8 @@ def test_other_words_and_none_come_without_the_message_that_was_answered(
     assert len({request.message for request in here.core.requests}) == 1
 
 
-def test_a_reply_that_names_us_is_heard_once(here: Scene, notice: Message) -> None:
+def test_a_reply_that_names_us_is_heard_once(here: Scene) -> None:
+    notice = _post_notice(here)
     here.people.mention("UANN", "C1", WORDS, thread=notice)
 
     until(lambda: here.core.requests)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator
+from contextlib import AbstractContextManager, asynccontextmanager
 from datetime import UTC, datetime
 
 import aiohttp
@@ -15,8 +15,10 @@ from adapters.teams.reference import Reference
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address
 from bot.requests import ConversationKey
+from tests.adapters.blocking import BlockingMessenger
 from tests.adapters.slack.rig import speeches
-from tests.adapters.teams.rig import connection
+from tests.adapters.teams.rig import add_ann, add_customs, connection
+from tests.rigs.background import in_background
 from tests.standins.teams import FakeTeams
 
 
@@ -27,15 +29,11 @@ class World:
         self.fake = fake
         self.now = datetime.now(UTC)
         ours = connection(fake, **changes)
-        self.ours = ours
         login = Login(ours.registration, lambda: self.now, session)
         connector = Connector(ours, session, login, lambda: self.now)
-        self.messenger = TeamsMessenger(connector, speeches, lambda: self.now)
-        self.ann = fake.add_user(fake.tenant, "Ann Otieno")
-        fake.directory.install(fake.app, self.ann)
-        team = fake.add_team(fake.tenant, "Logistics", self.ann)
-        fake.directory.install(fake.app, team)
-        self.customs = fake.add_channel(team, "Customs")
+        self.messenger = BlockingMessenger(TeamsMessenger(connector, speeches, lambda: self.now))
+        self.ann = add_ann(fake)
+        self.customs = add_customs(fake, self.ann)
 
     def channel(self, **changes: str) -> Address:
         told = {
@@ -56,12 +54,11 @@ class World:
         )
 
 
-def with_world(work: Callable[[World], Awaitable[None]], **changes: object) -> None:
-    async def run() -> None:
-        with FakeTeams() as fake:
-            fake.login.key.jwk()
-            async with aiohttp.ClientSession() as session:
-                await work(World(fake, session, **changes))
-            assert fake.violations == []
+def open_world(fake: FakeTeams, **changes: object) -> AbstractContextManager[World]:
+    @asynccontextmanager
+    async def start() -> AsyncIterator[World]:
+        async with aiohttp.ClientSession() as session:
+            yield World(fake, session, **changes)
 
-    asyncio.run(run())
+    fake.login.key.jwk()
+    return in_background(start())

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Coroutine
-from contextlib import AbstractContextManager, asynccontextmanager
+from collections.abc import AsyncIterator, Coroutine, Iterator
+from contextlib import AbstractContextManager, asynccontextmanager, contextmanager
 from dataclasses import dataclass
-from datetime import datetime
 from typing import Any, TypeVar
 
 import aiohttp
@@ -16,12 +15,14 @@ from adapters.chat.rate_limits import Limits
 from adapters.teams import TeamsConnection
 from adapters.teams.app import TeamsApp
 from bot.requests import Reply
+from bot.sending.buckets import Rate
 from bot.views import Card, Text
 from tests.adapters.slack.rig import Core, now, speeches
 from tests.rigs.background import in_background, run_on, serve_asgi
-from tests.standins.teams import App, FakeTeams
+from tests.standins.teams import App, Channel, FakeTeams, User
 
 T = TypeVar("T")
+UNLIMITED = Rate(burst=10**9, per_second=10**9)
 
 
 def connection(fake: FakeTeams, app: App | None = None, **changes: Any) -> TeamsConnection:
@@ -38,6 +39,29 @@ def connection(fake: FakeTeams, app: App | None = None, **changes: Any) -> Teams
     return TeamsConnection(**told | changes)
 
 
+@contextmanager
+def serve_teams() -> Iterator[FakeTeams]:
+    """The stand-in, whose sample press is one of our buttons."""
+    with FakeTeams() as fake:
+        fake.keys.jwks()  # creating keys takes longer than we wait for a key server
+        fake.sample_action = {"verb": "plenary", "data": {"command": "vote", "args": ["12", "yes"]}}
+        yield fake
+
+
+def add_ann(fake: FakeTeams) -> User:
+    """Adds somebody who has the app."""
+    ann = fake.add_user(fake.tenant, "Ann Otieno")
+    fake.directory.install(fake.app, ann)
+    return ann
+
+
+def add_customs(fake: FakeTeams, ann: User) -> Channel:
+    """Adds a channel in a team of Ann and Bob, which has the app."""
+    team = fake.add_team(fake.tenant, "Logistics", ann, fake.add_user(fake.tenant, "Bob Li"))
+    fake.directory.install(fake.app, team)
+    return fake.add_channel(team, "Customs")
+
+
 def said(text: str, **reply: Any) -> Reply:
     """A reply with one sentence."""
     return Reply(Card("Plenary", (Text((text,), "en"),), "en"), **reply)
@@ -45,8 +69,9 @@ def said(text: str, **reply: Any) -> Reply:
 
 @dataclass(slots=True)
 class Bot:
-    """The running adapter."""
+    """The running adapter and its stand-in."""
 
+    fake: FakeTeams
     url: str
     core: Core
     app: TeamsApp
@@ -58,20 +83,19 @@ class Bot:
 
 
 def teams_bot(
-    *connections: TeamsConnection,
-    now: Callable[[], datetime] = now,
-    limits: Limits | None = None,
-    changes: Changes | None = None,
+    fake: FakeTeams, *, limits: Limits | None = None, changes: Changes | None = None
 ) -> AbstractContextManager[Bot]:
     """Serves the adapter until the block ends."""
 
     @asynccontextmanager
     async def serve(core: Core) -> AsyncIterator[Bot]:
         async with aiohttp.ClientSession() as session:
-            app = TeamsApp(connections, core, now, speeches, session, limits or Limits(), changes=changes)
+            app = TeamsApp(
+                [connection(fake)], core, now, speeches, session, limits or Limits(), changes=changes
+            )
             await app.warm()
             async with serve_asgi(app.asgi) as url:
-                yield Bot(url, core, app, asyncio.get_running_loop())
+                yield Bot(fake, url, core, app, asyncio.get_running_loop())
             await app.close()
 
     return in_background(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
@@ -17,43 +16,9 @@ from bot.requests import ConversationKey, Reply, Request
 from bot.service.dispatch import NotForUs
 from bot.views import Actions, Button, Card, Choice, Form, Line, Own, Text
 from tests.adapters.slack.rig import now
-from tests.adapters.teams.rig import Bot, connection, said, teams_bot
+from tests.adapters.teams.rig import Bot, said, teams_bot
 from tests.rigs.waiting import until
 from tests.standins.teams import Channel, Client, FakeTeams, Message, User, buttons, text_of
-
-
-@pytest.fixture
-def fake() -> Iterator[FakeTeams]:
-    with FakeTeams() as fake:
-        fake.keys.jwks()
-        yield fake
-        assert fake.violations == []
-
-
-@pytest.fixture
-def bot(fake: FakeTeams) -> Iterator[Bot]:
-    with teams_bot(connection(fake)) as bot:
-        yield bot
-
-
-@pytest.fixture
-def ann(fake: FakeTeams) -> User:
-    ann = fake.add_user(fake.tenant, "Ann Otieno")
-    fake.directory.install(fake.app, ann)
-    return ann
-
-
-@pytest.fixture
-def customs(fake: FakeTeams, ann: User) -> Channel:
-    team = fake.add_team(fake.tenant, "Logistics", ann, fake.add_user(fake.tenant, "Bob Li"))
-    fake.directory.install(fake.app, team)
-    return fake.add_channel(team, "Customs")
-
-
-@pytest.fixture
-def teams(fake: FakeTeams, bot: Bot) -> Client:
-    return fake.client(bot.url)
-
 
 FORM = Form(
     "New update",
@@ -698,7 +663,7 @@ def test_whoever_takes_the_app_away_is_noted_and_so_is_a_channel_without_it(
         async def leave_conversation(self, by: IdentityKey, here: ConversationKey) -> None:
             heard.append((by.user, here.personal or here.id))
 
-    with teams_bot(connection(fake), changes=Heard(None, Platform.TEAMS)) as bot:  # type: ignore[arg-type]
+    with teams_bot(fake, changes=Heard(None, Platform.TEAMS)) as bot:  # type: ignore[arg-type]
         fake.client(bot.url).uninstall(ann)
         fake.client(bot.url).uninstall(customs)
 

@@ -19,45 +19,22 @@ from adapters.teams.gate import MOST_BYTES
 from bot.ports import Overloaded
 from bot.requests import Reply, Request
 from bot.sending.buckets import Rate
-from tests.adapters.teams.rig import Bot, connection, said, teams_bot
+from tests.adapters.teams.rig import UNLIMITED, Bot, said, teams_bot
 from tests.rigs.waiting import PATIENCE
 from tests.standins.teams import ABSENT, FakeTeams
 from tests.standins.teams.shapes import overridden
 
 JSON = {"Content-Type": "application/json"}
-OURS = {"verb": "plenary", "data": {"command": "vote", "args": ["12", "yes"]}}
-UNLIMITED = Rate(burst=10**9, per_second=10**9)
 
 
-@pytest.fixture(scope="module")
-def fake() -> Iterator[FakeTeams]:
-    with FakeTeams() as fake:
-        fake.keys.jwks()
-        fake.sample_action = OURS
-        yield fake
-
-
-@pytest.fixture(scope="module")
-def bot(fake: FakeTeams) -> Iterator[Bot]:
-    with teams_bot(connection(fake), limits=Limits(UNLIMITED, UNLIMITED)) as bot:
-        yield bot
-
-
-@pytest.fixture(autouse=True)
-def _forgotten(request: pytest.FixtureRequest) -> None:
-    if "bot" in request.fixturenames:
-        request.getfixturevalue("bot").core.requests.clear()
+def _authorise(fake: FakeTeams) -> str:
+    return f"Bearer {fake.keys.token(fake.app, fake.service_url)}"
 
 
 def _post(
-    fake: FakeTeams,
-    bot: Bot,
-    body: bytes | dict[str, Any],
-    headers: dict[str, str] | None = None,
-    method: str = "POST",
+    bot: Bot, body: bytes | dict[str, Any], headers: dict[str, str] | None = None, method: str = "POST"
 ) -> tuple[int, dict[str, str], Any]:
-    token = fake.keys.token(fake.app, fake.service_url)
-    sent = JSON | {"Authorization": f"Bearer {token}"} | (headers or {})
+    sent = JSON | {"Authorization": _authorise(bot.fake)} | (headers or {})
     peer = http.client.HTTPConnection(urlsplit(bot.url).netloc, timeout=PATIENCE)
     try:
         peer.request(
@@ -74,22 +51,29 @@ def _post(
         peer.close()
 
 
-def test_a_press_is_one_request_with_the_platforms_instant(fake: FakeTeams, bot: Bot) -> None:
-    user = fake.add_user(fake.tenant, "Ann Otieno", timezone="Africa/Nairobi", locale="fr-FR")
-    invoke = fake.sample_invoke()
-    invoke["from"] = {"id": user.mri(fake.app), "name": "Ann Otieno", "aadObjectId": user.aad_id}
+def _press(bot: Bot, changes: dict[str, Any] | None = None) -> tuple[int, dict[str, str], Any]:
+    """Sends the sample press with these changes."""
+    return _post(bot, overridden(bot.fake.sample_invoke(), changes))
+
+
+def test_a_press_is_one_request_with_the_platforms_instant(idle_bot: Bot) -> None:
+    user = idle_bot.fake.add_user(
+        idle_bot.fake.tenant, "Ann Otieno", timezone="Africa/Nairobi", locale="fr-FR"
+    )
+    invoke = idle_bot.fake.sample_invoke()
+    invoke["from"] = {"id": user.mri(idle_bot.fake.app), "name": "Ann Otieno", "aadObjectId": user.aad_id}
     invoke["timestamp"] = "2026-11-23T10:20:30.1234567Z"
 
-    status, _, answer = _post(fake, bot, invoke)
+    status, _, answer = _post(idle_bot, invoke)
 
-    (request,) = bot.core.requests
+    (request,) = idle_bot.core.requests
     assert status == 200
     assert (answer["statusCode"], answer["type"]) == (200, "application/vnd.microsoft.card.adaptive")
     assert (request.command, request.args.tokens) == ("vote", ("12", "yes"))
     assert request.id == f"teams:{invoke['conversation']['id']}/{invoke['id']}"
     assert (request.identity.platform, request.identity.tenant, request.identity.user) == (
         "teams",
-        fake.tenant,
+        idle_bot.fake.tenant,
         user.aad_id,
     )
     assert request.clicked_at is not None
@@ -102,18 +86,21 @@ def test_a_press_is_one_request_with_the_platforms_instant(fake: FakeTeams, bot:
     assert request.conversation.personal
 
 
-def test_a_tenant_that_only_the_sender_names_is_not_believed(fake: FakeTeams, bot: Bot) -> None:
-    _post(fake, bot, overridden(fake.sample_invoke(), {"from": {"tenantId": "another"}}))
+def test_a_tenant_that_only_the_sender_names_is_not_believed(idle_bot: Bot) -> None:
+    _press(idle_bot, {"from": {"tenantId": "another"}})
 
-    (request,) = bot.core.requests
-    assert (request.identity.tenant, request.conversation.tenant) == (fake.tenant, fake.tenant)
+    (request,) = idle_bot.core.requests
+    assert (request.identity.tenant, request.conversation.tenant) == (
+        idle_bot.fake.tenant,
+        idle_bot.fake.tenant,
+    )
 
 
-def test_a_tenant_we_never_met_reaches_the_core(fake: FakeTeams, bot: Bot) -> None:
+def test_a_tenant_we_never_met_reaches_the_core(idle_bot: Bot) -> None:
     changes = {"channelData": {"tenant": {"id": "new"}}, "conversation": {"tenantId": "new"}}
-    status, _, _ = _post(fake, bot, overridden(fake.sample_invoke(), changes))
+    status, _, _ = _press(idle_bot, changes)
 
-    (request,) = bot.core.requests
+    (request,) = idle_bot.core.requests
     assert (status, request.identity.tenant) == (200, "new")
 
 
@@ -157,13 +144,13 @@ def test_a_tenant_we_never_met_reaches_the_core(fake: FakeTeams, bot: Bot) -> No
     ],
 )
 def test_a_genuine_sender_may_still_write_nonsense(
-    fake: FakeTeams, bot: Bot, changes: dict[str, Any], expected: int
+    idle_bot: Bot, changes: dict[str, Any], expected: int
 ) -> None:
-    status, _, answer = _post(fake, bot, overridden(fake.sample_invoke(), changes))
+    status, _, answer = _press(idle_bot, changes)
 
     assert status == expected
     if status != 200:
-        assert bot.core.requests == []
+        assert idle_bot.core.requests == []
         assert re.fullmatch("[0-9a-f]{8}", answer["reference"])
         assert set(answer) == {"error", "reference"}
 
@@ -183,25 +170,23 @@ def test_a_genuine_sender_may_still_write_nonsense(
         (10**30, "b > #a"),
     ],
 )
-def test_a_place_may_come_as_a_number(fake: FakeTeams, bot: Bot, sent: object, order: str) -> None:
+def test_a_place_may_come_as_a_number(idle_bot: Bot, sent: object, order: str) -> None:
     inputs = {"input.order#a": sent, "input.order#b": "1", "input.why": "-"}
     data = {"args": ABSENT, "fields": {"order#a": "", "order#b": "", "vote": "12"}, **inputs}
 
-    status, _, _ = _post(fake, bot, overridden(fake.sample_invoke(), {"value": {"action": {"data": data}}}))
+    status, _, _ = _press(idle_bot, {"value": {"action": {"data": data}}})
 
     assert status == 200
-    assert bot.core.requests[0].args.fields == {"order": order, "vote": "12", "why": "-"}
+    assert idle_bot.core.requests[0].args.fields == {"order": order, "vote": "12", "why": "-"}
 
 
-def test_a_button_that_is_not_ours_is_refused_where_it_was_pressed(fake: FakeTeams, bot: Bot) -> None:
+def test_a_button_that_is_not_ours_is_refused_where_it_was_pressed(idle_bot: Bot) -> None:
     actions = [{"verb": "help"}, {"verb": ["plenary"]}, {"type": "Action.Submit"}]
     for value in (ABSENT, [], {"action": []}, *({"action": action} for action in actions)):
-        invoke = overridden(fake.sample_invoke(), {"value": value})
-
-        status, _, answer = _post(fake, bot, invoke)
+        status, _, answer = _press(idle_bot, {"value": value})
 
         assert (status, answer["statusCode"], answer["type"]) == (200, 400, "application/vnd.microsoft.error")
-    assert bot.core.requests == []
+    assert idle_bot.core.requests == []
 
 
 @pytest.mark.parametrize(
@@ -223,75 +208,72 @@ def test_a_button_that_is_not_ours_is_refused_where_it_was_pressed(fake: FakeTea
     ],
     ids=range(13),
 )
-def test_a_body_that_is_no_activity_is_refused(fake: FakeTeams, bot: Bot, body: bytes) -> None:
-    status, _, answer = _post(fake, bot, body)
+def test_a_body_that_is_no_activity_is_refused(idle_bot: Bot, body: bytes) -> None:
+    status, _, answer = _post(idle_bot, body)
 
     assert status == 400
     assert answer["error"] in {"not JSON", "no JSON object", "no activity", "nested too deeply"}
 
 
-def test_a_large_body_is_refused_whatever_its_length_claims(fake: FakeTeams, bot: Bot) -> None:
-    message = fake.sample_message() | {"text": "x" * MOST_BYTES}
-    assert _post(fake, bot, message)[0] == 413
+def test_a_large_body_is_refused_whatever_its_length_claims(idle_bot: Bot) -> None:
+    message = idle_bot.fake.sample_message() | {"text": "x" * MOST_BYTES}
+    assert _post(idle_bot, message)[0] == 413
 
     def chunks() -> Iterator[bytes]:
         yield from [b" " * 65536] * 8
 
-    peer = http.client.HTTPConnection(urlsplit(bot.url).netloc, timeout=PATIENCE)
-    token = fake.keys.token(fake.app, fake.service_url)
-    peer.request("POST", "/", chunks(), {"Authorization": f"Bearer {token}"}, encode_chunked=True)
+    peer = http.client.HTTPConnection(urlsplit(idle_bot.url).netloc, timeout=PATIENCE)
+    peer.request("POST", "/", chunks(), {"Authorization": _authorise(idle_bot.fake)}, encode_chunked=True)
     assert peer.getresponse().status == 413
     peer.close()
 
 
-def test_no_token_is_refused_before_the_body_is_read(fake: FakeTeams, bot: Bot) -> None:
-    status, headers, answer = _post(fake, bot, b"x" * MOST_BYTES * 2, {"Authorization": "Bearer"})
+def test_no_token_is_refused_before_the_body_is_read(idle_bot: Bot) -> None:
+    status, headers, answer = _post(idle_bot, b"x" * MOST_BYTES * 2, {"Authorization": "Bearer"})
 
     assert (status, headers["www-authenticate"]) == (401, "Bearer")
     assert answer["error"] == "there is no bearer token"
 
 
-def test_two_authorization_headers_are_refused(fake: FakeTeams, bot: Bot) -> None:
-    peer = http.client.HTTPConnection(urlsplit(bot.url).netloc, timeout=PATIENCE)
+def test_two_authorization_headers_are_refused(idle_bot: Bot) -> None:
+    peer = http.client.HTTPConnection(urlsplit(idle_bot.url).netloc, timeout=PATIENCE)
     peer.putrequest("POST", "/api/messages")
     for _ in range(2):
-        peer.putheader("Authorization", f"Bearer {fake.keys.token(fake.app, fake.service_url)}")
+        peer.putheader("Authorization", _authorise(idle_bot.fake))
     peer.putheader("Content-Length", "2")
     peer.endheaders(b"{}")
     assert peer.getresponse().status == 401
     peer.close()
 
 
-def test_only_post_is_offered(fake: FakeTeams, bot: Bot) -> None:
-    status, headers, _ = _post(fake, bot, b"", method="GET")
+def test_only_post_is_offered(idle_bot: Bot) -> None:
+    status, headers, _ = _post(idle_bot, b"", method="GET")
     assert (status, headers["allow"]) == (405, "POST")
 
 
-def test_a_missing_content_type_is_no_fault_of_ours(fake: FakeTeams, bot: Bot) -> None:
-    body = json.dumps(fake.sample_invoke()).encode()
-    assert _post(fake, bot, body, {"Content-Type": ""})[0] == 200
+def test_a_missing_content_type_is_no_fault_of_ours(idle_bot: Bot) -> None:
+    body = json.dumps(idle_bot.fake.sample_invoke()).encode()
+    assert _post(idle_bot, body, {"Content-Type": ""})[0] == 200
 
 
 def test_a_flood_of_one_person_is_stopped_and_others_go_on(fake: FakeTeams) -> None:
-    with teams_bot(connection(fake), limits=Limits(Rate(3, 0.1), UNLIMITED)) as bot:
-        statuses = [_post(fake, bot, fake.sample_invoke())[0] for _ in range(5)]
-        status, headers, _ = _post(fake, bot, fake.sample_invoke())
-        other = overridden(fake.sample_invoke(), {"from": {"aadObjectId": "somebody-else"}})
+    with teams_bot(fake, limits=Limits(Rate(3, 0.1), UNLIMITED)) as bot:
+        statuses = [_press(bot)[0] for _ in range(5)]
+        status, headers, _ = _press(bot)
 
         assert statuses == [200, 200, 200, 429, 429]
         assert (status, 1 <= int(headers["retry-after"]) <= 10) == (429, True)
-        assert _post(fake, bot, other)[0] == 200
+        assert _press(bot, {"from": {"aadObjectId": "somebody-else"}})[0] == 200
 
 
-def test_a_busy_core_is_an_honest_503(fake: FakeTeams) -> None:
+def test_a_busy_core_is_an_honest_503(fake: FakeTeams, bot: Bot) -> None:
     def busy(request: Request) -> Reply:
         raise Overloaded
 
-    with teams_bot(connection(fake)) as bot:
-        bot.core.answer = busy
-        for activity in (fake.sample_invoke(), fake.sample_message()):
-            status, headers, _ = _post(fake, bot, activity)
-            assert (status, headers["retry-after"]) == (503, "1")
+    bot.core.answer = busy
+    for activity in (fake.sample_invoke(), fake.sample_message()):
+        status, headers, _ = _post(bot, activity)
+        assert (status, headers["retry-after"]) == (503, "1")
 
 
 def test_a_fault_of_ours_shows_a_reference_and_logs_no_word_of_the_member(
@@ -300,36 +282,30 @@ def test_a_fault_of_ours_shows_a_reference_and_logs_no_word_of_the_member(
     def broken(request: Request) -> Reply:
         raise KeyError(request.command, request.args)
 
-    with teams_bot(connection(fake)) as bot, caplog.at_level(logging.DEBUG, "plenary"):
+    with teams_bot(fake) as bot, caplog.at_level(logging.DEBUG, "plenary"):
         bot.core.answer = broken
         message = fake.sample_message() | {"text": "canary words"}
-        status, _, answer = _post(fake, bot, message)
+        status, _, answer = _post(bot, message)
 
     assert status == 500
     assert answer["reference"] in caplog.text
     assert "canary" not in caplog.text + json.dumps(answer)
 
 
-def test_neither_bodies_nor_tokens_are_logged(
-    fake: FakeTeams, bot: Bot, caplog: pytest.LogCaptureFixture
-) -> None:
+def test_neither_bodies_nor_tokens_are_logged(idle_bot: Bot, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.DEBUG):
-        _post(fake, bot, b'{"canary": 1}')
-        _post(fake, bot, {"type": "canary"})
-        _post(fake, bot, fake.sample_message() | {"text": "canary"})
-        _post(
-            fake,
-            bot,
-            overridden(fake.sample_invoke(), {"value": {"action": {"data": {"command": ["canary"]}}}}),
-        )
-        _post(fake, bot, b"{}", {"Authorization": "Bearer canary.canary.canary"})
+        _post(idle_bot, b'{"canary": 1}')
+        _post(idle_bot, {"type": "canary"})
+        _post(idle_bot, idle_bot.fake.sample_message() | {"text": "canary"})
+        _press(idle_bot, {"value": {"action": {"data": {"command": ["canary"]}}}})
+        _post(idle_bot, b"{}", {"Authorization": "Bearer canary.canary.canary"})
 
     assert "refused with 400" in caplog.text
     assert "canary" not in caplog.text
     assert "eyJ" not in caplog.text
 
 
-def test_an_empty_turn_is_taken(fake: FakeTeams, bot: Bot) -> None:
+def test_an_empty_turn_is_taken(idle_bot: Bot) -> None:
     for kind in (
         "typing",
         "event",
@@ -340,8 +316,8 @@ def test_an_empty_turn_is_taken(fake: FakeTeams, bot: Bot) -> None:
         "canary",
         "x" * 999,
     ):
-        assert _post(fake, bot, fake.sample_message() | {"type": kind})[0] == 200
-    assert bot.core.requests == []
+        assert _post(idle_bot, idle_bot.fake.sample_message() | {"type": kind})[0] == 200
+    assert idle_bot.core.requests == []
 
 
 anything = st.recursive(
@@ -386,18 +362,15 @@ FIELDS = [
     st.sampled_from(["invoke", "message", "installationUpdate", "conversationUpdate"]),
     st.dictionaries(st.sampled_from(FIELDS), anything, min_size=1, max_size=3),
 )
-def test_no_signed_nonsense_is_a_5xx(
-    fake: FakeTeams, bot: Bot, name: str, kind: str, changes: dict[str, Any]
-) -> None:
-    activity = fake.sample_invoke() | {"type": kind, "name": name, "text": "hello"} | changes
-    status, _, _ = _post(fake, bot, json.dumps(activity).encode("utf-8", "surrogatepass"))
+def test_no_signed_nonsense_is_a_5xx(shared_bot: Bot, name: str, kind: str, changes: dict[str, Any]) -> None:
+    activity = shared_bot.fake.sample_invoke() | {"type": kind, "name": name, "text": "hello"} | changes
+    status, _, _ = _post(shared_bot, json.dumps(activity).encode("utf-8", "surrogatepass"))
     assert status < 500
 
 
-def test_a_reply_refused_by_a_rule_is_a_card_like_any_other(fake: FakeTeams) -> None:
-    with teams_bot(connection(fake)) as bot:
-        bot.core.answer = lambda _: said("The vote is closed.", refused=True)
-        status, _, answer = _post(fake, bot, fake.sample_invoke())
+def test_a_reply_refused_by_a_rule_is_a_card_like_any_other(bot: Bot) -> None:
+    bot.core.answer = lambda _: said("The vote is closed.", refused=True)
+    status, _, answer = _press(bot)
 
     assert (status, answer["statusCode"]) == (200, 200)
     assert "The vote is closed." in json.dumps(answer)

@@ -39,15 +39,10 @@ def _open(content: bytes) -> dict[str, bytes]:
         return {name: archive.read(name) for name in archive.namelist()}
 
 
-@pytest.fixture
-def parts() -> dict[str, bytes]:
-    return _open(write_package(URL, APP))
-
-
-@pytest.fixture
-def manifest(parts: dict[str, bytes]) -> dict[str, Any]:
-    filled: dict[str, Any] = json.loads(parts["manifest.json"])
-    return filled
+def read_package() -> tuple[dict[str, bytes], dict[str, Any]]:
+    """The files of the usual package, and its manifest."""
+    parts = _open(write_package(URL, APP))
+    return parts, json.loads(parts["manifest.json"])
 
 
 def _pixels(png: bytes) -> tuple[int, int, list[bytes]]:
@@ -71,15 +66,15 @@ def test_the_same_answers_make_the_same_bytes() -> None:
     assert write_package(URL, APP) != write_package("https://other.example", APP)
 
 
-def test_the_package_holds_what_the_manifest_names_and_nothing_else(
-    parts: dict[str, bytes], manifest: dict[str, Any]
-) -> None:
+def test_the_package_holds_what_the_manifest_names_and_nothing_else() -> None:
+    parts, manifest = read_package()
     named = {"manifest.json", *manifest["icons"].values()}
     named |= {language["file"] for language in manifest["localizationInfo"]["additionalLanguages"]}
     assert set(parts) == named == {*FILES, *(f"{language}.json" for language in OTHERS)}
 
 
-def test_the_manifest_is_about_this_bot(manifest: dict[str, Any]) -> None:
+def test_the_manifest_is_about_this_bot() -> None:
+    _, manifest = read_package()
     assert manifest["id"] == manifest["bots"][0]["botId"] == APP
     assert manifest["composeExtensions"][0]["botId"] == manifest["webApplicationInfo"]["id"] == APP
     assert manifest["validDomains"] == ["plenary.example.org"]
@@ -89,9 +84,8 @@ def test_the_manifest_is_about_this_bot(manifest: dict[str, Any]) -> None:
     assert "plenary.example/" not in json.dumps(manifest)
 
 
-def test_names_and_texts_are_as_short_as_teams_wants(
-    parts: dict[str, bytes], manifest: dict[str, Any]
-) -> None:
+def test_names_and_texts_are_as_short_as_teams_wants() -> None:
+    parts, manifest = read_package()
     for key, limit in LIMITS.items():
         subject, length = key.split(".")
         said = manifest[subject][length]
@@ -102,9 +96,8 @@ def test_names_and_texts_are_as_short_as_teams_wants(
 
 
 @pytest.mark.parametrize("language", OTHERS)
-def test_commands_are_few_short_and_each_in_every_language(
-    parts: dict[str, bytes], manifest: dict[str, Any], language: str
-) -> None:
+def test_commands_are_few_short_and_each_in_every_language(language: str) -> None:
+    parts, manifest = read_package()
     lists = manifest["bots"][0]["commandLists"]
     said = json.loads(parts[f"{language}.json"])
     translated = {key: text for key, text in said.items() if key.startswith("bots")}
@@ -127,9 +120,8 @@ def test_commands_are_few_short_and_each_in_every_language(
 
 
 @pytest.mark.parametrize("language", OTHERS)
-def test_each_command_of_the_menu_is_one_of_ours_in_every_language(
-    parts: dict[str, bytes], manifest: dict[str, Any], language: str
-) -> None:
+def test_each_command_of_the_menu_is_one_of_ours_in_every_language(language: str) -> None:
+    parts, manifest = read_package()
     speech, translated = load_speeches()(language), json.loads(parts[f"{language}.json"])
     known = all_commands([load_speeches()("en"), speech]).commands
     for index, command in enumerate(manifest["bots"][0]["commandLists"][0]["commands"]):
@@ -140,15 +132,15 @@ def test_each_command_of_the_menu_is_one_of_ours_in_every_language(
         assert (title, description) == (speech.name("verb", command["title"]), speech.words(summary))
 
 
-def test_scopes_are_those_of_the_bot(manifest: dict[str, Any]) -> None:
+def test_scopes_are_those_of_the_bot() -> None:
+    _, manifest = read_package()
     (bot,) = manifest["bots"]
     assert set(bot["scopes"]) == {"personal", "team", "groupChat"}
     assert all(set(commands["scopes"]) <= set(bot["scopes"]) for commands in bot["commandLists"])
 
 
-def test_the_extension_has_our_commands_in_every_language(
-    parts: dict[str, bytes], manifest: dict[str, Any]
-) -> None:
+def test_the_extension_has_our_commands_in_every_language() -> None:
+    parts, manifest = read_package()
     put, find, post = manifest["composeExtensions"][0]["commands"]
     assert (put["id"], put["context"], put["fetchTask"]) == (PUT, ["message"], True)
     assert (post["id"], post["context"], post["fetchTask"]) == (POST, ["message"], True)
@@ -161,10 +153,9 @@ def test_the_extension_has_our_commands_in_every_language(
             assert title != command["title"]
 
 
-def test_private_and_shared_channels_and_messages_without_a_mention_are_asked_for(
-    manifest: dict[str, Any],
-) -> None:
+def test_private_and_shared_channels_and_messages_without_a_mention_are_asked_for() -> None:
     """Teams refuses a package for teams without the first, from this version of the schema on."""
+    _, manifest = read_package()
     assert (manifest["manifestVersion"], manifest["supportsChannelFeatures"]) == ("1.25", "tier1")
     asked = manifest["authorization"]["permissions"]["resourceSpecific"]
     assert {"ChannelMessage.Read.Group", "ChatMessage.Read.Chat"} <= {one["name"] for one in asked}
@@ -196,14 +187,16 @@ def test_the_configured_name_is_the_apps_name_in_every_language() -> None:
         write_package(URL, APP, "x" * 31)
 
 
-def test_the_colour_icon_is_opaque_and_192_square(parts: dict[str, bytes]) -> None:
+def test_the_colour_icon_is_opaque_and_192_square() -> None:
+    parts, _ = read_package()
     width, height, pixels = _pixels(parts["color.png"])
     assert (width, height) == (192, 192)
     assert all(pixel[3] == 255 for pixel in pixels)
     assert len(set(pixels)) > 2
 
 
-def test_the_outline_icon_is_white_on_nothing_and_32_square(parts: dict[str, bytes]) -> None:
+def test_the_outline_icon_is_white_on_nothing_and_32_square() -> None:
+    parts, _ = read_package()
     width, height, pixels = _pixels(parts["outline.png"])
     assert (width, height) == (32, 32)
     assert all(pixel[:3] == b"\xff\xff\xff" for pixel in pixels)

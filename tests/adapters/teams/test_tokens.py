@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import http.client
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable
 from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -17,23 +17,10 @@ from hypothesis import strategies as st
 
 from adapters.teams import TeamsConnection
 from adapters.teams.tokens import FETCH_TIMEOUT, Tokens, Unauthorised
-from tests.adapters.teams.rig import Bot, connection, teams_bot
+from tests.adapters.teams.rig import Bot, connection
 from tests.rigs.hand import Hand
 from tests.rigs.waiting import PATIENCE, comes
 from tests.standins.teams import ALWAYS, TOKEN_CASES, FakeTeams, TokenCase
-
-
-@pytest.fixture(scope="module")
-def fake() -> Iterator[FakeTeams]:
-    with FakeTeams() as fake:
-        fake.keys.jwks()  # creating keys takes longer than we wait for a key server
-        yield fake
-
-
-@pytest.fixture(scope="module")
-def bot(fake: FakeTeams) -> Iterator[Bot]:
-    with teams_bot(connection(fake)) as bot:
-        yield bot
 
 
 def _status(bot: Bot, headers: dict[str, str], body: bytes) -> int:
@@ -46,23 +33,24 @@ def _status(bot: Bot, headers: dict[str, str], body: bytes) -> int:
 
 
 @pytest.mark.parametrize("case", TOKEN_CASES, ids=lambda case: case.name)
-def test_each_token_gets_its_verdict(fake: FakeTeams, bot: Bot, case: TokenCase) -> None:
-    asked = len(bot.core.requests)
-
-    status = _status(bot, *case.build(fake))
+def test_each_token_gets_its_verdict(idle_bot: Bot, case: TokenCase) -> None:
+    status = _status(idle_bot, *case.build(idle_bot.fake))
 
     assert case.allows(status), f"{case.name}: {status}"
     if case.expected != "accepted":
-        assert len(bot.core.requests) == asked
+        assert idle_bot.core.requests == []
 
 
 def test_there_are_39_cases() -> None:
     assert len(TOKEN_CASES) == 39
 
 
+def _mint_header(fake: FakeTeams, **changes: Any) -> str:
+    return f"Bearer {fake.keys.mint(fake.app, fake.service_url, **changes)}"
+
+
 def _check(fake: FakeTeams, work: Callable[[Tokens, Hand], Awaitable[None]]) -> None:
     async def run() -> None:
-        fake.keys.jwks()
         clock = Hand(datetime.now(UTC))
         async with aiohttp.ClientSession() as session:
             tokens = Tokens([connection(fake)], session, clock)
@@ -72,16 +60,16 @@ def _check(fake: FakeTeams, work: Callable[[Tokens, Hand], Awaitable[None]]) -> 
     asyncio.run(run())
 
 
-def test_a_rotated_key_is_found_at_once_and_asked_for_at_most_once_a_minute() -> None:
+def test_a_rotated_key_is_found_at_once_and_asked_for_at_most_once_a_minute(fake: FakeTeams) -> None:
     async def work(tokens: Tokens, clock: Hand) -> None:
-        await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url)}")
+        await tokens.check(_mint_header(fake))
         clock.now += timedelta(seconds=61)
         fake.rotate_key()
 
-        await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url)}")
+        await tokens.check(_mint_header(fake))
         assert fake.hits["keys"] == 2
 
-        rogue = f"Bearer {fake.keys.mint(fake.app, fake.service_url, key=fake.keys.rogue)}"
+        rogue = _mint_header(fake, key=fake.keys.rogue)
         for _ in range(5):
             with pytest.raises(Unauthorised):
                 await tokens.check(rogue)
@@ -91,87 +79,83 @@ def test_a_rotated_key_is_found_at_once_and_asked_for_at_most_once_a_minute() ->
             await tokens.check(rogue)
         assert fake.hits["keys"] == 3
 
-    with FakeTeams() as fake:
-        _check(fake, work)
+    _check(fake, work)
 
 
 @pytest.mark.parametrize("kept", [True, False])
-def test_a_remembered_token_goes_with_the_key_that_signed_it(kept: bool) -> None:
+def test_a_remembered_token_goes_with_the_key_that_signed_it(fake: FakeTeams, kept: bool) -> None:
     async def work(tokens: Tokens, clock: Hand) -> None:
-        old = f"Bearer {fake.keys.mint(fake.app, fake.service_url)}"
+        old = _mint_header(fake)
         await tokens.check(old)
         clock.now += timedelta(seconds=61)
         fake.rotate_key(keep_old=kept)
-        await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url)}")
+        await tokens.check(_mint_header(fake))
 
         with nullcontext() if kept else pytest.raises(Unauthorised, match="not published"):
             await tokens.check(old)
 
-    with FakeTeams() as fake:
-        _check(fake, work)
+    _check(fake, work)
 
 
-def test_many_requests_wait_for_one_fetch() -> None:
+def test_many_requests_wait_for_one_fetch(fake: FakeTeams) -> None:
     async def work(tokens: Tokens, clock: Hand) -> None:
-        headers = [f"Bearer {fake.keys.mint(fake.app, fake.service_url, jti=str(n))}" for n in range(20)]
+        headers = [_mint_header(fake, jti=str(n)) for n in range(20)]
         await asyncio.gather(*map(tokens.check, headers))
         assert fake.hits["openid"] == fake.hits["keys"] == 1
 
-    with FakeTeams() as fake:
-        _check(fake, work)
+    _check(fake, work)
 
 
-def test_old_keys_stay_when_the_key_server_fails() -> None:
+def test_old_keys_stay_when_the_key_server_fails(fake: FakeTeams) -> None:
     async def work(tokens: Tokens, clock: Hand) -> None:
-        first = f"Bearer {fake.keys.mint(fake.app, fake.service_url)}"
+        first = _mint_header(fake)
         await tokens.check(first)
         fake.fail(500, "openid", "keys", times=ALWAYS)
         clock.now += timedelta(days=1, seconds=1)
 
-        again = await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url, exp=2**32)}")
+        again = await tokens.check(_mint_header(fake, exp=2**32))
         assert again.service_url == fake.service_url
 
-    with FakeTeams() as fake:
-        _check(fake, work)
+    _check(fake, work)
 
 
-def test_a_slow_key_server_delays_nobody_else() -> None:
+def test_a_slow_key_server_delays_nobody_else(fake: FakeTeams) -> None:
     async def work(tokens: Tokens, clock: Hand) -> None:
-        good = f"Bearer {fake.keys.mint(fake.app, fake.service_url)}"
+        good = _mint_header(fake)
         await tokens.check(good)
         clock.now += timedelta(seconds=61)
         fake.fail(None, "openid", hang=3600)
-        rogue = f"Bearer {fake.keys.mint(fake.app, fake.service_url, key=fake.keys.rogue)}"
+        rogue = _mint_header(fake, key=fake.keys.rogue)
         waiting = asyncio.create_task(tokens.check(rogue))
         await comes(lambda: fake.hits["openid"] == 2)
 
         await tokens.check(good)
-        await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url, jti='other')}")
+        await tokens.check(_mint_header(fake, jti="other"))
         assert not waiting.done()
         waiting.cancel()
 
-    with FakeTeams() as fake:
-        _check(fake, work)
+    _check(fake, work)
 
 
-def test_a_slow_key_server_is_given_up_after_two_seconds(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_slow_key_server_is_given_up_after_two_seconds(
+    fake: FakeTeams, monkeypatch: pytest.MonkeyPatch
+) -> None:
     async def work(tokens: Tokens, clock: Hand) -> None:
-        await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url)}")
+        await tokens.check(_mint_header(fake))
         clock.now += timedelta(seconds=61)
         fake.fail(None, "openid", hang=3600)
         monkeypatch.setattr("adapters.teams.tokens.FETCH_TIMEOUT", FETCH_TIMEOUT)
 
         with pytest.raises(Unauthorised, match="not published"):
-            await tokens.check(f"Bearer {fake.keys.mint(fake.app, fake.service_url, key=fake.keys.rogue)}")
+            await tokens.check(_mint_header(fake, key=fake.keys.rogue))
 
     assert FETCH_TIMEOUT.total == 2
-    with FakeTeams() as fake:
-        _check(fake, work)
+    _check(fake, work)
 
 
-def test_a_remembered_token_is_not_taken_after_its_end() -> None:
+def test_a_remembered_token_is_not_taken_after_its_end(fake: FakeTeams) -> None:
     async def work(tokens: Tokens, clock: Hand) -> None:
-        header = f"Bearer {fake.keys.mint(fake.app, fake.service_url)}"
+        header = _mint_header(fake)
         await tokens.check(header)
         assert fake.app.password not in repr(tokens._verified)
         clock.now += timedelta(hours=1, seconds=301)
@@ -179,11 +163,10 @@ def test_a_remembered_token_is_not_taken_after_its_end() -> None:
         with pytest.raises(Unauthorised):
             await tokens.check(header)
 
-    with FakeTeams() as fake:
-        _check(fake, work)
+    _check(fake, work)
 
 
-def test_two_bots_are_told_apart_by_their_tokens() -> None:
+def test_two_bots_are_told_apart_by_their_tokens(fake: FakeTeams) -> None:
     async def run() -> None:
         other = fake.add_app("11111111-2222-4333-8444-555555555555", "another secret")
         async with aiohttp.ClientSession() as session:
@@ -193,18 +176,17 @@ def test_two_bots_are_told_apart_by_their_tokens() -> None:
                 verified = await tokens.check(f"Bearer {fake.keys.mint(app, fake.service_url)}")
                 assert verified.connection == bot
 
-    with FakeTeams() as fake:
-        asyncio.run(run())
+    asyncio.run(run())
 
 
 @given(st.one_of(st.text(max_size=80), st.lists(st.text("ab-_=.e", max_size=12), max_size=5).map(".".join)))
-def test_no_header_breaks_the_check(bot: Bot, header: str) -> None:
+def test_no_header_breaks_the_check(shared_bot: Bot, header: str) -> None:
     async def work() -> None:
         for scheme in ("", "Bearer ", "bearer  "):
             with pytest.raises(Unauthorised):
-                await bot.app._tokens.check(scheme + header)
+                await shared_bot.app._tokens.check(scheme + header)
 
-    bot.run(work())
+    shared_bot.run(work())
 
 
 @pytest.mark.parametrize(

@@ -16,10 +16,10 @@ from bot.domain.refusal import phrase, to_type
 from bot.requests import Reply
 from bot.views import Card, Typed
 from tests.adapters.slack.rig import scene
-from tests.adapters.teams.messenger_rig import World, with_world
-from tests.adapters.teams.rig import connection, teams_bot
+from tests.adapters.teams.messenger_rig import open_world
+from tests.adapters.teams.rig import add_ann, add_customs, serve_teams, teams_bot
 from tests.adapters.web.rendered import of
-from tests.standins.teams import FakeTeams, text_of
+from tests.standins.teams import text_of
 
 WORDS = load_speeches()
 SAID = WORDS("en").text("Or type {command}.", command=to_type("vote", 12, "yes"))
@@ -38,13 +38,10 @@ def test_slack_shows_the_slash_command_as_the_app_has_it(command: str) -> None:
 
 
 def test_teams_shows_the_bare_command_in_a_private_chat_and_a_mention_in_a_channel() -> None:
-    with FakeTeams() as fake:
-        ann = fake.add_user(fake.tenant, "Ann Otieno")
-        team = fake.add_team(fake.tenant, "Logistics", ann)
-        fake.directory.install(fake.app, ann)
-        fake.directory.install(fake.app, team)
-        customs = fake.add_channel(team, "Customs")
-        with teams_bot(connection(fake)) as bot:
+    with serve_teams() as fake:
+        ann = add_ann(fake)
+        customs = add_customs(fake, ann)
+        with teams_bot(fake) as bot:
             people = fake.client(bot.url)
             bot.core.answer = lambda request: Reply(CARD, public=request.command == "open")
             people.message(ann, "votes")
@@ -56,15 +53,14 @@ def test_teams_shows_the_bare_command_in_a_private_chat_and_a_mention_in_a_chann
 
 
 def test_what_teams_gets_later_shows_the_command_for_where_it_stands() -> None:
-    async def work(world: World) -> None:
+    with serve_teams() as fake, open_world(fake) as world:
         for address in (world.channel(), world.person()):
-            reference = await world.messenger.post(address, CARD, "vote:12", repeat=False)
-            await world.messenger.edit(address, reference, CARD)
+            reference = world.messenger.post(address, CARD)
+            world.messenger.edit(address, reference, CARD)
 
-        assert "Or type @Plenary vote 12 yes." in text_of(world.fake.channel(world.customs)[-1])
-        assert "Or type vote 12 yes." in text_of(world.fake.personal(world.ann)[-1])
-
-    with_world(work)
+        assert "Or type @Plenary vote 12 yes." in text_of(fake.channel(world.customs)[-1])
+        assert "Or type vote 12 yes." in text_of(fake.personal(world.ann)[-1])
+        assert fake.violations == []
 
 
 def test_the_web_and_mail_show_the_bare_command() -> None:

@@ -1,7 +1,8 @@
-"""A community that fills every page: 40 organisations, 25 open votes, and names of 60 characters."""
+"""Communities of other sizes than the story. The crowd fills every page, with names of 60 characters."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import timedelta
 
 from adapters.encryption.key_folder import KeyFolder
@@ -23,8 +24,9 @@ from bot.ports import Transaction
 from bot.service.after_vote import AFTER_VOTE
 from bot.votes.closing import close_vote
 from bot.votes.opening import open_vote
-from tests.adapters.web.rig import WORDS
+from tests.adapters.web.rig import WORDS, Website
 from tests.rigs.office import find_group
+from tests.scenarios import names
 
 NAME = "Katastrophenhilfslogistikgemeinschaft der Regionen Nordwest "
 """60 characters. No phone can show its longest word on one line."""
@@ -110,3 +112,28 @@ def _answered(tx: Transaction, vote: Vote, people: list[Member]) -> None:
             choice = keys[number % 2] if vote.rule.kind == "motion" else ">".join(keys[number % 5 :])
             ballot = Ballot(acting[0].id, Rank.DELEGATE, choice, 0, member.id, tx.now)
             tx.ballots.cast(vote.id, ballot, CastOutcome.COUNTED)
+
+
+def add_forty_organisations(tx: Transaction) -> None:
+    """Adds 40 organisations whose delegates have a mail address but no account."""
+    for number, name in enumerate(names.ORGANISATIONS[:40]):
+        organisation = tx.organisations.add(name, "ngo", votes=True)
+        delegate = tx.people.add(names.PEOPLE[number], ("en", "fr")[number % 2], "UTC")
+        tx.people.set(delegate.id, organisation_id=organisation.id, mail=f"d{number}@example.org")
+        tx.delegations.appoint(organisation.id, delegate.id, Rank.DELEGATE, None)
+
+
+def add_only_member(tx: Transaction) -> None:
+    home = tx.organisations.add("Mekong Bridge", "ngo", votes=True)
+    member = tx.people.add("Nim Sok", "en", "Asia/Bangkok")
+    tx.people.set(member.id, organisation_id=home.id)
+    tx.delegations.appoint(home.id, member.id, Rank.DELEGATE, None)
+
+
+@dataclass(frozen=True)
+class SizedSite:
+    """A site that is empty, usual or full, and the member who looks at it."""
+
+    size: str
+    site: Website
+    member: str

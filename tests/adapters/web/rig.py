@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import fcntl
 import gzip
 import http.client
+import os
 import re
 import secrets
 from collections.abc import AsyncIterator, Callable, Coroutine
@@ -16,6 +18,8 @@ from http.cookies import SimpleCookie
 from pathlib import Path
 from typing import Any, TypeVar, cast
 from urllib.parse import urlencode, urlsplit
+
+import pytest
 
 from adapters import clock as calendar
 from adapters import community
@@ -265,6 +269,19 @@ async def _serve(
     await store.close()
 
 
+def prepare_once(factory: pytest.TempPathFactory, name: str, fill: Callable[[Path], None]) -> Path:
+    """A folder whose database one process fills for all."""
+    base = factory.getbasetemp()
+    folder = (base.parent if "PYTEST_XDIST_WORKER" in os.environ else base) / name
+    with folder.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not folder.exists():
+            fresh = factory.mktemp(name)
+            fill(fresh / "plenary.sqlite")
+            fresh.rename(folder)
+    return folder
+
+
 async def play_story(file: Path) -> None:
     """Plays `story.py` into a new SQLite file."""
     clock, seals = Clock(FOUNDED - datetime.now(UTC)), KeyFolder(file.with_name("keys"))
@@ -287,6 +304,7 @@ def _found(tx: Transaction) -> None:
 
 
 NAMES = [persona.name for persona in CAST]
+SECRETARY = "Ingrid Solberg"
 
 
 def events(browser: Browser, many: int) -> list[str]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -16,29 +15,18 @@ from bot.domain.meetings.decisions import EntryKind
 from bot.domain.tools.webhooks import TokenScope
 from bot.ports import Transaction
 from bot.sending.buckets import Rate
-from tests.adapters.web.rig import NAMES, Browser, Page, Website, website
+from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Page, Website, website
 from tests.rigs.digest import digest
 from tests.rigs.schema import wrong
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
 
-CLERK = "Ingrid Solberg"
 LISTS = ("groups", "meetings", "decisions", "results", "updates", "reports")
 
 
-@pytest.fixture(scope="module")
-def read_only(shared_story: Path) -> Iterator[Website]:
-    """A site with a token for each scope. Its tests do not change anything."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(routes, "TOKEN", Rate(10**6, 10**6))
-        patch.setattr(routes, "ADDRESS", Rate(10**6, 10**6))
-        with website(shared_story) as site:
-            site.run(_tokens)
-            yield site
-
-
-def _tokens(tx: Transaction) -> None:
-    clerk = tx.people.find_by_name(CLERK)[0]
+def prepare_site(tx: Transaction) -> None:
+    """Adds a token for each scope, an expired one, and a decision taken in the room."""
+    clerk = tx.people.find_by_name(SECRETARY)[0]
     for sees in TokenScope:
         tx.tokens.add(sees.value, sees, f"secret-{sees}", clerk.id, tx.now + timedelta(days=9))
     tx.tokens.add("over", TokenScope.MEMBERS, "secret-over", clerk.id, tx.now)
@@ -66,72 +54,72 @@ def every(site: Website, name: str, sees: str = "members", limit: int = 2) -> li
     return found
 
 
-def test_only_members_read_updates_and_reports(read_only: Website) -> None:
-    reports = every(read_only, "reports")
+def test_only_members_read_updates_and_reports(api_site: Website) -> None:
+    reports = every(api_site, "reports")
 
     assert {(report["kind"], report["state"]) for report in reports} == {
         ("report", "on-track"),
         ("report", "needs-help"),
     }
-    assert {report["id"] for report in reports} <= {update["id"] for update in every(read_only, "updates")}
+    assert {report["id"] for report in reports} <= {update["id"] for update in every(api_site, "updates")}
     assert not any(name in json.dumps(reports) for name in NAMES)
     for name in ("updates", "reports"):
-        assert every(read_only, name, "public") == []
-        assert get(read_only, f"{name}/{reports[0]['id']}", "public").status == 403
+        assert every(api_site, name, "public") == []
+        assert get(api_site, f"{name}/{reports[0]['id']}", "public").status == 403
 
 
 @pytest.mark.parametrize("sees", list(TokenScope))
-def test_every_answer_is_as_described(read_only: Website, sees: TokenScope) -> None:
-    described = data(get(read_only, "openapi.json"))
+def test_every_answer_is_as_described(api_site: Website, sees: TokenScope) -> None:
+    described = data(get(api_site, "openapi.json"))
     read = 0
     for path, methods in described["paths"].items():
         schema = methods["get"]["responses"]["200"]["content"]["application/json"]["schema"]
         name = path.split("/")[1]
-        several = every(read_only, name, sees)
+        several = every(api_site, name, sees)
         paths = [f"{name}/{one['id']}" for one in several] if "{id}" in path else [name, f"{name}?limit=1"]
         for one in paths:
-            assert list(wrong(data(get(read_only, one, sees)), schema, described)) == [], one
+            assert list(wrong(data(get(api_site, one, sees)), schema, described)) == [], one
             read += 1
     assert read > 20
     assert {path.split("/")[1] for path in described["paths"]} == {*LISTS, "calls"}
 
 
-def test_a_list_in_small_parts_is_the_list(read_only: Website) -> None:
+def test_a_list_in_small_parts_is_the_list(api_site: Website) -> None:
     for name in LISTS:
-        whole = every(read_only, name, limit=100)
-        assert every(read_only, name, limit=1) == whole
+        whole = every(api_site, name, limit=100)
+        assert every(api_site, name, limit=1) == whole
         assert len({one["id"] for one in whole}) == len(whole) > 2, name
 
 
-def test_a_public_token_opens_what_a_visitor_sees_and_nothing_more(read_only: Website) -> None:
-    visitor, root = read_only.visitor(), "http://127.0.0.1"
-    public = {one["id"]: one for one in every(read_only, "results", "public")}
-    results = every(read_only, "results")
+def test_a_public_token_opens_what_a_visitor_sees_and_nothing_more(api_site: Website) -> None:
+    visitor, root = api_site.visitor(), "http://127.0.0.1"
+    public = {one["id"]: one for one in every(api_site, "results", "public")}
+    results = every(api_site, "results")
 
     assert public
     assert len(public) < len(results)
     for one in results:
         page = visitor.get(one["url"].removeprefix(root))
         assert (one["id"] in public) is (one["question"]["en"] in page.text), one["url"]
-        status = get(read_only, f"results/{one['id']}", "public").status
+        status = get(api_site, f"results/{one['id']}", "public").status
         assert status == (200 if one["id"] in public else 403)
     for one in public.values():
         assert one["turnout"] is None or one["state"] == "final"
-    assert all(one["online_url"] is None for one in every(read_only, "meetings", "public"))
-    assert {one["id"].split("-")[0] for one in every(read_only, "decisions", "public")} == {"vote"}
+    assert all(one["online_url"] is None for one in every(api_site, "meetings", "public"))
+    assert {one["id"].split("-")[0] for one in every(api_site, "decisions", "public")} == {"vote"}
 
 
-def test_no_person_is_named(read_only: Website) -> None:
+def test_no_person_is_named(api_site: Website) -> None:
     for sees in TokenScope:
         for name in LISTS:
-            said = json.dumps(every(read_only, name, sees, 100), ensure_ascii=False)
+            said = json.dumps(every(api_site, name, sees, 100), ensure_ascii=False)
             assert not [person for person in NAMES if person in said], name
 
 
-def test_figures_are_those_of_the_result_sheet(read_only: Website) -> None:
-    ana = read_only.member("Ana Reyes")
+def test_figures_are_those_of_the_result_sheet(api_site: Website) -> None:
+    ana = api_site.member("Ana Reyes")
     counted = 0
-    for one in every(read_only, "results"):
+    for one in every(api_site, "results"):
         said = ana.get(f"/votes/{one['id']}").text
         if one["figures"]:
             counted += 1
@@ -141,8 +129,8 @@ def test_figures_are_those_of_the_result_sheet(read_only: Website) -> None:
     assert counted >= 2
 
 
-def test_everything_says_what_it_is_worth_in_every_language(read_only: Website) -> None:
-    decisions = {one["id"]: one for one in every(read_only, "decisions")}
+def test_everything_says_what_it_is_worth_in_every_language(api_site: Website) -> None:
+    decisions = {one["id"]: one for one in every(api_site, "decisions")}
 
     worth = {one["worth"] for one in decisions.values()}
     assert worth >= {"shared-not-endorsed", "endorsed-by-global-meeting"}
@@ -152,29 +140,29 @@ def test_everything_says_what_it_is_worth_in_every_language(read_only: Website) 
     assert room["notice"]["en"] == "Shared, not endorsed."
     assert room["notice"]["fr"] == "Partagé, non approuvé."
     endorsed = next(one for one in decisions.values() if one["worth"].startswith("endorsed"))
-    page = read_only.visitor().get(endorsed["url"].removeprefix("http://127.0.0.1"))
+    page = api_site.visitor().get(endorsed["url"].removeprefix("http://127.0.0.1"))
     assert "Endorsed by the global meeting" in page.text
 
 
-def test_the_examples_of_the_manual_work_as_they_stand(read_only: Website) -> None:
+def test_the_examples_of_the_manual_work_as_they_stand(api_site: Website) -> None:
     manual = (ROOT / "docs" / "api.md").read_text("utf-8")
     paths = re.findall(r'"\$API/([^"]+)"', manual)
 
     assert {re.split(r"[/?]", path)[0] for path in paths} == set(LISTS)
-    assert [path for path in paths if get(read_only, path.replace("/12", "/1")).status != 200] == []
+    assert [path for path in paths if get(api_site, path.replace("/12", "/1")).status != 200] == []
     shown = json.loads(re.findall(r"```json\n(.*?)```", manual, re.DOTALL)[0])
-    assert list(shown) == list(every(read_only, "decisions")[0])
+    assert list(shown) == list(every(api_site, "decisions")[0])
 
 
-def test_a_list_can_be_narrowed(read_only: Website) -> None:
-    results = every(read_only, "results", limit=100)
+def test_a_list_can_be_narrowed(api_site: Website) -> None:
+    results = every(api_site, "results", limit=100)
     group = results[0]["group"]
 
-    assert data(get(read_only, f"results?group={group}&limit=100"))["items"] == [
+    assert data(get(api_site, f"results?group={group}&limit=100"))["items"] == [
         one for one in results if one["group"] == group
     ]
-    since = sorted(one["decided_at"] for one in every(read_only, "decisions"))[-2]
-    later = data(get(read_only, f"decisions?since={since}"))["items"]
+    since = sorted(one["decided_at"] for one in every(api_site, "decisions"))[-2]
+    later = data(get(api_site, f"decisions?since={since}"))["items"]
     assert [one["decided_at"] >= since for one in later] == [True, True]
 
 
@@ -197,8 +185,8 @@ def test_a_list_can_be_narrowed(read_only: Website) -> None:
         ("results?group=%00", "group"),
     ],
 )
-def test_what_cannot_be_understood_is_named(read_only: Website, path: str, parameter: str) -> None:
-    page = get(read_only, path)
+def test_what_cannot_be_understood_is_named(api_site: Website, path: str, parameter: str) -> None:
+    page = get(api_site, path)
 
     assert page.status == 400, page.html
     assert page.headers["content-type"] == "application/problem+json"
@@ -227,8 +215,8 @@ def test_what_cannot_be_understood_is_named(read_only: Website, path: str, param
         ("results/99999", {"authorization": "Bearer secret-public"}, 403),
     ],
 )
-def test_a_refusal_says_why(read_only: Website, path: str, headers: dict[str, str], status: int) -> None:
-    page = get(read_only, path, **headers)
+def test_a_refusal_says_why(api_site: Website, path: str, headers: dict[str, str], status: int) -> None:
+    page = get(api_site, path, **headers)
 
     assert page.status == status, page.html
     assert page.headers["content-type"] == "application/problem+json"
@@ -236,8 +224,8 @@ def test_a_refusal_says_why(read_only: Website, path: str, headers: dict[str, st
     assert page.headers["www-authenticate"] == ("Bearer" if status == 401 else None)
 
 
-def test_it_is_only_read_and_from_no_other_sites_page(read_only: Website) -> None:
-    browser = Browser(read_only.url)
+def test_it_is_only_read_and_from_no_other_sites_page(api_site: Website) -> None:
+    browser = Browser(api_site.url)
     given = {"authorization": "Bearer secret-members", "origin": "https://elsewhere.example"}
     for method in ("POST", "PUT", "DELETE", "OPTIONS"):
         page = browser.request(method, "/api/v1/groups", b"" if method == "POST" else None, given)
@@ -249,7 +237,7 @@ def test_it_is_only_read_and_from_no_other_sites_page(read_only: Website) -> Non
 
 
 def test_what_one_has_already_does_not_come_again(site: Website) -> None:
-    site.run(_tokens)
+    site.run(prepare_site)
     first = get(site, "decisions?limit=5")
     tag = first.headers["etag"]
 
@@ -269,7 +257,7 @@ def test_what_one_has_already_does_not_come_again(site: Website) -> None:
 
 
 def test_reading_writes_nothing_but_the_day_of_a_tokens_last_use(site: Website) -> None:
-    site.run(_tokens)
+    site.run(prepare_site)
     before = digest(site.database, {"codes", "tokens"})
     for name in LISTS:
         get(site, name)
@@ -290,7 +278,7 @@ def test_reading_writes_nothing_but_the_day_of_a_tokens_last_use(site: Website) 
 def test_too_many_questions_are_told_when_to_come_back(story: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(routes, "TOKEN", Rate(burst=3, per_second=0.01))
     with website(story) as site:
-        site.run(_tokens)
+        site.run(prepare_site)
         assert [get(site, "groups").status for _ in range(4)] == [200, 200, 200, 429]
         refused = get(site, "groups")
         assert 1 < int(refused.headers["retry-after"]) <= 100

@@ -2,24 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 from playwright.sync_api import Browser, Route
 
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
-from tests.adapters.web.rig import Website, website
+from tests.adapters.web.rig import Website
 from tests.rigs.waiting import until
 
 LARGEST = 50_000  # bytes of a page with everything that it loads
-
-
-@pytest.fixture(scope="module")
-def open_site(shared_story: Path) -> Iterator[Website]:
-    """A site that all tests in this module share. They do not affect each other."""
-    with website(shared_story) as site:
-        yield site
 
 
 PAGES = (
@@ -29,26 +19,26 @@ PAGES = (
 
 
 @pytest.mark.lab
-def test_nothing_stands_in_the_way_of_assistive_technology(open_site: Website, chromium: Browser) -> None:
+def test_nothing_stands_in_the_way_of_assistive_technology(shared_site: Website, chromium: Browser) -> None:
     """Checks all pages in French. In test_widths.py the languages take turns."""
     with context(chromium, "fr") as visitor:
         page = visitor.new_page()
         for path in ("/", "/sign-in", "/nothing"):
-            page.goto(open_site.url + path)
+            page.goto(shared_site.url + path)
             assert_accessible(page)
     with context(chromium, "fr") as member:
-        page = signed_in(open_site, member, "Aïssa Moussa")
+        page = signed_in(shared_site, member, "Aïssa Moussa")
         for path in (*PAGES, "/groups/training/standing"):
-            page.goto(open_site.url + path)
+            page.goto(shared_site.url + path)
             assert_accessible(page)
 
 
 @pytest.mark.lab
-def test_no_answer_stands_in_its_way_either(open_site: Website, chromium: Browser) -> None:
+def test_no_answer_stands_in_its_way_either(shared_site: Website, chromium: Browser) -> None:
     with context(chromium, "en") as member:
-        page = signed_in(open_site, member, "Ana Reyes")
+        page = signed_in(shared_site, member, "Ana Reyes")
         for words in ("help", "groups", "update", "show training", "nonsense"):
-            page.goto(f"{open_site.url}/chat")
+            page.goto(f"{shared_site.url}/chat")
             page.fill("#text", words)
             page.keyboard.press("Enter")
             page.wait_for_selector(".answer")
@@ -123,7 +113,7 @@ def test_a_double_press_sends_one_form(site: Website, chromium: Browser) -> None
         assert sent.count("POST") == 1
 
 
-def test_a_paste_from_word_keeps_the_addresses_of_its_links(open_site: Website, chromium: Browser) -> None:
+def test_a_paste_from_word_keeps_the_addresses_of_its_links(shared_site: Website, chromium: Browser) -> None:
     html = (
         '<p>The plan: read the <a href="https://example.org/a"><span>plan</span></a> and the '
         '<a href="https://example.org/b">notes\n(é)</a>.</p><p><a href="file:///a.doc">Write</a> to '
@@ -132,8 +122,8 @@ def test_a_paste_from_word_keeps_the_addresses_of_its_links(open_site: Website, 
     plain = "The plan: read the plan and the notes (é).\nWrite to ana@example.org"
     with context(chromium, "en") as member:
         member.grant_permissions(["clipboard-read", "clipboard-write"])
-        page = signed_in(open_site, member, "Ana Reyes")
-        page.goto(f"{open_site.url}/groups/training")
+        page = signed_in(shared_site, member, "Ana Reyes")
+        page.goto(f"{shared_site.url}/groups/training")
         copy = "(kinds) => navigator.clipboard.write([new ClipboardItem(kinds)])"
         page.evaluate(copy, {"text/html": html, "text/plain": plain})
         page.locator("#news").press("Control+V")
@@ -179,9 +169,9 @@ def test_the_browser_tells_its_zone_when_signing_in(site: Website, chromium: Bro
         assert page.evaluate("document.querySelector('input[name=zone]').value") == "Asia/Bangkok"
 
 
-def test_a_page_loads_little(open_site: Website, chromium: Browser) -> None:
+def test_a_page_loads_little(shared_site: Website, chromium: Browser) -> None:
     with context(chromium, "fr") as member:
-        page = signed_in(open_site, member, "Aïssa Moussa")
+        page = signed_in(shared_site, member, "Aïssa Moussa")
         loaded: list[int] = []
 
         def weigh(route: Route) -> None:
@@ -195,7 +185,7 @@ def test_a_page_loads_little(open_site: Website, chromium: Browser) -> None:
         page.route("**/*", weigh)
         for path in ("/", "/chat", "/votes/1", "/sign-in"):
             loaded.clear()
-            page.goto(open_site.url + path)
+            page.goto(shared_site.url + path)
             page.wait_for_load_state("networkidle")
 
             assert len(loaded) >= 3, path

@@ -12,14 +12,8 @@ from bot.people.commands.organisation_import import LONGEST_ON_A_PAGE
 from tests.adapters.spreadsheets.writers import xlsx
 from tests.adapters.web.rig import Browser, Page, Website
 
-CLERK = "Ingrid Solberg"
 LIST = "name,class,parent\nÉtoile Relief,ngo,\nOtter,academia,Étoile Relief\n"
 EDGE = "----------edge"
-
-
-@pytest.fixture
-def clerk(site: Website) -> Browser:
-    return site.member(CLERK)
 
 
 def uploads(browser: Browser, content: bytes, **changed: str) -> Page:
@@ -39,10 +33,10 @@ def names(site: Website) -> set[str]:
 
 
 def test_the_desk_is_one_press_away_for_the_secretariat_and_for_nobody_else(
-    site: Website, clerk: Browser
+    site: Website, secretary: Browser
 ) -> None:
-    assert {"href": "/desk"} in clerk.get("/chat").elements.of("a")
-    assert "To do: secretariat" in clerk.get("/desk").text
+    assert {"href": "/desk"} in secretary.get("/chat").elements.of("a")
+    assert "To do: secretariat" in secretary.get("/desk").text
 
     assert site.visitor().get("/desk").form("code")
     other = site.member("Wei Lin Tan")
@@ -67,81 +61,83 @@ def test_the_desk_is_one_press_away_for_the_secretariat_and_for_nobody_else(
     ],
     ids=["utf-8", "marked", "utf-16", "windows", "tabs", "xlsx"],
 )
-def test_a_file_is_shown_then_loaded(site: Website, clerk: Browser, content: bytes) -> None:
-    shown = uploads(clerk, content)
+def test_a_file_is_shown_then_loaded(site: Website, secretary: Browser, content: bytes) -> None:
+    shown = uploads(secretary, content)
 
     assert shown.status == 200
     assert "2 organisations would be new" in shown.text
     assert "Étoile Relief" in shown.text
     assert "Otter" not in names(site)
 
-    loaded = clerk.press(shown, "Load them")
+    loaded = secretary.press(shown, "Load them")
 
     assert "2 organisations are added" in loaded.text
     assert {"Étoile Relief", "Otter"} <= names(site)
 
 
-def test_what_is_wrong_with_a_file_is_said_and_can_be_mended_there(site: Website, clerk: Browser) -> None:
-    shown = uploads(clerk, b"name,class\nHeron,ngoo\n")
+def test_what_is_wrong_with_a_file_is_said_and_can_be_mended_there(site: Website, secretary: Browser) -> None:
+    shown = uploads(secretary, b"name,class\nHeron,ngoo\n")
 
     assert "Line 2" in shown.text
     form = shown.form("field-list")
-    mended = clerk.post(form.action, {**form.fields, "field-list": "name,class\nHeron,ngo"})
+    mended = secretary.post(form.action, {**form.fields, "field-list": "name,class\nHeron,ngo"})
     assert "1 organisation would be new" in mended.text
     assert "Heron" not in names(site)
 
 
 @pytest.mark.parametrize("content", [b"", b"\x00\xff\x81\x8d", b"PK\x03\x04" + bytes(range(256))])
-def test_a_file_that_is_no_list_is_refused_in_words(site: Website, clerk: Browser, content: bytes) -> None:
+def test_a_file_that_is_no_list_is_refused_in_words(
+    site: Website, secretary: Browser, content: bytes
+) -> None:
     before = names(site)
 
-    page = uploads(clerk, content)
+    page = uploads(secretary, content)
 
     assert page.status == 200
     assert re.search("nothing was changed|One organisation per line", page.text)
     assert names(site) == before
 
 
-def test_the_longest_list_that_is_shown_can_be_loaded(site: Website, clerk: Browser) -> None:
+def test_the_longest_list_that_is_shown_can_be_loaded(site: Website, secretary: Browser) -> None:
     lines = [f"Étoile №{n} à l’œuvre,ngo" for n in range(1800)]
     content = "\n".join(["name,class", *lines])[:LONGEST_ON_A_PAGE]
 
-    loaded = clerk.press(uploads(clerk, content.rpartition("\n")[0].encode()), "Load them")
+    loaded = secretary.press(uploads(secretary, content.rpartition("\n")[0].encode()), "Load them")
 
     assert "organisations are added" in loaded.text
     assert "Étoile №1500 à l’œuvre" in names(site)
 
 
-def test_an_old_spreadsheet_is_refused_with_what_helps(clerk: Browser) -> None:
-    page = uploads(clerk, b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500))
+def test_an_old_spreadsheet_is_refused_with_what_helps(secretary: Browser) -> None:
+    page = uploads(secretary, b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500))
 
     assert "The file: an old Excel file (.xls); in the spreadsheet: File, Save as, " in page.text
 
 
-def test_a_spreadsheet_may_hold_pictures(clerk: Browser) -> None:
+def test_a_spreadsheet_may_hold_pictures(secretary: Browser) -> None:
     row = '<row><c t="str"><v>name</v></c><c t="str"><v>class</v></c></row>'
     content = xlsx(f"{row}{row.replace('name', 'Otter').replace('class', 'ngo')}")
     with ZipFile(whole := BytesIO(content), "a") as file:
         file.writestr("xl/media/logo.png", bytes(1_000_000))
 
-    assert "1 organisation would be new" in uploads(clerk, whole.getvalue()).text
+    assert "1 organisation would be new" in uploads(secretary, whole.getvalue()).text
 
 
-def test_a_file_larger_than_a_list_is_refused_with_what_helps(clerk: Browser) -> None:
-    assert "Load it in parts" in uploads(clerk, b"x" * 300_000).text
-    assert "larger than 5 MB; split the list" in uploads(clerk, b"x" * 5_000_000).text
+def test_a_file_larger_than_a_list_is_refused_with_what_helps(secretary: Browser) -> None:
+    assert "Load it in parts" in uploads(secretary, b"x" * 300_000).text
+    assert "larger than 5 MB; split the list" in uploads(secretary, b"x" * 5_000_000).text
 
 
-def test_a_forged_form_uploads_nothing(site: Website, clerk: Browser) -> None:
-    assert uploads(clerk, LIST.encode(), token="0" * 43).status == 403
+def test_a_forged_form_uploads_nothing(site: Website, secretary: Browser) -> None:
+    assert uploads(secretary, LIST.encode(), token="0" * 43).status == 403
     assert "Otter" not in names(site)
 
 
-def test_what_is_no_form_with_a_file_is_refused(clerk: Browser) -> None:
+def test_what_is_no_form_with_a_file_is_refused(secretary: Browser) -> None:
     for kind, body in (
         ("application/x-www-form-urlencoded", b"list=x"),
         (f"multipart/form-data; boundary={EDGE}", b"nonsense"),
         ("multipart/form-data", b""),
         (f"multipart/form-data; boundary={EDGE}", f"--{EDGE}--\r\n".encode()),
     ):
-        assert clerk.request("POST", "/desk", body, {"content_type": kind}).status == 400
+        assert secretary.request("POST", "/desk", body, {"content_type": kind}).status == 400

@@ -2,46 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 from playwright.sync_api import Browser, Page
 
-from adapters.chat.rate_limits import Limits
-from adapters.web.messenger import WebMessenger
-from bot.domain.people.delegations import Rank
-from bot.ports import Transaction
-from bot.sending.buckets import Rate
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
-from tests.adapters.web.rig import Website, website
+from tests.adapters.web.rig import SECRETARY, Website
 from tests.rigs.waiting import until
-from tests.scenarios.names import ORGANISATIONS, PEOPLE
 
-CLERK = "Ingrid Solberg"
 WIDTHS = (360, 768, 1280)
 ORDINARY = 1600  # pixels; two screens of a phone
-
-
-def _lists_forty(tx: Transaction) -> None:
-    """Adds 40 organisations whose delegates have a mail address but no account."""
-    for number, name in enumerate(ORGANISATIONS[:40]):
-        organisation = tx.organisations.add(name, "ngo", votes=True)
-        delegate = tx.people.add(PEOPLE[number], ("en", "fr")[number % 2], "UTC")
-        tx.people.set(delegate.id, organisation_id=organisation.id, mail=f"d{number}@example.org")
-        tx.delegations.appoint(organisation.id, delegate.id, Rank.DELEGATE, None)
-
-
-@pytest.fixture(scope="module")
-def crowded(shared_story: Path) -> Iterator[Website]:
-    """The demonstration's community with 40 more organisations and 25 open votes."""
-    with website(shared_story, mail=WebMessenger(), limits=Limits(Rate(10_000, 1_000))) as site:
-        site.run(_lists_forty)
-        lead = site.member("Aïssa Moussa")
-        for number in range(6, 29):
-            lead.says(f"motion training “Shall we adopt part {number} of the common vocabulary?”")
-            lead.says(f"open {number}")
-        yield site
 
 
 def _fits(page: Page) -> None:
@@ -54,13 +23,13 @@ def _fits(page: Page) -> None:
 @pytest.mark.lab
 @pytest.mark.parametrize(("language", "scheme"), [("en", "light"), ("fr", "dark")])
 def test_with_forty_organisations_and_twenty_five_votes_everything_is_readable(
-    crowded: Website, chromium: Browser, language: str, scheme: str
+    crowded_site: Website, chromium: Browser, language: str, scheme: str
 ) -> None:
-    crowded.run(lambda tx: tx.people.set(tx.people.find_by_name(CLERK)[0].id, language=language))
+    crowded_site.run(lambda tx: tx.people.set(tx.people.find_by_name(SECRETARY)[0].id, language=language))
     with context(chromium, language, color_scheme=scheme, viewport={"width": 360, "height": 800}) as member:
-        page = signed_in(crowded, member, CLERK)
+        page = signed_in(crowded_site, member, SECRETARY)
         for command in ("", '["nudge"]', '["invitations"]'):
-            page.goto(f"{crowded.url}/desk")
+            page.goto(f"{crowded_site.url}/desk")
             if command:
                 page.locator(f"button[value*='{command[1:-1]}']").first.click()
                 page.wait_for_url("**/answers/*")
@@ -71,9 +40,9 @@ def test_with_forty_organisations_and_twenty_five_votes_everything_is_readable(
 
 @pytest.mark.parametrize("language", ["en", "fr"])
 def test_the_usual_desk_takes_two_screens_of_a_phone(site: Website, chromium: Browser, language: str) -> None:
-    site.run(lambda tx: tx.people.set(tx.people.find_by_name(CLERK)[0].id, language=language))
+    site.run(lambda tx: tx.people.set(tx.people.find_by_name(SECRETARY)[0].id, language=language))
     with context(chromium, language, viewport={"width": 360, "height": 800}) as member:
-        page = signed_in(site, member, CLERK)
+        page = signed_in(site, member, SECRETARY)
         page.goto(f"{site.url}/desk")
 
         assert page.evaluate("document.documentElement.scrollHeight") <= ORDINARY
@@ -92,7 +61,7 @@ def _reminds(page: Page, site: Website) -> None:
 @pytest.mark.parametrize("script", [True, False])
 def test_the_desk_shows_how_far_reminders_have_come(site: Website, chromium: Browser, script: bool) -> None:
     with context(chromium, "en", java_script_enabled=script) as member:
-        page = signed_in(site, member, CLERK)
+        page = signed_in(site, member, SECRETARY)
         _reminds(page, site)
         if script:
             until(lambda: site.app._hub._pages)
@@ -112,7 +81,7 @@ def test_people_are_reminded_by_keyboard_alone(site: Website, chromium: Browser)
         raise AssertionError(f"no way to {words}")
 
     with context(chromium, "en") as member:
-        page = signed_in(site, member, CLERK)
+        page = signed_in(site, member, SECRETARY)
         page.goto(f"{site.url}/desk")
         reach("Remind them")
         page.keyboard.press("Enter")

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from adapters.web.pages.people import PER_PAGE
 from bot.domain.community import OrganisationRow
 from bot.domain.people.organisations import Unlisted
@@ -11,12 +9,6 @@ from bot.ports import Transaction
 from tests.adapters.web.rig import Website
 
 ADDRESS = "ana.private@example.org"
-
-
-@pytest.fixture
-def site(site: Website) -> Website:
-    site.run(_arrange)
-    return site
 
 
 def _arrange(tx: Transaction) -> None:
@@ -31,6 +23,7 @@ def _secretary(site: Website) -> str:
 
 
 def test_members_see_people_and_only_the_secretariat_their_addresses(site: Website) -> None:
+    site.run(_arrange)
     own = site.run(lambda tx: tx.people.find_by_name("Ana Reyes")[0].organisation_id)
     member, secretary = site.member("Aïssa Moussa"), site.member(_secretary(site))
 
@@ -48,6 +41,7 @@ def test_members_see_people_and_only_the_secretariat_their_addresses(site: Websi
 
 
 def test_one_press_adds_the_organisation_of_a_newcomer(site: Website) -> None:
+    site.run(_arrange)
     secretary = site.member(_secretary(site))
 
     page = secretary.press(secretary.get("/people"), "Add Atlas <Aid>")
@@ -57,6 +51,7 @@ def test_one_press_adds_the_organisation_of_a_newcomer(site: Website) -> None:
 
 
 def test_a_long_list_has_pages_that_stay_small(site: Website) -> None:
+    site.run(_arrange)
     rows = [OrganisationRow(f"Zebra {n:03}", "ngo", True, delegate=f"Person {n}") for n in range(400)]
     site.run(lambda tx: tx.organisations.add_all(rows, "en", "UTC"))
     member = site.member("Ana Reyes")

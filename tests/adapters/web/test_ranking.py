@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, Page
+from playwright.sync_api import Browser, Page
 
 from bot.requests import Reply
 from bot.views import Form, Ranking, Several
@@ -32,36 +33,16 @@ BALLOT = Form(
 )
 
 
-@pytest.fixture
-def core() -> Core:
-    return Core(answer=lambda _: Reply(BALLOT))
-
-
-@pytest.fixture
-def asked(story: Path, core: Core) -> Iterator[Website]:
-    with website(story, core=core) as site:
-        yield site
-
-
-Opening = Callable[..., Page]
-
-
-@pytest.fixture
-def ballot(asked: Website, chromium: Browser) -> Iterator[Opening]:
+@contextmanager
+def open_ballot(story: Path, chromium: Browser, **options: object) -> Iterator[tuple[Page, Core]]:
     """Opens the ballot for Ana in a browser with these options."""
-    opened: list[BrowserContext] = []
-
-    def open_it(**more: object) -> Page:
-        opened.append(context(chromium, "en", **more))
-        page = signed_in(asked, opened[-1], "Ana Reyes")
+    core = Core(answer=lambda _: Reply(BALLOT))
+    with website(story, core=core) as site, context(chromium, "en", **options) as member:
+        page = signed_in(site, member, "Ana Reyes")
         page.fill("#text", "vote")
         page.keyboard.press("Enter")
         page.wait_for_selector(".ranking")
-        return page
-
-    yield open_it
-    for each in opened:
-        each.close()
+        yield page, core
 
 
 def cast(page: Page, core: Core) -> dict[str, str]:
@@ -78,51 +59,54 @@ def places(page: Page) -> str:
 
 
 @pytest.mark.parametrize("script", [True, False])
-def test_a_ballot_is_ranked_by_keyboard(ballot: Opening, core: Core, script: bool) -> None:
-    page = ballot(java_script_enabled=script)
-    for name, typed in ((NAMES[2], "1"), (NAMES[0], "2"), (NAMES[1], "no")):
-        page.get_by_label(name, exact=True).focus()
-        page.keyboard.type(typed)
-    page.get_by_label("Monday").focus()
-    page.keyboard.press("Space")
+def test_a_ballot_is_ranked_by_keyboard(story: Path, chromium: Browser, script: bool) -> None:
+    with open_ballot(story, chromium, java_script_enabled=script) as (page, core):
+        for name, typed in ((NAMES[2], "1"), (NAMES[0], "2"), (NAMES[1], "no")):
+            page.get_by_label(name, exact=True).focus()
+            page.keyboard.type(typed)
+        page.get_by_label("Monday").focus()
+        page.keyboard.press("Space")
 
-    assert places(page) == "2?1-"
-    assert cast(page, core) == {"order": "c > a ? b", "days": "mon,tue"}
-
-
-def test_tapping_ranks_one_after_the_other_and_takes_out_again(ballot: Opening, core: Core) -> None:
-    page = ballot(has_touch=True, viewport={"width": 360, "height": 640})
-
-    def tap(at: int) -> str:
-        page.locator(".ranking label", has_text=NAMES[at]).tap()
-        return places(page)
-
-    assert [tap(3), tap(1), tap(0)] == ["---1", "-2-1", "32-1"]
-    assert page.locator(".ranking output").inner_text() == f"{NAMES[0]}: 3"
-    assert [tap(1), tap(2)] == ["2--1", "2-31"]
-
-    assert cast(page, core) == {"order": "d > a > c", "days": "tue"}
+        assert places(page) == "2?1-"
+        assert cast(page, core) == {"order": "c > a ? b", "days": "mon,tue"}
 
 
-def test_tapping_leaves_equal_places_alone(ballot: Opening) -> None:
-    page = ballot()
-    for name, place in zip(NAMES, ("1", "1", "2", "?"), strict=True):
-        page.get_by_label(name, exact=True).select_option(place)
+def test_tapping_ranks_one_after_the_other_and_takes_out_again(story: Path, chromium: Browser) -> None:
+    with open_ballot(story, chromium, has_touch=True, viewport={"width": 360, "height": 640}) as (page, core):
 
-    page.locator(".ranking label", has_text=NAMES[0]).click()
+        def tap(at: int) -> str:
+            page.locator(".ranking label", has_text=NAMES[at]).tap()
+            return places(page)
 
-    assert places(page) == "-12?"
+        assert [tap(3), tap(1), tap(0)] == ["---1", "-2-1", "32-1"]
+        assert page.locator(".ranking output").inner_text() == f"{NAMES[0]}: 3"
+        assert [tap(1), tap(2)] == ["2--1", "2-31"]
+
+        assert cast(page, core) == {"order": "d > a > c", "days": "tue"}
+
+
+def test_tapping_leaves_equal_places_alone(story: Path, chromium: Browser) -> None:
+    with open_ballot(story, chromium) as (page, _):
+        for name, place in zip(NAMES, ("1", "1", "2", "?"), strict=True):
+            page.get_by_label(name, exact=True).select_option(place)
+
+        page.locator(".ranking label", has_text=NAMES[0]).click()
+
+        assert places(page) == "-12?"
 
 
 @pytest.mark.parametrize(("width", "scheme"), [(320, "dark"), (1200, "light")])
 def test_a_ballot_is_accessible_and_needs_no_sideways_scrolling(
-    ballot: Opening, width: int, scheme: str
+    story: Path, chromium: Browser, width: int, scheme: str
 ) -> None:
-    page = ballot(viewport={"width": width, "height": 640}, color_scheme=scheme)
-    page.locator(".ranking label", has_text=NAMES[0]).click()
+    with open_ballot(story, chromium, viewport={"width": width, "height": 640}, color_scheme=scheme) as (
+        page,
+        _,
+    ):
+        page.locator(".ranking label", has_text=NAMES[0]).click()
 
-    assert_accessible(page)
-    assert page.evaluate("document.documentElement.scrollWidth") <= width
+        assert_accessible(page)
+        assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
 def rank(page: Page, option: str, place: str) -> None:

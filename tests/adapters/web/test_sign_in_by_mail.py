@@ -4,49 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 from urllib.parse import quote
 
 import pytest
 from playwright.sync_api import Browser as Chromium
 
-from adapters.encryption.signer import Signer
-from adapters.mail import MailServer
-from adapters.mail.messenger import MailMessenger
-from adapters.text.catalogues import load_speeches
-from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
-from bot.requests import Hints
 from tests.adapters.web.browsers import assert_accessible, context
 from tests.adapters.web.rig import Browser, Page, Website, website
-from tests.standins.mail import MailHost, MailServerHere
-
-SOL = "sol@example.org"
-
-
-@pytest.fixture
-def site(story: Path, host: MailHost, monkeypatch: pytest.MonkeyPatch) -> Iterator[Website]:
-    """The web with mail. The settings name a secretary by mail address."""
-    signer = Signer.temporary()
-    monkeypatch.setattr(Signer, "temporary", lambda: signer)
-    with MailServerHere(host) as here:
-        where = MailServer("smtp", "127.0.0.1", here.port, "", "", "bot@example.org")
-        mail = MailMessenger(
-            where, load_speeches(), "http://testing", "here", lambda: datetime.now(UTC), signer
-        )
-        with website(story, mail=mail) as site:
-
-            def named(tx: Transaction) -> None:
-                member = tx.people.add(SOL, "en", "UTC")
-                tx.people.set(member.id, mail=SOL)
-                tx.accounts.introduce(IdentityKey(Platform.WEB, "web", SOL), member.id, Hints())
-                tx.people.grant(member.id, "secretary")
-
-            site.run(named)
-            yield site
+from tests.scenarios.names import SOL
+from tests.standins.mail import MailHost
 
 
 def asked(site: Website, browser: Browser, address: str) -> Page:
@@ -67,10 +37,10 @@ def code(host: MailHost) -> str:
 
 
 def test_a_secretary_named_by_an_address_signs_in_with_the_letter_sent_there(
-    site: Website, host: MailHost
+    mail_site: Website, host: MailHost
 ) -> None:
-    browser = site.visitor()
-    assert "is on its way there" in asked(site, browser, SOL.upper()).text
+    browser = mail_site.visitor()
+    assert "is on its way there" in asked(mail_site, browser, SOL.upper()).text
     assert (host.recipients, host.received[0]["Subject"]) == ([SOL], "Your link to sign in")
 
     page = browser.get(f"/sign-in?code={code(host)}")
@@ -79,21 +49,23 @@ def test_a_secretary_named_by_an_address_signs_in_with_the_letter_sent_there(
 
     assert SOL in signed_in.text
     assert "Sign out" in signed_in.text
-    again = site.visitor()
+    again = mail_site.visitor()
     assert "does not work" in again.press(again.get(f"/sign-in?code={code(host)}"), "Sign in").text
 
 
-def test_a_link_is_no_good_after_ten_minutes(site: Website, host: MailHost) -> None:
-    browser = site.visitor()
-    asked(site, browser, SOL)
-    site.clock.step(site.clock.now() + timedelta(minutes=10))
+def test_a_link_is_no_good_after_ten_minutes(mail_site: Website, host: MailHost) -> None:
+    browser = mail_site.visitor()
+    asked(mail_site, browser, SOL)
+    mail_site.clock.step(mail_site.clock.now() + timedelta(minutes=10))
 
     assert "too old" in browser.press(browser.get(f"/sign-in?code={code(host)}"), "Sign in").text
 
 
-def test_whether_an_address_is_known_cannot_be_told_from_the_answer(site: Website, host: MailHost) -> None:
+def test_whether_an_address_is_known_cannot_be_told_from_the_answer(
+    mail_site: Website, host: MailHost
+) -> None:
     known, unknown = (
-        re.sub(rb"[0-9a-f]{48}", b"", asked(site, site.visitor(), address).body).replace(
+        re.sub(rb"[0-9a-f]{48}", b"", asked(mail_site, mail_site.visitor(), address).body).replace(
             address.encode(), b"X"
         )
         for address in (SOL, "eve@example.org")
@@ -103,71 +75,75 @@ def test_whether_an_address_is_known_cannot_be_told_from_the_answer(site: Websit
     assert host.recipients == [SOL]
 
 
-def test_an_address_gets_few_letters_however_often_it_is_asked_for(site: Website, host: MailHost) -> None:
+def test_an_address_gets_few_letters_however_often_it_is_asked_for(
+    mail_site: Website, host: MailHost
+) -> None:
     for _ in range(5):
-        assert "is on its way there" in asked(site, site.visitor(), SOL).text
+        assert "is on its way there" in asked(mail_site, mail_site.visitor(), SOL).text
 
     assert len(host.received) == 3
 
 
 @pytest.mark.parametrize("address", ["sol", "sol@example.org\nbcc:eve@example.org", ""])
-def test_what_is_no_address_is_said_to_be_none(site: Website, host: MailHost, address: str) -> None:
-    answer = asked(site, site.visitor(), address)
+def test_what_is_no_address_is_said_to_be_none(mail_site: Website, host: MailHost, address: str) -> None:
+    answer = asked(mail_site, mail_site.visitor(), address)
 
     assert "This is not a mail address" in answer.text
     assert answer.form("mail").fields["mail"] == address.strip()
     assert host.received == []
 
 
-def test_a_matching_address_of_somebody_with_an_account_is_only_a_hint(site: Website, host: MailHost) -> None:
+def test_a_matching_address_of_somebody_with_an_account_is_only_a_hint(
+    mail_site: Website, host: MailHost
+) -> None:
     def hinted(tx: Transaction) -> None:
         tx.people.set(tx.people.find_by_name("Ana Reyes")[0].id, mail="ana@example.org")
 
-    site.run(hinted)
-    asked(site, site.visitor(), "ana@example.org")
+    mail_site.run(hinted)
+    asked(mail_site, mail_site.visitor(), "ana@example.org")
 
     assert host.received == []
 
 
 def test_somebody_listed_with_an_address_and_no_account_yet_comes_in_by_it(
-    site: Website, host: MailHost
+    mail_site: Website, host: MailHost
 ) -> None:
     def listed(tx: Transaction) -> None:
         member = tx.people.add("Lena Listed", "en", "UTC")
         tx.people.set(member.id, mail="lena@example.org", organisation_id=tx.organisations.all()[0].id)
 
-    site.run(listed)
-    browser = site.visitor()
-    asked(site, browser, "lena@example.org")
+    mail_site.run(listed)
+    browser = mail_site.visitor()
+    asked(mail_site, browser, "lena@example.org")
 
     assert "Lena Listed" in browser.press(browser.get(f"/sign-in?code={code(host)}"), "Sign in").text
 
 
-def test_a_button_of_a_letter_leads_over_signing_in_to_a_page_that_asks_again(site: Website) -> None:
+def test_a_button_of_a_letter_leads_over_signing_in_to_a_page_that_asks_again(mail_site: Website) -> None:
     press = quote('["timezone","Africa/Nairobi"]')
-    browser = site.visitor()
+    browser = mail_site.visitor()
     page = browser.get(f"/chat?press={press}")
     form = page.form("code")
-    asked_again = browser.post(form.action, {**form.fields, "code": site.code("Ana Reyes")})
+    asked_again = browser.post(form.action, {**form.fields, "code": mail_site.code("Ana Reyes")})
 
     def zone(tx: Transaction) -> str:
         return tx.people.find_by_name("Ana Reyes")[0].zone
 
     assert "timezone Africa/Nairobi" in asked_again.text
-    assert site.run(zone) != "Africa/Nairobi"
+    assert mail_site.run(zone) != "Africa/Nairobi"
     browser.press(asked_again, "Send")
-    assert site.run(zone) == "Africa/Nairobi"
+    assert mail_site.run(zone) == "Africa/Nairobi"
 
 
 @pytest.mark.parametrize("press", ["{}", "[]", "[1]", "nonsense", "[" * 5000])
-def test_a_link_with_nonsense_is_refused(site: Website, press: str) -> None:
-    assert site.member("Ana Reyes").get(f"/chat?press={quote(press)}").status == 400
+def test_a_link_with_nonsense_is_refused(mail_site: Website, press: str) -> None:
+    assert mail_site.member("Ana Reyes").get(f"/chat?press={quote(press)}").status == 400
 
 
-def test_the_way_in_by_mail_stands_open_to_everybody(site: Website, chromium: Chromium) -> None:
+def test_the_way_in_by_mail_stands_open_to_everybody(mail_site: Website, chromium: Chromium) -> None:
     with context(chromium, "en") as visitor:
         page = visitor.new_page()
-        page.goto(f"{site.url}/sign-in")
+        page.goto(f"{mail_site.url}/sign-in")
         assert_accessible(page)
         page.get_by_label("Mail address").fill(SOL)
         page.keyboard.press("Enter")
@@ -181,17 +157,17 @@ def test_without_mail_there_is_nothing_to_ask_by(story: Path) -> None:
         assert site.visitor().post("/sign-in/mail", {"mail": SOL}).status in (404, 405)
 
 
-def test_while_the_mail_server_refuses_us_no_link_is_promised(site: Website) -> None:
-    site.run(lambda tx: tx.senders.mark_broken(BY_MAIL, "535"))
+def test_while_the_mail_server_refuses_us_no_link_is_promised(mail_site: Website) -> None:
+    mail_site.run(lambda tx: tx.senders.mark_broken(BY_MAIL, "535"))
 
-    page = site.visitor().get("/sign-in")
+    page = mail_site.visitor().get("/sign-in")
 
     assert 'name="mail"' not in page.body.decode()
     assert "ask the secretariat" in page.text
 
 
 def test_everybody_listed_is_invited_comes_in_by_the_letter_and_comes_back_by_the_address(
-    site: Website, host: MailHost
+    mail_site: Website, host: MailHost
 ) -> None:
     def listed(tx: Transaction) -> None:
         organisation = tx.organisations.all()[0]
@@ -199,51 +175,51 @@ def test_everybody_listed_is_invited_comes_in_by_the_letter_and_comes_back_by_th
             member = tx.people.add(name, "fr", "UTC")
             tx.people.set(member.id, mail=mail, organisation_id=organisation.id)
 
-    site.run(listed)
-    secretary = site.visitor()
-    asked(site, secretary, SOL)
+    mail_site.run(listed)
+    secretary = mail_site.visitor()
+    asked(mail_site, secretary, SOL)
     secretary.press(secretary.get(f"/sign-in?code={code(host)}"), "Sign in")
     shown = secretary.says("invitations")
     assert "Noa Nowhere" in shown.text
     assert "Lena Listed" in shown.text
     assert "Invitations: 0 of 1 sent" in secretary.press(shown, "Send invitations").text
     for _ in range(20):
-        site.wait(site.duties.tick())
-        site.wait(asyncio.sleep(0.01))
+        mail_site.wait(mail_site.duties.tick())
+        mail_site.wait(asyncio.sleep(0.01))
 
     assert host.recipients[1:] == ["lena@example.org"]
     assert "Invitations: 1 of 1 sent" in secretary.get("/desk").text
     assert "Votre invitation" in host.received[-1]["Subject"]
     assert "Invited, not here yet" in secretary.says("invitations").text
-    lena = site.visitor()
+    lena = mail_site.visitor()
     assert "Lena Listed" in lena.press(lena.get(f"/sign-in?code={code(host)}"), "Sign in").text
     assert "Have come" in secretary.says("invitations").text
 
     for days in (100, 100):  # each visit extends the session
-        site.clock.step(site.clock.now() + timedelta(days=days))
+        mail_site.clock.step(mail_site.clock.now() + timedelta(days=days))
         assert "Lena Listed" in lena.get("/chat").text
-    site.clock.step(site.clock.now() + timedelta(days=200))
+    mail_site.clock.step(mail_site.clock.now() + timedelta(days=200))
     assert "Lena Listed" not in lena.get("/chat").text
-    asked(site, lena, "lena@example.org")
+    asked(mail_site, lena, "lena@example.org")
     assert "Lena Listed" in lena.press(lena.get(f"/sign-in?code={code(host)}"), "Sign in").text
 
 
-def test_the_link_for_fewer_mails_needs_no_sign_in(site: Website, host: MailHost) -> None:
-    secretary, reader = site.visitor(), site.visitor()
-    asked(site, secretary, SOL)
+def test_the_link_for_fewer_mails_needs_no_sign_in(mail_site: Website, host: MailHost) -> None:
+    secretary, reader = mail_site.visitor(), mail_site.visitor()
+    asked(mail_site, secretary, SOL)
     secretary.press(secretary.get(f"/sign-in?code={code(host)}"), "Sign in")
-    (sol,) = site.run(lambda tx: tx.people.find_by_name(SOL))
+    (sol,) = mail_site.run(lambda tx: tx.people.find_by_name(SOL))
     for _ in range(14):  # until the secretary gets a reminder
         if len(host.received) == 1:
-            site.clock.step(site.clock.now() + timedelta(days=1))
-            site.wait(site.duties.tick())
+            mail_site.clock.step(mail_site.clock.now() + timedelta(days=1))
+            mail_site.wait(mail_site.duties.tick())
     link = host.received[1]["List-Unsubscribe"].strip("<>").removeprefix("http://testing")
 
     assert "Only what needs me" in reader.get(link).text
     assert "Sign in" in reader.post(f"{link}0", {}).text
-    assert not site.run(lambda tx: tx.people.member(sol.id).wants_fewer)
+    assert not mail_site.run(lambda tx: tx.people.member(sol.id).wants_fewer)
     assert "You get fewer messages" in reader.post(link, {"List-Unsubscribe": "One-Click"}).text
-    assert site.run(lambda tx: tx.people.member(sol.id).wants_fewer)
+    assert mail_site.run(lambda tx: tx.people.member(sol.id).wants_fewer)
 
-    site.run(lambda tx: tx.mailboxes.confirm(sol.id, "new@example.org"))
+    mail_site.run(lambda tx: tx.mailboxes.confirm(sol.id, "new@example.org"))
     assert "Only what needs me" not in reader.get(link).text

@@ -2,22 +2,16 @@
 
 from __future__ import annotations
 
-import shutil
 from collections.abc import Iterator
-from dataclasses import dataclass
-from datetime import timedelta
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page
 
-from adapters.encryption.key_folder import KeyFolder
 from adapters.text.catalogues import languages
-from bot.domain.people.delegations import Rank
-from bot.ports import Transaction
 from tests.adapters.web.browsers import context, signed_in
-from tests.adapters.web.crowd import READER, crowd
-from tests.adapters.web.rig import Website, website
+from tests.adapters.web.crowd import SizedSite
+from tests.adapters.web.rig import Website
 
 # Add new pages here, or below if they do not exist in a community without votes and meetings.
 ALWAYS = (
@@ -65,6 +59,7 @@ FULL = (
     "/notes/1/downloads",
     "/desk",
 )
+PAGES = {"empty": ALWAYS, "usual": (*ALWAYS, *IN_USE), "full": (*ALWAYS, *IN_USE, *FULL)}
 VISITORS = ("/", "/sign-in", "/meetings/1")
 NARROWEST = (928, 481, 320)
 """The narrowest width of each layout in style.css."""
@@ -96,94 +91,63 @@ LOW = """() => [...document.querySelectorAll(
   .map((one) => one.outerHTML.slice(0, 200))"""
 
 
-@dataclass(frozen=True)
-class State:
-    """A site, one of its members, the pages to check, their languages and colour schemes."""
-
-    site: Website
-    member: str
-    pages: tuple[str, ...]
-    languages: tuple[str, ...]
-    schemes: tuple[str, ...] = ("light",)
-
-
-@pytest.fixture(scope="module", params=["empty", "usual", "full"])
-def state(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[State]:
-    """A new community, the demonstration's story, and a large community during a meeting."""
-    file = tmp_path_factory.mktemp(request.param) / "plenary.sqlite"
-    if request.param != "empty":
-        shutil.copy(request.getfixturevalue("played"), file)
-    with website(file) as site:
-        if request.param == "empty":
-            site.run(_alone)
-            yield State(site, "Nim Sok", ALWAYS, languages())
-        elif request.param == "usual":
-            site.member("Ingrid Solberg").says("action “Translate the module” Lucia Ferrante 2026-10-01")
-            # The large community covers these texts in all languages and with longer names.
-            yield State(site, "Lucia Ferrante", (*ALWAYS, *IN_USE), ("en",), ("light", "dark"))
-        else:
-            meeting = site.run(lambda tx: tx.meetings.next())
-            assert meeting is not None
-            site.clock.step(meeting.starts_at + timedelta(minutes=10))
-            site.run(lambda tx: crowd(tx, KeyFolder(file.with_name("keys"))))
-            site.wait(site.duties.tick())
-            yield State(site, READER, (*ALWAYS, *IN_USE, *FULL), languages())
-
-
-def _alone(tx: Transaction) -> None:
-    home = tx.organisations.add("Mekong Bridge", "ngo", votes=True)
-    member = tx.people.add("Nim Sok", "en", "Asia/Bangkok")
-    tx.people.set(member.id, organisation_id=home.id)
-    tx.delegations.appoint(home.id, member.id, Rank.DELEGATE, None)
-
-
-@pytest.mark.parametrize("state", ["empty", pytest.param("full", marks=pytest.mark.lab)], indirect=True)
-def test_no_page_is_cut_or_in_anybodys_way(state: State, chromium: Browser) -> None:
+@pytest.mark.parametrize("sized_site", ["empty", pytest.param("full", marks=pytest.mark.lab)], indirect=True)
+def test_no_page_is_cut_or_in_anybodys_way(sized_site: SizedSite, chromium: Browser) -> None:
     """Checks each page in one language, in turn. Only full pages are checked for accessibility."""
-    wrong, turns = [], len(state.languages)
-    schemes = ("light",) if state.member == READER else ()
-    for turn, language in enumerate(state.languages):
-        wrong += _wrong(state, chromium, language, slice(turn, None, turns), schemes)
+    wrong, turns = [], len(languages())
+    schemes = ("light",) if sized_site.size == "full" else ()
+    for turn, language in enumerate(languages()):
+        wrong += _wrong(sized_site, chromium, language, slice(turn, None, turns), schemes)
 
     assert not wrong, "\n".join(wrong)
 
 
 @pytest.mark.lab
-def test_no_page_is_cut_or_in_anybodys_way_in_any_language(state: State, chromium: Browser) -> None:
+def test_no_page_is_cut_or_in_anybodys_way_in_any_language(sized_site: SizedSite, chromium: Browser) -> None:
     wrong = []
-    for language in state.languages:
-        schemes = state.schemes if language == "en" else ()  # colours do not depend on the language
-        wrong += _wrong(state, chromium, language, slice(None), schemes)
+    is_usual = (
+        sized_site.size == "usual"
+    )  # the full site covers its texts in all languages and with longer names
+    in_english = ("light", "dark") if is_usual else ("light",)
+    for language in ("en",) if is_usual else languages():
+        schemes = in_english if language == "en" else ()  # colours do not depend on the language
+        wrong += _wrong(sized_site, chromium, language, slice(None), schemes)
 
     assert not wrong, "\n".join(wrong)
 
 
-def test_home_is_short_in_every_language_however_much_there_is(state: State, chromium: Browser) -> None:
+def test_home_is_short_in_every_language_however_much_there_is(
+    sized_site: SizedSite, chromium: Browser
+) -> None:
     heights = {}
     with context(chromium, "en", viewport={"width": 360, "height": 780}) as member:
-        page = signed_in(state.site, member, state.member)
+        page = signed_in(sized_site.site, member, sized_site.member)
         for language in languages():
-            _speaks(state, language)
-            page.goto(f"{state.site.url}/chat")
+            _speaks(sized_site, language)
+            page.goto(f"{sized_site.site.url}/chat")
             heights[language] = page.evaluate("document.documentElement.scrollHeight")
 
-    screens = 2.5 if state.member == READER else 2  # names of 60 characters need more space
+    screens = 2.5 if sized_site.size == "full" else 2  # names of 60 characters need more space
     assert max(heights.values()) <= screens * 780, heights
 
 
-def _speaks(state: State, language: str) -> None:
-    state.site.run(lambda tx: tx.people.set(tx.people.find_by_name(state.member)[0].id, language=language))
+def _speaks(sized_site: SizedSite, language: str) -> None:
+    sized_site.site.run(
+        lambda tx: tx.people.set(tx.people.find_by_name(sized_site.member)[0].id, language=language)
+    )
 
 
 def _wrong(
-    state: State, chromium: Browser, language: str, some: slice, schemes: tuple[str, ...]
+    sized_site: SizedSite, chromium: Browser, language: str, some: slice, schemes: tuple[str, ...]
 ) -> Iterator[str]:
     """Finds problems on some of the pages, for visitors and for the member."""
-    site, widths = state.site, WIDTHS if language == "en" else NARROWEST
-    _speaks(state, language)
+    site, widths = sized_site.site, WIDTHS if language == "en" else NARROWEST
+    _speaks(sized_site, language)
     with context(chromium, language) as visitor, context(chromium, language) as member:
         yield from _wrong_on(visitor.new_page(), site, VISITORS[some], widths, schemes)
-        yield from _wrong_on(signed_in(site, member, state.member), site, state.pages[some], widths, schemes)
+        yield from _wrong_on(
+            signed_in(site, member, sized_site.member), site, PAGES[sized_site.size][some], widths, schemes
+        )
 
 
 def _wrong_on(

@@ -1,0 +1,33 @@
+"""Lets a synchronous test use a messenger that runs in the background."""
+
+import asyncio
+from collections.abc import Coroutine
+from dataclasses import dataclass, field
+from typing import Any, TypeVar
+
+from bot.ports import Address, Messenger
+from bot.views import Card, Text
+from tests.rigs.background import run_on
+
+T = TypeVar("T")
+HELLO = Card("Vote 12", (Text(("It is open.",), "en"),), "en")
+
+
+@dataclass
+class BlockingMessenger:
+    """Each call waits for its result. Create it on the event loop of the real messenger."""
+
+    real: Messenger
+    loop: asyncio.AbstractEventLoop = field(default_factory=asyncio.get_running_loop)
+
+    def run(self, work: Coroutine[Any, Any, T]) -> T:
+        return run_on(self.loop, work)
+
+    def post(self, address: Address, card: Card = HELLO, mark: str = "m", *, repeat: bool = False) -> str:
+        return self.run(self.real.post(address, card, mark, repeat=repeat))
+
+    def edit(self, address: Address, reference: str, card: Card = HELLO) -> None:
+        self.run(self.real.edit(address, reference, card))
+
+    def find(self, address: Address, mark: str) -> str | None:
+        return self.run(self.real.find(address, mark))

@@ -1,0 +1,19 @@
+"""Two complete communities."""
+
+import pytest
+
+from adapters.community import find, read_community
+from bot.domain.community import Community
+from tests.rigs.server import ROOT
+
+COUNCIL = ROOT / "tests" / "fixtures" / "communities" / "council.yaml"
+
+
+@pytest.fixture(scope="module")
+def logistics() -> Community:
+    return read_community(*find("logistics"))
+
+
+@pytest.fixture(scope="module")
+def council() -> Community:
+    return read_community(*find(str(COUNCIL)))

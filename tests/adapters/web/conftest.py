@@ -1,0 +1,119 @@
+"""The web in the states that its tests start from."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from adapters.chat.rate_limits import Limits
+from adapters.encryption.key_folder import KeyFolder
+from adapters.encryption.signer import Signer
+from adapters.mail import MailServer
+from adapters.mail.messenger import MailMessenger
+from adapters.text.catalogues import load_speeches
+from adapters.web.api import routes
+from adapters.web.messenger import WebMessenger
+from bot.domain.people.people import IdentityKey, Platform
+from bot.ports import Transaction
+from bot.requests import Hints
+from bot.sending.buckets import Rate
+from tests.adapters.web.crowd import READER, SizedSite, add_forty_organisations, add_only_member, crowd
+from tests.adapters.web.rig import SECRETARY, Browser, Website, begins, website
+from tests.scenarios.names import SOL
+
+
+@pytest.fixture
+def secretary(site: Website) -> Browser:
+    return site.member(SECRETARY)
+
+
+@pytest.fixture
+def hall(story: Path) -> Iterator[Website]:
+    """The story's next meeting, ten minutes after its start."""
+    with website(story) as site:
+        begins(site)
+        yield site
+
+
+@pytest.fixture
+def mail_site(story: Path, mail_port: int, monkeypatch: pytest.MonkeyPatch) -> Iterator[Website]:
+    """The web with a mail server, and with `SOL` as a secretary."""
+    signer = Signer.temporary()
+    monkeypatch.setattr(Signer, "temporary", lambda: signer)
+    server = MailServer("smtp", "127.0.0.1", mail_port, "", "", "bot@example.org")
+    mail = MailMessenger(server, load_speeches(), "http://testing", "here", lambda: datetime.now(UTC), signer)
+    with website(story, mail=mail) as site:
+        site.run(_add_sol)
+        yield site
+
+
+def _add_sol(tx: Transaction) -> None:
+    member = tx.people.add(SOL, "en", "UTC")
+    tx.people.set(member.id, mail=SOL)
+    tx.accounts.introduce(IdentityKey(Platform.WEB, "web", SOL), member.id, Hints())
+    tx.people.grant(member.id, "secretary")
+
+
+@pytest.fixture(scope="module")
+def shared_story(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A copy of the story for all tests of a module."""
+    return Path(shutil.copy(played, tmp_path_factory.mktemp("story") / "plenary.sqlite"))
+
+
+@pytest.fixture(scope="module")
+def shared_site(request: pytest.FixtureRequest, shared_story: Path) -> Iterator[Website]:
+    """A site for tests that do not affect each other. If their module has `prepare_site`, it runs first."""
+    with website(shared_story) as site:
+        if hasattr(request.module, "prepare_site"):
+            site.run(request.module.prepare_site)
+        yield site
+
+
+@pytest.fixture(scope="module")
+def api_site(request: pytest.FixtureRequest) -> Iterator[Website]:
+    """The shared site, without rate limits for its API."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(routes, "TOKEN", Rate(10**6, 10**6))
+        patch.setattr(routes, "ADDRESS", Rate(10**6, 10**6))
+        yield request.getfixturevalue("shared_site")  # a site reads the limits when it starts
+
+
+@pytest.fixture(scope="module")
+def crowded_site(shared_story: Path) -> Iterator[Website]:
+    """The story with 40 more organisations and 25 open votes."""
+    with website(shared_story, mail=WebMessenger(), limits=Limits(Rate(10_000, 1_000))) as site:
+        site.run(add_forty_organisations)
+        lead = site.member("Aïssa Moussa")
+        for number in range(6, 29):
+            lead.says(f"motion training “Shall we adopt part {number} of the common vocabulary?”")
+            lead.says(f"open {number}")
+        yield site
+
+
+@pytest.fixture(scope="module", params=["empty", "usual", "full"])
+def sized_site(
+    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[SizedSite]:
+    """A new community, the story, and a large community during a meeting."""
+    size = request.param
+    file = tmp_path_factory.mktemp(size) / "plenary.sqlite"
+    if size != "empty":
+        shutil.copy(request.getfixturevalue("played"), file)
+    with website(file) as site:
+        if size == "empty":
+            site.run(add_only_member)
+            yield SizedSite(size, site, "Nim Sok")
+        elif size == "usual":
+            site.member(SECRETARY).says("action “Translate the module” Lucia Ferrante 2026-10-01")
+            yield SizedSite(size, site, "Lucia Ferrante")
+        else:
+            meeting = site.run(lambda tx: tx.meetings.next())
+            assert meeting is not None
+            site.clock.step(meeting.starts_at + timedelta(minutes=10))
+            site.run(lambda tx: crowd(tx, KeyFolder(file.with_name("keys"))))
+            site.wait(site.duties.tick())
+            yield SizedSite(size, site, READER)
