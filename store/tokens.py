@@ -9,7 +9,7 @@ from functools import partial
 
 from sqlalchemy import delete, select
 
-from bot.domain.tools.webhooks import Token, TokenScope
+from bot.domain.tools.tokens import Token, TokenScope
 from store.schema.record import tokens
 from store.statements.queries import read_row
 from store.statements.subject import Subject

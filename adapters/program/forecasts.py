@@ -9,7 +9,7 @@ import orjson
 
 from adapters.community.values import write_duration
 from bot.people.erasure import ErasureForecast
-from bot.prompts.planning import ForecastPrompt
+from bot.prompts.forecast import ForecastPrompt
 
 
 def describe_prompts(prompts: list[ForecastPrompt]) -> str:

@@ -28,7 +28,7 @@ from bot.people import founding, organisation_import
 from bot.people.erasure import ErasureForecast, forecast_erasures
 from bot.people.signing_in import make_code
 from bot.ports import Store, Transaction
-from bot.prompts.planning import ForecastPrompt, forecast_prompts
+from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis import Diagnosis
 from bot.votes.restoring import Restored, begin_epoch
 from store import DatabaseIsOlder, DatabaseUnusable, back_up, open_store

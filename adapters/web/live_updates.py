@@ -24,8 +24,8 @@ from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
 from bot.facts.votes import list_open_votes
 from bot.ports import Overloaded, Transaction
-from bot.prompts.cards.desk import progress
-from bot.prompts.planning import count_recent_sendings
+from bot.prompts.arrivals import count_recent_sendings
+from bot.prompts.cards.desk import describe_progress
 from bot.views import plain
 from bot.votes.cards.votes import say_missing_votes
 
@@ -151,7 +151,7 @@ def _read_desk(tx: Transaction, visit: Visit, known: str) -> Live | None:
     if session.find(tx, visit.token) is None:
         return None
     sendings = count_recent_sendings(tx)
-    counts = {key: {"said": words} for key, words in progress(sendings, visit.speech)}
+    counts = {key: {"said": words} for key, words in describe_progress(sendings, visit.speech)}
     return Live(counts, known, any(sending.under_way for sending in sendings))
 
 

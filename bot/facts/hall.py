@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
 from datetime import timedelta
 
-from bot.domain.meetings.attendance import Mark, Presence
+from bot.domain.meetings.attendance import Mark, Presence, find_recorded_presences
 from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import read_unit_id
-from bot.domain.profiles import Body, Kind
-from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.meetings import list_ballots_in_hall
+from bot.domain.profiles import Body, Kind, Secrecy
+from bot.domain.votes.votes import Ballot, Vote, VoteState
+from bot.facts.meetings import list_votes_held
 from bot.ports import Transaction
 
 BY_HANDS = timedelta(hours=1)
@@ -49,3 +51,23 @@ def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
             how = Presence.IN if organisation in in_room else Presence.ONLINE
             marks.append(Mark(session.id, organisation, how, member, member, ballot.cast_at))
     return sorted(marks, key=lambda mark: mark.at)
+
+
+def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
+    """The ballots that organisations cast during a session. Secret votes do not say who took part."""
+    sessions = tx.sessions.of_meeting(meeting.id)
+    held = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
+    for ballot in (ballot for vote in held for ballot in tx.ballots.current_ballots(vote.id)):
+        session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
+        if session and ballot.unit.startswith("o") and not ballot.is_recorded:
+            yield session, ballot
+
+
+def list_voters_in_hall(tx: Transaction, meeting: Meeting) -> frozenset[int]:
+    return frozenset(read_unit_id(ballot.unit) for _, ballot in list_ballots_in_hall(tx, meeting))
+
+
+def find_minuted_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence | None]:
+    """The attendance of each organisation. If nobody was marked, the registrations count."""
+    answers, voted = tx.sign_ups.registrations(meeting.id), list_voters_in_hall(tx, meeting)
+    return find_recorded_presences(answers, tx.attendance.of_meeting(meeting.id), voted)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from datetime import datetime
 
 from bot.domain.expecting import expect
@@ -11,12 +11,11 @@ from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase, schedule_phases
 from bot.domain.meetings.sessions import Room, Session, list_rooms
-from bot.domain.people.delegations import Rank, read_unit_id
+from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from bot.domain.profiles import Secrecy
 from bot.domain.prompts.prompts import EVER, Matter
-from bot.domain.votes.votes import UNOPENED_STATES, Ballot, Vote
+from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.ports import Transaction
 
 
@@ -112,20 +111,6 @@ def list_votes_held(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """The votes for the note of a meeting: all that have opened, except those about the note itself."""
     opened = (v for v in tx.votes.of_meeting(meeting.id) if v.state not in UNOPENED_STATES and v.opened_at)
     return [vote for vote in opened if tx.minutes.find_by_call(vote.id) is None]
-
-
-def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
-    """The ballots that organisations cast during a session. Secret votes do not say who took part."""
-    sessions = tx.sessions.of_meeting(meeting.id)
-    held = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
-    for ballot in (ballot for vote in held for ballot in tx.ballots.current_ballots(vote.id)):
-        session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
-        if session and ballot.unit.startswith("o") and not ballot.is_recorded:
-            yield session, ballot
-
-
-def list_voters_in_hall(tx: Transaction, meeting: Meeting) -> frozenset[int]:
-    return frozenset(read_unit_id(ballot.unit) for _, ballot in list_ballots_in_hall(tx, meeting))
 
 
 def read_meeting(tx: Transaction, meeting_id: int) -> Meeting:

@@ -23,7 +23,7 @@ def find_minutes_of(tx: Transaction, vote: Vote) -> Minutes | None:
     return tx.minutes.find_by_call(first)
 
 
-def list_open_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+def list_awaited_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """The votes of a meeting that have no result yet. Its minutes wait for them."""
     votes = (v for v in tx.votes.of_meeting(meeting.id) if v.state in (*LIVE_STATES, VoteState.SCHEDULED))
     return [vote for vote in votes if not _is_about_own_minutes(tx, vote)]
@@ -60,7 +60,7 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
     return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
 
 
-def find_current_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
+def read_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
     """The state of a note, by the result of its last consensus call."""
     return find_minutes_state(minutes, map(_find_final_result, list_minutes_calls(tx, minutes)))
 

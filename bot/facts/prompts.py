@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from bot.domain.calendar_events import Event
 from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
-from bot.domain.people.people import IdentityKey, Member, Platform
+from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.phrases import Speech
-from bot.ports import MAIL, Address, Transaction
-from bot.ports.messenger import BY_MAIL, Connection
+from bot.ports import Transaction
 from bot.ports.outgoing import Message
 from bot.ports.timers import TimerKind
-from bot.requests import ConversationKey
 from bot.views import Card, Text
 
 History = Mapping[int, Sequence[datetime]]
@@ -38,7 +36,7 @@ class PromptKind:
     """names its topic, which is shown when there is nothing left to say"""
     waits: bool = False
     """whether it waits for a suitable hour of its reader and is sent with everything else due then"""
-    letter: bool = False
+    has_secret: bool = False
     """whether it has a secret, which `bot.people.commands.mail` makes while writing it"""
     awaited: bool = False
     """whether its reader has just asked for it, so that it is sent before everything else"""
@@ -174,52 +172,3 @@ def build_rewriting(message: Message, occasion: str, now: datetime) -> Prompt:
     """The prompt that edits a message, once for each occasion."""
     key = join_key("rewritten", message.number, occasion, message.reader_id)
     return Prompt(key, REWRITTEN.name, message.number, now, now, "", message.reader_id)
-
-
-def build_mail_address(to: str, member: Member, person: IdentityKey | None = None) -> Address:
-    """The address for mail. `person` is the account of somebody who reads it there."""
-    return Address(ConversationKey(Platform.WEB, MAIL, to, personal=True), "", member.zone, person)
-
-
-def find_private_address(
-    tx: Transaction, member: Member, *, mails: bool = False, first: Connection | None = None
-) -> Address | None:
-    """The address for private messages: the chat used last, or mail for people who have only a browser.
-
-    Another one is used if it cannot be reached or its connection is cut. `first` is where an earlier attempt
-    may have gone, so that it can be looked up there.
-    """
-    cut = tx.senders.list_broken()
-    ways = _list_ways(tx, member, mails=mails)
-    return min(ways, key=lambda way: (way.connection in cut, way.connection != first), default=None)
-
-
-def _list_ways(tx: Transaction, member: Member, *, mails: bool) -> Iterator[Address]:
-    """All addresses that may work, the one used last first.
-
-    The web comes last, because it notifies nobody: a look at a page must not end the messages in a chat.
-    """
-    identities = sorted(
-        tx.accounts.of_member(member.id), key=lambda account: account.key.platform is Platform.WEB
-    )
-    to = tx.mailboxes.get(member.id).address if mails else ""
-    only_browser = all(identity.key.platform is Platform.WEB for identity in identities)
-    if to and only_browser and not any(identity.unreachable for identity in identities):
-        yield build_mail_address(to, member, identities[0].key if identities else None)
-        return  # they only look at the web after a message
-    for identity in identities:
-        if identity.unreachable:
-            continue
-        if home := tx.conversations.get_private(identity):
-            yield Address(home.key, home.reference, member.zone, identity.key)
-        elif (
-            identity.key.platform is not Platform.TEAMS
-        ):  # Teams needs a conversation that somebody has opened
-            key = ConversationKey(identity.key.platform, identity.key.tenant, "", personal=True)
-            yield Address(key, "", member.zone, identity.key)
-
-
-def is_reachable(tx: Transaction, member: Member) -> bool:
-    cut = tx.senders.list_broken()
-    way = find_private_address(tx, member, mails=BY_MAIL in cut)
-    return way is not None and way.connection not in cut

@@ -27,9 +27,10 @@ from bot.domain.votes.quorum import Gathering, count_ballots_to_quorum, count_ne
 from bot.domain.votes.rolls import as_unit, build_plenary_roll, find_top_organisation
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Ballot, Disclosure, Unit, Vote, VoteState, determine_disclosure
+from bot.facts.addresses import is_reachable
 from bot.facts.groups import list_groups_of
-from bot.facts.meetings import list_voters_in_hall, read_meeting
-from bot.facts.prompts import is_reachable
+from bot.facts.hall import list_voters_in_hall
+from bot.facts.meetings import read_meeting
 from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED
 

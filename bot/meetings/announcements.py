@@ -42,8 +42,8 @@ from bot.meetings.audience import (
 )
 from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW, list_briefed, send_late_briefing
 from bot.meetings.cards import announcements as cards
-from bot.meetings.cards import meetings
-from bot.meetings.cards.rescheduling import list_meeting_events
+from bot.meetings.cards.calendar_feeds import list_meeting_events
+from bot.meetings.cards.sign_ups import render_registration_answer
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card
@@ -69,7 +69,7 @@ def _list_undecided(tx: Transaction, matter: Matter, *_: object) -> Iterator[Rec
 LAST_CALL = Planned(
     "last-call",
     cards.render_last_call,
-    answered=meetings.render_registration_answer,
+    answered=render_registration_answer,
     topic=lambda _, __, speech: speech.words("Last call to sign up"),
     matters=list_meeting_matters,
     asked=_list_undecided,

@@ -1,4 +1,4 @@
-"""Who can get a message about a meeting, who has got it already, and why they get it."""
+"""The people and channels that hear about a meeting, and why they do."""
 
 from __future__ import annotations
 
@@ -58,3 +58,10 @@ def explain_coming(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
 def explain_delegate(tx: Transaction, _: Prompt, member: Member, speech: Speech) -> Text:
     name = tx.organisations.get(member.organisation_id).name if member.organisation_id else "—"
     return speech.text("You get this because you speak for {organisation}.", organisation=name)
+
+
+def show_to_community(tx: Transaction, *keys: str) -> None:
+    """Shows these messages in all conversations that follow the global meeting."""
+    for conversation in tx.conversations.followers(tx.groups.plenary.id):
+        for key in keys:
+            tx.slots.show(key, conversation.id)

@@ -14,7 +14,7 @@ from bot.facts.meetings import list_all_delegates, list_attendees, list_coming_m
 from bot.facts.prompts import Planned, PromptKind, Recipient, is_switched_on, tell
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing
-from bot.meetings.cards.rescheduling import list_meeting_events
+from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card

@@ -8,9 +8,16 @@ from bot.domain.prompts.prompts import EVER, Matter, Prompt
 from bot.facts import meetings as facts
 from bot.facts.prompts import Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
 from bot.facts.to_do import has_owner
-from bot.meetings.cards import meetings, minutes, missing, rescheduling
+from bot.meetings.cards import minutes, missing, rescheduling
 from bot.meetings.cards.actions import render_due_action
+from bot.meetings.cards.calendar_feeds import list_meeting_events, list_moved_events, list_session_events
 from bot.meetings.cards.minutes_steps import render_next_step
+from bot.meetings.cards.rescheduling import render_dropped, render_moved, render_open_at_move
+from bot.meetings.cards.sign_ups import (
+    render_registration_answer,
+    render_registration_request,
+    render_signed_off,
+)
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -25,8 +32,8 @@ def _list_unregistered(tx: Transaction, matter: Matter, *_: object) -> Iterator[
 
 REGISTRATION = Planned(
     "registration",
-    meetings.render_registration_request,
-    answered=meetings.render_registration_answer,
+    render_registration_request,
+    answered=render_registration_answer,
     topic=lambda _, __, speech: speech.words("Signing up for the meeting"),
     matters=facts.list_meeting_matters,
     asked=_list_unregistered,
@@ -70,23 +77,19 @@ ACTION_DUE = Planned(
     ),
 )
 
-MEETING_MOVED = PromptKind(
-    "meeting-moved", meetings.render_moved, waits=True, calendar=rescheduling.list_moved_events
-)
-MEETING_DROPPED = PromptKind(
-    "meeting-dropped", meetings.render_dropped, waits=True, calendar=rescheduling.list_meeting_events
-)
-SIGNED_OFF = PromptKind("signed-off", meetings.render_signed_off)
+MEETING_MOVED = PromptKind("meeting-moved", render_moved, waits=True, calendar=list_moved_events)
+MEETING_DROPPED = PromptKind("meeting-dropped", render_dropped, waits=True, calendar=list_meeting_events)
+SIGNED_OFF = PromptKind("signed-off", render_signed_off)
 SESSION_CHANGED = PromptKind(
     "session-changed",
     rescheduling.render_session_change,
     waits=True,
-    calendar=rescheduling.list_session_events,
+    calendar=list_session_events,
 )
 LINK_CHANGED = PromptKind(
-    "link-changed", rescheduling.render_new_link, waits=True, calendar=rescheduling.list_meeting_events
+    "link-changed", rescheduling.render_new_link, waits=True, calendar=list_meeting_events
 )
-OPEN_AT_MOVE = PromptKind("open-at-move", meetings.render_open_at_move)
+OPEN_AT_MOVE = PromptKind("open-at-move", render_open_at_move)
 
 MINUTES_STEP = PromptKind("note", render_next_step)
 MINUTES_CORRECTED = PromptKind("note-corrected", linked=minutes.render_corrected)

@@ -34,7 +34,7 @@ MAIL_CODE = PromptKind(
     why=lambda _, __, ___, speech: speech.text(
         "If you have not asked for it, do nothing: no mail will come here."
     ),
-    letter=True,
+    has_secret=True,
     awaited=True,
 )
 MAIL_SIGN_IN = PromptKind(
@@ -43,20 +43,20 @@ MAIL_SIGN_IN = PromptKind(
     why=lambda _, __, ___, speech: speech.text(
         "If you have not asked for it, do nothing: nobody is signed in."
     ),
-    letter=True,
+    has_secret=True,
     awaited=True,
 )
 MAIL_INVITATION = PromptKind(
     "mail-invitation",
     topic=lambda _, __, speech: speech.words("Your invitation"),
     why=code_mails.explain_invitation,
-    letter=True,
+    has_secret=True,
 )
 MAIL_WELCOME = PromptKind(
     "mail-welcome",
     topic=lambda _, __, speech: speech.words("Your link to sign in"),
     why=lambda _, __, ___, speech: speech.text("You get this because Plenary was set up with your address."),
-    letter=True,
+    has_secret=True,
 )
 
 DELEGATE = PromptKind("delegate", delegates.render_change)

@@ -7,7 +7,7 @@ from datetime import datetime
 from itertools import islice
 
 from bot.domain.people.people import Member, Unreachable
-from bot.facts.prompts import find_private_address
+from bot.facts.addresses import find_private_address
 from bot.people.prompts import MAIL_INVITATION
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL

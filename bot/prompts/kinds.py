@@ -42,7 +42,7 @@ ASKING: Mapping[str, Planned] = {
 }
 """The kind of reminder by message, including the notices at the beginning."""
 WAITING = frozenset(kind.name for kind in KINDS.values() if kind.waits)
-LETTERS = frozenset(kind.name for kind in KINDS.values() if kind.letter)
+WITH_SECRET = frozenset(kind.name for kind in KINDS.values() if kind.has_secret)
 AWAITED = frozenset(kind.name for kind in KINDS.values() if kind.awaited)
 
 

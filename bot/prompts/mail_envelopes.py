@@ -10,7 +10,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.messenger import Envelope
-from bot.prompts.kinds import KINDS, LETTERS
+from bot.prompts.kinds import KINDS, WITH_SECRET
 from bot.views import Text
 
 
@@ -29,7 +29,7 @@ def build_envelope(
         community,
         tuple(reasons) or (_explain_membership(tx, member, community, speech),),
         tuple(events.values()),
-        is_private=prompts[0].kind in LETTERS,
+        is_private=prompts[0].kind in WITH_SECRET,
         member_id=member.id,
     )
 

@@ -9,10 +9,11 @@ from bot.commands.context import Context
 from bot.commands.forms import ASK, name_form
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
-from bot.domain.prompts.prompts import Arrival, Prompt, Stage
+from bot.domain.prompts.arrivals import Arrival, Stage
+from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
+from bot.facts.addresses import find_private_address
 from bot.facts.people import describe_member
-from bot.facts.prompts import find_private_address
 from bot.ports.messenger import BY_MAIL
 from bot.prompts import kinds
 from bot.requests import Reply

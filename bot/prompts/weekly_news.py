@@ -7,7 +7,8 @@ from datetime import datetime, time, timedelta
 
 from bot.domain.instants import at_wall, wall
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import FRIDAY, Matter, Prompt
+from bot.domain.prompts.daytime import FRIDAY
+from bot.domain.prompts.prompts import Matter, Prompt
 from bot.facts.groups import list_lead_ids, list_without_channel
 from bot.facts.news import Week, collect_week
 from bot.facts.prompts import Planned, Recipient, list_available

@@ -31,6 +31,7 @@ from bot.meetings.commands import (
     agenda_items,
     attendance,
     backgrounds,
+    briefing,
     calendar_feeds,
     decisions,
     meetings,
@@ -59,7 +60,7 @@ from bot.people.commands import (
     workspaces,
 )
 from bot.phrases import Speech
-from bot.prompts.commands import briefing, desk
+from bot.prompts.commands import desk, invite_all, nudge, send_briefing
 from bot.tools.commands import tools
 from bot.votes.commands import (
     ballot_forms,
@@ -87,13 +88,13 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
     """All commands with their names in these languages. Two commands with the same name are an error."""
     subjects = (
         start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
-        outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing, channels,
-        meetings, sessions, attendance, agenda_items, decisions, actions, search, calendar_feeds, minutes,
-        minutes_corrections, motions, quick_polls, poll_answers, message_menu, drafts, consensus, elections,
-        nominations, candidacies, closing, extending, resuming, ties, challenges, recusing,
-        recorded_ballots, settings, quiet_hours, corrections, offices, desk, briefing, leaving, absences,
-        mail, fewer_messages, accounts, delegates, handover, invitations, workspaces, organisation_import,
-        own_data, tools, seats, why, sign_ups, joining, links, claims, directory, backgrounds, calls,
-        enquiries, new_update, reports,
+        briefing, outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing,
+        channels, meetings, sessions, attendance, agenda_items, decisions, actions, search, calendar_feeds,
+        minutes, minutes_corrections, motions, quick_polls, poll_answers, message_menu, drafts, consensus,
+        elections, nominations, candidacies, closing, extending, resuming, ties, challenges, recusing,
+        recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
+        leaving, absences, mail, fewer_messages, accounts, delegates, handover, invitations, workspaces,
+        organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
+        backgrounds, calls, enquiries, new_update, reports,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -15,7 +15,7 @@ from bot.facts.prompts import REWRITTEN
 from bot.ports import Store, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
 from bot.ports.outgoing import Delivery, Slot
-from bot.prompts.kinds import LETTERS, WAITING
+from bot.prompts.kinds import WAITING, WITH_SECRET
 from bot.prompts.planning import TOGETHER
 from bot.sending import BEGINS, LEASE, Job, PatientStore, Sender
 from bot.sending.courier import CONCURRENT
@@ -171,7 +171,7 @@ class Deliverer:
         """Sends one reader everything that is still to be asked. It is put together on a snapshot, because
         that takes time.
         """
-        if message[0].prompt.kind in LETTERS:
+        if message[0].prompt.kind in WITH_SECRET:
             made = await self.patient.run(lambda tx: self.preparing.build_letter(tx, message))
         else:
             made = await self.patient.read(lambda tx: self.preparing.build_message(tx, message, connection))

@@ -11,7 +11,7 @@ from itertools import chain
 
 from bot.domain.keys import Key, join_key
 from bot.domain.profiles import Secrecy
-from bot.domain.tools.webhooks import SHOWN
+from bot.domain.tools.tokens import SHOWN
 from bot.domain.votes.votes import VoteState
 from bot.facts.groups import list_outdated_groups
 from bot.people.cards.unreachable import WHY

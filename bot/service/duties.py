@@ -14,7 +14,8 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import COUNTED_STATES, VoteState
 from bot.elections.stages import ELECTION_TIMERS
 from bot.groups.lifecycle import GROUP_TIMERS
-from bot.meetings.calendar import MEETING_TIMERS, plan_agenda
+from bot.meetings.agenda import plan_agenda
+from bot.meetings.calendar import MEETING_TIMERS
 from bot.people.timers import PEOPLE_TIMERS
 from bot.phrases import Speeches
 from bot.ports import Store, Transaction

@@ -53,9 +53,13 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
         Key.ELECTION: _chain(tx.elections.get, lambda called: candidates.render_election(tx, called, speech)),
         Key.CALL: _chain(tx.calls.get, lambda call: calls.render_call(tx, call, speech)),
         Key.UPDATE: _chain(tx.updates.get, lambda update: updates.render_notice(tx, update, speech, url)),
-        Key.AGENDA: _chain(tx.meetings.get, lambda meeting: agenda.card(tx, meeting, speech, url)),
-        Key.DECISION: _chain(tx.decisions.get_by_id, lambda entry: decisions.card(tx, entry, speech)),
-        Key.MINUTES: _chain(tx.minutes.get, lambda minutes: minutes_cards.summary(tx, minutes, speech, url)),
+        Key.AGENDA: _chain(tx.meetings.get, lambda meeting: agenda.render_agenda(tx, meeting, speech, url)),
+        Key.DECISION: _chain(
+            tx.decisions.get_by_id, lambda entry: decisions.render_decision(tx, entry, speech)
+        ),
+        Key.MINUTES: _chain(
+            tx.minutes.get, lambda minutes: minutes_cards.render_summary(tx, minutes, speech, url)
+        ),
         "digest": _chain(
             tx.meetings.get, lambda meeting: briefing_message.render_digest(tx, meeting, speech, url)
         ),

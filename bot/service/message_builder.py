@@ -11,7 +11,8 @@ from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
-from bot.facts.prompts import REWRITTEN, build_mail_address, find_private_address, replan_prompts
+from bot.facts.addresses import build_mail_address, find_private_address
+from bot.facts.prompts import REWRITTEN, replan_prompts
 from bot.facts.questions import find_question
 from bot.meetings.announcements import is_too_late
 from bot.people import code_mails
@@ -58,7 +59,7 @@ class MessageBuilder:
     def find_connection(self, tx: Transaction, prompt: Prompt) -> Connection:
         """The connection for a prompt. The first one also settles prompts that cannot be sent."""
         connection: Connection | None = BY_MAIL
-        if prompt.kind not in kinds.LETTERS:
+        if prompt.kind not in kinds.WITH_SECRET:
             address = None
             with suppress(LookupError):
                 member = _find_reader(tx, prompt)

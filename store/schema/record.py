@@ -15,7 +15,8 @@ from sqlalchemy import (
     text,
 )
 
-from bot.domain.tools.webhooks import KINDS, TokenScope
+from bot.domain.tools.tokens import TokenScope
+from bot.domain.tools.webhooks import KINDS
 from store.schema.types import Id, Json, instant, instant_if_any, number, partial_index, table, words
 
 # No foreign keys: events stay when the rows that they are about are deleted.

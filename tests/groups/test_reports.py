@@ -12,7 +12,7 @@ from bot.facts.agenda import list_agenda_items
 from bot.facts.missing import find_missing
 from bot.facts.reports import list_reports
 from bot.ports import Transaction
-from bot.prompts.planning import forecast_prompts
+from bot.prompts.forecast import forecast_prompts
 from bot.views import Card, Form, Paragraph
 from tests.rigs.office import find_group
 from tests.rigs.room import DAY, Room, words

@@ -15,7 +15,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.minutes import Edition, MinutesState, Part
 from bot.domain.votes.votes import Result, VoteState
-from bot.facts.minutes import find_current_minutes_state
+from bot.facts.minutes import read_minutes_state
 from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_versions import read_content
 from bot.meetings.minutes import ask_next_step, draft_minutes
@@ -43,7 +43,7 @@ def meeting(held: Meeting, tmp_path: Path) -> Iterator[Meeting]:
 
 def state(meeting: Meeting) -> MinutesState:
     note = meeting.note()
-    return meeting.office.do(lambda tx: find_current_minutes_state(tx, note))
+    return meeting.office.do(lambda tx: read_minutes_state(tx, note))
 
 
 def test_it_says_what_was_recorded_and_decided_in_every_language(meeting: Meeting) -> None:

@@ -12,7 +12,8 @@ import pytest
 from adapters import community
 from adapters.community import read_community, write_community
 from bot.domain.people.people import IdentityKey, Platform
-from bot.meetings.calendar import keep_agenda_open, plan_meeting
+from bot.meetings.agenda import keep_agenda_open
+from bot.meetings.calendar import plan_meeting
 from bot.ports import Transaction, Uncertain
 from bot.prompts.upcoming import list_sendings
 from bot.requests import ConversationKey, Hints

@@ -34,7 +34,7 @@ from bot.facts.prompts import REWRITTEN, Planned
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from bot.prompts.cards.request_outcomes import ENDINGS
-from bot.prompts.kinds import KINDS, LETTERS, QUESTIONS, render_answer, render_prompt
+from bot.prompts.kinds import KINDS, QUESTIONS, WITH_SECRET, render_answer, render_prompt
 from bot.views import Card
 from store.schema.groups import updates
 from store.schema.record import epochs
@@ -366,7 +366,7 @@ def office(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
 
 
 # An updated message has the text of its original prompt.
-@pytest.mark.parametrize("name", [name for name in KINDS if name not in LETTERS | {REWRITTEN.name}])
+@pytest.mark.parametrize("name", [name for name in KINDS if name not in WITH_SECRET | {REWRITTEN.name}])
 def test_what_a_kind_says_can_be_read_in_every_language(office: Office, name: str) -> None:
     def happens(tx: Transaction) -> None:
         (ana,), (ben,), meeting = (

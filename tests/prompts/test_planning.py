@@ -23,7 +23,7 @@ from bot.people.workspaces import leave_conversation
 from bot.ports import Address, Overloaded, Transaction, Uncertain
 from bot.ports.timers import TimerKind
 from bot.prompts.cards.reminders import gather_cards
-from bot.prompts.planning import forecast_prompts
+from bot.prompts.forecast import forecast_prompts
 from bot.requests import Args, ConversationKey, Hints
 from bot.views import Card, Text, plain
 from tests.prompts.prompted import DAY, HOUR, Prompted

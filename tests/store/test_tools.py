@@ -11,7 +11,8 @@ from sqlalchemy import create_engine, event, insert, text
 from adapters.text.catalogues import load_speeches
 from adapters.web.api.converters import Reader
 from adapters.web.api.resources import RESOURCES, Found, Narrowing
-from bot.domain.tools.webhooks import KINDS, News, TokenScope, Webhook
+from bot.domain.tools.tokens import TokenScope
+from bot.domain.tools.webhooks import KINDS, News, Webhook
 from bot.domain.votes.votes import Result
 from bot.ports import Transaction
 from bot.ports.webhooks import Call

@@ -10,8 +10,8 @@ import pytest
 
 from adapters.encryption.vault import Vault
 from adapters.webhooks import Webhooks
-from bot.domain.tools.webhooks import LONGEST_LIFE as LONGEST
-from bot.domain.tools.webhooks import SHOWN, SOON, USUAL, TokenScope
+from bot.domain.tools.tokens import LONGEST_LIFE as LONGEST
+from bot.domain.tools.tokens import SHOWN, SOON, USUAL, TokenScope
 from bot.service.diagnosis import find_problems
 from tests.rigs.finding import find_in
 from tests.rigs.office import Office

@@ -16,7 +16,7 @@ from bot.domain.groups.updates import Update
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
-from bot.domain.tools.webhooks import TokenScope
+from bot.domain.tools.tokens import TokenScope
 from bot.domain.votes.endorsements import Subject, gives_endorsement
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState

@@ -31,7 +31,7 @@ from adapters.web.api.openapi import HIDDEN, describe_api
 from adapters.web.api.resources import RESOURCES, Resource, Wrong
 from adapters.web.api.schemas import Problem
 from adapters.web.site import Site
-from bot.domain.tools.webhooks import Token
+from bot.domain.tools.tokens import Token
 from bot.ports import CommitUnknown, Overloaded, Transaction
 from bot.sending.buckets import Rate
 

@@ -66,7 +66,7 @@ def _render_news(tx: Transaction, visit: Visit) -> Sequence[Element]:
     if visit.member is None or not visit.sees:
         return ()
     since = find_last_visit(tx, visit.member)
-    return news.news(tx, visit.member, since, visit.speech)
+    return news.render_news_lists(tx, visit.member, since, visit.speech)
 
 
 def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
@@ -79,4 +79,4 @@ def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
 
 
 def _find_rows(tx: Transaction, pieces: Sequence[Piece], visit: Visit) -> list[Row]:
-    return list_rows(search.hits(tx, pieces, visit.speech, HERE), visit)
+    return list_rows(search.list_hits(tx, pieces, visit.speech, HERE), visit)

@@ -28,7 +28,7 @@ from bot.facts.people import find_claim
 from bot.facts.reports import DECISIVE
 from bot.facts.votes import list_group_polls
 from bot.groups.cards.joining import render_waiting
-from bot.meetings.cards import meetings
+from bot.meetings.cards.sign_ups import render_participation
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.kinds import list_duties
@@ -128,7 +128,7 @@ def _describe_meeting(
     meeting = tx.meetings.next()
     if meeting is None:
         return None
-    coming = tuple(meetings.render_participation(tx, member, meeting, visit.speech))
+    coming = tuple(render_participation(tx, member, meeting, visit.speech))
     home, ahead = member.organisation_id, meeting.starts_at > tx.now
     if _has_button(duties, "attend"):
         coming = ()

@@ -40,8 +40,10 @@ from bot.facts.to_do import find_open_duties
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
 from bot.meetings.cards import minutes as minutes_cards
+from bot.meetings.cards.attendance import render_attendance, render_registrations
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.briefing_message import describe_tasks
+from bot.meetings.cards.sign_ups import render_participation, render_registration
 from bot.ports import Transaction
 from bot.views import Actions, Style
 
@@ -82,9 +84,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     is_closed = tx.agenda.get_freeze(meeting.id) is not None
     hall = build_hall(tx, meeting, visit) if sees else None
     panels = (hall["vote"], *hall["votes"]) if hall else ()
-    taking_part = (
-        cards.render_participation(tx, visit.member, meeting, speech) if hall and visit.member else []
-    )
+    taking_part = render_participation(tx, visit.member, meeting, speech) if hall and visit.member else []
     buttons = [button for part in taking_part if isinstance(part, Actions) for button in part.buttons]
     is_next = sees and is_next_meeting(tx, meeting.starts_at)
     papers_at = find_phases(tx, meeting)[Phase.PAPERS]
@@ -112,11 +112,11 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "fingerprint": fingerprint_hall(tx, meeting) if sees else "",
         "link": meeting.link if hall else "",
         "online": meeting.link if sees else "",
-        "facts": cards.facts(meeting, speech, link=False)[-1:],
+        "facts": cards.render_times(meeting, speech, link=False)[-1:],
         "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
-        "there": render_part(lambda: sessions.render_attendance(tx, meeting, speech, names=sees), []),
+        "there": render_part(lambda: render_attendance(tx, meeting, speech, names=sees), []),
         "signed_up": _count_signed_up(tx, meeting, visit),
-        "registered": render_part(lambda: sessions.render_registrations(tx, meeting, speech, names=sees), []),
+        "registered": render_part(lambda: render_registrations(tx, meeting, speech, names=sees), []),
         "phases": (cards.render_deadlines(tx, meeting, speech),),
         "taking_part": taking_part,
         "should_check_in": any(button.style is Style.PRIMARY for button in buttons),
@@ -129,7 +129,7 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
     if member is None or member.organisation_id is None or not meeting.is_ahead(tx.now):
         return None
     answer = find_own_answer(tx, meeting, member)
-    question, *status, buttons = cards.render_registration(tx, member, meeting, speech)
+    question, *status, buttons = render_registration(tx, member, meeting, speech)
     is_safe = is_signed_up(tx, meeting, member.organisation_id) and answer not in (None, Attendance.NO)
     tasks = describe_tasks(tx, meeting, member, speech) if answer is not Attendance.NO else ()
     clocks = [speech.words("Local time: {place}", place=visit.clock)]
@@ -172,7 +172,7 @@ def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Conten
     return [
         {
             "item": item,
-            "title": agenda.title(tx, item, speech),
+            "title": agenda.name_item(tx, item, speech),
             "papers": len(read_background(tx, item).papers),
             "state": states.get(item.id, ""),
             "is_now": item == progress.now,
@@ -194,7 +194,9 @@ def _name_minutes(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
     """The title of the meeting's minutes, if the reader may see them. Visitors only see published minutes."""
     minutes = tx.minutes.get(meeting.id)
     return (
-        minutes_cards.title(tx, minutes, visit.speech) if minutes and (visit.sees or minutes.number) else ""
+        minutes_cards.write_title(tx, minutes, visit.speech)
+        if minutes and (visit.sees or minutes.number)
+        else ""
     )
 
 
@@ -225,8 +227,8 @@ def _draw_day(session: Session, room: Room, visit: Visit) -> Content:
     """A site's day around a session, in words and as bars."""
     begins, ends = find_day_around(session)
     return {
-        "where": sessions.name_site(room, visit.speech),
-        "words": sessions.local_time(session, room.zone, visit.speech),
+        "where": sessions.name_room(room, visit.speech),
+        "words": sessions.write_local_time(session, room.zone, visit.speech),
         "nights": [_measure_bar(dark, begins, ends) for dark in find_nights(begins, ends, room.zone)],
         "session": _measure_bar((session.starts_at, session.ends_at), begins, ends),
     }

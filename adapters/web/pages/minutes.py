@@ -17,7 +17,7 @@ from bot.domain.community import choose_name
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Part, Version, can_take
-from bot.facts.minutes import find_current_minutes_state
+from bot.facts.minutes import read_minutes_state
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_summary, minutes_versions
@@ -105,7 +105,7 @@ def _find_minutes(
     if meeting is None or (minutes is None and not (visit.runs and meeting.starts_at <= tx.now)):
         return None
     minutes = minutes or Minutes(meeting_id, ())
-    state = find_current_minutes_state(tx, minutes)
+    state = read_minutes_state(tx, minutes)
     version = next((version for version in minutes.versions if version.number == number), None)
     if number and version is None:
         return None
@@ -142,7 +142,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
     word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
     return {
         "minutes": wanted,
-        "title": cards.title(tx, minutes, speech),
+        "title": cards.write_title(tx, minutes, speech),
         "heading": f"{cards.name_minutes(tx, speech)} {cards.write_number(tx, minutes)}".strip(),
         "badge": (speech.words(word), tone),
         "summary": summary,
@@ -202,8 +202,8 @@ def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Vi
     speech = visit.speech
     return {
         "minutes": wanted,
-        "title": cards.title(tx, wanted.minutes, speech),
-        "editions": [(edition.value, cards.edition_name(edition, speech)) for edition in wanted.editions],
+        "title": cards.write_title(tx, wanted.minutes, speech),
+        "editions": [(edition.value, cards.name_edition(edition, speech)) for edition in wanted.editions],
         "languages": [(code, site.speeches(code).name("language", code)) for code in visit.languages],
         "formats": _FORMATS,
         "versions": _list_versions(tx, wanted.minutes, speech)

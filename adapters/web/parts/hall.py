@@ -82,11 +82,11 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
     gathering = _count_present(tx, meeting)
     return {
         "session": " · ".join(sessions.name_session(session, number, speech) for number, session in running),
-        "now": agenda.title(tx, progress.now, speech) if progress.now else "",
+        "now": agenda.name_item(tx, progress.now, speech) if progress.now else "",
         "since": f"{wall(progress.now.begun_at, visit.zone):%H:%M}"
         if progress.now and progress.now.begun_at
         else "",
-        "next": agenda.title(tx, progress.next, speech) if progress.next else "",
+        "next": agenda.name_item(tx, progress.next, speech) if progress.next else "",
         "vote": build_panel(tx, current, visit) if current else None,
         "votes": [build_panel(tx, vote, visit) for vote in others[: MOST_VOTES - 1]],
         "has_more": len(others) >= MOST_VOTES,
@@ -154,7 +154,9 @@ def _describe_quorum(gathering: Gathering, visit: Visit) -> str:
 def _list_chair_buttons(tx: Transaction, meeting: Meeting, visit: Visit) -> tuple[Button, ...]:
     if not may_lead(tx, visit):
         return ()
-    return tuple(replace(button, style=Style.NORMAL) for button in agenda.to_next(tx, meeting, visit.speech))
+    return tuple(
+        replace(button, style=Style.NORMAL) for button in agenda.build_next_buttons(tx, meeting, visit.speech)
+    )
 
 
 def may_lead(tx: Transaction, visit: Visit) -> bool:

@@ -11,7 +11,7 @@ from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState
 from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import find_phases, is_next_meeting, list_votes_held
-from bot.facts.minutes import find_current_minutes_state
+from bot.facts.minutes import read_minutes_state
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards.preparation import list_tasks
 from bot.ports import Transaction
@@ -58,7 +58,7 @@ def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]
     briefed_at = closed.at if closed else phases[Phase.FREEZE]
     counted_at = max([meeting.ends_at, *(vote.ended_at for vote in list_votes_held(tx, meeting))])
     counted_at = phases[Phase.VOTING] if tx.now < meeting.starts_at else counted_at
-    is_published = minutes is not None and find_current_minutes_state(tx, minutes) is MinutesState.PUBLISHED
+    is_published = minutes is not None and read_minutes_state(tx, minutes) is MinutesState.PUBLISHED
     stages = (
         (
             speech.words("Sign-up"),

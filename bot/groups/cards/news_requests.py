@@ -9,10 +9,10 @@ from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.facts import reports
+from bot.facts.addresses import find_private_address
 from bot.facts.groups import find_lead
 from bot.facts.meetings import find_meeting_at
 from bot.facts.people import mention
-from bot.facts.prompts import find_private_address
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Asks, Card, TextAnswer

@@ -17,6 +17,7 @@ from bot.groups.cards import joining
 from bot.groups.cards.updates import shorten_update
 from bot.home.cards.to_do import render_duty
 from bot.meetings.cards import meetings
+from bot.meetings.cards.sign_ups import render_participation
 from bot.people.cards import absences
 from bot.people.cards.delegates import render_vacancy
 from bot.phrases import Cell, Speech, Speeches
@@ -50,7 +51,7 @@ def render_start(
             Divider(),
             speech.text("Next meeting", Style.HEADING),
             meetings.render_line(meeting, speech),
-            *(() if is_asked else meetings.render_participation(tx, member, meeting, speech)),
+            *(() if is_asked else render_participation(tx, member, meeting, speech)),
         ]
     body.append(_build_news_buttons(meeting, speech))
     if "secretary" in member.community_roles:

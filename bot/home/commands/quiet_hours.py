@@ -13,7 +13,7 @@ from bot.domain.instants import instant, write_moment
 from bot.domain.keys import Key
 from bot.domain.people.hours import Hours
 from bot.domain.policy import Action
-from bot.domain.prompts.prompts import FRIDAY, SATURDAY, SUNDAY, THURSDAY, weekend
+from bot.domain.prompts.daytime import FRIDAY, SATURDAY, SUNDAY, THURSDAY, find_weekend
 from bot.domain.refusal import Refusal
 from bot.facts.prompts import replan_prompts
 from bot.phrases import marked
@@ -59,7 +59,7 @@ def quiet(ctx: Context) -> Reply:
     ctx.tx.people.set_hours(ctx.member.id, replace(wanted, weekends=not weekends))
     ctx.tx.deliveries.hurry(ctx.member.id)
     replan_prompts(ctx.tx)
-    free = weekend(ctx.member.zone)
+    free = find_weekend(ctx.member.zone)
     return ctx.done(
         "Quiet hours",
         ctx.speech.text(

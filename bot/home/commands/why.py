@@ -14,15 +14,16 @@ from bot.domain.community import Milestone, PromptRule
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import ANYTHING, Action, Target, is_allowed
 from bot.domain.profiles import Kind
-from bot.domain.prompts.prompts import Prompt, Stage
+from bot.domain.prompts.arrivals import Stage
+from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.prompts import REWRITTEN
 from bot.facts.votes import find_voting_unit
 from bot.phrases import Speech, marked
 from bot.ports.outgoing import PlannedPrompt, PromptState
+from bot.prompts.arrivals import find_arrival
 from bot.prompts.kinds import ASKING, KINDS
-from bot.prompts.planning import find_arrival
 from bot.requests import Reply
 from bot.views import Element, Spans, Strong, Style, Text, plain
 from bot.votes.cards import consensus

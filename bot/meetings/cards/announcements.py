@@ -16,7 +16,7 @@ from bot.facts import decisions as facts
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import find_own_answer, find_session_number, is_signed_up, read_meeting
 from bot.facts.organisations import list_related
-from bot.meetings.cards import agenda, meetings
+from bot.meetings.cards import agenda
 from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.briefing_message import (
     build_briefing_button,
@@ -24,6 +24,7 @@ from bot.meetings.cards.briefing_message import (
     describe_own_part,
 )
 from bot.meetings.cards.sessions import name_session
+from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, link_button
@@ -59,7 +60,7 @@ def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Sp
         return None
     own = tx.organisations.get(member.organisation_id)
     if not own.votes or any(is_signed_up(tx, meeting, related.id) for related in list_related(tx, own)):
-        title = meetings.ask_whether_coming(speech)
+        title = ask_whether_coming(speech)
     elif _count_days(tx, meeting.starts_at, member) == 1:
         title = speech.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
     else:
@@ -67,7 +68,7 @@ def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Sp
     return speech.card(
         title,
         describe_start(tx, meeting, tx.groups.plenary.title_in(speech.language), speech),
-        meetings.build_registration_buttons(meeting, speech),
+        build_registration_buttons(meeting, speech),
     )
 
 
@@ -112,7 +113,7 @@ def render_session(tx: Transaction, session: Session, reader: Member | None, spe
     hour = f"{wall(session.starts_at, zone):%H:%M}{place}"
     coming = [item for item in list_agenda_items(tx, meeting) if item.begun_at is None][:2]
     is_known = number == 1 or any(item.begun_at for item in list_agenda_items(tx, meeting))
-    titles = "; ".join(agenda.title(tx, item, speech) for item in coming) if is_known else ""
+    titles = "; ".join(agenda.name_item(tx, item, speech) for item in coming) if is_known else ""
     ways = {"online": speech.words("I am here")}
     if reader is None:
         ways = {"in": speech.words("I am in the room"), "online": speech.words("I am online")}
@@ -168,6 +169,6 @@ def render_published(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
         return None
     return speech.card(
         speech.words("The minutes of {meeting} are published", meeting=tx.groups.plenary),
-        speech.paragraph(minutes_cards.title(tx, minutes, speech)),
+        speech.paragraph(minutes_cards.write_title(tx, minutes, speech)),
         speech.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY),
     )

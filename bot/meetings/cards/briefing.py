@@ -102,7 +102,7 @@ def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str
     anchors = {topic.anchor: topic for topic in (*votes, *reports)}
     items, slots = [], []
     for item, at in find_timetable(tx, meeting):
-        title, background = agenda.title(tx, item, speech), read_background(tx, item)
+        title, background = agenda.name_item(tx, item, speech), read_background(tx, item)
         if item.source is None and item.state is ItemState.PROPOSED:
             title = speech.words("{title} (proposed for the agenda)", title=title)
         topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None

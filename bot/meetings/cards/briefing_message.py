@@ -17,8 +17,8 @@ from bot.facts.meetings import find_own_answer, is_signed_up, read_meeting
 from bot.facts.reports import list_groups_without_report, list_reports
 from bot.groups.cards.reports import name_state
 from bot.groups.cards.updates import render_body
-from bot.meetings.cards import meetings
 from bot.meetings.cards.briefing import summarise
+from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Moment, Prose, Strong, Style, Text, link_button
@@ -138,7 +138,7 @@ def describe_own_part(
     tx: Transaction, meeting: Meeting, member: Member, how: Attendance, speech: Speech
 ) -> Text:
     part = (
-        meetings.describe_own_answer(how, speech),
+        describe_own_answer(how, speech),
         *describe_tasks(tx, meeting, member, speech),
     )
     return speech.paragraph(*join_sentences(*(text.spans for text in part)))

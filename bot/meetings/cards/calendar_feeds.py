@@ -9,7 +9,8 @@ from bot.domain.calendar_events import Event
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
-from bot.facts.meetings import has_declined, number_sessions
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.meetings import has_declined, number_sessions, read_meeting
 from bot.facts.to_do import list_own_actions, list_own_votes
 from bot.facts.votes import list_extensions
 from bot.groups.cards import calls
@@ -116,3 +117,17 @@ def _list_actions(tx: Transaction, member: Member, speech: Speech, url: str) -> 
             action.due_at,
             url=f"{url}/chat",
         )
+
+
+def list_session_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
+    session = tx.sessions.get(prompt.subject_id)
+    return list_events(tx, read_meeting(tx, session.meeting_id), speech, url, link=True) if session else []
+
+
+def list_moved_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
+    meeting = read_meeting(tx, tx.meetings.get_move(prompt.subject_id).meeting_id)
+    return list_events(tx, meeting, speech, url, link=True)
+
+
+def list_meeting_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
+    return list_events(tx, read_meeting(tx, prompt.subject_id), speech, url, link=True)

@@ -22,7 +22,7 @@ from bot.elections.cards import elections
 from bot.facts import elections as election_facts
 from bot.facts.agenda import list_agenda_items
 from bot.facts.elections import name_seat
-from bot.facts.meetings import list_voters_in_hall
+from bot.facts.hall import find_minuted_presences
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.groups.cards.reports import name_state, render_statement
 from bot.meetings.cards import agenda, decisions
@@ -147,14 +147,8 @@ _PRESENT = {
 }
 
 
-def find_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence | None]:
-    """The attendance of each organisation. If nobody was marked, the registrations count."""
-    answers, voted = tx.sign_ups.registrations(meeting.id), list_voters_in_hall(tx, meeting)
-    return attendance.find_recorded_presences(answers, tx.attendance.of_meeting(meeting.id), voted)
-
-
 def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    marks, presences = tx.attendance.of_meeting(meeting.id), find_presences(tx, meeting)
+    marks, presences = tx.attendance.of_meeting(meeting.id), find_minuted_presences(tx, meeting)
     if not presences:
         return []
     counts: list[tuple[str, Cell]] = [
@@ -207,7 +201,7 @@ def list_minuted_items(tx: Transaction, meeting: Meeting, speech: Speech) -> lis
     return [
         MinutedItem(
             item,
-            f"{place}. {agenda.title(tx, item, speech)}",
+            f"{place}. {agenda.name_item(tx, item, speech)}",
             [report for report in reports if item.source == Source(SourceKind.GROUP, report.group_id)],
             [point for point in points if point.item_id == item.id],
         )

@@ -11,7 +11,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.history import Certificate, determine_certificate
 from bot.facts import minutes as facts
 from bot.facts.meetings import read_meeting
-from bot.facts.minutes import find_current_minutes_state, list_minutes_calls
+from bot.facts.minutes import list_minutes_calls, read_minutes_state
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Spans, Style
@@ -35,13 +35,13 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
     if minutes is None:
         draft = speech.button("Write the draft", "note", number, MinutesStep.DRAFT.value)
         return NextStep(speech.words("Write the minutes"), speech.say("I draft them from the facts."), draft)
-    if waiting := facts.list_open_votes(tx, meeting):
+    if waiting := facts.list_awaited_votes(tx, meeting):
         last = max(waiting, key=lambda vote: vote.closes_at)
         closes = speech.say(
             "The minutes wait for vote {number}. It closes {at}.", number=last.id, at=last.closes_at
         )
         return NextStep(speech.words("A vote is still open"), closes)
-    state = find_current_minutes_state(tx, minutes)
+    state = read_minutes_state(tx, minutes)
     if state is MinutesState.DRAFT:
         return _find_step_of_draft(tx, meeting, speech)
     if facts.has_changed_result(tx, minutes):
@@ -79,7 +79,7 @@ def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> Ne
 
 def build_step_buttons(tx: Transaction, minutes: Minutes, speech: Speech) -> list[Button]:
     """The buttons to correct the minutes and to take their next step."""
-    meeting, state = str(minutes.meeting_id), find_current_minutes_state(tx, minutes)
+    meeting, state = str(minutes.meeting_id), read_minutes_state(tx, minutes)
     buttons = [speech.button("Correct it", "correct", meeting)] if can_take(MinutesStep.DRAFT, state) else []
     step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), speech)
     if step and step.button and step.button.command == "certify":  # the secretariat need not wait for that
@@ -99,7 +99,7 @@ _NEWS = {
 
 def render_next_step(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     minutes, meeting = tx.minutes.get(prompt.subject_id), tx.meetings.get(prompt.subject_id)
-    state = find_current_minutes_state(tx, minutes) if minutes else None
+    state = read_minutes_state(tx, minutes) if minutes else None
     step = find_next_step(tx, meeting, speech) if meeting else None
     if minutes is None or meeting is None or step is None or state not in _NEWS:
         return None

@@ -9,9 +9,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Result, Vote
 from bot.elections.cards.elections import name_election
+from bot.facts.hall import find_minuted_presences
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.reports import list_reports
-from bot.meetings.cards.minutes_parts import find_presences
 from bot.meetings.cards.minutes_persons import keep_person
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
@@ -41,7 +41,9 @@ def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
 
 
 def _write_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> str:
-    present = sum(how in (Presence.IN, Presence.ONLINE) for how in find_presences(tx, meeting).values())
+    present = sum(
+        how in (Presence.IN, Presence.ONLINE) for how in find_minuted_presences(tx, meeting).values()
+    )
     votes, actions = len(list_minuted_votes(tx, meeting)), len(tx.actions.of_meeting(meeting.id))
     reports = sum(bool(report.text) for report in list_reports(tx, meeting))
     counts = (

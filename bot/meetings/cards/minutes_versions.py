@@ -10,7 +10,7 @@ from bot import requests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.spelling import canonical_json
-from bot.facts.minutes import find_current_minutes_state, list_results
+from bot.facts.minutes import list_results, read_minutes_state
 from bot.meetings.cards.minutes_corrections import apply_correction, follow_facts
 from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
 from bot.meetings.cards.minutes_summary import render_outcomes
@@ -99,6 +99,6 @@ def draft_content(
         was, now = _choose_card(before.parts[which], language), _choose_card(parts[which], language)
         if now.language == language and now != was:
             corrections[which, language] = follow_facts(text, was, now)
-    is_agreed = find_current_minutes_state(tx, minutes) is MinutesState.AGREED
+    is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
     overturns = minutes.calls[-1] if is_agreed else before.overturns
     return replace(content, corrections=corrections, overturns=overturns)

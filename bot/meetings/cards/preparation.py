@@ -14,7 +14,7 @@ from bot.facts.agenda import list_agenda_items, waits_for_meeting
 from bot.facts.briefing import list_votes_to_read
 from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import find_phases, is_asked_for, is_next_meeting, list_unregistered, list_votes_held
-from bot.facts.minutes import find_current_minutes_state
+from bot.facts.minutes import read_minutes_state
 from bot.facts.reports import list_groups_without_report
 from bot.meetings.cards import agenda
 from bot.meetings.cards.minutes_steps import build_step_buttons
@@ -113,7 +113,7 @@ def _lead_room(tx: Transaction, meeting: Meeting, speech: Speech) -> Task:
     number = str(meeting.id)
     mark = (speech.button("Mark who is there", "attendance", number),) if meeting.starts_at <= tx.now else ()
     buttons = (
-        *agenda.to_next(tx, meeting, speech),
+        *agenda.build_next_buttons(tx, meeting, speech),
         speech.button("Record a decision", "decide", number),
         *mark,
     )
@@ -149,5 +149,5 @@ def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Ta
     else:
         steps = () if still_open else build_step_buttons(tx, minutes, speech)
         forward = (step for step in steps if step.args[-1] in (MinutesStep.CIRCULATE, MinutesStep.PUBLISH))
-        state = find_current_minutes_state(tx, minutes)
+        state = read_minutes_state(tx, minutes)
         yield Task(speech.words(_MINUTES[state]), buttons=tuple(forward))

@@ -65,7 +65,7 @@ def read_search(tx: Transaction, text: str, speeches: Speeches) -> Wanted:
     )
 
 
-def hits(
+def list_hits(
     tx: Transaction, pieces: Iterable[Piece], speech: Speech, url: str, asked: Collection[Term] = ()
 ) -> Iterator[Hit]:
     """The search results. Questions and titles are complete, other texts are shortened."""
@@ -83,11 +83,11 @@ def hits(
                 yield _describe_call(tx, piece, call, speech, asked)
 
 
-def card(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Card | None:
+def render_piece(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Card | None:
     """A complete result that is not a vote; None if it does not exist."""
     match piece.kind:
         case PieceKind.DECISION if (entry := tx.decisions.get_by_id(piece.number)) and entry.is_decision:
-            return decisions.card(tx, entry, speech)
+            return decisions.render_decision(tx, entry, speech)
         case PieceKind.OUTPUT if output := tx.outputs.get(piece.number):
             return speech.card(output.title, *endorsements.render_output(tx, output, speech, url))
         case PieceKind.UPDATE if update := tx.updates.get(piece.number):

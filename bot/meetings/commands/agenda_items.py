@@ -44,7 +44,7 @@ def begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
     return ctx.done(
         "Now in the room",
         *cards.render_progress(ctx.tx, meeting, ctx.speech),
-        *cards.to_next(ctx.tx, meeting, ctx.speech),
+        *cards.build_next_buttons(ctx.tx, meeting, ctx.speech),
         ctx.button("Record a decision", "decide", str(meeting.id)),
         ctx.button("See agenda", "agenda", str(meeting.id)),
     )
@@ -195,7 +195,7 @@ def _take_step(ctx: Context, number: str, step: str, position: str | None) -> Re
         return ctx.done(
             "Taken off the agenda",
             ctx.speech.text(
-                "It is not on the agenda any more: {title}", title=cards.title(ctx.tx, item, ctx.speech)
+                "It is not on the agenda any more: {title}", title=cards.name_item(ctx.tx, item, ctx.speech)
             ),
             ctx.button("Put it back", "item", str(item.id), "accept"),
             ctx.button("See agenda", "agenda", str(meeting.id)),
@@ -242,13 +242,13 @@ def _order(ctx: Context, item: rules.Item, meeting: Meeting, position: str | Non
     if item.id not in {listed.id for listed in shown}:
         raise Refusal(
             "It is not on the agenda: {title}",
-            title=cards.title(ctx.tx, item, ctx.speech),
+            title=cards.name_item(ctx.tx, item, ctx.speech),
             remedy="Accept it first.",
         ).offer("Accept", "item", str(item.id), "accept")
     if position is None:
         raise Refusal(
             "Say which place it should have: {title}",
-            title=cards.title(ctx.tx, item, ctx.speech),
+            title=cards.name_item(ctx.tx, item, ctx.speech),
             remedy="Write the place after the word, counted from 1.",
         )
     order = rules.place_item(shown, item, int(position))

@@ -15,7 +15,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
 from bot.facts.meetings import find_session_number
-from bot.meetings.cards import sessions as cards
+from bot.meetings.cards.attendance import render_roll
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.meeting_choice import (
     ANY_MEETING,
@@ -86,7 +86,7 @@ def _show_roll(ctx: Context, meeting: Meeting, session: Session, noted: list[Ele
     return ctx.show(
         ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
         *noted,
-        *cards.render_roll(ctx.tx, meeting, session, ctx.speech),
+        *render_roll(ctx.tx, meeting, session, ctx.speech),
         ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
         ctx.button("Mark who is here", "attendance", *args, style=Style.PRIMARY),
         ctx.button("See the meeting", "meeting", str(meeting.id)),

@@ -93,7 +93,7 @@ def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
         ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
     if not ctx.is_allowed(Action.ADMINISTER):
         refuse_closed(ctx, read_meeting(ctx.tx, item.meeting_id))
-    return about, subject_id, agenda.title(ctx.tx, item, ctx.speech)
+    return about, subject_id, agenda.name_item(ctx.tx, item, ctx.speech)
 
 
 def _build_form(ctx: Context, about: About, subject_id: int, title: str, stored: Background) -> Form:
@@ -142,7 +142,7 @@ def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
     own = (item for item in items if can_describe(ctx.tx, ctx.actor, item))
-    titles = ((str(item.id), agenda.title(ctx.tx, item, ctx.speech)) for item in own)
+    titles = ((str(item.id), agenda.name_item(ctx.tx, item, ctx.speech)) for item in own)
     return [("0", ctx.speech.words("A new item")), *titles]
 
 

@@ -21,14 +21,9 @@ from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.votes import VoteState
 from bot.elections.stages import say_in_each
 from bot.facts.meetings import read_meeting
-from bot.facts.minutes import (
-    find_current_minutes_state,
-    has_changed_result,
-    list_minutes_calls,
-    list_open_votes,
-)
+from bot.facts.minutes import has_changed_result, list_awaited_votes, list_minutes_calls, read_minutes_state
 from bot.facts.prompts import replan_prompts
-from bot.meetings.calendar import show_to_community
+from bot.meetings.audience import show_to_community
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards.minutes_steps import build_step_buttons
 from bot.meetings.meeting_choice import find_meeting
@@ -45,7 +40,7 @@ MEETING = Param(
     Takes.MEETING,
     "Meeting",
     options=lambda ctx: [
-        (str(n.meeting_id), cards.title(ctx.tx, n, ctx.speech)) for n in ctx.tx.minutes.list_latest()
+        (str(n.meeting_id), cards.write_title(ctx.tx, n, ctx.speech)) for n in ctx.tx.minutes.list_latest()
     ],
 )
 STEP = Param("step", Takes.WORD, "Step", optional=True, options=offer_names("note step", MinutesStep))
@@ -71,7 +66,7 @@ def handle_minutes(ctx: Context) -> Reply:
 
 
 def _show_minutes(ctx: Context, shown: Minutes, *before: Text) -> Reply:
-    card = cards.summary(ctx.tx, shown, ctx.speech, ctx.url)
+    card = cards.render_summary(ctx.tx, shown, ctx.speech, ctx.url)
     private = ctx.muted("Names are in the members’ edition only: sign in to read it.")
     buttons = build_step_buttons(ctx.tx, shown, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
     return ctx.show(card.title, *before, *card.body, private, *buttons, ctx.button("Private link", "web"))
@@ -130,7 +125,7 @@ def refuse_settled(ctx: Context, settled: Minutes, *, may_follow: bool = False) 
     """
     for number in settled.calls[-1:]:
         ctx.tx.votes.lock(number)
-    stands = find_current_minutes_state(ctx.tx, settled)
+    stands = read_minutes_state(ctx.tx, settled)
     if stands is MinutesState.PUBLISHED:
         raise Refusal(
             "It is published as {number} and cannot change.",
@@ -164,7 +159,7 @@ def _refuse_changed_result(ctx: Context, handle_minutes: Minutes) -> None:
 
 
 def _refuse_open_vote(ctx: Context, meeting: Meeting) -> None:
-    for vote in list_open_votes(ctx.tx, meeting):
+    for vote in list_awaited_votes(ctx.tx, meeting):
         raise Refusal(
             "Vote {number} of this meeting is still open. It closes {at}.",
             number=vote.id,
@@ -178,7 +173,7 @@ def _circulate(ctx: Context) -> Reply:
     plenary = _lock_plenary(ctx)
     draft = find_minutes(ctx)
     refuse_settled(ctx, draft)
-    if find_current_minutes_state(ctx.tx, draft) is MinutesState.CIRCULATED:
+    if read_minutes_state(ctx.tx, draft) is MinutesState.CIRCULATED:
         raise Refusal(
             "It has already been sent out for corrections.",
             remedy="If you correct it, everybody who can vote gets a message.",
@@ -229,7 +224,7 @@ def _find_profile(ctx: Context) -> Profile:
 def _publish(ctx: Context) -> Reply:
     _lock_plenary(ctx)
     agreed = find_minutes(ctx)
-    match find_current_minutes_state(ctx.tx, agreed):
+    match read_minutes_state(ctx.tx, agreed):
         case MinutesState.PUBLISHED:
             refuse_settled(ctx, agreed)
         case MinutesState.DRAFT | MinutesState.CIRCULATED:

@@ -13,7 +13,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import check_length
 from bot.facts.meetings import read_meeting
-from bot.facts.minutes import find_current_minutes_state
+from bot.facts.minutes import read_minutes_state
 from bot.meetings.cards import minutes_persons
 from bot.meetings.cards.minutes_corrections import digest_text, tidy_lines, write_part
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
@@ -75,7 +75,7 @@ def _read_language(ctx: Context) -> str:
 
 
 def _read_present(ctx: Context, minutes: Minutes) -> Content:
-    if find_current_minutes_state(ctx.tx, minutes) is not MinutesState.DRAFT:
+    if read_minutes_state(ctx.tx, minutes) is not MinutesState.DRAFT:
         return read_content(minutes.latest.content)
     speeches = map(ctx.speeches, ctx.tx.community.languages)
     return draft_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), minutes, speeches)
@@ -97,7 +97,7 @@ def _build_form(ctx: Context, minutes: Minutes, content: Content, language: str,
         ctx.muted("Tables stay. Name organisations, not people. “-” restores the draft."),
         link_minutes(minutes.meeting_id, ctx.speech, ctx.url),
     ]
-    if find_current_minutes_state(ctx.tx, minutes) is MinutesState.CIRCULATED:
+    if read_minutes_state(ctx.tx, minutes) is MinutesState.CIRCULATED:
         intro.append(ctx.speech.text("If you correct it, everybody who can vote gets a message."))
     began = ((f"{which}-was", digest_text(text)) for which, _, text in texts)
     return Form(

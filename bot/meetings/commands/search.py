@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.registry import Router
 from bot.domain.policy import Action
-from bot.meetings.cards.search import Hit, hits, read_search
+from bot.meetings.cards.search import Hit, list_hits, read_search
 from bot.requests import Reply
 from bot.views import Element, Link, Style, plain
 
@@ -42,7 +42,9 @@ def find(ctx: Context) -> Reply:
         )
     pieces = ctx.tx.archive.find(wanted, BEST)
     listed = [
-        line for hit in hits(ctx.tx, pieces, ctx.speech, ctx.url, wanted.terms) for line in _lines(ctx, hit)
+        line
+        for hit in list_hits(ctx.tx, pieces, ctx.speech, ctx.url, wanted.terms)
+        for line in _lines(ctx, hit)
     ]
     every = Link(
         ctx.speech.words("See all on one page"),

@@ -24,6 +24,7 @@ from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
+from bot.meetings.cards.sign_ups import render_answers
 from bot.meetings.meeting_choice import (
     MEETING,
     SESSION,
@@ -94,7 +95,7 @@ def attend(ctx: Context) -> Reply:
     if on and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
         return _check_in(ctx, meeting, choose_session(ctx, meeting, on), how)
     _answer(ctx, meeting, organisation, how)
-    own, *others = meetings.render_answers(ctx.tx, ctx.member, meeting, ctx.speech)
+    own, *others = render_answers(ctx.tx, ctx.member, meeting, ctx.speech)
     return ctx.show(
         plain(own.spans),
         *others,

@@ -8,8 +8,8 @@ from datetime import datetime
 
 from bot.domain.groups.mandates import EXPIRES_SOON
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.prompts.prompts import CLOSING_SOON, Need, rank_need
-from bot.domain.tools.webhooks import SHOWN
+from bot.domain.prompts.desk import CLOSING_SOON, Need, rank_need
+from bot.domain.tools.tokens import SHOWN
 from bot.domain.votes.history import Certificate, determine_certificate
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts

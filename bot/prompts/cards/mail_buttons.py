@@ -12,6 +12,7 @@ from bot.domain.votes.stamps import drop_stamp, parse_vote_number, stamp_number
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.page_parts import render_part
 from bot.meetings.cards import meetings
+from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts import kinds
@@ -76,9 +77,9 @@ def _list_cards(tx: Transaction, pressed: Button, member: Member, speech: Speech
                 yield card
     for meeting in tx.meetings.upcoming() if member.organisation_id else ():
         yield speech.card(
-            meetings.ask_whether_coming(speech),
+            ask_whether_coming(speech),
             meetings.render_line(meeting, speech),
-            meetings.build_registration_buttons(meeting, speech),
+            build_registration_buttons(meeting, speech),
         )
 
 

@@ -34,7 +34,7 @@ LONGEST = 140
 
 
 def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -> Card:
-    body = news(tx, member, at, speech) or [speech.text("Nothing new.")]
+    body = render_news_lists(tx, member, at, speech) or [speech.text("Nothing new.")]
     return speech.card(
         speech.words("What is new"),
         speech.text("Since {at}.", Style.MUTED, at=at),
@@ -46,7 +46,7 @@ def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -
     )
 
 
-def news(tx: Transaction, member: Member, at: datetime, speech: Speech) -> list[Element]:
+def render_news_lists(tx: Transaction, member: Member, at: datetime, speech: Speech) -> list[Element]:
     new = collect_news(tx, member, at)
 
     def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:

@@ -1,4 +1,4 @@
-"""Joins everything due for one reader to one message (RULES §3)."""
+"""Joins a reader's reminders to one message, and says how many were sent and at which hours (RULES §3)."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Arrival, Stage
+from bot.domain.prompts.arrivals import Arrival, Stage
 from bot.people.cards import unreachable
 from bot.phrases import Speech
 from bot.ports import Transaction

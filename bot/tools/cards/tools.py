@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.domain.instants import wall
-from bot.domain.tools.webhooks import SHOWN, Token, TokenScope, Trouble, Webhook
+from bot.domain.tools.tokens import SHOWN, Token, TokenScope
+from bot.domain.tools.webhooks import Trouble, Webhook
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Person, Strong, Style

@@ -17,18 +17,8 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.tools.webhooks import (
-    LONGEST_LIFE,
-    LONGEST_NAME,
-    SECRET,
-    SECRET_BYTES,
-    TRIED,
-    USUAL,
-    News,
-    TokenScope,
-    Trouble,
-    find_objection,
-)
+from bot.domain.tools.tokens import LONGEST_LIFE, LONGEST_NAME, USUAL, TokenScope
+from bot.domain.tools.webhooks import SECRET, SECRET_BYTES, TRIED, News, Trouble, find_objection
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.tools.cards import tools as cards

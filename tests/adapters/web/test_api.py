@@ -12,7 +12,7 @@ import pytest
 
 from adapters.web.api import routes
 from bot.domain.meetings.decisions import EntryKind
-from bot.domain.tools.webhooks import TokenScope
+from bot.domain.tools.tokens import TokenScope
 from bot.ports import Transaction
 from bot.sending.buckets import Rate
 from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Page, Website, website

@@ -13,12 +13,12 @@ from hypothesis import strategies as st
 
 from bot.domain.community import Milestone, PromptRule
 from bot.domain.people.hours import Hours
+from bot.domain.prompts.daytime import is_decent
 from bot.domain.prompts.prompts import (
     Due,
     Matter,
     Occasion,
     find_wanted_time,
-    is_decent,
     list_occasions,
     schedule_reader,
 )

@@ -13,7 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot.domain.people.hours import Hours
-from bot.domain.prompts.prompts import choose_send_time, find_latest_decent, find_next_decent, is_decent
+from bot.domain.prompts.daytime import choose_send_time, find_latest_decent, find_next_decent, is_decent
 
 FROM, UNTIL = datetime(2026, 1, 1, tzinfo=UTC), datetime(2027, 12, 31, tzinfo=UTC)
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)

@@ -6,7 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.domain.prompts.prompts import Arrival, Need, SendingProgress, Stage, count_arrivals, rank_need
+from bot.domain.prompts.arrivals import Arrival, SendingProgress, Stage, count_arrivals
+from bot.domain.prompts.desk import Need, rank_need
 
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)
 

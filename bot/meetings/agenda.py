@@ -1,0 +1,53 @@
+"""Starts the agenda of a meeting and closes it, at its deadline or earlier."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.domain.keys import Key
+from bot.domain.meetings.meetings import Meeting, Phase
+from bot.facts.agenda import suggest_items
+from bot.facts.meetings import find_phases
+from bot.facts.prompts import replan_prompts
+from bot.meetings.audience import show_to_community
+from bot.ports import Transaction
+from bot.ports.timers import TimerKind
+
+
+def plan_agenda(tx: Transaction, meeting: Meeting) -> None:
+    """Starts an agenda and plans when it closes. A deadline that moves to a later time opens it again."""
+    suggest_items(tx, meeting.id)
+    due = find_phases(tx, meeting)[Phase.FREEZE]
+    if due <= tx.now:
+        return
+    closed = tx.agenda.get_freeze(meeting.id)
+    if closed is not None and closed.member_id is None:
+        tx.agenda.unfreeze(meeting.id)
+    # Each time has its own key, because a timer that has fired cannot be set again.
+    key = Key.MEETING.of(meeting.id, "freeze", f"{due:%Y-%m-%dT%H:%M:%S}")
+    tx.timers.set(key, TimerKind.AGENDA_FREEZE, meeting.id, due)
+
+
+def freeze_when_due(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
+    """Closes an agenda if its deadline is still the time for which the timer was set."""
+    meeting = tx.meetings.get(meeting_id)
+    if meeting and meeting.dropped_at is None and find_phases(tx, meeting)[Phase.FREEZE] == due_at:
+        freeze_agenda(tx, meeting.id)
+
+
+def freeze_agenda(tx: Transaction, meeting_id: int, member_id: int | None = None) -> None:
+    """Closes an agenda and shows it. `member_id` is None if it closes at its deadline."""
+    suggest_items(tx, meeting_id)
+    if not tx.agenda.freeze(meeting_id, member_id):
+        return
+    show_to_community(tx, Key.AGENDA.of(meeting_id))
+    replan_prompts(tx)  # for the briefing
+    tx.log.append("agenda-closed", Key.MEETING.of(meeting_id), {}, member_id)
+
+
+def keep_agenda_open(tx: Transaction, meeting: Meeting) -> None:
+    """Papers and items are due at the start of a meeting that is too soon for the usual time."""
+    due = find_phases(tx, meeting)
+    for phase in (Phase.PAPERS, Phase.FREEZE):
+        if due[phase] <= tx.now < meeting.starts_at:
+            tx.phases.set(meeting.id, phase, meeting.starts_at)

@@ -1,0 +1,161 @@
+"""Asks people to sign up for a meeting or to check in, and shows their answers (RULES §3)."""
+
+from __future__ import annotations
+
+from bot.domain.meetings.attendance import Presence, find_own_presence
+from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.facts import meetings as meeting_facts
+from bot.facts.meetings import find_own_answer, number_sessions, read_meeting
+from bot.meetings.cards import sessions
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Actions, Button, Card, Element, Strong, Style, Text
+
+
+def render_participation(tx: Transaction, member: Member, meeting: Meeting, speech: Speech) -> list[Element]:
+    if member.organisation_id is None or not meeting.is_ahead(tx.now):
+        return []
+    on = [(n, s) for n, s in number_sessions(tx, meeting) if s.admits(tx.now)]
+    if not on:
+        return render_registration(tx, member, meeting, speech)
+    marks = tx.attendance.of_meeting(meeting.id)
+    elements: list[Element] = []
+    for number, session in on:
+        name = sessions.name_session(session, number, speech)
+        more = ("session", str(number)) if len(on) > 1 else ()
+        there = find_own_presence(marks, session.id, member.id)
+        elements += [
+            _render_presence(name, there, speech),
+            _build_check_in_buttons(meeting, more, there, speech),
+        ]
+    return elements
+
+
+def _render_presence(name: str, there: Presence | None, speech: Speech) -> Text:
+    if there is None:
+        return speech.text("{session} is on: check in.", session=Strong(name))
+    how = speech.name("presence", there.value)
+    return speech.text("{session}: you are checked in, {how}.", session=Strong(name), how=how)
+
+
+def _build_check_in_buttons(
+    meeting: Meeting, more: tuple[str, ...], there: Presence | None, speech: Speech
+) -> Actions:
+    """Buttons for checking in, without the way in which the member is present already."""
+    style = Style.NORMAL if there else Style.PRIMARY
+    ways = (
+        (Presence.IN, speech.words("I am in the room"), style),
+        (Presence.ONLINE, speech.words("I am online"), Style.NORMAL),
+    )
+    return Actions(
+        tuple(
+            Button(label, "attend", (str(meeting.id), how.value, *more), style)
+            for how, label, style in ways
+            if how is not there
+        )
+    )
+
+
+def render_registration(tx: Transaction, member: Member, meeting: Meeting, speech: Speech) -> list[Element]:
+    """The reader's answer and that of their organisation, with buttons to answer."""
+    if member.organisation_id is None:
+        return []
+    own = find_own_answer(tx, meeting, member)
+    shown = [describe_own_answer(own, speech) if own else speech.text("Are you coming?")]
+    if registration := tx.sign_ups.registration(meeting.id, member.organisation_id):
+        how = speech.name("attendance", registration.attendance.value)
+        shown.append(speech.text("Your organisation said: {how}.", Style.MUTED, how=how))
+    elif tx.organisations.get(member.organisation_id).votes:
+        shown.append(speech.text("Only organisations that sign up can vote.", Style.MUTED))
+    return [*shown, build_registration_buttons(meeting, speech)]
+
+
+def build_registration_buttons(meeting: Meeting, speech: Speech) -> Actions:
+    labels = {how: speech.name("attendance", how.value).capitalize() for how in Attendance}
+    labels[Attendance.NO] = speech.words("Not coming")
+    return Actions(tuple(Button(labels[how], "attend", (str(meeting.id), how.value)) for how in Attendance))
+
+
+def render_registration_request(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech
+) -> Card | None:
+    """Asks whether the reader comes, until they or their organisation have answered."""
+    meeting = meeting_facts.find_meeting_at(tx, prompt.deadline)
+    if meeting is None or member.organisation_id is None:
+        return None
+    if tx.sign_ups.registration(meeting.id, member.organisation_id) or find_own_answer(tx, meeting, member):
+        return None
+    own = tx.organisations.get(member.organisation_id)
+    return speech.card(
+        ask_whether_coming(speech),
+        speech.text(
+            "{at}. {organisation} can only vote if it signs up.", at=meeting.starts_at, organisation=own.name
+        )
+        if own.votes
+        else speech.text("{at}", at=meeting.starts_at),
+        build_registration_buttons(meeting, speech),
+    )
+
+
+def render_registration_answer(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _: str
+) -> Card | None:
+    """What an old request says. It keeps its buttons if only a colleague has answered."""
+    meeting = tx.meetings.get(prompt.subject_id)
+    if meeting is None or member.organisation_id is None:
+        return None
+    own, answers = find_own_answer(tx, meeting, member), render_answers(tx, member, meeting, speech)
+    if not answers:
+        return None
+    change = speech.button("Change", "attend", str(meeting.id), form=True)
+    buttons = change if own else build_registration_buttons(meeting, speech)
+    return speech.card(ask_whether_coming(speech), *answers, buttons if meeting.is_ahead(tx.now) else None)
+
+
+def render_answers(tx: Transaction, member: Member, meeting: Meeting, speech: Speech) -> list[Text]:
+    """What the reader and their organisation have answered, as far as they have."""
+    own = find_own_answer(tx, meeting, member)
+    answers = [describe_own_answer(own, speech)] if own else []
+    if registration := tx.sign_ups.registration(meeting.id, member.organisation_id or 0):
+        organisation = tx.organisations.get(registration.organisation_id)
+        answers.append(describe_answer(organisation, registration.attendance, speech))
+    return answers
+
+
+def render_signed_off(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    meeting = read_meeting(tx, prompt.subject_id)
+    registration = tx.sign_ups.registration(meeting.id, member.organisation_id or 0)
+    if registration is None or registration.attendance is not Attendance.NO or not meeting.is_ahead(tx.now):
+        return None
+    organisation = tx.organisations.get(registration.organisation_id).name
+    return speech.card(
+        speech.words("{organisation} is no longer signed up", organisation=organisation),
+        speech.text(
+            "{person} took back the sign-up for {meeting}. If you come, it is valid again.",
+            person=tx.people.member(registration.member_id).name,
+            meeting=meeting,
+        ),
+        build_registration_buttons(meeting, speech),
+    )
+
+
+def ask_whether_coming(speech: Speech) -> str:
+    return speech.words("Are you coming to the meeting?")
+
+
+def describe_own_answer(how: Attendance, speech: Speech) -> Text:
+    match how:
+        case Attendance.IN:
+            return speech.text("You join in the room.")
+        case Attendance.ONLINE:
+            return speech.text("You join online.")
+        case Attendance.NO:
+            return speech.text("You are not coming.")
+
+
+def describe_answer(organisation: Organisation, how: Attendance, speech: Speech) -> Text:
+    answer = Strong(speech.name("attendance", how.value))
+    return speech.text("{organisation} has answered: {how}.", organisation=organisation.name, how=answer)

@@ -1,0 +1,48 @@
+"""Shows the briefing of a meeting, and the groups' reports in it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.context import Context, Effect
+from bot.commands.registry import Router
+from bot.domain.policy import Action
+from bot.meetings.cards.briefing_message import render_briefing, render_digest
+from bot.meetings.meeting_choice import ANY_MEETING, find_meeting_or_next
+from bot.requests import Reply
+from bot.views import Actions
+
+router = Router()
+
+
+@router.command(
+    "digest",
+    Action.BASICS,
+    effect=Effect.READS,
+    summary="All groups’ updates for the next meeting, or for another",
+    example="digest 1",
+    params=(replace(ANY_MEETING, optional=True),),
+)
+def digest(ctx: Context) -> Reply:
+    return Reply(render_digest(ctx.tx, find_meeting_or_next(ctx), ctx.speech, ctx.url))
+
+
+@router.command(
+    "briefing",
+    Action.SEE,
+    effect=Effect.READS,
+    summary="What to read before the next meeting",
+    example="briefing 1",
+    params=(replace(ANY_MEETING, optional=True),),
+)
+def briefing(ctx: Context) -> Reply:
+    meeting = find_meeting_or_next(ctx)
+    summary, number = render_briefing(ctx.tx, meeting, ctx.speech, ctx.url), str(meeting.id)
+    can_add = ctx.is_allowed(Action.ADMINISTER) and meeting.is_ahead(ctx.now)
+    return ctx.show(
+        summary.title,
+        *(part for part in summary.body if not isinstance(part, Actions)),
+        *summary.buttons,
+        ctx.button("Reports", "digest", number),
+        ctx.button("Add a few words", "background", "meeting", number, form=True) if can_add else None,
+    )

@@ -1,0 +1,61 @@
+"""Finds out whether reminders and invitations have arrived."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from bot.domain.expecting import expect
+from bot.domain.prompts.arrivals import Arrival, SendingProgress, Stage, count_arrivals
+from bot.people.prompts import MAIL_INVITATION
+from bot.people.unreachable import Invited, find_obstacle
+from bot.ports import Transaction
+from bot.ports.messenger import BY_MAIL
+from bot.ports.outgoing import PlannedPrompt, PromptState
+from bot.prompts.planning import DAY, find_delivery_time, list_cases
+
+
+def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[int, Arrival]:
+    tx.read_people(sent)
+    invited = tx.deliveries.latest_by_member(MAIL_INVITATION.name)
+    return {reader: find_arrival(tx, posted, invited) for reader, posted in sent.items()}
+
+
+def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None = None) -> Arrival:
+    if posted.sent_at:
+        return Arrival(Stage.DELIVERED, posted.sent_at)
+    prompt = posted.prompt
+    member = tx.people.member(expect(prompt.member_id))
+    why = find_obstacle(tx, member, invited)
+    if why or posted.fate is PromptState.PARKED:
+        return Arrival(Stage.UNREACHED, prompt.due_at, why)
+    at = max(prompt.due_at, find_delivery_time(prompt, member, tx.now))
+    return Arrival(Stage.WAITS if at > tx.now else Stage.UNDER_WAY, at)
+
+
+def find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
+    """How far the latest reminder of each member has come, among those of the last day."""
+    newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
+    for case in list_cases(tx):
+        if case.kind.nudged(tx, case.matter):
+            for posted in tx.deliveries.list_recent(case.kind.names, case.matter, tx.now - DAY):
+                reader, at = posted.prompt.member_id, posted.sent_at or posted.prompt.due_at
+                if reader is not None and (reader not in newest or newest[reader][0] <= at):
+                    newest[reader] = at, posted
+    return find_arrivals(tx, {reader: posted for reader, (_, posted) in newest.items()})
+
+
+_INVITED: Mapping[str, Stage] = {
+    PromptState.NEW: Stage.UNDER_WAY,
+    PromptState.SENT: Stage.DELIVERED,
+    PromptState.PARKED: Stage.UNREACHED,
+}
+
+
+def count_recent_sendings(tx: Transaction) -> tuple[SendingProgress, SendingProgress]:
+    invited = tx.deliveries.latest_by_member(MAIL_INVITATION.name).values()
+    stages = (
+        {**_INVITED, PromptState.NEW: Stage.UNREACHED} if BY_MAIL in tx.senders.list_broken() else _INVITED
+    )
+    fresh = [Arrival(stages[fate], at) for at, fate in invited if fate in stages and at > tx.now - DAY]
+    return count_arrivals(find_recent_arrivals(tx).values()), count_arrivals(fresh)

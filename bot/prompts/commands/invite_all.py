@@ -1,0 +1,75 @@
+"""The secretariat invites everybody on the list by mail, and sees who has come."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from bot.commands.context import Context, Param, Takes
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.people.codes import INVITATION
+from bot.domain.people.mail import InvitationProgress, sort_invitations
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.people.cards import code_mails as mail_cards
+from bot.people.cards import workspaces
+from bot.people.cards.code_mails import render_invitation
+from bot.people.code_mails import send_invitation
+from bot.people.prompts import MAIL_INVITATION
+from bot.ports.messenger import BY_MAIL
+from bot.prompts import previews
+from bot.requests import Reply
+from bot.views import plain
+
+router = Router()
+
+
+@router.command(
+    "invitations",
+    Action.ADMINISTER,
+    summary="Invite them all by mail, and see who has come",
+    example="invitations",
+    params=(Param("send", Takes.FLAG, "Send them", optional=True, after="send"),),
+)
+def invitations(ctx: Context) -> Reply:
+    """Shows who would be invited and how far invitations have come. “send” sends them."""
+    if not ctx.mails:
+        raise Refusal(
+            "Mail is not set up here.", remedy="Invite people one by one, and give each their code."
+        ).offer("Invite a person", "invite")
+    progress = _find_progress(ctx)
+    if "send" in ctx.values:
+        _send(ctx, previews.list_chosen(ctx, [member.id for member in progress.ready]))
+        progress = _find_progress(ctx)
+    elif progress.ready:
+        return _offer_invitations(ctx, progress)
+    look = (ctx.button("Look again", "invitations"),) if progress.on_the_way or progress.sent else ()
+    cut = ctx.tx.senders.list_broken().get(BY_MAIL)
+    trouble = workspaces.explain_repair(BY_MAIL, cut, ctx.speech) if cut and progress.on_the_way else ()
+    return ctx.done(
+        "Invite them all", *mail_cards.render_progress(ctx.tx, progress, ctx.speech), *trouble, *look
+    )
+
+
+def _offer_invitations(ctx: Context, progress: InvitationProgress) -> Reply:
+    title = ctx.speech.count("Invite {count} person?", "Invite {count} people?", len(progress.ready))
+    until, first = ctx.now + INVITATION, progress.ready[0]
+    letter = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.speech)
+    told = [previews.Message(letter, tuple(member.id for member in progress.ready))]
+    ways = {member.id: f"{member.mail} · {previews.name_language(ctx, member)}" for member in progress.ready}
+    notes = mail_cards.render_progress(ctx.tx, progress, ctx.speech)
+    args = {"send": "send"}
+    return previews.offer_sending(
+        ctx, plain(title), ctx.speech.words("Send invitations"), args, told, ways, notes
+    )
+
+
+def _find_progress(ctx: Context) -> InvitationProgress:
+    written = ctx.tx.deliveries.latest_by_member(MAIL_INVITATION.name)
+    return sort_invitations(ctx.tx.people.list_without_account(), written, ctx.now)
+
+
+def _send(ctx: Context, chosen: Collection[int]) -> None:
+    for member in map(ctx.tx.people.member, chosen):
+        send_invitation(ctx.tx, member.id, ctx.member.id)
+        ctx.log("invited", Key.MEMBER.of(member.id), organisation=member.organisation_id or 0)

@@ -1,0 +1,109 @@
+"""The secretariat reminds everybody who has something to do."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.registry import Router
+from bot.domain.policy import Action
+from bot.domain.prompts.arrivals import Arrival
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.refusal import Refusal
+from bot.people.cards.unreachable import CUT_OFF, Lost
+from bot.ports.outgoing import PlannedPrompt
+from bot.prompts import previews
+from bot.prompts.arrivals import find_arrivals
+from bot.prompts.cards import reminders
+from bot.prompts.kinds import PLANNED
+from bot.prompts.planning import list_reminders
+from bot.requests import Reply
+from bot.views import plain
+from bot.votes.lookup import find_vote
+
+router = Router()
+
+
+@dataclass(frozen=True, slots=True)
+class Nudge:
+    """The answer to `nudge`, with the reminders to store and the number of people who get them."""
+
+    reply: Reply
+    prompts: Sequence[Prompt] = ()
+    people: int = 0
+
+
+def _prepare_nudge(ctx: Context) -> Nudge | None:
+    """Calculates a confirmed nudge on the snapshot, so that ballots do not wait.
+
+    If somebody acts in the meantime, their reminder is skipped when it is sent.
+    """
+    return _calculate_nudge(ctx) if "yes" in ctx.values else None
+
+
+@router.command(
+    "nudge",
+    Action.ADMINISTER,
+    effect=Effect.REPEATS,
+    summary="Remind everybody who has something to do before the next meeting, or in an open vote",
+    example="nudge",
+    params=(
+        Param("vote", Takes.NUMBER, "Only of this vote", optional=True),
+        Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes"),
+        Param("about", Takes.WORD, "Only of this", optional=True, after="for"),
+    ),
+    writes_if=_prepare_nudge,
+)
+def nudge(ctx: Context) -> Reply:
+    planned = ctx.prepared if isinstance(ctx.prepared, Nudge) else _calculate_nudge(ctx)
+    if planned.prompts:
+        ctx.tx.deliveries.plan(planned.prompts)
+        ctx.log("nudged", "community", people=planned.people)
+    return planned.reply
+
+
+def _calculate_nudge(ctx: Context) -> Nudge:
+    vote_id = find_vote(ctx).id if "vote" in ctx.values else None
+    about = "vote" if vote_id else ctx.text("about")
+    if about and about not in PLANNED:
+        raise Refusal("I do not understand “{word}” here.", word=about).offer("See what is missing", "desk")
+    only = PLANNED.get(about)
+    prompts = [
+        reminder for reminder in list_reminders(ctx.tx, only, vote_id) if reminder.member_id != ctx.member.id
+    ]
+    if not prompts:
+        why = ctx.speech.text("Everybody is done, or was reminded in the last 24 hours.")
+        return Nudge(ctx.done("Nobody to remind", why, ctx.button("See what is missing", "desk")))
+    readers = _foresee_arrivals(ctx, prompts)
+    lost = [(ctx.tx.people.member(member), came.why) for member, came in readers.items() if came.why]
+    reached = {member: came for member, came in readers.items() if not came.why}
+    if not reached:
+        return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, lost, ctx.speech)))
+    if "yes" not in ctx.values:
+        offered = [prompt for prompt in prompts if prompt.member_id in reached]
+        return Nudge(_offer_reminders(ctx, offered, reached, lost))
+    chosen = previews.list_chosen(ctx, reached)
+    # People whose connection is cut get their reminders once it works again.
+    reminded = {*chosen, *(member.id for member, why in lost if why in CUT_OFF)}
+    card = reminders.render_sent(ctx.tx, [reached[reader] for reader in chosen], lost, ctx.speech)
+    return Nudge(Reply(card), [prompt for prompt in prompts if prompt.member_id in reminded], len(chosen))
+
+
+def _foresee_arrivals(ctx: Context, prompts: Iterable[Prompt]) -> dict[int, Arrival]:
+    readers = {prompt.member_id: prompt for prompt in prompts if prompt.member_id is not None}
+    return find_arrivals(ctx.tx, {member: PlannedPrompt(prompt) for member, prompt in readers.items()})
+
+
+def _offer_reminders(
+    ctx: Context, prompts: list[Prompt], reached: Mapping[int, Arrival], lost: Lost
+) -> Reply:
+    title = ctx.speech.count("Remind {count} person?", "Remind {count} people?", len(reached))
+    told = previews.preview_messages(ctx, prompts)
+    listed = reached.items() if len(reached) <= previews.MOST_TICKS else ()
+    ways = {reader: previews.describe_way(ctx, ctx.tx.people.member(reader), c) for reader, c in listed}
+    args = {"yes": "yes", "about": ctx.text("about"), "vote": ctx.text("vote")}
+    notes = reminders.render_lost(ctx.tx, lost, ctx.speech)
+    return previews.offer_sending(
+        ctx, plain(title), ctx.speech.words("Send reminders"), args, told, ways, notes
+    )

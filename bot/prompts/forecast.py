@@ -1,0 +1,74 @@
+"""Which reminders would be sent until a given day, if nobody acted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+
+from bot.domain.people.people import Member
+from bot.domain.prompts import prompts as rules
+from bot.facts.prompts import History, Recipient
+from bot.ports import Transaction
+from bot.prompts.planning import (
+    TOGETHER,
+    Case,
+    can_come_at,
+    find_history,
+    find_send_time,
+    list_cases,
+    schedule_readers,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class ForecastPrompt:
+    at: datetime
+    member: Member
+    rule: str
+    occasion: str
+    about: str
+    subject_id: int
+    deadline: datetime
+    unit: str
+
+
+def forecast_prompts(tx: Transaction, until: datetime) -> list[ForecastPrompt]:
+    """The reminders until an instant, in order. People who act in the meantime get none."""
+    forecast: list[ForecastPrompt] = []
+    for case in list_cases(tx):
+        if case.occasions[0].at - rules.AHEAD <= until:
+            forecast += _forecast_case(tx, case, until)
+    return sorted(
+        forecast, key=lambda prompt: (prompt.at, prompt.member.name, prompt.about, prompt.subject_id)
+    )
+
+
+def _forecast_case(tx: Transaction, case: Case, until: datetime) -> Iterator[ForecastPrompt]:
+    """The reminders of one case, assuming that nobody acts."""
+    history, rule, matter = find_history(tx, case), case.rule, case.matter
+    unanswered = {member: list(sent) for member, sent in history.items()}
+    for asked, its_dues in schedule_readers(tx, case, history):
+        sent = unanswered.setdefault(asked.member.id, [])
+        sent += [due.at for due in its_dues if tx.now < due.at <= until]
+    for asked, its_dues in schedule_readers(tx, case, unanswered):
+        for due in _list_left(tx, case, its_dues, history, asked):
+            snoozed = None if due.occasion.is_opening else asked.member.snoozed_until
+            at = find_send_time(asked.member, snoozed, matter.deadline, max(due.at, tx.now))
+            if at <= until:
+                yield ForecastPrompt(
+                    at, asked.member, rule.slug, due.occasion.name, rule.about,
+                    matter.subject_id, matter.deadline, asked.unit,
+                )  # fmt: skip
+
+
+def _list_left(
+    tx: Transaction, case: Case, its_dues: tuple[rules.Due, ...], history: History, asked: Recipient
+) -> list[rules.Due]:
+    """The latest past occasion and the coming ones, unless something was sent for them."""
+    come, sent = sum(due.at <= tx.now for due in its_dues), history.get(asked.member.id, ())
+    return [
+        due
+        for due in its_dues[max(come - 1, 0) :]
+        if not any(at >= due.at - TOGETHER or can_come_at(case, asked, due, at) for at in sent)
+    ]
