@@ -87,7 +87,7 @@ class Accounts(Subject):
 
     def read_all(self) -> None:
         """Reads all accounts at once, if thousands are going to be looked up."""
-        self._sql.read_all(_identities, _all_identities, "member_id")
+        self._sql.read_all(_identities, _all_identities(), "member_id")
 
     def of_member(self, member_id: int) -> Sequence[Identity]:
         """A member's identities, the last used first."""

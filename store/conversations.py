@@ -16,6 +16,8 @@ from store.schema.votes import remarks
 from store.statements.queries import via_connection, via_parameters
 from store.statements.subject import Subject
 
+_IS_PRIVATE = identities.c.conversation_id == conversations.c.id
+
 
 class Conversations(Subject):
     def get(self, key: ConversationKey) -> Conversation | None:
@@ -66,7 +68,8 @@ class Conversations(Subject):
 
     def read_all(self) -> None:
         """Reads all private conversations at once, if thousands are going to be looked up."""
-        self._sql.read_all(_private_conversation, _all_private_conversations, "identity")
+        everybody = select(conversations, identities.c.id.label("identity")).join(identities, _IS_PRIVATE)
+        self._sql.read_all(_private_conversation, everybody, "identity")
 
     def get_private(self, identity: Identity) -> Conversation | None:
         row = self._sql.row(_private_conversation, identity=identity.id)
@@ -87,13 +90,7 @@ def _read_conversation(row: Any) -> Conversation:  # noqa: ANN401 - a row
 
 
 def _private_conversation() -> Select[Any]:
-    home = identities.c.conversation_id == conversations.c.id
-    return select(conversations).join(identities, home).where(identities.c.id == bindparam("identity"))
-
-
-def _all_private_conversations() -> Select[Any]:
-    home = identities.c.conversation_id == conversations.c.id
-    return select(conversations, identities.c.id.label("identity")).join(identities, home)
+    return select(conversations).join(identities, _IS_PRIVATE).where(identities.c.id == bindparam("identity"))
 
 
 def _conversation() -> Select[Any]:

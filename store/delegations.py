@@ -27,7 +27,7 @@ class Delegations(Subject):
 
     def read_all(self) -> None:
         """Reads the delegations of all organisations at once, if thousands are going to be looked up."""
-        self._sql.read_all(delegations_for, _all_delegations, "organisation_id")
+        self._sql.read_all(delegations_for, _all_delegations(), "organisation_id")
 
     def of_member(self, member_id: int) -> Sequence[Delegation]:
         """The mandates a member holds now, oldest first."""

@@ -35,12 +35,14 @@ class Messages(Subject):
         readers: Collection[int] | None = None,
     ) -> Sequence[Message]:
         """Private messages of these kinds about a subject; only for certain units or readers, if given."""
+        about = [deliveries.c.subject_id == subject_id]
+        if units is not None:
+            about.append(deliveries.c.unit.in_(units))
         if readers is None:
-            about = deliveries.c.kind.in_(kinds), deliveries.c.subject_id == subject_id
-            of_units = () if units is None else (deliveries.c.unit.in_(units),)
-            return self._messages(*about, *of_units, deliveries.c.sent_to.is_not(None))
-        rows = self._sql.rows(_messages_to, readers=tuple(readers), subject=subject_id)
-        return _group([row for row in rows if row.kind in kinds and (units is None or row.unit in units)])
+            return self._messages(*about, deliveries.c.kind.in_(kinds), deliveries.c.sent_to.is_not(None))
+        # With the kinds in the query, SQLite would walk through the messages to everybody.
+        rows = self._sql.execute(_select_messages(*about, deliveries.c.sent_to.in_(readers)))
+        return _group([row for row in rows if row.kind in kinds])
 
     def get(self, number: int, reader_id: int) -> Message | None:
         return next(iter(_group(self._sql.rows(_message_to, message_number=number, reader=reader_id))), None)
@@ -105,13 +107,6 @@ def _select_messages(*which: ColumnElement[bool]) -> Select[Any]:
 def _message_to() -> Select[Any]:
     return _select_messages(
         bindparam("message_number") == _NUMBER, deliveries.c.sent_to == bindparam("reader")
-    )
-
-
-def _messages_to() -> Select[Any]:
-    """Without the kinds, for which SQLite would walk through the messages to everybody."""
-    return _select_messages(
-        among(deliveries.c.sent_to, "readers"), deliveries.c.subject_id == bindparam("subject")
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
 from functools import partial
 from typing import Any
@@ -48,7 +48,7 @@ class SignUps(Subject):
         Earlier versions stored only registrations. Such a registration is also the answer of who made it.
         """
         if organisation_id is None:
-            rows = self._sql.rows(_answers, meeting=meeting_id)
+            rows: Iterable[Any] = self._sql.execute(_select_answers(), {"meeting": meeting_id})
         else:
             rows = self._sql.rows(_answers_of, meeting=meeting_id, organisation=organisation_id)
         return {row.member_id: row.attendance for row in sorted(rows, key=lambda row: (row.is_own, row.at))}
@@ -61,7 +61,7 @@ def _registered() -> Select[Any]:
     )
 
 
-def _answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
+def _select_answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
     return union_all(
         *(
             select(
@@ -76,7 +76,7 @@ def _answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
 
 
 def _answers_of() -> CompoundSelect[Any]:
-    return _answers(members.c.organisation_id == bindparam("organisation"))
+    return _select_answers(members.c.organisation_id == bindparam("organisation"))
 
 
 _registration = partial(read_row, Registration)

@@ -41,13 +41,12 @@ class VoteHistory(Subject):
 
     def rerun_of(self, vote_id: int) -> int | None:
         """The vote that this one repeats."""
-        row = self._sql.row(rerun_original, vote=vote_id)
+        row = self._sql.row(_rerun_original, vote=vote_id)
         return None if row is None else row.vote_id
 
     def rerun_as(self, vote_id: int) -> int | None:
         """The vote that repeats this one."""
-        row = self._sql.row(_rerun_as, vote=vote_id)
-        return None if row is None else row.rerun_id
+        return self._sql.execute(select(reruns.c.rerun_id).filter_by(vote_id=vote_id)).scalar()
 
     def commit_lot(self, vote_id: int, number: int) -> None:
         """Stores the committed number for a lot; it stays secret until the close."""
@@ -64,13 +63,8 @@ class VoteHistory(Subject):
         return None if row is None else CommittedLot(row.committed, row.entered)
 
 
-def rerun_original() -> Select[Any]:
-    """The vote that this one repeats."""
+def _rerun_original() -> Select[Any]:
     return select(reruns.c.vote_id).where(reruns.c.rerun_id == bindparam("vote"))
-
-
-def _rerun_as() -> Select[Any]:
-    return select(reruns.c.rerun_id).where(reruns.c.vote_id == bindparam("vote"))
 
 
 def _steps() -> Select[Any]:

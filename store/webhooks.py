@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from sqlalchemy import Select, bindparam, delete, func, select
+from sqlalchemy import Select, delete, func, select
 
 from bot.domain.tools.webhooks import News, Webhook
 from bot.ports.webhooks import Call, RecordEntry
@@ -45,12 +45,12 @@ class Webhooks(Subject):
 
     def list_waiting(self) -> Sequence[int]:
         """Webhooks for which there may be news and that are not leased."""
-        return [row.id for row in self._sql.rows(_ready, now=self._sql.now) if self._next(row)]
+        return [row.id for row in self._sql.execute(self._select_ready()).all() if self._next(row)]
 
     def claim(self, webhook_id: int, time: timedelta) -> Call | None:
         """Leases a webhook with its next entry; None if there is none, or another process has the lease."""
-        ready = _ready().where(webhooks.c.id == webhook_id).with_for_update(skip_locked=True)
-        row = self._sql.execute(ready, {"now": self._sql.now}).first()
+        ready = self._select_ready().where(webhooks.c.id == webhook_id).with_for_update(skip_locked=True)
+        row = self._sql.execute(ready).first()
         entry = self._next(row) if row else None
         if row is None or entry is None:
             return None
@@ -68,6 +68,12 @@ class Webhooks(Subject):
         since = call.webhook.trouble_since or self._sql.now
         self._settle(call, next_at=next_at, trouble=trouble, trouble_since=since)
 
+    def _select_ready(self) -> Select[Any]:
+        now = self._sql.now
+        return (
+            select(webhooks).where(webhooks.c.next_at <= now, is_free(now, webhooks)).order_by(webhooks.c.id)
+        )
+
     def _next(self, row: Any) -> RecordEntry | None:  # noqa: ANN401 - a row
         """The first entry after the webhook's place that may be news."""
         columns = (events.c.number, events.c.kind, events.c.subject, events.c.at, events.c.leaf)
@@ -77,11 +83,6 @@ class Webhooks(Subject):
     def _settle(self, call: Call, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         settled = update_leased(webhooks, call.webhook.id, call.lease_until)
         self._sql.execute(settled.values(lease_until=None, **values))
-
-
-def _ready() -> Select[Any]:
-    now = bindparam("now", type_=webhooks.c.next_at.type)
-    return select(webhooks).where(webhooks.c.next_at <= now, is_free(now, webhooks)).order_by(webhooks.c.id)
 
 
 def _webhook(row: Any) -> Webhook:  # noqa: ANN401 - a row

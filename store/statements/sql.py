@@ -107,14 +107,14 @@ class Sql:
         prepared = self._statements[build]
         return prepared.rows(self._cursor.execute(prepared.text, prepared.parameters(values)).fetchall())
 
-    def read_all(self, build: Build, everything: Build, column: str) -> None:
+    def read_all(self, build: Build, everything: Select[Any], column: str) -> None:
         """On a snapshot, reads the rows of a prepared query for all values at once.
 
         The query has one parameter. `everything` is the same query without it, and `column` has its value.
         """
         if self.snapshot and build not in self._whole:
             rows: dict[Any, list[Any]] = defaultdict(list)
-            for row in self._query(everything, {}):
+            for row in self.execute(everything):
                 rows[getattr(row, column)].append(row)
             self._whole[build] = rows
 
@@ -150,16 +150,9 @@ class Sql:
         touched: int = self._cursor.execute(prepared.text, prepared.parameters(values)).rowcount
         return touched
 
-    def run_each(self, build: Build, several: Sequence[Mapping[str, Any]]) -> None:
-        """Runs a prepared change for each set of values. This does not work in a batch."""
-        self._read.clear()
-        prepared = self._statements[build]
-        cursor = self._connection.connection.cursor()
-        cursor.executemany(prepared.text, [prepared.parameters(values) for values in several])
-
     def execute(self, statement: Executable, parameters: Any = None) -> Result[Any]:  # noqa: ANN401 - Core's own
         """Runs a statement with SQLAlchemy."""
-        if not isinstance(statement, Select):
+        if not statement.is_select:
             self._read.clear()
             if self._strand:
                 self._strand.wrote = True

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from sqlalchemy import Executable
+from sqlalchemy import Executable, Select
 
 from bot.domain.community import Community
 from bot.ports.messenger import Connection
@@ -35,6 +35,10 @@ class Subject:
     def _first(self, read: Read[T], query: Executable) -> T | None:
         row = self._sql.execute(query).first()
         return None if row is None else read(row)
+
+    def _has(self, query: Select[Any]) -> bool:
+        """Whether a query finds a row."""
+        return self._sql.execute(query.limit(1)).first() is not None
 
 
 class NamedSubject(Subject):

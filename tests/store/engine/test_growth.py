@@ -61,8 +61,8 @@ def record_statements(url: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -
     statements: dict[str, Any] = {}
     encode = Prepared.parameters
 
-    def note_built(_: object, __: object, text: str, parameters: Any, *___: object) -> None:
-        statements[text] = parameters
+    def note_built(_: object, __: object, text: str, parameters: Any, ___: object, many: bool) -> None:
+        statements[text] = parameters[0] if many else parameters
 
     def note_prepared(prepared: Prepared, values: Any) -> Any:
         statements[prepared.text] = encode(prepared, values)
