@@ -45,7 +45,7 @@ def list_held_roles(tx: Transaction, group_id: int, member_id: int) -> list[Role
 
 def list_roles(tx: Transaction, group: Group, member: Member) -> frozenset[str]:
     """The roles in which a member acts for a group, including that of a secretary."""
-    held = {m.role.value for m in tx.memberships.of_member(member.id) if m.group_id == group.id}
+    held = {role.value for role in list_held_roles(tx, group.id, member.id)}
     return frozenset((held & IN_CHARGE) | (member.community_roles & {"secretary"}))
 
 
@@ -110,6 +110,21 @@ def list_lead_ids(tx: Transaction, group_id: int) -> set[int]:
     return {
         officer.member_id for officer in tx.memberships.list_officers(group_id) if officer.role in LEADING
     }
+
+
+def list_focal_point_ids(tx: Transaction, group_id: int) -> set[int]:
+    return {
+        held.member_id for held in tx.memberships.list_officers(group_id) if held.role is Role.FOCAL_POINT
+    }
+
+
+def list_representative_ids(tx: Transaction, group_id: int, organisation_id: int) -> set[int]:
+    return {held.member_id for held in tx.memberships.list_representatives(group_id, organisation_id)}
+
+
+def list_member_ids(tx: Transaction, group_id: int) -> set[int]:
+    """Everybody in a group, in any role."""
+    return {held.member_id for held in tx.memberships.of_group(group_id)}
 
 
 def find_lead(tx: Transaction, group: Group) -> Member | None:

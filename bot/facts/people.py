@@ -11,6 +11,7 @@ from bot.domain.people.organisations import Claim, Organisation
 from bot.domain.people.people import Identity, IdentityKey, Member, Platform
 from bot.phrases import Speech
 from bot.ports import Transaction
+from bot.ports.people import Tenant
 from bot.views import Person, Spans, Strong
 
 
@@ -79,18 +80,27 @@ def list_accounts_in(tx: Transaction, accounts: Iterable[Identity], organisation
     return [account for account in accounts if find_account_owner(tx, account) == organisation_id]
 
 
+def find_tenant(tx: Transaction, key: IdentityKey) -> Tenant | None:
+    return None if key.platform is Platform.WEB else tx.tenants.get(key.platform, key.tenant)
+
+
 def find_account_owner(tx: Transaction, account: Identity) -> int | None:
     """The organisation that owns the workspace or tenant of an account, if known."""
-    key = account.key
-    tenant = None if key.platform is Platform.WEB else tx.tenants.get(key.platform, key.tenant)
+    tenant = find_tenant(tx, account.key)
     return tenant.organisation_id if tenant else None
 
 
 def name_account(tx: Transaction, key: IdentityKey) -> str:
     """An account by its platform and what its workspace or tenant calls itself."""
-    tenant = None if key.platform is Platform.WEB else tx.tenants.get(key.platform, key.tenant)
+    tenant = find_tenant(tx, key)
     platform = key.platform.value.capitalize()
     return f"{platform} ({tenant.name})" if tenant and tenant.name else platform
+
+
+def name_own_organisation(tx: Transaction, member: Member, speech: Speech) -> str:
+    if member.organisation_id is None:
+        return speech.words("no organisation yet")
+    return tx.organisations.get(member.organisation_id).name
 
 
 def describe_member(tx: Transaction, member: Member) -> str:

@@ -37,7 +37,7 @@ from bot.views import Spans, Strong, Style, Text
 K = TypeVar("K")
 T = TypeVar("T")
 LOOKED_BACK = 2
-"""How many times the period of the rule counts and charts look back."""
+"""Counts and charts look back this many times the period of the rule."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,12 +70,7 @@ def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> Eng
     members = tx.memberships.list_representatives(group_id, organisation_id)
     if not members:
         return None
-    ancestors: dict[int, Organisation] = {}
-    above: int | None = organisation_id
-    while above is not None and above not in ancestors:
-        ancestors[above] = tx.organisations.get(above)
-        above = ancestors[above].parent_id
-    units = _list_units(members, ancestors)
+    units = _list_units(members, tx.organisations.of_unit(organisation_id))
     since = tx.now - LOOKED_BACK * tx.community.standing.within
     attended = _list_attendances(
         tx, since, lambda meeting_id: tx.attendance.of_organisation(meeting_id, organisation_id)

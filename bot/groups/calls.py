@@ -1,4 +1,4 @@
-"""Who hears of a group's call, and when its messages change."""
+"""Announcements and reminders of a group's calls: who gets them, and when they change."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bot.domain.groups.calls import EARLY, Call
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Matter, Prompt
-from bot.facts.groups import list_lead_ids, list_without_channel
+from bot.facts.groups import list_lead_ids, list_member_ids, list_without_channel
 from bot.facts.prompts import (
     Planned,
     PromptKind,
@@ -27,7 +27,7 @@ from bot.ports.timers import TimerKind
 from bot.views import Text
 
 FRESH = timedelta(days=2)
-"""A message about a call so shortly before it replaces the reminder."""
+"""If somebody got a message about a call less than this long before it, they get no reminder."""
 FOLLOWED_UP_WITHIN = timedelta(days=4)
 
 
@@ -51,13 +51,12 @@ def refresh_call(tx: Transaction, call_id: int) -> None:
     replan_prompts(tx)
 
 
-def _list_people(tx: Transaction, call: Call) -> set[int]:
-    return {membership.member_id for membership in tx.memberships.of_group(call.group_id)}
-
-
 def _list_told(tx: Transaction, call: Call) -> set[int]:
-    """A channel shows a new call. An edit there notifies nobody, so everybody hears of a change."""
-    people = _list_people(tx, call)
+    """Who gets a private message: about a new call, people without a channel; about a change, everybody.
+
+    An edited message in a channel notifies nobody.
+    """
+    people = list_member_ids(tx, call.group_id)
     return people if call.revision else list_without_channel(tx, call.group_id, people)
 
 
@@ -69,7 +68,7 @@ def _list_coming(tx: Transaction) -> Iterator[Matter]:
 
 def _list_reminded(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     if call := tx.calls.get(matter.subject_id):
-        people = _list_people(tx, call)
+        people = list_member_ids(tx, call.group_id)
         if call.starts_at - call.changed_at < FRESH:
             people -= _list_told(tx, call)
         yield from list_available(tx, people)

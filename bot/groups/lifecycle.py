@@ -10,11 +10,10 @@ from bot.domain.groups.groups import (
     Group,
     GroupState,
     GroupStep,
-    Role,
 )
 from bot.domain.groups.lifecycle import ENDINGS
 from bot.domain.keys import Key, join_key
-from bot.facts.groups import find_group_life
+from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_ids
 from bot.facts.prompts import PromptKind, list_secretary_ids, tell
 from bot.groups.calls import refresh_call
 from bot.groups.prompts import COME_TO, REST, TOLD_WITHIN
@@ -25,17 +24,17 @@ from bot.ports.timers import TimerKind
 
 
 def take_step(
-    tx: Transaction, group_id: int, step: GroupStep, told: PromptKind | None = None, about: str = ""
+    tx: Transaction, group_id: int, step: GroupStep, kind: PromptKind | None = None, about: str = ""
 ) -> None:
-    """Takes a step and tells the group. `told` is another kind of message, with `about` as its detail."""
+    """Takes a step and tells the group. `kind` replaces the usual message; `about` is its detail."""
     before = tx.groups.get(group_id)
     tx.groups.add_step(group_id, step)
     decision = tx.log.quote(step.decision, step.member_id) if step.member_id else ""
     tx.log.append(f"group-{step.state.value}", Key.GROUP.of(group_id), {"decision": decision}, step.member_id)
-    concerned = {m.member_id for m in tx.memberships.of_group(group_id)}
+    concerned = list_member_ids(tx, group_id)
     if before.state is GroupState.PROPOSED:
         concerned |= {s.member_id for s in tx.groups.steps(group_id)[:1] if s.member_id}
-    tell_members(tx, group_id, told or COME_TO[step.state], concerned - {step.member_id}, about)
+    tell_members(tx, group_id, kind or COME_TO[step.state], concerned - {step.member_id}, about)
     plan_next_step(tx, tx.groups.get(group_id))
 
 
@@ -48,7 +47,10 @@ def tell_members(
 
 
 def close_if_over(tx: Transaction, group_id: int) -> None:
-    """The lock comes first, so that of two votes that close together, the second sees the first closed."""
+    """Ends a group that waits for its last open vote.
+
+    It locks the group first. If two votes close together, the second then sees that the first is closed.
+    """
     end = ENDINGS.get(tx.groups.lock(group_id).state)
     if end and not tx.votes.open_in(group_id):
         take_step(tx, group_id, GroupStep(end, tx.now))
@@ -76,8 +78,7 @@ def advance_group(tx: Transaction, group_id: int) -> None:
         take_step(tx, group_id, GroupStep(state, tx.now))
         group = tx.groups.get(group_id)
     if proposed := find_group_life(tx, group).rest_proposal(tx.now):
-        focal = {m.member_id for m in tx.memberships.of_group(group_id) if m.role is Role.FOCAL_POINT}
-        asked = focal | set(list_secretary_ids(tx))
+        asked = list_focal_point_ids(tx, group_id) | set(list_secretary_ids(tx))
         tell(tx, join_key("group-rest", group_id, proposed[1]), REST, group_id, asked)
     plan_next_step(tx, group)
 

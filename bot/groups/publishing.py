@@ -3,14 +3,20 @@
 from __future__ import annotations
 
 from bot.commands.context import AGAIN, Context
-from bot.domain.groups.groups import IN_CHARGE, Group, Role
+from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.reports import TROUBLED
 from bot.domain.groups.updates import Statement, Update, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal
 from bot.facts.agenda import suggest_items
-from bot.facts.groups import find_lead, list_roles
+from bot.facts.groups import (
+    find_lead,
+    list_focal_point_ids,
+    list_member_ids,
+    list_representative_ids,
+    list_roles,
+)
 from bot.facts.meetings import is_asked_for, list_coming_meetings
 from bot.facts.prompts import renew_requests, tell
 from bot.facts.reports import list_groups_without_report
@@ -39,7 +45,7 @@ def add_update(
     update = tx.updates.add(
         group.id, ctx.member.id, home, text, meeting.id if meeting else None, objective, origin=origin
     )
-    colleagues = [held.member_id for held in tx.memberships.list_representatives(group.id, home)]
+    colleagues = list_representative_ids(tx, group.id, home)
     renew_requests(tx, prompts.NEWS_ASKED, group.id, colleagues)
     for coming in list_coming_meetings(tx)[:1]:
         renew_requests(tx, prompts.NEWS_DUE, coming.id, colleagues)
@@ -87,12 +93,10 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Stateme
     suggest_items(tx, meeting.id)
     renew_requests(tx, prompts.UPDATE, group.id)
     if before is None:
-        renew_requests(
-            tx, prompts.NEWS_DUE, meeting.id, [held.member_id for held in tx.memberships.of_group(group.id)]
-        )
+        renew_requests(tx, prompts.NEWS_DUE, meeting.id, list_member_ids(tx, group.id))
     renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
     if report.state in TROUBLED:
-        focal = {m.member_id for m in tx.memberships.list_officers(group.id) if m.role is Role.FOCAL_POINT}
+        focal = list_focal_point_ids(tx, group.id)
         key = join_key("report", report.id, report.state)
         tell(tx, key, prompts.REPORT_TROUBLE, report.id, focal - {ctx.member.id})
     ctx.log("report-edited" if before else "report-sent", Key.UPDATE.of(report.id), group=group.slug)

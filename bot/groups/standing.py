@@ -17,7 +17,7 @@ from bot.domain.groups.standing import (
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import organisation_unit
-from bot.facts.groups import list_lead_ids
+from bot.facts.groups import list_lead_ids, list_representative_ids
 from bot.facts.prompts import tell
 from bot.facts.standing import find_group_engagements, find_standing
 from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK, TOLD_WITHIN
@@ -51,7 +51,7 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
             step = StandingStep(engagement.organisation_id, Standing.AT_RISK, tx.now, meeting.id)
             _take(tx, group, step)
             key = join_key("standing-risk", group.id, step.organisation_id, meeting.id)
-            told = _representatives(tx, group, step.organisation_id)
+            told = list_representative_ids(tx, group.id, step.organisation_id)
             unit = organisation_unit(step.organisation_id)
             tell(tx, key, STANDING_RISK, group.id, told, unit, meeting.starts_at)
 
@@ -72,7 +72,7 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
             _take(tx, group, step)
             key = join_key("standing-inactive", group.id, step.organisation_id, meeting.id)
             leads = list_lead_ids(tx, group.id)
-            told = leads | _representatives(tx, group, step.organisation_id)
+            told = leads | list_representative_ids(tx, group.id, step.organisation_id)
             until = tx.now + TOLD_WITHIN
             tell(tx, key, STANDING_INACTIVE, group.id, told, organisation_unit(step.organisation_id), until)
 
@@ -89,7 +89,3 @@ def _take(tx: Transaction, group: Group, step: StandingStep) -> None:
     tx.standings.add_step(group.id, step)
     payload = {"organisation": step.organisation_id, "standing": step.standing.value}
     tx.log.append("standing", Key.GROUP.of(group.id), payload)
-
-
-def _representatives(tx: Transaction, group: Group, organisation_id: int) -> set[int]:
-    return {m.member_id for m in tx.memberships.list_representatives(group.id, organisation_id)}

@@ -24,7 +24,7 @@ PROOF = "mail-code"
 
 
 def send_invitation(tx: Transaction, member_id: int, inviter_id: int) -> None:
-    """Mails an invitation, once in a minute because people press twice."""
+    """Mails an invitation, at most once a minute, because people press twice."""
     key = join_key("invitation", f"{tx.now:%Y-%m-%dT%H:%M}")
     tell(tx, key, MAIL_INVITATION, member_id, [member_id], str(inviter_id), tx.now + INVITATION)
 
@@ -73,7 +73,7 @@ def plan_mail(tx: Transaction, kind: PromptKind, member_id: int, within: timedel
 def write_code_mail(
     tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
 ) -> tuple[str, Card] | None:
-    """The address and card of a letter with a new secret, stored as a hash. None after its deadline."""
+    """The address and card of a mail with a new secret, stored as a hash. None after its deadline."""
     if tx.now >= prompt.deadline:
         return None
     if prompt.kind != MAIL_CODE.name:

@@ -21,11 +21,9 @@ from bot.ports import Transaction
 from bot.ports.people import KnownPerson, NotIntroduced
 from bot.requests import Hints, Request
 
-_CALLED = {Platform.SLACK: "Slack", Platform.TEAMS: "Teams", Platform.WEB: "Plenary"}
-
 
 def invent_name(platform: Platform, speeches: Speeches, language: str) -> str:
-    called = _CALLED.get(platform, platform.value.capitalize())
+    called = "Plenary" if platform is Platform.WEB else platform.value.capitalize()
     return speeches(language).words("Somebody on {platform}", platform=called)
 
 
@@ -97,8 +95,7 @@ def _update_profile(tx: Transaction, met: KnownPerson, before: Hints, now: Hints
 
 
 def _recognise(tx: Transaction, met: KnownPerson, request: Request) -> KnownPerson:
-    """Merges the sender with a listed person who has this mail address. If it is not certain, it asks the
-    secretariat.
+    """Merges the sender with a listed person who has their mail address, or asks the secretariat if in doubt.
 
     This happens until the person is confirmed, because a list may be loaded later, and whenever the address
     changes.

@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import represent_self
-from bot.domain.people.people import IdentityKey, Member, Platform, are_namesakes
+from bot.domain.people.people import IdentityKey, Member, Platform, are_namesakes, have_two_organisations
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.votes import LIVE_STATES, Vote
 from bot.facts.people import find_claim
@@ -32,9 +32,7 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
 
     Refuses if both can vote for themselves in an open vote, because nobody may vote twice.
     """
-    if None not in (gone.organisation_id, kept.organisation_id) and gone.organisation_id != (
-        kept.organisation_id
-    ):
+    if have_two_organisations(gone, kept):
         raise Refusal(
             "{one} and {other} are confirmed for two organisations.",
             one=gone.name,

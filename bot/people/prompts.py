@@ -27,7 +27,7 @@ SAME_PERSON = PromptKind(
     topic=lambda _, __, speech: speech.words("Is this one person?"),
 )
 LINK = PromptKind("link", corrections.render_link_request)
-OFFICE = PromptKind("office", offices.render_offices)
+OFFICE = PromptKind("office", lambda _, __, member, speech: offices.render_offices(member, speech))
 MAIL_CODE = PromptKind(
     "mail-code",
     topic=lambda _, __, speech: speech.words("A code for your mail address"),

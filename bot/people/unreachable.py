@@ -38,8 +38,8 @@ def find_obstacle(tx: Transaction, member: Member, invited: Invited | None = Non
     if not accounts and not member.mail:
         return Unreachable.ADDRESSLESS
     if invited is None:
-        letters = tx.deliveries.list_about((MAIL_INVITATION.name,), member.id)
-        fate: str = letters[-1].fate if letters else ""
+        mails = tx.deliveries.list_about((MAIL_INVITATION.name,), member.id)
+        fate: str = mails[-1].fate if mails else ""
     else:
         _, fate = invited.get(member.id, (None, ""))
     return _INVITED.get(fate, Unreachable.NEW)

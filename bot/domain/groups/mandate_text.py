@@ -54,7 +54,7 @@ def _source_line(source: Source | None, language: str) -> str:
 
 
 def revise_charter(base: Charter, fields: Fields, original: str, earlier: Iterable[Charter] = ()) -> Charter:
-    """Applies `said` to `base` in the original language. Refuses an invalid mandate.
+    """Applies `fields` to `base` in the original language. Refuses an invalid mandate.
 
     A changed text loses its translations, which would be outdated. Numbers of `earlier` objectives and
     deliverables are never reused.
@@ -175,11 +175,7 @@ def _refuse_too_long(text: str) -> str:
 
 
 def _day(fields: Fields, name: str, before: date) -> date:
-    if name in fields:
-        return read_day(fields[name])
-    if before == date.min:
-        return read_day("")
-    return before
+    return read_day(fields.get(name, "")) if name in fields or before == date.min else before
 
 
 def read_day(words: str) -> date:

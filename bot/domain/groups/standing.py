@@ -40,7 +40,7 @@ class Act:
     """Something that an organisation or person did in a group, or their attendance at the global meeting."""
 
     unit: str
-    """an organisation or voting unit ("o5"), or a person ("p7")"""
+    """an organisation or voting unit ("o5"), or a person ("m7")"""
     deed: Deed
     at: datetime
     vote_id: int | None = None

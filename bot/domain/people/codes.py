@@ -1,4 +1,4 @@
-"""How long codes, links to sign in and invitations are valid."""
+"""How long codes, links to sign in and invitations are valid. Several texts name these times in words."""
 
 from __future__ import annotations
 

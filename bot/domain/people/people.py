@@ -106,17 +106,14 @@ def find_profile_changes(member: Member, before: Mapping[str, str], now: Mapping
 
 
 def merge_profiles(gone: Member, kept: Member, *, listed: bool) -> dict[str, str]:
-    """The fields that the remaining member takes from the one merged into them. `listed` means that the other
-    had no account.
+    """The fields that `kept` takes from `gone` when they are merged. `listed` says that `kept` had no account.
 
-    Fields that somebody set take precedence over guesses, and guesses from an account over guesses from a
-    list.
+    Fields that somebody set come first, then guesses from an account, then guesses from a list.
     """
     taken = {}
     for field in PROFILE:
-        guessed = field not in kept.own
-        better = field in gone.own if not listed else field in gone.own or guessed
-        if getattr(gone, field) and (not getattr(kept, field) or (guessed and better)):
+        is_better = field not in kept.own and (field in gone.own or listed)
+        if getattr(gone, field) and (is_better or not getattr(kept, field)):
             taken[field] = getattr(gone, field)
     return taken
 
@@ -151,6 +148,11 @@ def compare_members(member: Member, listed: Member, *, has_account: bool, said_b
         return Likeness.OTHER
     foreign = said_by not in (None, listed.organisation_id)
     return Likeness.DOUBTFUL if has_account or foreign else Likeness.SAME
+
+
+def have_two_organisations(member: Member, other: Member) -> bool:
+    """Whether both are confirmed, but for different organisations."""
+    return len({member.organisation_id, other.organisation_id} - {None}) == 2
 
 
 def are_namesakes(one: Member, other: Member) -> bool:

@@ -11,9 +11,9 @@ from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
 from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import EVER, Prompt
-from bot.facts.groups import find_lead
+from bot.facts.groups import find_lead, list_held_roles
 from bot.facts.people import list_confirmers, mention
-from bot.groups.cards.updates import render_excerpt
+from bot.groups.cards.updates import render_latest_line
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Spans, Strong, Style
@@ -67,12 +67,11 @@ def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech
         outlook = speech.say("{person} leads it.", person=mention(tx, lead.id))
     if call:
         outlook += (" ",) * bool(outlook) + speech.say("Next call: {at}.", at=call.starts_at)
-    news = (update for update in tx.updates.list_latest(group.id, 1) if update.withdrawn_at is None)
     show = speech.button("Show the group", "show", group.slug)
     return speech.card(
         speech.words("Welcome to {group}", group=group),
         speech.paragraph(*outlook) if outlook else None,
-        *(render_excerpt(update, speech) for update in news),
+        *render_latest_line(tx, group, speech),
         Actions((show, speech.button("Write an update", "update", group.slug))),
         speech.paragraph(*_describe_role(tx, group, member, speech), style=Style.MUTED),
     )
@@ -107,7 +106,7 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
 def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
     """The answer to a wish that was kept until the member was confirmed."""
     group = tx.groups.get(prompt.subject_id)
-    if any(m.group_id == group.id for m in tx.memberships.of_member(member.id)):
+    if list_held_roles(tx, group.id, member.id):
         return render_welcome(tx, group, member, speech)
     if can_be_joined(group):
         return None
@@ -115,12 +114,15 @@ def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     return speech.card(title, speech.button("See groups", "groups"))
 
 
+def name_wished_groups(tx: Transaction, member_id: int, speech: Speech) -> str:
+    """The groups that somebody will join once they are confirmed."""
+    return ", ".join(tx.groups.get(g).name_in(speech.language) for g in tx.join_wishes.of_member(member_id))
+
+
 def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button) -> Card:
     """What somebody waits for whose organisation is not confirmed, and who was asked."""
     organisation = tx.organisations.get(claim.organisation_id)
-    wished = ", ".join(
-        tx.groups.get(g).name_in(speech.language) for g in tx.join_wishes.of_member(claim.member_id)
-    )
+    wished = name_wished_groups(tx, claim.member_id, speech)
     names = {"group": wished, "organisation": organisation.name}
     if organisation.unlisted and wished:
         title = speech.words("You will join {group} once {organisation} is added", **names)
@@ -157,4 +159,4 @@ def build_newcomer_buttons(speech: Speech) -> tuple[Button, Button]:
 
 
 ENTER = "enter"
-"""Said to `link` instead of a code: asks for one."""
+"""With this word instead of a code, `link` asks for one."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import datetime
 
 from bot.domain.groups.groups import ENDED_STATES, WINDING_UP, Group, GroupState
 from bot.domain.groups.lifecycle import GroupLife, RestReason
@@ -76,6 +77,10 @@ _MEANS = {
 }
 
 
+def render_decision(at: datetime, decision: str, speech: Speech) -> Text:
+    return speech.text("Decided {at}, under: {decision}.", at=at, decision=Strong(decision))
+
+
 def render_ending(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
     """How and why a group has ended or is ending; empty for other groups."""
     decided = next((step for step in reversed(tx.groups.steps(group.id)) if step.decision), None)
@@ -83,7 +88,7 @@ def render_ending(tx: Transaction, group: Group, speech: Speech) -> list[Element
         return []
     body: list[Element] = [
         speech.paragraph(*_state_meaning(tx, group, speech), style=Style.NOTICE),
-        speech.text("Decided {at}, under: {decision}.", at=decided.at, decision=Strong(decided.decision)),
+        render_decision(decided.at, decided.decision, speech),
     ]
     if decided.report:
         body += [speech.text("Final report", Style.HEADING), speech.paragraph(decided.report)]
@@ -123,9 +128,7 @@ def render_last_step(tx: Transaction, group: Group, speech: Speech) -> list[Elem
     )
     step = next(reversed(tx.groups.steps(group.id)), None)
     if step and step.decision:
-        body.append(
-            speech.text("Decided {at}, under: {decision}.", at=step.at, decision=Strong(step.decision))
-        )
+        body.append(render_decision(step.at, step.decision, speech))
     if step and step.report:
         body.append(speech.text("Outcome of the review: {outcome}", outcome=step.report))
     return [*body, *render_gaps(tx, group, speech)]

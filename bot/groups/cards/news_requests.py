@@ -40,9 +40,8 @@ def _ask_for_news(tx: Transaction, groups: Sequence[Group], member: Member, spee
     slug, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
     who = speech.say("{person} is writing the group’s report.", person=mention(tx, lead.id)) if lead else ()
     address = find_private_address(tx, member, mails=True)
-    in_chat = (
-        address is not None and address.connection[0] is not Platform.WEB
-    )  # nobody reads answers to mails
+    # Nobody reads answers to mails.
+    in_chat = address is not None and address.connection[0] is not Platform.WEB
     how = (
         speech.say("Just answer here; two lines are enough.")
         if in_chat

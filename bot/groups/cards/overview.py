@@ -1,4 +1,4 @@
-"""A group with its mandate, people and latest updates."""
+"""A group at a glance: its mandate, people, links and outputs."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bot.facts.groups import (
     list_last_representatives,
 )
 from bot.groups.cards.lifecycle import render_gaps
-from bot.groups.cards.mandates import build_progress_chart, choose_text
+from bot.groups.cards.mandates import build_progress_chart, choose_text, render_objective
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Element, Link, Style, Table, Text
@@ -35,15 +35,9 @@ def name_kind(group: Group, speech: Speech) -> str:
 
 
 def render_mandate(tx: Transaction, group: Group, speech: Speech, url: str) -> list[Element]:
-    units = len(find_represented(tx.memberships.of_group(group.id)))
+    kind = (speech.words("Kind"), name_kind(group, speech))
     body: list[Element] = [
-        speech.fields(
-            (
-                (speech.words("Kind"), name_kind(group, speech)),
-                (speech.words("State"), speech.name("group state", group.state)),
-                (speech.words("Organisations"), str(units)),
-            )
-        ),
+        speech.fields((kind, *_list_facts(group, tx.memberships.of_group(group.id), speech))),
         *render_gaps(tx, group, speech),
     ]
     in_force = tx.mandates.get_current(group.id)
@@ -51,7 +45,7 @@ def render_mandate(tx: Transaction, group: Group, speech: Speech, url: str) -> l
         return body
     charter = in_force.charter
     body.append(speech.paragraph(*choose_text(charter.purpose, speech)))
-    body += [speech.paragraph(f"{o.number}. ", *choose_text(o.texts, speech)) for o in charter.objectives]
+    body += [render_objective(objective, speech) for objective in charter.objectives]
     come = sort_deliverables(in_force, tx.now, tx.community.zone)
     if come.total:
         body.append(build_progress_chart(come, speech))
@@ -59,6 +53,13 @@ def render_mandate(tx: Transaction, group: Group, speech: Speech, url: str) -> l
     return [
         *body,
         endorsements.render_endorsement(tx, Subject.of_mandate(group, in_force.version), speech, url),
+    ]
+
+
+def _list_facts(group: Group, memberships: Iterable[Membership], speech: Speech) -> list[tuple[str, str]]:
+    return [
+        (speech.words("State"), speech.name("group state", group.state)),
+        (speech.words("Organisations"), str(len(find_represented(memberships)))),
     ]
 
 
@@ -82,13 +83,9 @@ def render_summary(tx: Transaction, group: Group, speech: Speech, *, names: bool
     )
     charter = in_force.charter if in_force else None
     goals = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
-    facts = [
-        (speech.words("State"), speech.name("group state", group.state)),
-        (speech.words("Organisations"), str(len(find_represented(memberships)))),
-    ]
     return [
         *(speech.paragraph(*choose_text(texts, speech)) for texts in goals[:MOST_GOALS]),
-        speech.fields(facts),
+        speech.fields(_list_facts(group, memberships, speech)),
         *([speech.paragraph(charge)] if charge and names else []),
         *(render_lapses(tx, list_last_representatives(tx, group), speech) if names else ()),
     ]

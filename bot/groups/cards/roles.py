@@ -33,13 +33,12 @@ def render_vacancy(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
 
 def render_unrepresented(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
-    called = group.name_in(speech.language)
     organisation = tx.organisations.get(read_unit_id(prompt.unit))
     if organisation.id in find_represented(tx.memberships.of_group(group.id)):
         return None
     lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
-    names = {"organisation": organisation.name, "group": called}
-    buttons = [speech.button("Show {group}", "show", group.slug, group=called)]
+    names = {"organisation": organisation.name, "group": group.name_in(speech.language)}
+    buttons = [speech.button("Show {group}", "show", group.slug, group=group)]
     if member.organisation_id == organisation.id:
         buttons.insert(0, speech.button("Represent it", "join", group.slug, style=Style.PRIMARY))
     until = next((lapse.unrepresented_until for lapse in lapsed if lapse.unrepresented_until), None)

@@ -21,6 +21,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
+from bot.facts.groups import list_held_roles
 from bot.facts.people import find_claim
 from bot.facts.prompts import tell
 from bot.groups.cards import joining as cards
@@ -103,7 +104,7 @@ def join(ctx: Context) -> Reply:
     role = _read_role(ctx)
     if ctx.member.organisation_id is None:
         return _keep_wish(ctx, group, role)
-    held = _list_own_roles(ctx, group)
+    held = list_held_roles(ctx.tx, group.id, ctx.member.id)
     if role not in held:
         join_group(ctx.tx, group, ctx.member.id, ctx.member.organisation_id, role)
     elif IN_CHARGE.isdisjoint(held):  # a lead may be in it without having joined
@@ -120,10 +121,6 @@ def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
         ctx.speech.text("Once that is confirmed, you join {group}.", group=group),
         *cards.build_newcomer_buttons(ctx.speech),
     )
-
-
-def _list_own_roles(ctx: Context, group: Group) -> list[Role]:
-    return [m.role for m in ctx.tx.memberships.of_member(ctx.member.id) if m.group_id == group.id]
 
 
 def _read_role(ctx: Context) -> Role:
@@ -161,7 +158,7 @@ def leave(ctx: Context) -> Reply:
     if ctx.tx.join_wishes.drop(ctx.member.id, group.id):
         return ctx.show(ctx.speech.words("You will not join {group}", group=group))
     ctx.authorise(Action.TAKE_PART)
-    held = _list_own_roles(ctx, group)
+    held = list_held_roles(ctx.tx, group.id, ctx.member.id)
     if not held:
         raise Refusal("You are not in {group}.", group=group)
     if (given := [role for role in held if role in _GIVEN]) and "yes" not in ctx.values:

@@ -34,7 +34,6 @@ REPORT = Param(
 )
 REASON = Param("reason", Takes.TEXT, "Reason", after="because", hint="Why there is no final report")
 UNTIL = Param("until", Takes.WORD, "Until the end of", after="until", hint="A date such as 2028-12-31")
-OPTIONAL = tuple(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON))
 
 STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", GroupMove))
 
@@ -46,7 +45,7 @@ STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", Group
     summary="Approve, extend, complete, rest, revive or close a group under a decision",
     example="group {group} close under “Decision 4” report “All modules are on the site.”",
     tells=True,
-    params=(GROUP, STEP, *OPTIONAL),
+    params=(GROUP, STEP, *(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON))),
     title="Change a group",
 )
 def group(ctx: Context) -> Reply:

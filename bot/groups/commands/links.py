@@ -23,7 +23,7 @@ router = Router()
 MOST_LINKS = 5
 
 EDIT = "edit"
-"""Said instead of a link, it opens the form. As a field, it says that the form has all links."""
+"""This word instead of a link opens the form. As a field, it marks a form that contains all links."""
 LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a title, then the address")
 
 

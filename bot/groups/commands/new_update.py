@@ -253,7 +253,7 @@ def offer_changes(ctx: Context, update: Update) -> tuple[Button, ...]:
         return ()
     if ctx.is_allowed(Action.EDIT_UPDATE, Target(member_id=update.member_id)):
         return (ctx.button("Edit", "edit", number), ctx.button("Withdraw", "withdraw", number))
-    if ctx.is_allowed(Action.RUN_GROUP, Target(group_id=update.group_id)):
+    if ctx.may_run(update.group_id):
         return (ctx.button("Hide", "hide update", number),)
     return ()
 

@@ -16,6 +16,7 @@ from bot.domain.groups.groups import (
 from bot.domain.groups.standing import has_standing
 from bot.domain.policy import Action, Target
 from bot.elections.cards import seats
+from bot.facts.groups import list_held_roles
 from bot.groups.cards import lifecycle, updates
 from bot.groups.cards import overview as cards
 from bot.groups.cards.overview import render_links
@@ -58,9 +59,7 @@ def show(ctx: Context) -> Reply:
     buttons.append(ctx.button("Outputs", "outputs", group.slug))
     if has_standing(group) and ctx.is_allowed(Action.SEE):
         buttons.append(ctx.button("Taking part", "standing", group.slug))
-    if any(
-        m.role in IN_CHARGE for m in ctx.tx.memberships.of_member(ctx.member.id) if m.group_id == group.id
-    ):
+    if IN_CHARGE.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
         buttons.append(ctx.button("Hand-over sheet", "handover", group.slug))
     if ctx.may_run(group.id):
         buttons.append(ctx.button("Edit links", "links", group.slug, "edit", form=True))
@@ -76,11 +75,7 @@ def _describe_briefly(ctx: Context, group: Group) -> list[Element]:
         *lifecycle.render_ending(ctx.tx, group, ctx.speech),
         *seats.render_seats(ctx.tx, group, ctx.speech, persons=sees),
         *(render_links(ctx.tx, group, ctx.speech) if sees else ()),
-        *(
-            updates.render_excerpt(update, ctx.speech)
-            for update in ctx.tx.updates.list_latest(group.id, 1)
-            if update.withdrawn_at is None
-        ),
+        *updates.render_latest_line(ctx.tx, group, ctx.speech),
     ]
 
 

@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Container, Mapping
 from dataclasses import replace
 from itertools import chain, count
-from zoneinfo import ZoneInfo
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import build_form
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain.community import Charter, GroupEntry, GroupKind, Names
-from bot.domain.groups.groups import GroupState
+from bot.domain.groups.groups import Group, GroupState
 from bot.domain.groups.mandate_text import EMPTY, revise_charter
+from bot.domain.instants import wall
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
@@ -53,17 +54,17 @@ KIND = Param("kind", Takes.WORD, "Kind", after="as", options=offer_names("group 
 )
 def propose(ctx: Context) -> Reply:
     kind, names = _kind(ctx), _names(ctx)
-    _refuse_taken(ctx, names)
+    taken = {fold_text(word): group for group in ctx.tx.groups.all() for word in group.entry.list_names()}
+    _refuse_taken(names, taken)
     if kind is GroupKind.WORKING and not all(ctx.text(param.name) for param in (OBJECTIVES, PURPOSE, END)):
         return _form(ctx, names)
     charter = _charter(ctx) if kind is GroupKind.WORKING else None
-    entry = GroupEntry(_slug(ctx, names), kind, names, ())
+    entry = GroupEntry(_slug(names, taken), kind, names, ())
     proposed = ctx.tx.groups.propose(entry, ctx.member.id)
     if charter:
         ctx.tx.mandates.save_draft(proposed.id, charter, ctx.member.id)
     ctx.log("group-proposed", Key.GROUP.of(proposed.id), group=entry.slug)
-    secretaries = set(list_secretary_ids(ctx.tx))
-    tell_members(ctx.tx, proposed.id, COME_TO[GroupState.PROPOSED], secretaries)
+    tell_members(ctx.tx, proposed.id, COME_TO[GroupState.PROPOSED], list_secretary_ids(ctx.tx))
     return ctx.done(
         "Group proposed",
         ctx.speech.text("{group}", group=proposed),
@@ -105,9 +106,8 @@ def _check_name(name: str) -> str:
     return name
 
 
-def _refuse_taken(ctx: Context, names: Names) -> None:
+def _refuse_taken(names: Names, taken: Mapping[str, Group]) -> None:
     """Refuses a name that another group has in any language."""
-    taken = {fold_text(word): group for group in ctx.tx.groups.all() for word in group.entry.list_names()}
     for _, name in names:
         if other := taken.get(fold_text(name)):
             raise Refusal(
@@ -118,16 +118,15 @@ def _refuse_taken(ctx: Context, names: Names) -> None:
             ).offer("Show the group", "show", other.slug)
 
 
-def _slug(ctx: Context, names: Names) -> str:
+def _slug(names: Names, taken: Container[str]) -> str:
     """A unique short name made from the letters of the name, with a number if necessary."""
     letters = "-".join(re.findall("[a-z0-9]+", fold_text(names[0][1])))[:LONGEST_SLUG].strip("-0123456789")
-    taken = {fold_text(word) for group in ctx.tx.groups.all() for word in group.entry.list_names()}
     slug = letters or "group"
     return next(s for s in chain([slug], (f"{slug}-{n}" for n in count(2))) if s not in taken)
 
 
 def _charter(ctx: Context) -> Charter:
-    today = ctx.now.astimezone(ZoneInfo(ctx.tx.community.zone)).date()
+    today = wall(ctx.now, ctx.tx.community.zone).date()
     fields = {
         p.name: ctx.text(p.name) for p in (OBJECTIVES, PURPOSE, END, DELIVERABLES) if p.name in ctx.values
     }

@@ -60,7 +60,7 @@ _DELEGATES = Offer(marked("Who votes for {organisation}"), "delegates", "{organi
 _MY_DATA = Offer(marked("See my data"), "my data")
 _FEWER = Offer(marked("Fewer messages"), "unsubscribe")
 
-# Of an intention's offers, the first that fits the sentence is shown.
+# The reader sees the first offer of an intention that fits the sentence.
 OFFERS: Mapping[str, tuple[Offer, ...]] = {
     # votes
     "ballot": (*_VOTE, *_also(Offer(marked("Record a vote"), "ballot", "{vote} {organisation}"))),

@@ -26,6 +26,7 @@ from bot.views import Actions, Button, Card, Divider, Element, Strong, Style, Te
 from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, questions, votes
 
+MOST_VOTES = 5
 MOST_NEWS, EXCERPT = 3, 140
 """How many updates the start page shows, and how many characters of each."""
 
@@ -147,7 +148,7 @@ def _render_waiting(
     if len(waiting) > 1:
         fill = speech.button("Vote on all", "fill", style=Style.PRIMARY, form=True)
         elements.append(Actions((fill,)))
-    for vote in waiting[:5]:
+    for vote in waiting[:MOST_VOTES]:
         elements.append(
             speech.paragraph(
                 *questions.say_numbered_question(vote, speech), " — ", *votes.say_closing(tx, vote, speech)
@@ -161,7 +162,6 @@ def _render_waiting(
 
 
 def render_profile(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
-    """The member's profile."""
     pairs: list[tuple[str, Cell]] = [
         (speech.words("You"), Strong(member.name)),
         (speech.words("Organisation"), _name_organisation(tx, member, speech)),
@@ -194,14 +194,14 @@ def _render_vacancy(tx: Transaction, member: Member, speech: Speech) -> list[Ele
     return render_vacancy(tx, organisation, member, speech) if has_a_vote(tx, member, organisation) else []
 
 
-def _name_organisation(tx: Transaction, member: Member, speech: Speech) -> tuple[str, ...]:
+def _name_organisation(tx: Transaction, member: Member, speech: Speech) -> str:
     if member.organisation_id is not None:
-        return (tx.organisations.get(member.organisation_id).name,)
+        return tx.organisations.get(member.organisation_id).name
     claim = find_claim(tx, member)
     if claim is None:
-        return (speech.words("not given yet"),)
+        return speech.words("not given yet")
     name = tx.organisations.get(claim.organisation_id).name
-    return (speech.words("{organisation} (to be confirmed)", organisation=name),)
+    return speech.words("{organisation} (to be confirmed)", organisation=name)
 
 
 def render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Element]:

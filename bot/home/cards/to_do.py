@@ -73,7 +73,7 @@ def _render_vote(vote: Vote, speech: Speech) -> Task:
 
 
 def render_duty(duty: Card, speech: Speech) -> Task:
-    """A question with its answers. Of a task, only the most important button is outside of the menu."""
+    """A question with its answers. If it has a main button, the others go into the menu."""
     buttons = duty.buttons
     if any(button.style is Style.PRIMARY for button in buttons):
         buttons = [

@@ -21,7 +21,7 @@ from bot.facts.to_do import list_waiting_votes
 from bot.home.commands.start import explain_admission
 from bot.phrases import Speech, marked
 from bot.requests import Reply
-from bot.views import Actions, Fields, Spans, Text, Typed, plain
+from bot.views import Actions, Fields, Spans, Text, Typed
 from bot.votes.cards.ballots import write_example_ballot
 
 router = Router()
@@ -233,10 +233,10 @@ def _search(ctx: Context, about: str) -> Reply:
     commands = [ctx.commands[name] for name, words in texts.items() if all(word in words for word in wanted)]
     if not commands:
         raise Refusal("I do not know “{word}”.", word=about).offer("All commands", "help", "all")
-    title = ctx.speech.count(
+    title = ctx.speech.count_words(
         "{count} found for “{text}”", "{count} found for “{text}”", len(commands), text=about
     )
-    return ctx.show(plain(title), _explain(ctx, commands), ctx.button("All commands", "help", "all"))
+    return ctx.show(title, _explain(ctx, commands), ctx.button("All commands", "help", "all"))
 
 
 def _list_verbs(ctx: Context, command: Command) -> tuple[str, ...]:

@@ -55,9 +55,7 @@ STAGES: Mapping[Stage, str] = {
     params=(Param("vote", Takes.NUMBER, "Vote", optional=True), EVERYTHING),
 )
 def why(ctx: Context) -> Reply:
-    """For a vote, whether the reader can vote in it; for “message”, why messages came; otherwise what they
-    can do.
-    """
+    """Explains whether the reader can vote in a vote, why messages came, or what they cannot do."""
     ctx.authorise(Action.HELP)
     if ctx.means("choice", "message", ctx.text("vote")):
         return _about_messages(ctx)
@@ -116,17 +114,16 @@ def _reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     asks = ctx.speech.say("I remind those who still have something to do:")
     return [
         explain(ctx.tx, prompt, ctx.member, ctx.speech),
-        ctx.speech.paragraph(*asks, " ", *_times(rule, ctx.speech), ".", style=Style.MUTED),
+        ctx.speech.paragraph(*asks, " ", _times(rule, ctx.speech), ".", style=Style.MUTED),
     ]
 
 
-def _times(rule: PromptRule, speech: Speech) -> Spans:
+def _times(rule: PromptRule, speech: Speech) -> str:
     lines: list[str] = [
         speech.words("at the opening") if at is Milestone.OPENING else speech.words("half-way")
         for at in rule.at
     ]
-    lines += ["".join(map(str, _before(before, speech))) for before in rule.before]
-    return (", ".join(lines),)
+    return ", ".join([*lines, *(plain(_before(before, speech)) for before in rule.before)])
 
 
 def _before(before: timedelta, speech: Speech) -> Spans:

@@ -1,4 +1,4 @@
-"""Cards about entries in the register, for the secretariat."""
+"""A person's entry in the register, and the questions whether two entries or accounts are one person."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.people import describe_member, find_account_owner
+from bot.facts.people import describe_member, find_account_owner, name_own_organisation
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Card, Fields, Strong, Style, Text
@@ -27,18 +27,13 @@ def render_pair(
 def render_entry(tx: Transaction, member: Member, speech: Speech) -> Fields:
     """The entry of a member, with enough details to tell people of the same name apart."""
     accounts = sorted({i.key.platform.value.title() for i in tx.accounts.of_member(member.id)})
-    organisation = (
-        tx.organisations.get(member.organisation_id).name
-        if member.organisation_id is not None
-        else speech.words("no organisation yet")
-    )
     mandates = (
         f"{speech.name('rank', d.rank.value)}: {tx.organisations.get(d.organisation_id).name}"
         for d in tx.delegations.of_member(member.id)
     )
     pairs = (
         (speech.words("Name"), member.name),
-        (speech.words("Organisation"), organisation),
+        (speech.words("Organisation"), name_own_organisation(tx, member, speech)),
         (speech.words("Mail address"), member.mail),
         (speech.words("Time zone"), member.zone),
         (speech.words("Mandates"), ", ".join(dict.fromkeys(mandates))),

@@ -56,12 +56,9 @@ def describe_period(tx: Transaction, kept: Kept, speech: Speech) -> Spans:
 
 def write_period(period: timedelta, speech: Speech) -> str:
     years, days = divmod(period, YEAR)
-    words = (
-        speech.count("{count} day", "{count} days", period // timedelta(days=1))
-        if days
-        else speech.count("{count} year", "{count} years", years)
-    )
-    return "".join(map(str, words))
+    if days:
+        return speech.count_words("{count} day", "{count} days", period.days)
+    return speech.count_words("{count} year", "{count} years", years)
 
 
 def summarise_data(
@@ -93,7 +90,7 @@ def render_exports(tx: Transaction, member: Member, speech: Speech) -> Element:
     return speech.table(header, rows)
 
 
-def render_consequences(speech: Speech) -> list[Element]:
+def render_consequences(speech: Speech) -> Fields:
     pairs = (
         (
             speech.words("Goes"),
@@ -110,13 +107,11 @@ def render_consequences(speech: Speech) -> list[Element]:
             speech.words("mails, files others saved, answers in private chats, and backups until they end"),
         ),
     )
-    return [speech.fields(((label, words) for label, words in pairs))]
+    return speech.fields(pairs)
 
 
 def render_erasure_notice(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
-    """Tells somebody that they will be erased without having asked for it, unless they have said that they
-    stay.
-    """
+    """Warns somebody of an erasure that they did not ask for. None once it is cancelled."""
     asked = tx.erasures.get(member.id)
     if asked is None or asked.done_at or asked.due_at != prompt.deadline:
         return None

@@ -101,7 +101,7 @@ def _preview(ctx: Context, person: Member) -> Reply:
     return ctx.show(
         ctx.speech.words("What is erased"),
         ctx.speech.paragraph(Strong(person.name)),
-        *cards.render_consequences(ctx.speech),
+        cards.render_consequences(ctx.speech),
         ctx.speech.fields(ends) if ends else None,
         ctx.muted("This happens {at}. Until then you can undo it.", at=ctx.now + COOLING),
         ctx.button("Yes, erase it", "forget", f"#{person.id}", "yes", style=Style.DANGER),
