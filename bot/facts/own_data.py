@@ -16,11 +16,11 @@ def collect_own_data(tx: Transaction, member: Member) -> Mapping[Kept, Sequence[
     """All data about a member by kind, in the order of the kinds. Empty kinds are left out."""
     by_kind: dict[Kept, list[StoredRow]] = {kept: [] for kept in Kept}
     for row in tx.personal_data.list_rows(member.id):
-        by_kind[row.kept].append(_without_sealed(tx, row))
+        by_kind[row.kept].append(_remove_sealed_choice(tx, row))
     return {kept: rows for kept, rows in by_kind.items() if rows}
 
 
-def _without_sealed(tx: Transaction, row: StoredRow) -> StoredRow:
+def _remove_sealed_choice(tx: Transaction, row: StoredRow) -> StoredRow:
     """Removes the choice in a sealed vote, which nobody may see, not even the voter."""
     if "choice" not in row.values:
         return row

@@ -37,8 +37,8 @@ def list_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
     A meeting from before there were reports has all its updates instead, so a group can have several.
     """
     places = {group.id: place for place, group in enumerate(tx.groups.all())}
-    shown = (report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at is None)
-    return sort_by_need(sorted(shown, key=lambda report: places[report.group_id]))
+    reports = (report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at is None)
+    return sort_by_need(sorted(reports, key=lambda report: places[report.group_id]))
 
 
 def list_groups_without_report(tx: Transaction, meeting: Meeting) -> list[Group]:

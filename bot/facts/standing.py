@@ -138,10 +138,10 @@ def list_inactive(tx: Transaction, group_id: int) -> dict[int, Engagement]:
     """The organisations that are inactive in a group, and therefore not on its roll."""
     if not any(step.standing is Standing.INACTIVE for step in tx.standings.steps(group_id)):
         return {}
-    known = find_group_engagements(tx, group_id)
+    engagements = find_group_engagements(tx, group_id)
     return {
         organisation_id: e
-        for organisation_id, e in known.items()
+        for organisation_id, e in engagements.items()
         if find_standing(tx, e) is Standing.INACTIVE
     }
 
@@ -159,9 +159,11 @@ def list_periods(tx: Transaction) -> tuple[Period, ...]:
     return (*(Period(meeting.ends_at, meeting) for meeting in ended), last)
 
 
-def list_disclosed_votes(tx: Transaction, known: Iterable[Engagement]) -> frozenset[int]:
+def list_disclosed_votes(tx: Transaction, engagements: Iterable[Engagement]) -> frozenset[int]:
     """The votes among these acts whose results show who voted."""
-    numbers = {act.vote_id for engagement in known for act in engagement.acts if act.vote_id is not None}
+    numbers = {
+        act.vote_id for engagement in engagements for act in engagement.acts if act.vote_id is not None
+    }
     votes = (tx.votes.get(number) for number in numbers)
     return frozenset(
         v.id for v in votes if v and v.rule.secrecy is Secrecy.OPEN and v.state in COUNTED_STATES

@@ -38,7 +38,7 @@ def announce_call(ctx: Context, call: Call, before: Call | None = None) -> None:
         tx.slots.show(key, conversation.id)
     for step, at in (("live", call.starts_at - EARLY), ("over", call.ends_at)):
         tx.timers.set(join_key(key, call.revision, step), TimerKind.CALL_STEP, call.id, at)
-    was, readers = before.starts_at.isoformat() if before else "", _list_told(tx, call) - {ctx.member.id}
+    was, readers = before.starts_at.isoformat() if before else "", _list_readers(tx, call) - {ctx.member.id}
     deadline = min(call.starts_at, (before or call).starts_at)
     tell(tx, join_key(key, call.revision), CALL_NEWS, call.id, readers, was, deadline)
     refresh_call(tx, call.id)
@@ -51,7 +51,7 @@ def refresh_call(tx: Transaction, call_id: int) -> None:
     replan_prompts(tx)
 
 
-def _list_told(tx: Transaction, call: Call) -> set[int]:
+def _list_readers(tx: Transaction, call: Call) -> set[int]:
     """Who gets a private message: about a new call, people without a channel; about a change, everybody.
 
     An edited message in a channel notifies nobody.
@@ -70,7 +70,7 @@ def _list_reminded(tx: Transaction, matter: Matter, *_: object) -> Iterator[Reci
     if call := tx.calls.get(matter.subject_id):
         people = list_member_ids(tx, call.group_id)
         if call.starts_at - call.changed_at < FRESH:
-            people -= _list_told(tx, call)
+            people -= _list_readers(tx, call)
         yield from list_available(tx, people)
 
 

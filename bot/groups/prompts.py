@@ -50,7 +50,7 @@ REVIEWED_WITHIN = timedelta(weeks=8)
 def _ask_in_turn(tx: Transaction, matter: Matter, rule: PromptRule, history: History) -> Iterator[Recipient]:
     """Asks the leads first and, after two unanswered prompts, the next role in the rule that somebody has."""
     roles = (Role.LEAD.value, *rule.then)
-    rungs = ((role, held) for role in roles if (held := _holders(tx, matter.subject_id, role)))
+    rungs = ((role, held) for role in roles if (held := _list_holders(tx, matter.subject_id, role)))
     first, leads = next(rungs, (SECRETARY, []))
     if first == SECRETARY:
         return
@@ -64,7 +64,7 @@ def _ask_in_turn(tx: Transaction, matter: Matter, rule: PromptRule, history: His
         yield from (Recipient(member, since=was + timedelta(minutes=1)) for member in rung)
 
 
-def _holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
+def _list_holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
     """Who holds a role in a group, or the secretariat, without those who are away."""
     if role == SECRETARY:
         return [asked.member for asked in list_secretaries(tx)]
@@ -73,7 +73,7 @@ def _holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
     return [member for member in held if not member.find_absence_end(tx.now)]
 
 
-def _updates(tx: Transaction) -> Iterator[Matter]:
+def _list_due_reports(tx: Transaction) -> Iterator[Matter]:
     for meeting in meeting_facts.list_coming_meetings(tx):
         for group in list_reporting_groups(tx):
             yield Matter(group.id, EVER, meeting.starts_at)
@@ -91,7 +91,7 @@ UPDATE = Planned(
     linked=report_requests.render_report_request,
     answered=report_requests.render_sent_report,
     topic=lambda tx, prompt, speech: speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id)),
-    matters=_updates,
+    matters=_list_due_reports,
     asked=_list_late,
     whom="leads",
     why=lambda tx, prompt, _, speech: speech.text(
@@ -135,22 +135,22 @@ REPORT_TROUBLE = PromptKind("report-trouble", linked=report_requests.render_trou
 UPDATE_HIDDEN = PromptKind("update-hidden", updates.render_hidden)
 
 
-def _active_groups(tx: Transaction) -> list[Group]:
+def _list_active_groups(tx: Transaction) -> list[Group]:
     return [group for group in list_reporting_groups(tx) if group.state in ACTIVE_STATES]
 
 
-def _reviews(tx: Transaction) -> Iterator[Matter]:
+def _list_reviews(tx: Transaction) -> Iterator[Matter]:
     in_force = tx.mandates.all_current()
-    for group in _active_groups(tx):
+    for group in _list_active_groups(tx):
         mandate = in_force.get(group.id)
         if mandate and group.state is not GroupState.UNDER_REVIEW:
             due = find_review_date(mandate.since, tx.groups.steps(group.id), mandate.charter.review)
             yield Matter(group.id, due, due + REVIEWED_WITHIN)
 
 
-def _renewals(tx: Transaction) -> Iterator[Matter]:
+def _list_renewals(tx: Transaction) -> Iterator[Matter]:
     in_force = tx.mandates.all_current()
-    for group in _active_groups(tx):
+    for group in _list_active_groups(tx):
         mandate = in_force.get(group.id)
         over_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now
         if over_at > tx.now:
@@ -168,7 +168,7 @@ def _explain_mandate(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
 REVIEW_DUE = Planned(
     "review-due",
     reviews.render_review_request,
-    matters=_reviews,
+    matters=_list_reviews,
     asked=_ask_in_turn,
     whom="leads",
     why=_explain_mandate,
@@ -176,16 +176,16 @@ REVIEW_DUE = Planned(
 MANDATE_EXPIRING = Planned(
     "mandate-expiring",
     reviews.render_renewal_request,
-    matters=_renewals,
+    matters=_list_renewals,
     asked=_ask_in_turn,
     whom="leads",
     why=_explain_mandate,
 )
 
 
-def _vacancies(tx: Transaction) -> Iterator[Matter]:
+def _list_vacancies(tx: Transaction) -> Iterator[Matter]:
     """Groups without a lead or focal point, before the next meeting."""
-    lacking = [group for group in _active_groups(tx) if list_vacant_roles(tx, group)]
+    lacking = [group for group in _list_active_groups(tx) if list_vacant_roles(tx, group)]
     for meeting in meeting_facts.list_coming_meetings(tx)[:1]:
         yield from (Matter(group.id, EVER, meeting.starts_at) for group in lacking)
 
@@ -193,7 +193,7 @@ def _vacancies(tx: Transaction) -> Iterator[Matter]:
 ROLE_VACANT = Planned(
     "role-vacant",
     render_vacancy,
-    matters=_vacancies,
+    matters=_list_vacancies,
     asked=list_secretaries,
     whom="secretary",
     why=explain_secretariat,

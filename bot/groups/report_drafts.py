@@ -20,8 +20,8 @@ from bot.views import plain
 
 def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> tuple[Statement, str]:
     """What the form for a report begins with, and a sentence that says where this comes from."""
-    if kept := tx.report_drafts.get(group.id, meeting.id):
-        return kept, speech.words("Your draft is not sent yet.")
+    if draft := tx.report_drafts.get(group.id, meeting.id):
+        return draft, speech.words("Your draft is not sent yet.")
     report = tx.updates.find_report(group.id, meeting.id)
     if report and report.text:
         return report.statement, speech.words("You can change it until the meeting begins.")

@@ -28,8 +28,8 @@ from bot.ports.timers import TimerKind
 def plan_standing(tx: Transaction, meeting: Meeting) -> None:
     """Sets the timers for warnings before a meeting and for changes after it. Harmless if called again."""
     occurrence = join_key("standing", meeting.id, f"{meeting.starts_at:%Y-%m-%dT%H:%M}")
-    warned = meeting.starts_at - tx.community.standing.warning
-    tx.timers.set(join_key(occurrence, "warn"), TimerKind.STANDING_WARN, meeting.id, warned)
+    warn_at = meeting.starts_at - tx.community.standing.warning
+    tx.timers.set(join_key(occurrence, "warn"), TimerKind.STANDING_WARN, meeting.id, warn_at)
     tx.timers.set(join_key(occurrence, "settle"), TimerKind.STANDING_SETTLE, meeting.id, meeting.ends_at)
 
 
@@ -41,7 +41,7 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
         return
     if not meeting.starts_at - rule.warning <= tx.now < meeting.starts_at:
         return
-    for group, engagement in _all_engagements(tx):
+    for group, engagement in _list_engagements(tx):
         at_risk = find_standing(tx, engagement) is Standing.AT_RISK
         if (
             at_risk
@@ -49,11 +49,11 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
             and not is_warned(engagement, meeting)
         ):
             step = StandingStep(engagement.organisation_id, Standing.AT_RISK, tx.now, meeting.id)
-            _take(tx, group, step)
+            _record_step(tx, group, step)
             key = join_key("standing-risk", group.id, step.organisation_id, meeting.id)
-            told = list_representative_ids(tx, group.id, step.organisation_id)
+            readers = list_representative_ids(tx, group.id, step.organisation_id)
             unit = organisation_unit(step.organisation_id)
-            tell(tx, key, STANDING_RISK, group.id, told, unit, meeting.starts_at)
+            tell(tx, key, STANDING_RISK, group.id, readers, unit, meeting.starts_at)
 
 
 def settle_standings(tx: Transaction, meeting_id: int) -> None:
@@ -66,18 +66,20 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
         key = join_key("standing", meeting_id, "settle", other.id, f"{other.ends_at:%Y-%m-%dT%H:%M}")
         tx.timers.set(key, TimerKind.STANDING_SETTLE, meeting_id, other.ends_at)
         return
-    for group, engagement in _all_engagements(tx):
+    for group, engagement in _list_engagements(tx):
         if becomes_inactive(engagement, tx.community.standing, meeting, tx.now):
             step = StandingStep(engagement.organisation_id, Standing.INACTIVE, tx.now, meeting.id)
-            _take(tx, group, step)
+            _record_step(tx, group, step)
             key = join_key("standing-inactive", group.id, step.organisation_id, meeting.id)
             leads = list_lead_ids(tx, group.id)
-            told = leads | list_representative_ids(tx, group.id, step.organisation_id)
+            readers = leads | list_representative_ids(tx, group.id, step.organisation_id)
             until = tx.now + TOLD_WITHIN
-            tell(tx, key, STANDING_INACTIVE, group.id, told, organisation_unit(step.organisation_id), until)
+            tell(
+                tx, key, STANDING_INACTIVE, group.id, readers, organisation_unit(step.organisation_id), until
+            )
 
 
-def _all_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
+def _list_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
     """The engagements of organisations that have a vote to lose."""
     for group in filter(has_standing, tx.groups.all()):
         for engagement in find_group_engagements(tx, group.id).values():
@@ -85,7 +87,7 @@ def _all_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
                 yield group, engagement
 
 
-def _take(tx: Transaction, group: Group, step: StandingStep) -> None:
+def _record_step(tx: Transaction, group: Group, step: StandingStep) -> None:
     tx.standings.add_step(group.id, step)
     payload = {"organisation": step.organisation_id, "standing": step.standing.value}
     tx.log.append("standing", Key.GROUP.of(group.id), payload)

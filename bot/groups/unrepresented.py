@@ -34,8 +34,8 @@ def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
     leads = {m.member_id for m in memberships if m.role in LEADING and m.until is None}
     for last in (m for m in find_last_representatives(memberships, since) if m.until == since):
         delegates = {d.member_id for d in tx.delegations.of_organisation(last.organisation_id)}
-        told, unit = leads | delegates, organisation_unit(last.organisation_id)
-        tell(tx, join_key("left-group", last.id), NOT_REPRESENTED, group_id, told, unit)
+        readers, unit = leads | delegates, organisation_unit(last.organisation_id)
+        tell(tx, join_key("left-group", last.id), NOT_REPRESENTED, group_id, readers, unit)
         tx.log.append(
             "organisation-left-group", Key.GROUP.of(group_id), {"organisation": last.organisation_id}
         )

@@ -18,19 +18,19 @@ def start_mandates(tx: Transaction, member_id: int) -> None:
     """Gives somebody who has come the mandates for which they were named, and tells their colleagues."""
     if not tx.accounts.of_member(member_id):
         return
-    for held in tx.delegations.take_over(member_id):
-        details = {"member": member_id, "rank": held.rank.value}
-        tx.log.append("delegate-arrived", Key.ORGANISATION.of(held.organisation_id), details, member_id)
-        tell_about_delegate(tx, held, {member_id})
+    for mandate in tx.delegations.take_over(member_id):
+        details = {"member": member_id, "rank": mandate.rank.value}
+        tx.log.append("delegate-arrived", Key.ORGANISATION.of(mandate.organisation_id), details, member_id)
+        tell_about_delegate(tx, mandate, {member_id})
 
 
-def tell_about_delegate(tx: Transaction, held: Delegation, informed: Collection[int]) -> None:
+def tell_about_delegate(tx: Transaction, mandate: Delegation, informed: Collection[int]) -> None:
     """Tells the people of an organisation who votes for it now, and gives the new delegate a summary."""
-    organisation = tx.organisations.get(held.organisation_id)
-    told = {m.id for m in list_people_of(tx, organisation)} - {held.member_id, *informed}
-    tell(tx, join_key("delegate", held.id, held.reference), DELEGATE, organisation.id, told)
-    key = join_key("handover", "delegation", held.id)
-    tell(tx, key, HANDOVER_ORGANISATION, organisation.id, [held.member_id])
+    organisation = tx.organisations.get(mandate.organisation_id)
+    readers = {m.id for m in list_people_of(tx, organisation)} - {mandate.member_id, *informed}
+    tell(tx, join_key("delegate", mandate.id, mandate.reference), DELEGATE, organisation.id, readers)
+    key = join_key("handover", "delegation", mandate.id)
+    tell(tx, key, HANDOVER_ORGANISATION, organisation.id, [mandate.member_id])
 
 
 def find_present_holder(

@@ -58,9 +58,11 @@ def cancel_erasure(tx: Transaction, person: Member, by: int | None) -> bool:
 
 def spare_if_needed(tx: Transaction, member_id: int) -> bool:
     """Cancels the erasure of the last secretary, or of somebody active since. Returns whether it did."""
-    asked = tx.erasures.get(member_id)
-    seen = asked and asked.asked_by is None and member_id not in tx.retention.list_inactive(asked.asked_at)
-    return bool(seen or is_last_secretary(tx, member_id)) and cancel_erasure(
+    erasure = tx.erasures.get(member_id)
+    has_returned = (
+        erasure and erasure.asked_by is None and member_id not in tx.retention.list_inactive(erasure.asked_at)
+    )
+    return bool(has_returned or is_last_secretary(tx, member_id)) and cancel_erasure(
         tx, tx.people.member(member_id), None
     )
 
@@ -73,25 +75,25 @@ def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
     return tx.erasures.find_mentions(member_id, MANY)
 
 
-def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], words: Speeches) -> None:
-    gone = tx.erasures.replace_name(member_id, mentions, _name_nobody(tx, words))
-    if gone:
-        tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, gone))})
+def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], speeches: Speeches) -> None:
+    entries = tx.erasures.replace_name(member_id, mentions, _name_former_member(tx, speeches))
+    if entries:
+        tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, entries))})
 
 
-def erase_member(tx: Transaction, member_id: int, words: Speeches) -> None:
+def erase_member(tx: Transaction, member_id: int, speeches: Speeches) -> None:
     """Ends everything that a member holds, as if they left, and erases their data."""
     person = tx.people.member(member_id)
     if person.organisation_id is not None:
-        leave_organisation(tx, person, tx.organisations.get(person.organisation_id), words, person.id)
+        leave_organisation(tx, person, tx.organisations.get(person.organisation_id), speeches, person.id)
     tx.people.remove_roles(person.id)
-    tx.erasures.forget(person.id, _name_nobody(tx, words))
+    tx.erasures.forget(person.id, _name_former_member(tx, speeches))
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
 
 
-def _name_nobody(tx: Transaction, words: Speeches) -> str:
+def _name_former_member(tx: Transaction, speeches: Speeches) -> str:
     """The text that replaces a name, in the community's first language."""
-    return words(tx.community.languages[0]).words("Former member")
+    return speeches(tx.community.languages[0]).words("Former member")
 
 
 def erase_expired(tx: Transaction) -> None:

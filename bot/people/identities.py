@@ -23,8 +23,8 @@ from bot.requests import Hints, Request
 
 
 def invent_name(platform: Platform, speeches: Speeches, language: str) -> str:
-    called = "Plenary" if platform is Platform.WEB else platform.value.capitalize()
-    return speeches(language).words("Somebody on {platform}", platform=called)
+    name = "Plenary" if platform is Platform.WEB else platform.value.capitalize()
+    return speeches(language).words("Somebody on {platform}", platform=name)
 
 
 def rename_ids(tx: Transaction, speeches: Speeches) -> None:
@@ -75,53 +75,53 @@ def _add_member(tx: Transaction, request: Request, speeches: Speeches) -> None:
     tx.accounts.introduce(request.identity, member.id, replace(hints, name=name, mail=""))
 
 
-def _update_profile(tx: Transaction, met: KnownPerson, before: Hints, now: Hints) -> KnownPerson:
+def _update_profile(tx: Transaction, sender: KnownPerson, before: Hints, now: Hints) -> KnownPerson:
     """Updates the profile with new data from the platform, except fields that were set here."""
     was = {
-        "name": before.name or met.identity.key.user,  # people without a name were called by their id
+        "name": before.name or sender.identity.key.user,  # people without a name were called by their id
         "zone": before.zone or tx.community.zone,
         "mail": before.mail,
     }
     says = {
         "name": now.name,
         "zone": now.zone if zones.is_known(now.zone) else "",
-        "mail": now.mail if met.admitted else "",
+        "mail": now.mail if sender.admitted else "",
     }
-    changes = find_profile_changes(met.member, was, says)
+    changes = find_profile_changes(sender.member, was, says)
     if not changes:
-        return met
-    tx.people.set(met.member.id, **changes)
-    return replace(met, member=tx.people.member(met.member.id))
+        return sender
+    tx.people.set(sender.member.id, **changes)
+    return replace(sender, member=tx.people.member(sender.member.id))
 
 
-def _recognise(tx: Transaction, met: KnownPerson, request: Request) -> KnownPerson:
+def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
     """Merges the sender with a listed person who has their mail address, or asks the secretariat if in doubt.
 
     This happens until the person is confirmed, because a list may be loaded later, and whenever the address
     changes.
     """
-    new = met.before is not None and met.before.mail != request.hints.mail
-    if met.member.organisation_id is not None and not new:
-        return met
-    others = [m for m in tx.people.find_by_address(request.hints.mail) if m.id != met.member.id]
-    owner = find_account_owner(tx, met.identity)
-    alike = {
-        m.id: compare_members(met.member, m, has_account=bool(tx.accounts.of_member(m.id)), said_by=owner)
+    is_new_address = sender.before is not None and sender.before.mail != request.hints.mail
+    if sender.member.organisation_id is not None and not is_new_address:
+        return sender
+    others = [m for m in tx.people.find_by_address(request.hints.mail) if m.id != sender.member.id]
+    owner = find_account_owner(tx, sender.identity)
+    likeness = {
+        m.id: compare_members(sender.member, m, has_account=bool(tx.accounts.of_member(m.id)), said_by=owner)
         for m in others
     }
-    like = [m for m in others if alike[m.id] is not Likeness.OTHER]
-    if len(like) == 1 and alike[like[0].id] is Likeness.SAME:
+    candidates = [m for m in others if likeness[m.id] is not Likeness.OTHER]
+    if len(candidates) == 1 and likeness[candidates[0].id] is Likeness.SAME:
         if tx.is_snapshot:
             raise NotIntroduced
         try:
-            kept = join_members(tx, met.member, like[0], like[0].id)
+            kept = join_members(tx, sender.member, candidates[0], candidates[0].id)
         except Refusal:  # both can vote in an open vote; it is tried again later
-            return met
-        return replace(met, member=kept, identity=replace(met.identity, member_id=kept.id))
-    asked = {posted.prompt.unit for posted in tx.deliveries.list_about((SAME_PERSON.name,), met.member.id)}
-    for other in like:
+            return sender
+        return replace(sender, member=kept, identity=replace(sender.identity, member_id=kept.id))
+    asked = {posted.prompt.unit for posted in tx.deliveries.list_about((SAME_PERSON.name,), sender.member.id)}
+    for other in candidates:
         if str(other.id) not in asked:
             if tx.is_snapshot:
                 raise NotIntroduced
-            ask_whether_same(tx, met.member, other)
-    return met
+            ask_whether_same(tx, sender.member, other)
+    return sender

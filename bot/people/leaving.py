@@ -42,23 +42,23 @@ def leave_organisation(
     tx: Transaction, person: Member, organisation: Organisation, speeches: Speeches, by: int | None
 ) -> None:
     """Ends everything that depended on the organisation, and tells the people concerned except `by`."""
-    told = {person.id} if organisation.unlisted else _list_told(tx, person, organisation)
+    readers = {person.id} if organisation.unlisted else _list_readers(tx, person, organisation)
     actions = list_own_actions(tx, person)
     # First, because it may wait for an election, and everything else should end at one instant.
     leave_elections(tx, person.id, speeches)
     tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
     tx.delegations.end_all(person.id)
     groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.memberships.of_member(person.id)}
-    missed = any(m.role in IN_CHARGE for m in tx.memberships.of_member(person.id))
+    was_in_charge = any(m.role in IN_CHARGE for m in tx.memberships.of_member(person.id))
     for group in groups.values():
         leave_group(tx, group, person.id)
     vacated = [seat for seat in tx.seats.vacate(person.id) if seat.holder_id == person.id]
     if not tx.people.remove_roles(person.id):
         raise _build_last_refusal()
     secretaries = set(list_secretary_ids(tx)) - {person.id}
-    told |= secretaries if missed else set()
+    readers |= secretaries if was_in_charge else set()
     key = join_key("left", person.id, organisation.id, tx.now)
-    tell(tx, key, LEFT, person.id, told - {by}, organisation_unit(organisation.id))
+    tell(tx, key, LEFT, person.id, readers - {by}, organisation_unit(organisation.id))
     for action in actions:
         tell(tx, join_key(key, Key.ACTION.of(action.id)), ACTION_OWNERLESS, action.id, secretaries)
     for seat in vacated:
@@ -95,8 +95,8 @@ def end_organisation(tx: Transaction, organisation: Organisation, speeches: Spee
     )
 
 
-def _list_told(tx: Transaction, person: Member, organisation: Organisation) -> set[int]:
+def _list_readers(tx: Transaction, person: Member, organisation: Organisation) -> set[int]:
     """The members to tell: the people of the organisation and of all others for which the person voted."""
     mandated = {d.organisation_id for d in tx.delegations.of_member(person.id)}
     concerned = map(tx.organisations.get, sorted(mandated | {organisation.id}))
-    return {member.id for organisation_id in concerned for member in list_people_of(tx, organisation_id)}
+    return {member.id for represented in concerned for member in list_people_of(tx, represented)}

@@ -35,8 +35,8 @@ def ask_to_admit(tx: Transaction, connection: Connection, name: str) -> Tenant:
     tx.tenants.save_name(*connection, name)
     tenant = expect(tx.tenants.get(*connection))
     if tenant.admitted_at is None:
-        keepers = [asked.member.id for asked in list_secretaries(tx)]
-        tell(tx, join_key("installed", tenant.id), WORKSPACE_WAITS, tenant.id, keepers)
+        secretaries = [asked.member.id for asked in list_secretaries(tx)]
+        tell(tx, join_key("installed", tenant.id), WORKSPACE_WAITS, tenant.id, secretaries)
     return tenant
 
 
@@ -64,10 +64,17 @@ def leave_conversation(tx: Transaction, by: IdentityKey, here: ConversationKey) 
 def tell_about_cuts(tx: Transaction) -> None:
     """Tells the secretariat once about each cut connection, and has reminders planned for substitutes."""
     replan_prompts(tx)
-    keepers = [asked.member.id for asked in list_secretaries(tx)]
+    secretaries = [asked.member.id for asked in list_secretaries(tx)]
     for (platform, tenant), cut in tx.senders.list_broken().items():
         place = join_key(platform.value, tenant)
-        tell(tx, join_key("cut", place, f"{cut.since:%Y-%m-%dT%H:%M:%S}"), CONNECTION_CUT, 0, keepers, place)
+        tell(
+            tx,
+            join_key("cut", place, f"{cut.since:%Y-%m-%dT%H:%M:%S}"),
+            CONNECTION_CUT,
+            0,
+            secretaries,
+            place,
+        )
 
 
 def warn_about_secrets(tx: Transaction) -> None:

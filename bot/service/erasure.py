@@ -91,7 +91,7 @@ async def erase_due_people(store: Store, words: Speeches, url: str) -> None:
             if mentions == before:
                 break
             before = mentions
-            await store.run(partial(erasure.remove_name, member_id=who, mentions=mentions, words=words))
+            await store.run(partial(erasure.remove_name, member_id=who, mentions=mentions, speeches=words))
         await store.run(partial(_forget_member, who=who, shown=shown, words=words))
 
 

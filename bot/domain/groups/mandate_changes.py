@@ -54,7 +54,7 @@ def _find_changes(before: Charter, after: Charter, language: str) -> Iterator[Ch
         (CharterPart.PLAN, before.plan, after.plan),
     ):
         if old != new:
-            yield Change(part, _source(old, language), _source(new, language))
+            yield Change(part, _write_source(old, language), _write_source(new, language))
     yield from _compare_numbered(
         CharterPart.OBJECTIVE,
         {o.number: o.texts for o in before.objectives},
@@ -81,7 +81,7 @@ def _add_due_day(titles: Names, due: str) -> Names:
     return tuple((language, title + due) for language, title in titles)
 
 
-def _source(source: Source | None, language: str) -> str:
+def _write_source(source: Source | None, language: str) -> str:
     return f"{choose_name(source.titles, language)} {source.url}".strip() if source else ""
 
 

@@ -44,12 +44,12 @@ def write_charter_fields(charter: Charter, language: str) -> dict[str, str]:
         "end": str(charter.end) if charter.end != date.min else "",
         "review": str(charter.review // _WEEK),
         "units": str(charter.minimum_units),
-        "pillar": _source_line(charter.pillar, language),
-        "plan": _source_line(charter.plan, language),
+        "pillar": _write_source(charter.pillar, language),
+        "plan": _write_source(charter.plan, language),
     }
 
 
-def _source_line(source: Source | None, language: str) -> str:
+def _write_source(source: Source | None, language: str) -> str:
     return f"{dict(source.titles).get(language, '')} {source.url}".strip() if source else ""
 
 
@@ -59,20 +59,20 @@ def revise_charter(base: Charter, fields: Fields, original: str, earlier: Iterab
     A changed text loses its translations, which would be outdated. Numbers of `earlier` objectives and
     deliverables are never reused.
     """
-    ever = (base, *earlier)
+    versions = (base, *earlier)
     drafted = replace(
         base,
-        purpose=_keep_or_replace(base.purpose, original, _purpose(fields, base, original)),
-        objectives=_objectives(base, fields, original, ever),
-        deliverables=_deliverables(base, fields, original, ever),
-        start=_day(fields, "start", base.start),
-        end=_day(fields, "end", base.end),
-        review=_number(fields, "review", base.review // _WEEK, MOST_WEEKS) * _WEEK
+        purpose=_keep_or_replace(base.purpose, original, _read_purpose(fields, base, original)),
+        objectives=_read_objectives(base, fields, original, versions),
+        deliverables=_read_deliverables(base, fields, original, versions),
+        start=_read_day_field(fields, "start", base.start),
+        end=_read_day_field(fields, "end", base.end),
+        review=_read_number_field(fields, "review", base.review // _WEEK, MOST_WEEKS) * _WEEK
         if "review" in fields
         else base.review,
-        minimum_units=_number(fields, "units", base.minimum_units, MOST_UNITS),
-        pillar=_source(fields, "pillar", base.pillar, original),
-        plan=_source(fields, "plan", base.plan, original),
+        minimum_units=_read_number_field(fields, "units", base.minimum_units, MOST_UNITS),
+        pillar=_read_source(fields, "pillar", base.pillar, original),
+        plan=_read_source(fields, "plan", base.plan, original),
     )
     if drafted.end <= drafted.start:
         raise Refusal(
@@ -84,34 +84,34 @@ def revise_charter(base: Charter, fields: Fields, original: str, earlier: Iterab
     return drafted
 
 
-def _purpose(fields: Fields, base: Charter, original: str) -> str:
+def _read_purpose(fields: Fields, base: Charter, original: str) -> str:
     purpose = " ".join(fields.get("purpose", dict(base.purpose).get(original, "")).split())
     if not purpose:
         raise Refusal("A mandate needs a purpose.", remedy="One sentence is enough.")
     return _refuse_too_long(purpose)
 
 
-def _objectives(
-    base: Charter, fields: Fields, original: str, ever: Iterable[Charter]
+def _read_objectives(
+    base: Charter, fields: Fields, original: str, versions: Iterable[Charter]
 ) -> tuple[Objective, ...]:
     if "objectives" not in fields and base.objectives:
         return base.objectives
     known = {o.number: o.texts for o in base.objectives}
-    used = max((o.number for charter in ever for o in charter.objectives), default=0)
+    used = max((o.number for charter in versions for o in charter.objectives), default=0)
     lines = _number_lines(fields.get("objectives", "").splitlines(), known, used, original)
     if not lines:
         raise Refusal("A mandate needs an objective.", remedy="Write one per line.")
     return tuple(Objective(n, _keep_or_replace(known.get(n, ()), original, text)) for n, text in lines)
 
 
-def _deliverables(
-    base: Charter, fields: Fields, original: str, ever: Iterable[Charter]
+def _read_deliverables(
+    base: Charter, fields: Fields, original: str, versions: Iterable[Charter]
 ) -> tuple[Deliverable, ...]:
     if "deliverables" not in fields:
         return base.deliverables
     known = {d.number: d.titles for d in base.deliverables}
-    used = max((d.number for charter in ever for d in charter.deliverables), default=0)
-    dated = list(parse_deliverables(fields["deliverables"]))
+    used = max((d.number for charter in versions for d in charter.deliverables), default=0)
+    dated = list(_parse_deliverables(fields["deliverables"]))
     lines = _number_lines((title for title, _ in dated), known, used, original)
     return tuple(
         Deliverable(n, _keep_or_replace(known.get(n, ()), original, title), due)
@@ -119,7 +119,7 @@ def _deliverables(
     )
 
 
-def parse_deliverables(text: str) -> Iterator[tuple[str, date]]:
+def _parse_deliverables(text: str) -> Iterator[tuple[str, date]]:
     """Reads the titles and due days of deliverables. Refuses a title without a day."""
     at = 0
     for match in _PROMISED.finditer(text):
@@ -141,7 +141,7 @@ def _number_lines(
     """Numbers the lines: by the number at the beginning, by equal text, or with a new number."""
     texts = {dict(names).get(original): number for number, names in known.items()}
     numbered: dict[int, str] = {}
-    for line in _lines(lines):
+    for line in _clean_lines(lines):
         mark = _NUMBERED.fullmatch(line)
         number, text = (int(mark[1]), mark[2]) if mark else (texts.get(line, 0), line)
         if number not in known or number in numbered:
@@ -152,7 +152,7 @@ def _number_lines(
     return list(numbered.items())
 
 
-def _lines(lines: Iterable[str]) -> Iterator[str]:
+def _clean_lines(lines: Iterable[str]) -> Iterator[str]:
     for line in lines:
         if words := " ".join(line.split()).lstrip("•*- "):
             yield words
@@ -174,7 +174,7 @@ def _refuse_too_long(text: str) -> str:
     return text
 
 
-def _day(fields: Fields, name: str, before: date) -> date:
+def _read_day_field(fields: Fields, name: str, before: date) -> date:
     return read_day(fields.get(name, "")) if name in fields or before == date.min else before
 
 
@@ -187,14 +187,14 @@ def read_day(words: str) -> date:
         ) from None
 
 
-def _number(fields: Fields, name: str, before: int, most: int) -> int:
+def _read_number_field(fields: Fields, name: str, before: int, most: int) -> int:
     words = fields.get(name, str(before)).strip()
     if not 1 <= read_number(words) <= most:
         raise Refusal("“{words}” is not a number from 1 to {most}.", words=words, most=most)
     return read_number(words)
 
 
-def _source(fields: Fields, name: str, before: Source | None, original: str) -> Source | None:
+def _read_source(fields: Fields, name: str, before: Source | None, original: str) -> Source | None:
     if name not in fields:
         return before
     match = _SOURCE.fullmatch(" ".join(fields[name].split()))
@@ -208,8 +208,8 @@ def _source(fields: Fields, name: str, before: Source | None, original: str) -> 
 
 def translate_charter(base: Charter, fields: Fields, language: str) -> Charter:
     """Sets the texts of another language than the original; an empty text deletes the translation."""
-    objectives = _by_number(fields, "objectives", [o.number for o in base.objectives])
-    deliverables = _by_number(fields, "deliverables", [d.number for d in base.deliverables])
+    objectives = _read_translations(fields, "objectives", [o.number for o in base.objectives])
+    deliverables = _read_translations(fields, "deliverables", [d.number for d in base.deliverables])
     return replace(
         base,
         purpose=_set_language(base.purpose, language, " ".join(fields.get("purpose", "").split())),
@@ -226,10 +226,10 @@ def translate_charter(base: Charter, fields: Fields, language: str) -> Charter:
     )
 
 
-def _by_number(fields: Fields, name: str, numbers: Sequence[int]) -> dict[int, str]:
+def _read_translations(fields: Fields, name: str, numbers: Sequence[int]) -> dict[int, str]:
     """The translations by the number at their beginning, or in order. Due days are ignored."""
     texts: dict[int, str] = {}
-    for line in _lines(fields.get(name, "").splitlines()):
+    for line in _clean_lines(fields.get(name, "").splitlines()):
         undated = promise[1] if (promise := _PROMISED.fullmatch(line)) else line
         mark = _NUMBERED.fullmatch(undated)
         following = next((n for n in numbers if n not in texts), 0)

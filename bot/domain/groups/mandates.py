@@ -66,19 +66,19 @@ class DeliverableProgress:
 
 def sort_deliverables(mandate: Mandate, now: datetime, zone: str) -> DeliverableProgress:
     """The progress now; a deliverable is overdue after the end of its day in the community's time zone."""
-    every = sorted(mandate.charter.deliverables, key=lambda d: (d.due, d.number))
-    left = [d for d in every if d.number not in mandate.delivered]
-    late = [d for d in left if now >= end_of(d.due, zone)]
+    deliverables = sorted(mandate.charter.deliverables, key=lambda d: (d.due, d.number))
+    undelivered = [d for d in deliverables if d.number not in mandate.delivered]
+    late = [d for d in undelivered if now >= end_of(d.due, zone)]
     return DeliverableProgress(
-        done=tuple(d for d in every if d.number in mandate.delivered),
+        done=tuple(d for d in deliverables if d.number in mandate.delivered),
         overdue=tuple(late),
-        to_come=tuple(d for d in left if d not in late),
+        to_come=tuple(d for d in undelivered if d not in late),
     )
 
 
 def find_version_at(versions: Sequence[Mandate], at: datetime) -> Mandate | None:
     """The version in force at a time, from all, oldest first. The first also counts for older updates."""
-    began = [one for one in versions if one.since <= at] or versions[:1]
+    began = [version for version in versions if version.since <= at] or versions[:1]
     return began[-1] if began else None
 
 

@@ -108,7 +108,7 @@ def find_lapse_time(engagement: Engagement, rule: StandingRule) -> datetime:
 
 def find_override(engagement: Engagement, now: datetime) -> StandingStep | None:
     """The override that is valid now. “Inactive” ends with the organisation's next act."""
-    last = _last_change(engagement)
+    last = _find_last_change(engagement)
     if last is None or last.until is None or last.until <= now:
         return None
     ended = last.standing is Standing.INACTIVE and engagement.has_acted_since(last.at)
@@ -126,14 +126,14 @@ def calculate_standing(
     return Standing.AT_RISK if _is_at_risk(engagement, rule, coming, now) else Standing.ACTIVE
 
 
-def _last_change(engagement: Engagement) -> StandingStep | None:
+def _find_last_change(engagement: Engagement) -> StandingStep | None:
     """The last step except warnings."""
     return next((s for s in reversed(engagement.steps) if s.standing is not Standing.AT_RISK), None)
 
 
 def _is_still_inactive(engagement: Engagement, rule: StandingRule) -> bool:
     """Whether it became inactive after a meeting and still is, considering acts that became known later."""
-    last = _last_change(engagement)
+    last = _find_last_change(engagement)
     if last is None or last.standing is not Standing.INACTIVE or last.member_id is not None:
         return False
     return not engagement.has_acted_since(last.at) and find_lapse_time(engagement, rule) <= last.at

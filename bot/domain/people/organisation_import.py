@@ -138,9 +138,9 @@ def _read_cell(cell: str) -> str:
 
 def _suggest_word(word: str, among: Iterable[str]) -> Phrase:
     """Suggests the nearest known word, or lists all of them."""
-    known = tuple(among)
-    near = find_nearest(word, known)
-    return _ask_if_meant(near) if near else phrase("known here: {words}", words=", ".join(known))
+    words = tuple(among)
+    near = find_nearest(word, words)
+    return _ask_if_meant(near) if near else phrase("known here: {words}", words=", ".join(words))
 
 
 def _ask_if_meant(near: str) -> Phrase:

@@ -106,7 +106,7 @@ def find_profile_changes(member: Member, before: Mapping[str, str], now: Mapping
 
 
 def merge_profiles(gone: Member, kept: Member, *, listed: bool) -> dict[str, str]:
-    """The fields that `kept` takes from `gone` when they are merged. `listed` says that `kept` had no account.
+    """The fields that `kept` takes from `gone` in a merge. `listed` says that `kept` had no account.
 
     Fields that somebody set come first, then guesses from an account, then guesses from a list.
     """

@@ -34,12 +34,12 @@ def _list_gaps(tx: Transaction, group: Group, speech: Speech) -> Iterator[Spans]
         yield speech.say(_MEANS[group.state])
     if group.state is GroupState.PROPOSED:
         return
-    yield from _mandate_gaps(tx, find_mandate_life(tx, group), speech)
+    yield from _list_mandate_gaps(tx, find_mandate_life(tx, group), speech)
     for role in list_vacant_roles(tx, group):
         yield speech.say("It has no {role}.", role=speech.name("role", role.value))
 
 
-def _mandate_gaps(tx: Transaction, life: GroupLife, speech: Speech) -> Iterator[Spans]:
+def _list_mandate_gaps(tx: Transaction, life: GroupLife, speech: Speech) -> Iterator[Spans]:
     if life.mandate is None:
         return
     charter = life.mandate.charter
@@ -87,7 +87,7 @@ def render_ending(tx: Transaction, group: Group, speech: Speech) -> list[Element
     if group.state not in ENDED_STATES or decided is None:
         return []
     body: list[Element] = [
-        speech.paragraph(*_state_meaning(tx, group, speech), style=Style.NOTICE),
+        speech.paragraph(*_explain_state(tx, group, speech), style=Style.NOTICE),
         render_decision(decided.at, decided.decision, speech),
     ]
     if decided.report:
@@ -97,7 +97,7 @@ def render_ending(tx: Transaction, group: Group, speech: Speech) -> list[Element
     return body
 
 
-def _state_meaning(tx: Transaction, group: Group, speech: Speech) -> Spans:
+def _explain_state(tx: Transaction, group: Group, speech: Speech) -> Spans:
     if group.state not in WINDING_UP:
         return speech.say(_MEANS[group.state])
     waiting = ", ".join(str(vote.id) for vote in tx.votes.open_in(group.id))
@@ -113,8 +113,8 @@ def render_new_state(
     group = tx.groups.get(prompt.subject_id)
     if group.state is not state:
         return None
-    called = speech.name("group state", state.value)
-    title = speech.words("{group}: {state}", group=group, state=called)
+    state_name = speech.name("group state", state.value)
+    title = speech.words("{group}: {state}", group=group, state=state_name)
     buttons = [speech.button("Show the group", "show", group.slug)]
     if group.state is GroupState.PROPOSED:
         buttons.append(speech.button("Approve it", "group", group.slug, "approve", style=Style.PRIMARY))
@@ -124,7 +124,7 @@ def render_new_state(
 
 def render_last_step(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
     body: list[Element] = (
-        [] if group.state in WAITING else [speech.paragraph(*_state_meaning(tx, group, speech))]
+        [] if group.state in WAITING else [speech.paragraph(*_explain_state(tx, group, speech))]
     )
     step = next(reversed(tx.groups.steps(group.id)), None)
     if step and step.decision:
@@ -135,8 +135,8 @@ def render_last_step(tx: Transaction, group: Group, speech: Speech) -> list[Elem
 
 
 def render_steps(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
-    taken = tx.groups.steps(group.id)[-MOST_STEPS:]
-    if not taken:
+    steps = tx.groups.steps(group.id)[-MOST_STEPS:]
+    if not steps:
         return []
     lines = (
         join_facts(
@@ -145,7 +145,7 @@ def render_steps(tx: Transaction, group: Group, speech: Speech) -> list[Element]
             (tx.people.member(step.member_id).name if step.member_id else speech.words("by itself"),),
             tuple(filter(None, (step.decision or step.reason,))),
         )
-        for step in taken
+        for step in steps
     )
     return [speech.text("Life of the group", Style.HEADING), *(speech.paragraph(*line) for line in lines)]
 

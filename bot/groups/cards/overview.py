@@ -46,9 +46,9 @@ def render_mandate(tx: Transaction, group: Group, speech: Speech, url: str) -> l
     charter = in_force.charter
     body.append(speech.paragraph(*choose_text(charter.purpose, speech)))
     body += [render_objective(objective, speech) for objective in charter.objectives]
-    come = sort_deliverables(in_force, tx.now, tx.community.zone)
-    if come.total:
-        body.append(build_progress_chart(come, speech))
+    progress = sort_deliverables(in_force, tx.now, tx.community.zone)
+    if progress.total:
+        body.append(build_progress_chart(progress, speech))
     body.append(speech.text("Mandate until {end}.", Style.MUTED, end=charter.end))
     return [
         *body,
@@ -66,10 +66,10 @@ def _list_facts(group: Group, memberships: Iterable[Membership], speech: Speech)
 def render_outputs(tx: Transaction, group: Group, speech: Speech, url: str) -> list[Element]:
     """The newest outputs; the command “outputs” shows all."""
     outputs = tx.outputs.list_latest(group.id)
-    shown: list[Element] = [speech.text("Outputs", Style.HEADING)] if outputs else []
+    body: list[Element] = [speech.text("Outputs", Style.HEADING)] if outputs else []
     for output in outputs[:MOST_OUTPUTS]:
-        shown += endorsements.render_output(tx, output, speech, url)
-    return shown
+        body += endorsements.render_output(tx, output, speech, url)
+    return body
 
 
 def render_summary(tx: Transaction, group: Group, speech: Speech, *, names: bool) -> list[Element]:
@@ -96,7 +96,7 @@ def render_people(tx: Transaction, group: Group, speech: Speech) -> list[Element
     people: dict[int, list[Membership]] = {}
     for held in sorted(tx.memberships.of_group(group.id), key=lambda held: held.role not in IN_CHARGE):
         people.setdefault(held.member_id, []).append(held)
-    body: list[Element] = [_table(tx, list(people.values())[:MOST_PEOPLE], speech)] if people else []
+    body: list[Element] = [_build_table(tx, list(people.values())[:MOST_PEOPLE], speech)] if people else []
     body += speech.count_more(len(people) - MOST_PEOPLE)
     return [*body, *render_lapses(tx, list_last_representatives(tx, group), speech)]
 
@@ -115,7 +115,7 @@ def render_lapses(tx: Transaction, last: Iterable[Membership], speech: Speech) -
     ]
 
 
-def _table(tx: Transaction, people: Iterable[Sequence[Membership]], speech: Speech) -> Table:
+def _build_table(tx: Transaction, people: Iterable[Sequence[Membership]], speech: Speech) -> Table:
     header = (speech.words("Person"), speech.words("Organisation"), speech.words("Role"))
     rows = tuple(
         (

@@ -21,12 +21,12 @@ def render_vacancy(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     if not vacant:
         return None
     title = speech.words("A role is vacant: {group}", group=group)
-    named = {
+    labels = {
         Role.LEAD: speech.words("Name a lead"),
         Role.FOCAL_POINT: speech.words("Name a focal point"),
     }
     missing = [speech.text("It has no {role}.", role=speech.name("role", role.value)) for role in vacant]
-    buttons = (Button(named[role], "role", (group.slug, "as", role.value)) for role in vacant)
+    buttons = (Button(labels[role], "role", (group.slug, "as", role.value)) for role in vacant)
     show = speech.button("Show the group", "show", group.slug)
     return speech.card(title, *missing, Actions((*buttons, show)))
 
@@ -55,17 +55,17 @@ FRESH = timedelta(weeks=4)
 
 def render_new_role(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
     """Tells somebody their new role, with the sheet behind a button; None if they no longer have it."""
-    own = tx.groups.get(prompt.subject_id)
-    roles = render_roles_in_charge(tx, own, member, speech)
+    group = tx.groups.get(prompt.subject_id)
+    roles = render_roles_in_charge(tx, group, member, speech)
     if tx.now > prompt.deadline + FRESH or not roles:
         return None
-    return offer_sheet(own.name_in(speech.language), own.slug, roles, speech)
+    return offer_sheet(group.name_in(speech.language), group.slug, roles, speech)
 
 
-def offer_sheet(called: str, name: str, roles: Iterable[Text], speech: Speech) -> Card:
+def offer_sheet(title: str, name: str, roles: Iterable[Text], speech: Speech) -> Card:
     """What somebody is now, and a button for the hand-over sheet of `name`."""
     return speech.card(
-        speech.words("To start with: {name}", name=called),
+        speech.words("To start with: {name}", name=title),
         *roles,
         speech.button("Hand-over sheet", "handover", name, style=Style.PRIMARY),
         speech.button("My to-do list", "home"),

@@ -112,13 +112,13 @@ def _guess_group(ctx: Context) -> Group | None:
 def _ask_for_plan(ctx: Context, group: Group | None, starts_at: datetime | None) -> Reply:
     """The form, which begins with the link of the group's latest call."""
     held = ctx.tx.calls.list_held(group.id, group.founded_at) if group else ()
-    known = {"link": held[-1].link if held else "", "lasts": "1h", **ctx.said}
+    values = {"link": held[-1].link if held else "", "lasts": "1h", **ctx.said}
     if group:
-        known["group"] = group.slug
+        values["group"] = group.slug
     if starts_at:
-        known["date"] = write_moment(starts_at, ctx.member.zone)
+        values["date"] = write_moment(starts_at, ctx.member.zone)
     params = (replace(p, optional=p.name not in ("group", "date")) for p in ctx.command.params)
-    return show_form(ctx, known, params)
+    return show_form(ctx, values, params)
 
 
 @name_parameter("date")

@@ -38,9 +38,9 @@ router = Router()
 @router.command(
     "groups", Action.BASICS, effect=Effect.READS, summary="All groups", example="groups", params=(EVERYTHING,)
 )
-def groups(ctx: Context) -> Reply:
+def list_groups(ctx: Context) -> Reply:
     """In a chat, the groups that can be joined. Otherwise all of them, also bodies and closed groups."""
-    own, every = list_own_groups(ctx), ctx.tx.groups.all()
+    own, groups = list_own_groups(ctx), ctx.tx.groups.all()
     if ctx.is_brief and (offered := cards.list_open_groups(ctx.tx, own)):
         return ctx.done(
             "Working groups",
@@ -48,8 +48,8 @@ def groups(ctx: Context) -> Reply:
             *render_endorsed_mandates(ctx.tx, offered, ctx.speech, ctx.url),
             ctx.button("All groups", "groups", "everything", style=Style.MUTED),
         )
-    buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in every)
-    endorsed = render_endorsed_mandates(ctx.tx, every, ctx.speech, ctx.url)
+    buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in groups)
+    endorsed = render_endorsed_mandates(ctx.tx, groups, ctx.speech, ctx.url)
     return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons))
 
 

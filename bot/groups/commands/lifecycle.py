@@ -48,7 +48,7 @@ STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", Group
     params=(GROUP, STEP, *(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON))),
     title="Change a group",
 )
-def group(ctx: Context) -> Reply:
+def change_group(ctx: Context) -> Reply:
     move = ctx.find_spelled("group step", GroupMove, ctx.text("step"))
     action = Action.REST_GROUP if move is GroupMove.DORMANT else Action.ADMINISTER
     ctx.authorise(action, Target(group_id=ctx.group().id))
@@ -61,9 +61,9 @@ def group(ctx: Context) -> Reply:
                 steps=", ".join(ctx.speech.name("group step", offered.value) for offered in GroupMove),
             ),
         )
-    concerned = ctx.tx.groups.lock(ctx.group().id)
-    _refuse_unable(ctx, concerned, move)
-    return _MOVES[move](ctx, concerned, move)
+    group = ctx.tx.groups.lock(ctx.group().id)
+    _refuse_unable(ctx, group, move)
+    return _MOVES[move](ctx, group, move)
 
 
 def _refuse_unable(ctx: Context, group: Group, move: GroupMove) -> None:
@@ -127,7 +127,11 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
     needs_report = led or move is GroupMove.COMPLETE
     if not ctx.text("decision") or not (report or (reason and not needs_report)):
         return _ask_for_missing(
-            ctx, group, move, (DECISION, REPORT if needs_report else REASON), [_why(ctx, group, led=led)]
+            ctx,
+            group,
+            move,
+            (DECISION, REPORT if needs_report else REASON),
+            [_explain_ending(ctx, group, led=led)],
         )
     ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
     state = ending if ctx.tx.votes.open_in(group.id) else ENDINGS[ending]
@@ -138,7 +142,7 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
     )
 
 
-def _why(ctx: Context, group: Group, *, led: bool) -> Element:
+def _explain_ending(ctx: Context, group: Group, *, led: bool) -> Element:
     if led:
         return ctx.speech.text("Somebody leads this group, so it closes with a final report.")
     if group.state is GroupState.PROPOSED:
@@ -173,15 +177,15 @@ def _ask_for_missing(
 
 def _take_step(ctx: Context, group: Group, step: GroupStep) -> Reply:
     take_step(ctx.tx, group.id, step)
-    now = ctx.tx.groups.get(group.id)
+    changed = ctx.tx.groups.get(group.id)
     return ctx.show(
-        now.name_in(ctx.language),
+        changed.name_in(ctx.language),
         *(
-            lifecycle.render_ending(ctx.tx, now, ctx.speech)
-            or lifecycle.render_last_step(ctx.tx, now, ctx.speech)
+            lifecycle.render_ending(ctx.tx, changed, ctx.speech)
+            or lifecycle.render_last_step(ctx.tx, changed, ctx.speech)
         ),
         ctx.speech.text("Its members get a message."),
-        ctx.button("Show the group", "show", now.slug),
+        ctx.button("Show the group", "show", changed.slug),
     )
 
 

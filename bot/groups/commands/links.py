@@ -36,7 +36,7 @@ LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a
     params=(GROUP, replace(LINKS, rare=True)),
     title="Links of a group",
 )
-def links(ctx: Context) -> Reply:
+def show_or_change_links(ctx: Context) -> Reply:
     """Shows the links. Typed ones are added, and the form replaces all of them."""
     group, words = ctx.group(), ctx.text("links").strip()
     is_form = EDIT in ctx.request.args.fields

@@ -69,10 +69,10 @@ def amend(ctx: Context) -> Reply:
     """Saves a draft. It becomes the next version through a decision."""
     group = ctx.group()
     _refuse_unable(group)
-    base, language = _base(ctx, group), _language(ctx)
+    base, language = _find_base(ctx, group), _read_language(ctx)
     fields = _read_fields(ctx)
     if not fields:
-        return _form(ctx, group, base, language)
+        return _show_draft_form(ctx, group, base, language)
     original = ctx.tx.community.languages[0]
     earlier = [version.charter for version in ctx.tx.mandates.versions(group.id)]
     charter = (
@@ -94,13 +94,13 @@ def _refuse_unable(group: Group) -> None:
         raise Refusal("{group} is closed.", group=group)
 
 
-def _base(ctx: Context, group: Group) -> Charter:
+def _find_base(ctx: Context, group: Group) -> Charter:
     """The text to change: the draft, otherwise the version in force, otherwise an empty mandate."""
     draft, in_force = ctx.tx.mandates.get_draft(group.id), ctx.tx.mandates.get_current(group.id)
     return draft.charter if draft else in_force.charter if in_force else EMPTY
 
 
-def _language(ctx: Context) -> str:
+def _read_language(ctx: Context) -> str:
     languages, word = ctx.tx.community.languages, ctx.text("language").strip()
     if not word:
         return languages[0]
@@ -120,7 +120,7 @@ def _read_fields(ctx: Context) -> dict[str, str]:
     return typed | {name: "" for name in NAMES if name in sent and name not in typed}
 
 
-def _form(ctx: Context, group: Group, base: Charter, language: str) -> Reply:
+def _show_draft_form(ctx: Context, group: Group, base: Charter, language: str) -> Reply:
     original = ctx.tx.community.languages[0]
     fields = [param for param in _FIELDS if language == original or param.name in TRANSLATED]
     needed = _NEEDED if language == original else frozenset()
@@ -170,7 +170,7 @@ def _confirm_draft(ctx: Context, group: Group, charter: Charter, earlier: list[C
 def adopt(ctx: Context) -> Reply:
     """Puts the draft into force. The earlier version stays readable and keeps its endorsement."""
     group = ctx.tx.groups.lock(ctx.group().id)
-    draft = _draft_to_adopt(ctx, group)
+    draft = _find_adoptable_draft(ctx, group)
     decision = read_decision(ctx, group)
     vote = find_named_vote(ctx, decision)
     if vote and vote.opened_at and draft.at > vote.opened_at:
@@ -179,21 +179,21 @@ def adopt(ctx: Context) -> Reply:
             number=vote.id,
             remedy="Put it to another vote.",
         ).offer("Show the mandate", "mandate", group.slug)
-    taken = ctx.tx.mandates.adopt(group.id, draft.charter, decision)
+    mandate = ctx.tx.mandates.adopt(group.id, draft.charter, decision)
     ctx.tx.mandates.delete_draft(group.id)
     state = GroupState.APPROVED if group.state is GroupState.APPROVED else GroupState.ACTIVE
     step = GroupStep(state, ctx.now, ctx.member.id, decision)
-    take_step(ctx.tx, group.id, step, MANDATE_ADOPTED, str(taken.version))
+    take_step(ctx.tx, group.id, step, MANDATE_ADOPTED, str(mandate.version))
     refresh_mandate(ctx.tx, group)
     return ctx.show(
-        cards.name_version(group, taken.version, ctx.speech),
+        cards.name_version(group, mandate.version, ctx.speech),
         ctx.speech.text("It is in force from now on. Its members get a message."),
-        *cards.render_version(ctx.tx, group, taken, ctx.speech, ctx.url),
+        *cards.render_version(ctx.tx, group, mandate, ctx.speech, ctx.url),
         ctx.button("Show the mandate", "mandate", group.slug),
     )
 
 
-def _draft_to_adopt(ctx: Context, group: Group) -> MandateDraft:
+def _find_adoptable_draft(ctx: Context, group: Group) -> MandateDraft:
     _refuse_unable(group)
     if group.state is GroupState.PROPOSED:
         raise Refusal(
@@ -245,11 +245,11 @@ def review(ctx: Context) -> Reply:
         ).offer("Show the mandate", "mandate", group.slug)
     state = find_group_life(ctx.tx, group).state_after_review(ctx.now) if outcome else GroupState.UNDER_REVIEW
     take_step(ctx.tx, group.id, GroupStep(state, ctx.now, ctx.member.id, report=outcome))
-    now = ctx.tx.groups.get(group.id)
+    changed = ctx.tx.groups.get(group.id)
     return ctx.show(
-        now.name_in(ctx.language),
-        *render_last_step(ctx.tx, now, ctx.speech),
+        changed.name_in(ctx.language),
+        *render_last_step(ctx.tx, changed, ctx.speech),
         ctx.speech.text("Its members get a message."),
-        ctx.button("Show the mandate", "mandate", now.slug, style=Style.PRIMARY),
-        ctx.button("Draft a new version", "amend", now.slug),
+        ctx.button("Show the mandate", "mandate", changed.slug, style=Style.PRIMARY),
+        ctx.button("Draft a new version", "amend", changed.slug),
     )

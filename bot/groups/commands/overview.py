@@ -35,7 +35,7 @@ router = Router()
     params=(GROUP, EVERYTHING),
     title="See a group",
 )
-def show(ctx: Context) -> Reply:
+def show_group(ctx: Context) -> Reply:
     """Shows a group. Its people are only visible to those who may see members."""
     group = ctx.group()
     mine = group.id in list_own_groups(ctx)

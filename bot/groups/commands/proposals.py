@@ -53,13 +53,13 @@ KIND = Param("kind", Takes.WORD, "Kind", after="as", options=offer_names("group 
     title="Propose a group",
 )
 def propose(ctx: Context) -> Reply:
-    kind, names = _kind(ctx), _names(ctx)
+    kind, names = _read_kind(ctx), _read_names(ctx)
     taken = {fold_text(word): group for group in ctx.tx.groups.all() for word in group.entry.list_names()}
     _refuse_taken(names, taken)
     if kind is GroupKind.WORKING and not all(ctx.text(param.name) for param in (OBJECTIVES, PURPOSE, END)):
-        return _form(ctx, names)
-    charter = _charter(ctx) if kind is GroupKind.WORKING else None
-    entry = GroupEntry(_slug(names, taken), kind, names, ())
+        return _ask_for_missing(ctx, names)
+    charter = _read_charter(ctx) if kind is GroupKind.WORKING else None
+    entry = GroupEntry(_make_slug(names, taken), kind, names, ())
     proposed = ctx.tx.groups.propose(entry, ctx.member.id)
     if charter:
         ctx.tx.mandates.save_draft(proposed.id, charter, ctx.member.id)
@@ -79,14 +79,14 @@ def propose(ctx: Context) -> Reply:
     )
 
 
-def _kind(ctx: Context) -> GroupKind:
+def _read_kind(ctx: Context) -> GroupKind:
     if "kind" not in ctx.values:
         return GroupKind.WORKING
     unknown = marked("A group of the kind “{word}” cannot be proposed.")
     return ctx.choose("group kind", _KINDS, ctx.text("kind"), unknown)
 
 
-def _names(ctx: Context) -> Names:
+def _read_names(ctx: Context) -> Names:
     """The name in each language that was given, in the community's order."""
     translations = {
         _IN + code: ctx.request.args.fields.get(_IN + code, "") for code in ctx.tx.community.languages
@@ -118,14 +118,14 @@ def _refuse_taken(names: Names, taken: Mapping[str, Group]) -> None:
             ).offer("Show the group", "show", other.slug)
 
 
-def _slug(names: Names, taken: Container[str]) -> str:
+def _make_slug(names: Names, taken: Container[str]) -> str:
     """A unique short name made from the letters of the name, with a number if necessary."""
     letters = "-".join(re.findall("[a-z0-9]+", fold_text(names[0][1])))[:LONGEST_SLUG].strip("-0123456789")
     slug = letters or "group"
     return next(s for s in chain([slug], (f"{slug}-{n}" for n in count(2))) if s not in taken)
 
 
-def _charter(ctx: Context) -> Charter:
+def _read_charter(ctx: Context) -> Charter:
     today = wall(ctx.now, ctx.tx.community.zone).date()
     fields = {
         p.name: ctx.text(p.name) for p in (OBJECTIVES, PURPOSE, END, DELIVERABLES) if p.name in ctx.values
@@ -133,7 +133,7 @@ def _charter(ctx: Context) -> Charter:
     return revise_charter(EMPTY, {**fields, "start": today.isoformat()}, ctx.tx.community.languages[0])
 
 
-def _form(ctx: Context, names: Names) -> Reply:
+def _ask_for_missing(ctx: Context, names: Names) -> Reply:
     """The form for missing values, with the name in the community's other languages."""
     needed = {OBJECTIVES.name, PURPOSE.name, END.name}
     params = tuple(replace(param, optional=param.name not in needed) for param in ctx.command.params)

@@ -42,7 +42,7 @@ def render_start(
         *render_part(lambda: _render_waiting(tx, member, speech, url, duties), []),
         *render_part(lambda: _render_news(tx, member, speech), []),
         Divider(),
-        *render_part(lambda: render_groups(tx, member, speech, url), []),
+        *render_part(lambda: _render_groups(tx, member, speech, url), []),
         *render_part(lambda: [*elections.render_open_nominations(tx, member, speech)], []),
     ]
     meeting = tx.meetings.next()
@@ -60,7 +60,7 @@ def render_start(
     body += [
         Divider(),
         *render_part(lambda: render_profile(tx, member, speech), []),
-        *render_privacy(tx, speech),
+        *_render_privacy(tx, speech),
     ]
     return speech.card(title, *body)
 
@@ -204,7 +204,7 @@ def _name_organisation(tx: Transaction, member: Member, speech: Speech) -> str:
     return speech.words("{organisation} (to be confirmed)", organisation=name)
 
 
-def render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Element]:
+def _render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Element]:
     mine = {m.group_id for m in tx.memberships.of_member(member.id)}
     joinable = joining.list_open_groups(tx, mine)
     states = speech.words("open to you"), speech.words("you are in it")
@@ -217,7 +217,7 @@ def render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> 
     return [*lines, Actions(tuple(buttons))] if buttons else []
 
 
-def render_privacy(tx: Transaction, speech: Speech) -> list[Element]:
+def _render_privacy(tx: Transaction, speech: Speech) -> list[Element]:
     return [
         speech.text(
             "{command} shows everything that is kept about you.",

@@ -36,16 +36,16 @@ def build_to_do(
     If the reader asks for their task number `first`, it is at the top.
     """
     votes_now = [(vote.closes_at, _render_vote(vote, speech)) for vote in list_waiting_votes(tx, member)]
-    every = [*votes_now, *((until, render_duty(duty, speech)) for until, duty in duties)]
-    every.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
-    own = [(str(number), task) for number, (_, task) in enumerate(every, 1)]
-    own = own[max(first - 1, 0) :] + own[: max(first - 1, 0)]
-    to_do = speech.count_words("{count} thing to do", "{count} things to do", len(own))
-    if desk and not (first and own):
+    dated = [*votes_now, *((until, render_duty(duty, speech)) for until, duty in duties)]
+    dated.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
+    tasks = [(str(number), task) for number, (_, task) in enumerate(dated, 1)]
+    tasks = tasks[max(first - 1, 0) :] + tasks[: max(first - 1, 0)]
+    to_do = speech.count_words("{count} thing to do", "{count} things to do", len(tasks))
+    if desk and not (first and tasks):
         title = speech.count_words(
             "{count} thing for the secretariat", "{count} things for the secretariat", len(desk)
         )
-        mine = Button(to_do, "home", ("1",)) if own else None
+        mine = Button(to_do, "home", ("1",)) if tasks else None
         return speech.card(title, *_render_secretariat(desk, speech), mine)
     buttons = (
         speech.button("Groups", "groups"),
@@ -54,13 +54,15 @@ def build_to_do(
         speech.button("What is new", "catch up", style=Style.MUTED),
         speech.button("You", "me", style=Style.MUTED),
     )
-    if not own:
+    if not tasks:
         return speech.card(speech.words("Nothing to do"), *buttons)
-    heights = [*accumulate(ceil(len(plain(asked.spans)) / WIDTH) + 1 for _, (asked, _) in own)]
+    heights = [*accumulate(ceil(len(plain(asked.spans)) / WIDTH) + 1 for _, (asked, _) in tasks)]
     room = LINES - 2  # without the title and the last buttons
-    fit = len(own) if heights[-1] <= room else max(sum(height < room for height in heights), 1)
-    body: list[Element] = [part for _, task in own[:fit] for part in task]
-    if others := tuple(Button(plain(asked.spans[:1]), "home", (number,)) for number, (asked, _) in own[fit:]):
+    fit = len(tasks) if heights[-1] <= room else max(sum(height < room for height in heights), 1)
+    body: list[Element] = [part for _, task in tasks[:fit] for part in task]
+    if others := tuple(
+        Button(plain(asked.spans[:1]), "home", (number,)) for number, (asked, _) in tasks[fit:]
+    ):
         more = speech.count_words("{count} more to do", "{count} more to do", len(others))
         body.append(Actions(others, more) if len(others) > 1 else Actions((replace(others[0], label=more),)))
     return speech.card(to_do, *body, *buttons)

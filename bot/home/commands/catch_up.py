@@ -37,12 +37,12 @@ LONGEST = 366
 )
 def catch_up(ctx: Context) -> Reply:
     """Shows the news. Afterwards only later events are new."""
-    shown = news.render_news(ctx.tx, ctx.member, _since(ctx), ctx.speech)
+    card = news.render_news(ctx.tx, ctx.member, _read_since(ctx), ctx.speech)
     ctx.tx.last_visits.set_now(ctx.member.id)
-    return Reply(shown)
+    return Reply(card)
 
 
-def _since(ctx: Context) -> datetime:
+def _read_since(ctx: Context) -> datetime:
     word = ctx.text("days").strip()
     if not word:
         return find_last_visit(ctx.tx, ctx.member)

@@ -188,8 +188,8 @@ def _show_subject(ctx: Context, subject: str) -> Reply:
 
 
 def _list_commands(ctx: Context, subject: str = "") -> list[Command]:
-    shown = (command for command in ctx.commands.values() if not command.hidden)
-    return [command for command in shown if subject in ("", command.handler.__module__.split(".")[1])]
+    visible = (command for command in ctx.commands.values() if not command.hidden)
+    return [command for command in visible if subject in ("", command.handler.__module__.split(".")[1])]
 
 
 def _explain(ctx: Context, commands: Iterable[Command]) -> Fields:
@@ -205,9 +205,9 @@ def _show_command(ctx: Context, about: str) -> Reply:
     if command is None:
         return _search(ctx, about)
     example = Typed(write_example(ctx.speech, command, ctx.tx.community))
-    shown: list[tuple[str, Spans]] = [(ctx.speech.words("Example"), (example,))]
+    fields: list[tuple[str, Spans]] = [(ctx.speech.words("Example"), (example,))]
     if others := _list_verbs(ctx, command)[1:]:
-        shown.append((ctx.speech.words("Also called"), (", ".join(others),)))
+        fields.append((ctx.speech.words("Also called"), (", ".join(others),)))
     needs = [
         ctx.muted("{parameter}: optional", parameter=ctx.speech.words(param.label))
         if param.optional
@@ -217,7 +217,7 @@ def _show_command(ctx: Context, about: str) -> Reply:
     return ctx.done(
         "Help",
         ctx.speech.text(command.summary),
-        ctx.speech.fields(shown),
+        ctx.speech.fields(fields),
         *needs,
         ctx.button("Try it", command.name),
     )

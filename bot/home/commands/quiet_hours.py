@@ -50,7 +50,7 @@ _HOURS = re.compile(r"(\d{1,2})[:h](\d{2})\s*[-–—]\s*(\d{1,2})[:h](\d{2})")
     ),
     title="Quiet hours",
 )
-def quiet(ctx: Context) -> Reply:
+def set_quiet_hours(ctx: Context) -> Reply:
     """Sets quiet hours and quiet weekends. Reminders then come before them."""
     weekends = "weekends" in ctx.values
     if not ctx.text("hours") and not weekends:

@@ -33,7 +33,7 @@ PAGES = re.compile(
 @router.command(
     "me", Action.BASICS, effect=Effect.READS, summary="What I know about you, and your accounts", example="me"
 )
-def me(ctx: Context) -> Reply:
+def show_profile(ctx: Context) -> Reply:
     member = ctx.member
     own = ctx.own_organisation() if member.organisation_id is not None else None
     groups = ", ".join(
@@ -87,7 +87,7 @@ def me(ctx: Context) -> Reply:
     params=(Param("name", Takes.LINE, "Name", stored=attrgetter("member.name")),),
     title="Your name",
 )
-def name(ctx: Context) -> Reply:
+def set_name(ctx: Context) -> Reply:
     """Sets the reader's name. Their chat program no longer changes it."""
     new_name = check_name(ctx.text("name"))
     ctx.tx.people.correct(ctx.member.id, name=new_name)
@@ -97,11 +97,13 @@ def name(ctx: Context) -> Reply:
     )
 
 
-def _languages(ctx: Context) -> list[tuple[str, str]]:
+def _list_languages(ctx: Context) -> list[tuple[str, str]]:
     return [(code, ctx.speeches(code).name("language", code)) for code in ctx.tx.community.languages]
 
 
-LANGUAGE = Param("language", Takes.WORD, "Language", options=_languages, stored=attrgetter("member.language"))
+LANGUAGE = Param(
+    "language", Takes.WORD, "Language", options=_list_languages, stored=attrgetter("member.language")
+)
 
 
 @router.command(
@@ -112,7 +114,7 @@ LANGUAGE = Param("language", Takes.WORD, "Language", options=_languages, stored=
     params=(LANGUAGE,),
     title="Your language",
 )
-def language(ctx: Context) -> Reply:
+def set_language(ctx: Context) -> Reply:
     """Sets the reader's language, which the answer uses already."""
     code = read_language(ctx, ctx.text("language"))
     ctx.tx.people.correct(ctx.member.id, language=code)
@@ -138,7 +140,7 @@ def language(ctx: Context) -> Reply:
     ),
     title="Your time zone",
 )
-def timezone(ctx: Context) -> Reply:
+def set_zone(ctx: Context) -> Reply:
     """Sets the reader's time zone. A city is enough if it names one zone."""
     zone = zone_called(ctx.text("zone"))
     ctx.tx.people.correct(ctx.member.id, zone=zone)
@@ -160,7 +162,7 @@ def timezone(ctx: Context) -> Reply:
     example="web",
     params=(Param("page", Takes.WORD, "Page", optional=True),),
 )
-def web(ctx: Context) -> Reply:
+def make_private_link(ctx: Context) -> Reply:
     ctx.secret = True
     code = secrets.token_urlsafe(24)
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN)

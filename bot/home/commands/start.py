@@ -15,7 +15,7 @@ from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
 from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
-from bot.home.commands.settings import LANGUAGE, language
+from bot.home.commands.settings import LANGUAGE, set_language
 from bot.phrases import Speech
 from bot.prompts.commands.desk import build_desk
 from bot.prompts.kinds import OF_OFFICE, list_duties
@@ -61,13 +61,15 @@ def _show_start(ctx: Context) -> Reply:
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, ctx.button("Help", "help"))
     ctx.authorise(Action.BASICS)
-    asked = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url)
+    duties = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url)
     if "everything" in ctx.values or not ctx.member.is_in_community:
-        cards = [card for _, card in asked]
+        cards = [card for _, card in duties]
         return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.speeches, ctx.speech, ctx.url, cards))
-    runs = ctx.is_allowed(Action.ADMINISTER)
-    lines = render_part(lambda: build_desk(ctx.tx, ctx.speech, mails=ctx.mails).lines, ()) if runs else ()
-    own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=OF_OFFICE) if lines else asked
+    is_secretary = ctx.is_allowed(Action.ADMINISTER)
+    lines = (
+        render_part(lambda: build_desk(ctx.tx, ctx.speech, mails=ctx.mails).lines, ()) if is_secretary else ()
+    )
+    own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=OF_OFFICE) if lines else duties
     return Reply(to_do.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task")))
 
 
@@ -87,10 +89,10 @@ def welcome(ctx: Context) -> Reply:
     ctx.authorise(Action.HELP)
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     if conversation and conversation.languages:
-        return Reply(_greeting(ctx, ctx.speeches(conversation.languages[0])), public=True)
+        return Reply(_render_greeting(ctx, ctx.speeches(conversation.languages[0])), public=True)
     if conversation:
         ctx.tx.conversations.follow(conversation.id, conversation.follows, (ctx.language,))
-    return Reply(_greeting(ctx, ctx.speech), public=True)
+    return Reply(_render_greeting(ctx, ctx.speech), public=True)
 
 
 def _introduce(ctx: Context) -> Reply:
@@ -101,7 +103,7 @@ def _introduce(ctx: Context) -> Reply:
     return Reply(start_cards.introduce(ctx.tx, ctx.member, ctx.speech, reply.view if has_tasks else None))
 
 
-def _greeting(ctx: Context, speech: Speech) -> Card:
+def _render_greeting(ctx: Context, speech: Speech) -> Card:
     question = speech.words("Lunch? Pizza, salad")
     others = [
         Button(ctx.speeches(code).name("language", code).capitalize(), "speak", (code,))
@@ -139,11 +141,11 @@ def _name_spoken(ctx: Context) -> str:
 def speak(ctx: Context) -> Reply:
     """Sets the one language in which the bot writes to everybody in this conversation."""
     if ctx.request.conversation.personal:
-        return language(ctx)
+        return set_language(ctx)
     code = read_language(ctx, ctx.text("language"))
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     ctx.tx.conversations.follow(conversation.id, conversation.follows, (code,))
-    return Reply(_greeting(ctx, ctx.speeches(code)), public=True, replaces=True)
+    return Reply(_render_greeting(ctx, ctx.speeches(code)), public=True, replaces=True)
 
 
 @router.command(
@@ -156,7 +158,7 @@ def speak(ctx: Context) -> Reply:
     example="thanks",
     title="Thanks",
 )
-def thanks(ctx: Context) -> Reply:
+def answer_thanks(ctx: Context) -> Reply:
     """One line for people who only say thanks or hello. Newcomers get their first step."""
     if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)) or _is_first_message(ctx):
         return _introduce(ctx)

@@ -54,13 +54,13 @@ STAGES: Mapping[Stage, str] = {
     example="why 12",
     params=(Param("vote", Takes.NUMBER, "Vote", optional=True), EVERYTHING),
 )
-def why(ctx: Context) -> Reply:
+def explain_why(ctx: Context) -> Reply:
     """Explains whether the reader can vote in a vote, why messages came, or what they cannot do."""
     ctx.authorise(Action.HELP)
     if ctx.means("choice", "message", ctx.text("vote")):
-        return _about_messages(ctx)
+        return _explain_messages(ctx)
     if ctx.text("vote"):
-        return _about_vote(ctx)
+        return _explain_vote(ctx)
     titles: dict[str, list[str]] = {}
     for command in ctx.commands.values():
         if not command.hidden and not _can_use(ctx, command):
@@ -77,7 +77,7 @@ def why(ctx: Context) -> Reply:
     return ctx.done("What you cannot do here, and who can", *lines, more)
 
 
-def _about_messages(ctx: Context) -> Reply:
+def _explain_messages(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     body: list[Element] = []
     waiting = ctx.tx.deliveries.list_waiting_for(ctx.member.id)
@@ -87,11 +87,11 @@ def _about_messages(ctx: Context) -> Reply:
         if prompt.kind != REWRITTEN.name
     ]
     explained: dict[Element, None] = {}
-    for posted in (*waiting, *sent):
-        came, reasons = find_arrival(ctx.tx, posted), _reasons(ctx, posted.prompt)
+    for planned in (*waiting, *sent):
+        arrival, reasons = find_arrival(ctx.tx, planned), _list_reasons(ctx, planned.prompt)
         if len(explained) < MESSAGES and reasons[0] not in explained:  # several may have the same reason
             explained[reasons[0]] = None
-            body += [ctx.speech.text(STAGES[came.stage], Style.HEADING, at=came.at), *reasons]
+            body += [ctx.speech.text(STAGES[arrival.stage], Style.HEADING, at=arrival.at), *reasons]
     if ctx.is_brief:
         body = [*explained][:NAMED]
     return ctx.done(
@@ -103,7 +103,7 @@ def _about_messages(ctx: Context) -> Reply:
     )
 
 
-def _reasons(ctx: Context, prompt: Prompt) -> list[Element]:
+def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     kind = ASKING.get(prompt.kind)
     rule = next((rule for rule in ctx.tx.community.prompts if kind and rule.about == kind.name), None)
     explain = (kind or KINDS[prompt.kind]).why
@@ -114,19 +114,19 @@ def _reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     asks = ctx.speech.say("I remind those who still have something to do:")
     return [
         explain(ctx.tx, prompt, ctx.member, ctx.speech),
-        ctx.speech.paragraph(*asks, " ", _times(rule, ctx.speech), ".", style=Style.MUTED),
+        ctx.speech.paragraph(*asks, " ", _name_times(rule, ctx.speech), ".", style=Style.MUTED),
     ]
 
 
-def _times(rule: PromptRule, speech: Speech) -> str:
+def _name_times(rule: PromptRule, speech: Speech) -> str:
     lines: list[str] = [
         speech.words("at the opening") if at is Milestone.OPENING else speech.words("half-way")
         for at in rule.at
     ]
-    return ", ".join([*lines, *(plain(_before(before, speech)) for before in rule.before)])
+    return ", ".join([*lines, *(plain(_say_before(before, speech)) for before in rule.before)])
 
 
-def _before(before: timedelta, speech: Speech) -> Spans:
+def _say_before(before: timedelta, speech: Speech) -> Spans:
     week, day, hour, minute = (timedelta(**{unit: 1}) for unit in ("weeks", "days", "hours", "minutes"))
     if not before % week:
         return speech.count("{count} week before the end", "{count} weeks before the end", before // week)
@@ -150,7 +150,7 @@ def _can_use(ctx: Context, command: Command) -> bool:
     )
 
 
-def _about_vote(ctx: Context) -> Reply:
+def _explain_vote(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     vote = find_visible_vote(ctx)
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
@@ -180,18 +180,18 @@ def _explain_voter(ctx: Context, vote: Vote, unit: Unit, rank: Rank) -> Text:
     )
 
 
-def _explain(ctx: Context, refusal: Refusal) -> Text:
+def _render_refusal(ctx: Context, refusal: Refusal) -> Text:
     return ctx.speech.paragraph(*ctx.speech.phrase(refusal.phrase), style=Style.NOTICE)
 
 
 def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
     if ctx.member.organisation_id is None:
-        return [_explain(ctx, build_unconfirmed_refusal(ctx.tx, ctx.member.id))]
+        return [_render_refusal(ctx, build_unconfirmed_refusal(ctx.tx, ctx.member.id))]
     unit = find_voting_unit(ctx.tx, ctx.member.organisation_id)
     if unit.id not in vote.rule.units and (
         refusal := find_class_refusal(ctx.tx, vote, ctx.own_organisation())
     ):
-        return [_explain(ctx, refusal)]
+        return [_render_refusal(ctx, refusal)]
     if vote.rule.personal:
         return [ctx.speech.text("You are not in vote {number}.", number=vote.id)]
     if unit.id not in vote.rule.units:

@@ -115,10 +115,10 @@ def render_progress(tx: Transaction, progress: InvitationProgress, speech: Speec
         (speech.words("Invited, not here yet"), _join_names(tx, progress.sent, speech)),
         (speech.words("Have come"), str(len(progress.come)) if progress.come else ""),
     )
-    shown = tuple((label, words) for label, words in pairs if words)
-    if not shown:
+    filled = tuple((label, words) for label, words in pairs if words)
+    if not filled:
         return () if progress.ready else (speech.text("Everybody listed has an account."),)
-    fields = speech.fields(shown)
+    fields = speech.fields(filled)
     if not progress.unaddressed:
         return (fields,)
     note = speech.text("Without an address, invite them one by one and pass the code on.", Style.MUTED)

@@ -112,19 +112,19 @@ def render_consequences(speech: Speech) -> Fields:
 
 def render_erasure_notice(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
     """Warns somebody of an erasure that they did not ask for. None once it is cancelled."""
-    asked = tx.erasures.get(member.id)
-    if asked is None or asked.done_at or asked.due_at != prompt.deadline:
+    erasure = tx.erasures.get(member.id)
+    if erasure is None or erasure.done_at or erasure.due_at != prompt.deadline:
         return None
     why = (
         speech.text(
             "You have not been here for {time}.", time=write_period(tx.community.keep[Kept.PEOPLE], speech)
         )
-        if asked.asked_by is None
-        else speech.text("{person} asked for it.", person=tx.people.member(asked.asked_by).name)
+        if erasure.asked_by is None
+        else speech.text("{person} asked for it.", person=tx.people.member(erasure.asked_by).name)
     )
     buttons = (
         speech.button("Keep me", "keep", style=Style.PRIMARY),
         speech.button("What is kept", "my data"),
     )
-    headline = speech.text("I erase your name, accounts and addresses {at}.", at=asked.due_at)
+    headline = speech.text("I erase your name, accounts and addresses {at}.", at=erasure.due_at)
     return speech.card(speech.words("You will be forgotten here"), headline, why, *buttons)

@@ -35,8 +35,8 @@ def list_remedies(tx: Transaction, lost: Lost, speech: Speech) -> Iterator[Eleme
     in_trouble = select_troubled(lost)
     for member, why in in_trouble[:MOST]:
         yield _render_line(tx, member, why, speech)
-        if help_ := _suggest_remedy(tx, member, why, speech):
-            yield Actions((help_,))
+        if remedy := _suggest_remedy(tx, member, why, speech):
+            yield Actions((remedy,))
     yield from speech.count_more(len(in_trouble) - MOST)
 
 

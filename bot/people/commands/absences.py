@@ -42,11 +42,11 @@ router = Router()
     ),
     title="Away",
 )
-def away(ctx: Context) -> Reply:
+def set_absence(ctx: Context) -> Reply:
     """Sets or ends an absence. Without a date it shows the current one, or asks for the end."""
     words = ctx.text("until") or ctx.text("answer")
     if ctx.means("choice", "back", words):
-        return back(ctx)
+        return end_absence(ctx)
     since = _read_first_day(ctx) if words else None
     if since:
         before = _find_plan(ctx)
@@ -104,7 +104,7 @@ def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) ->
     example="back",
     hidden=True,
 )
-def back(ctx: Context) -> Reply:
+def end_absence(ctx: Context) -> Reply:
     if ctx.member.find_absence_end(ctx.now):
         _change(ctx, None)
     else:

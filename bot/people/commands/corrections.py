@@ -36,27 +36,29 @@ router = Router()
     ),
     title="Correct an entry",
 )
-def person(ctx: Context) -> Reply:
+def correct_entry(ctx: Context) -> Reply:
     """Changes the given fields. Without any, it opens the entry as a form."""
-    named = ctx.person()
+    person = ctx.person()
     given = {field: ctx.text(field) for field in ("name", "mail", "zone") if ctx.text(field)}
     if not given:
-        entry = {"name": named.name, "mail": named.mail, "zone": named.zone}
-        return show_form(ctx, entry, ctx.command.params[1:], args=(("person", f"#{named.id}"),))
+        entry = {"name": person.name, "mail": person.mail, "zone": person.zone}
+        return show_form(ctx, entry, ctx.command.params[1:], args=(("person", f"#{person.id}"),))
     fields = _check_fields(given)
-    changes = {field: value for field, value in fields.items() if value != getattr(named, field)}
+    changes = {field: value for field, value in fields.items() if value != getattr(person, field)}
     if changes:
-        ctx.tx.people.correct(named.id, **changes)
-        ctx.log("entry-corrected", Key.MEMBER.of(named.id), changed=", ".join(sorted(changes)))
-        named = ctx.tx.people.member(named.id)
-    is_moved = "mail" in changes and move_mail(ctx.tx, named)
-    for other in ctx.tx.people.find_by_address(named.mail) if "mail" in changes else ():
-        if other.id != named.id:  # neither of them would get a link to sign in
-            return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, named, other, ctx.speech))
+        ctx.tx.people.correct(person.id, **changes)
+        ctx.log("entry-corrected", Key.MEMBER.of(person.id), changed=", ".join(sorted(changes)))
+        person = ctx.tx.people.member(person.id)
+    is_moved = "mail" in changes and move_mail(ctx.tx, person)
+    for other in ctx.tx.people.find_by_address(person.mail) if "mail" in changes else ():
+        if other.id != person.id:  # neither of them would get a link to sign in
+            return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, person, other, ctx.speech))
     return ctx.done(
         "The register",
-        cards.render_entry(ctx.tx, named, ctx.speech),
-        ctx.muted("Mail and links to sign in now go to {address}.", address=named.mail) if is_moved else None,
+        cards.render_entry(ctx.tx, person, ctx.speech),
+        ctx.muted("Mail and links to sign in now go to {address}.", address=person.mail)
+        if is_moved
+        else None,
     )
 
 
@@ -77,7 +79,7 @@ def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
     ),
     title="Same person",
 )
-def same(ctx: Context) -> Reply:
+def merge_entries(ctx: Context) -> Reply:
     """Shows both entries, and merges them after a confirmation. It cannot be undone."""
     first, other = ctx.person(), ctx.person("other")
     if first.id == other.id:

@@ -40,7 +40,7 @@ NAME = Param("name", Takes.LINE, "Name")
     params=(Param("about", Takes.LINE, "Person or organisation", optional=True),),
     title="People",
 )
-def people(ctx: Context) -> Reply:
+def list_people(ctx: Context) -> Reply:
     """All organisations, one of them, or the people and organisations with these words."""
     words, is_secretary = ctx.text("about"), ctx.is_allowed(Action.ADMINISTER)
     if organisation := ctx.tx.organisations.find_by_name(words):

@@ -19,7 +19,7 @@ router = Router()
     example="fewer",
     params=(Param("answer", Takes.WORD, "Answer", optional=True),),
 )
-def fewer(ctx: Context) -> Reply:
+def set_fewer_messages(ctx: Context) -> Reply:
     """Leaves out the optional news. “back” brings it back."""
     word = fold_text(ctx.text("answer"))
     if word and word not in ctx.list_spellings("choice", "back"):

@@ -40,23 +40,23 @@ router = Router()
 )
 def invite(ctx: Context) -> Reply:
     """Issues a code for one person, which confirms them for the organisation."""
-    invited = expect(ctx.organisation())
-    name, mail = _read_name(ctx, invited)
+    organisation = expect(ctx.organisation())
+    name, mail = _read_name(ctx, organisation)
     if not name:
         raise Refusal("An invitation needs the person’s name.", remedy=suggest_example(ctx))
     ctx.secret = True
-    ctx.tx.organisations.lock(invited.id)  # people press twice
-    code, known = make_code(), _find_known(ctx, invited, name, mail)
-    listed = known or (_add_to_register(ctx, invited, name, mail) if mail else None)
+    ctx.tx.organisations.lock(organisation.id)  # people press twice
+    code, known = make_code(), _find_known(ctx, organisation, name, mail)
+    listed = known or (_add_to_register(ctx, organisation, name, mail) if mail else None)
     payload = {
-        "organisation": invited.id,
+        "organisation": organisation.id,
         "name": name,
         "mail": mail,
         "member": listed.id if listed else None,
     }
     is_again = ctx.tx.codes.revoke("invitation", partial(_is_same_person, payload))
     ctx.tx.codes.issue(code, "invitation", payload, ctx.now + INVITATION)
-    ctx.log("invited", Key.ORGANISATION.of(invited.id), organisation=invited.id)
+    ctx.log("invited", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
     return ctx.done(
         "Invitation",
         *(_mail_invitation(ctx, listed.id, mail) if listed and mail and ctx.mails else ()),
@@ -68,7 +68,7 @@ def invite(ctx: Context) -> Reply:
         ),
         ctx.muted("{name} is already on the list and keeps every role.", name=known.name) if known else None,
         ctx.muted(
-            "It works once, within 7 days, and adds them to {organisation}.", organisation=invited.name
+            "It works once, within 7 days, and adds them to {organisation}.", organisation=organisation.name
         ),
         invite_next(ctx.tx, list_next_unreached(ctx.tx, listed.id if listed else 0), ctx.speech),
     )

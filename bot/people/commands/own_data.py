@@ -33,7 +33,7 @@ SOMEBODY = replace(PERSON, optional=True)
     summary="Everything that is kept about you, and until when",
     example="my data",
 )
-def my_data(ctx: Context) -> Reply:
+def show_own_data(ctx: Context) -> Reply:
     label = ctx.speech.words("Everything, to read and to keep")
     on_web = ctx.identity.key.platform is Platform.WEB
     return ctx.done(
@@ -53,7 +53,7 @@ def my_data(ctx: Context) -> Reply:
     summary="Who has exported votes of yours",
     example="who read",
 )
-def who_read(ctx: Context) -> Reply:
+def show_exports(ctx: Context) -> Reply:
     return ctx.done(
         "Who has exported",
         cards.render_exports(ctx.tx, ctx.member, ctx.speech),
@@ -72,13 +72,13 @@ def who_read(ctx: Context) -> Reply:
 )
 def forget(ctx: Context) -> Reply:
     """Asks first, and leaves some days to change one's mind. The secretariat can do it for others."""
-    person = _person(ctx)
-    asked = ctx.tx.erasures.get(person.id)
-    if asked and asked.done_at:
+    person = _find_person(ctx)
+    erasure = ctx.tx.erasures.get(person.id)
+    if erasure and erasure.done_at:
         raise Refusal("This person is forgotten already.")
-    if asked is None and "yes" not in ctx.values:
+    if erasure is None and "yes" not in ctx.values:
         return _preview(ctx, person)
-    due = asked.due_at if asked else schedule_erasure(ctx.tx, person, ctx.member.id)
+    due = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
     return ctx.done(
         "Until then you can change your mind",
         ctx.speech.text(
@@ -88,7 +88,7 @@ def forget(ctx: Context) -> Reply:
     )
 
 
-def _person(ctx: Context) -> Member:
+def _find_person(ctx: Context) -> Member:
     """The member to erase. Refuses if the person who asks may not decide that."""
     person = ctx.person() if PERSON.name in ctx.values else ctx.member
     ctx.authorise(Action.BASICS if person.id == ctx.member.id else Action.ADMINISTER)
@@ -118,8 +118,8 @@ def _preview(ctx: Context, person: Member) -> Reply:
     params=(SOMEBODY,),
 )
 def keep(ctx: Context) -> Reply:
-    was = cancel_erasure(ctx.tx, _person(ctx), ctx.member.id)
+    was_pending = cancel_erasure(ctx.tx, _find_person(ctx), ctx.member.id)
     return ctx.done(
-        marked("Nothing is erased") if was else marked("Nothing was to be erased"),
+        marked("Nothing is erased") if was_pending else marked("Nothing was to be erased"),
         ctx.button("My to-do list", "home"),
     )
