@@ -8,6 +8,9 @@ from difflib import SequenceMatcher
 from bot.domain import tables
 from bot.domain.spelling import fold_text
 
+_ORGANISATION = "organi"
+"""How the word begins in each language."""
+
 
 def find_columns(header: Iterable[str], called: Mapping[str, str]) -> list[str]:
     return [column for cell in header if (column := called.get(_fold_cell(cell)))]
@@ -17,14 +20,17 @@ def name_columns(header: Sequence[str], called: Mapping[str, str], body: Sequenc
     """The meaning of each header, or "".
 
     Of “Category” and “Type”, one is the class. The French “Adresse” is a street if no cell has an @.
+    Next to “Organisation”, “Name” is left out: it is probably a person, but not always the delegate.
     """
     names = [_fold_cell(cell) for cell in header]
     best = next((word for word, column in called.items() if column == "class" and word in names), "")
+    has_organisation = any(called.get(name) == "name" and _ORGANISATION in name for name in names)
     columns = []
     for at, name in enumerate(names):
         column = called.get(name, "")
         is_street = column == "mail" and "mail" not in name and _lacks_addresses(body, at)
-        columns.append("" if is_street or (column == "class" and name != best) else column)
+        is_person = column == "name" and has_organisation and _ORGANISATION not in name
+        columns.append("" if is_street or is_person or (column == "class" and name != best) else column)
     return columns
 
 

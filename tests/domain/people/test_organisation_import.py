@@ -352,7 +352,7 @@ def test_a_circle_of_parents_is_told_once() -> None:
         ("name,klass", "an unknown column `klass`", "did you mean `class`?"),
         ("name,parent", "no column `class`", "add it; known here: ngo, red-cross, private"),
         ("name,class,name", "`name` is one of two columns for name", "keep one"),
-        ("Name,class,Organisation", "`Organisation` is one of two columns for name", "keep one"),
+        ("Organization,class,Organisation", "`Organisation` is one of two columns for name", "keep one"),
         ("nom,catégorie,supléance", "an unknown column `supléance`", "did you mean `suppleance`?"),
         ("Heron,ngo", "no column `name`", f"the first line is `{HEADER}`"),
     ],
@@ -465,6 +465,20 @@ def test_an_ordinary_column_is_left_out_and_named(column: str) -> None:
 )
 def test_the_type_of_an_organisation_is_its_class(column: str) -> None:
     assert rows("Heron,private", header=f"Organization,{column}")[0].kind == "private"
+
+
+@pytest.mark.parametrize(
+    ("text", "unread"),
+    [
+        ("Name,Organisation,class\nAna Reyes,Heron,ngo", "Name"),
+        ("Organization name,class,name\nHeron,ngo,Ana Reyes", "name"),
+        ("Nom,Nom de l’organisation,class\nAna Reyes,Heron,ngo", "Nom"),
+    ],
+)
+def test_a_name_next_to_an_organisation_is_left_out_and_named(text: str, unread: str) -> None:
+    listed = organisation_import.read_list(text, COMMUNITY.kinds, NAMES)
+
+    assert (listed.rows, listed.unread) == ((OrganisationRow("Heron", "ngo", votes=True),), (unread,))
 
 
 def test_a_long_list_of_wrong_lines_is_not_read_to_its_end() -> None:
