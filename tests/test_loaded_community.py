@@ -61,7 +61,7 @@ def test_a_broken_part_takes_no_page_with_it(
         raise RuntimeError(clerk.name)
 
     monkeypatch.setattr("bot.prompts.cards.desk_tasks._list_late_actions", fail)
-    monkeypatch.setattr("bot.home.cards.start.about", fail)
+    monkeypatch.setattr("bot.home.cards.start.render_profile", fail)
 
     for page in ("home", "home everything", "desk"):
         assert "I could not do this" not in office.says("clerk", page), page

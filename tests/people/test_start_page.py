@@ -11,8 +11,7 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
-from bot.home.cards.start import WIDTH
-from bot.home.cards.to_do import LINES
+from bot.home.cards.to_do import LINES, WIDTH
 from bot.home.commands.why import REASONS
 from bot.ports import Transaction
 from bot.requests import split_command
