@@ -125,8 +125,8 @@ def _is_between(row: Row, top: Row) -> bool:
     """Whether a row only repeats the header, or draws a line below it."""
     if any(map(parse_rank, row[1])):
         return False
-    filled = [*filter(None, row[1])]
-    return row[1] == top[1] or (len(filled) > 1 and all(DASH.fullmatch(cell.strip(" :")) for cell in filled))
+    cells = [*filter(None, row[1])]
+    return row[1] == top[1] or (len(cells) > 1 and all(DASH.fullmatch(cell.strip(" :")) for cell in cells))
 
 
 def _find_single_text(row: Row) -> int | None:
@@ -349,7 +349,9 @@ def says_sum(cells: Sequence[str], ballots: Sequence[Row] = (), start: int = 0) 
     for cell in cells:
         words = _list_words(cell) if parse_rank(cell) is None else frozenset()
         if words & _SUMS:
-            of = words - _SUMS
-            if not of or any(_list_words(c) == of for _, others in ballots[start:] for c in others):
+            other_words = words - _SUMS
+            if not other_words or any(
+                _list_words(c) == other_words for _, others in ballots[start:] for c in others
+            ):
                 return True
     return False

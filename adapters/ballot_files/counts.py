@@ -10,9 +10,9 @@ from typing import Any
 
 from adapters.ballot_files import BallotErrors, BallotFile, read_ballots
 from adapters.file_problems import Problem
-from bot.domain.counting import lots, methods
+from bot.domain.counting import lots
 from bot.domain.counting.count import Count, SettledBy, Stage, Tie, TieOver, Transfer
-from bot.domain.counting.methods import Method
+from bot.domain.counting.methods import Method, count_ballots
 
 DECIMALS = 5
 _SCALE = 10**DECIMALS
@@ -33,11 +33,11 @@ def count_file(file: Path, method: Method, seats: int | None, lot: str | None) -
     `seats` overrides the file. `lot` is an RFC 3797 key; the default is calculated from the ballots, so that
     the same ballots always give the same result.
     """
-    read_file = read_ballots(file)
-    ballots = read_file.ballots
+    content = read_ballots(file)
+    ballots = content.ballots
     key = lot or lots.make_key([[int(ballots.digest(), 16)]])
-    filled = _choose_seats(str(file), method, seats or read_file.seats)
-    return read_file, methods.count_ballots(ballots, filled, method, lots.Lot(key))
+    seat_count = _choose_seats(str(file), method, seats or content.seats)
+    return content, count_ballots(ballots, seat_count, method, lots.Lot(key))
 
 
 def _choose_seats(file: str, method: Method, seats: int | None) -> int:
@@ -72,14 +72,18 @@ def write_votes(votes: Fraction) -> str:
 
 
 def _convert_stage(stage: Stage) -> dict[str, Any]:
-    moved = stage.transfer
+    transfer = stage.transfer
     return {
         "totals": {name: write_votes(votes) for name, votes in stage.totals.items()},
         "elected": stage.elected,
         "excluded": stage.excluded,
         "non_transferable": write_votes(stage.non_transferable),
-        "transfer": {"why": moved.why, "candidate": moved.candidate, "votes": write_votes(moved.votes)}
-        if moved
+        "transfer": {
+            "why": transfer.why,
+            "candidate": transfer.candidate,
+            "votes": write_votes(transfer.votes),
+        }
+        if transfer
         else None,
     }
 
@@ -158,8 +162,8 @@ def _write_rows(count: Count, number: int, before: Stage) -> Iterator[str]:
     width = max(map(len, votes))
     for name, total in votes.items():
         change = total - earlier[name]
-        shown = f"{'+' if change > 0 else ''}{write_votes(change)}" if change else ""
-        yield f"  {name:<{width}} {write_votes(total):>16} {shown:>16}  {states.get(name, '')}".rstrip()
+        difference = f"{'+' if change > 0 else ''}{write_votes(change)}" if change else ""
+        yield f"  {name:<{width}} {write_votes(total):>16} {difference:>16}  {states.get(name, '')}".rstrip()
 
 
 def _write_matrices(count: Count) -> Iterator[list[str]]:

@@ -57,8 +57,8 @@ def read_place(text: str) -> tuple[int, bool]:
     numbers = [read_number(word) or _ORDINALS.get(word, 0) for word in words]
     pairs = zip(numbers, words, [*words[1:], ""], strict=False)
     ordinals = [number for number, word, end in pairs if word in _ORDINALS or end in _ENDINGS]
-    named = [number for word, number in zip(words, numbers[1:], strict=False) if word in _CHOICES]
-    places = [*filter(None, ordinals)] or [*filter(None, named)] or [*filter(None, numbers)]
+    after_headings = [number for word, number in zip(words, numbers[1:], strict=False) if word in _CHOICES]
+    places = [*filter(None, ordinals)] or [*filter(None, after_headings)] or [*filter(None, numbers)]
     others = {word for word, number in zip(words, numbers, strict=True) if not number} - _ENDINGS
     is_place = len(places) == 1 and (not others or not _CHOICES.isdisjoint(others))
     return (places[0], any(ordinals)) if is_place else (0, False)

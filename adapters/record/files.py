@@ -40,9 +40,11 @@ def find_scope(tx: Transaction, what: str, number: int = 0) -> Scope | None:
     """
     match what:
         case "community":
-            known = tx.votes.list_in_state(states=(*LIVE_STATES, *COUNTED_STATES, VoteState.VOID), limit=ALL)
+            all_votes = tx.votes.list_in_state(
+                states=(*LIVE_STATES, *COUNTED_STATES, VoteState.VOID), limit=ALL
+            )
             meetings = [meeting.id for meeting in tx.meetings.all()]
-            return _build_scope("community", known, meetings)
+            return _build_scope("community", all_votes, meetings)
         case "meeting" if tx.meetings.get(number):
             return _build_scope(f"meeting-{number}", tx.votes.of_meeting(number), [number])
         case "vote":
@@ -66,10 +68,10 @@ Files = Mapping[str, bytes]
 def write_record(tx: Transaction, scope: Scope, key: str) -> Files:
     """Returns the files by name. `key` is the public key with which they will be signed."""
     entries = tx.record.entries((*(Key.VOTE.of(vote.id) for vote in scope.votes), *scope.subjects))
-    of: dict[str, list[Entry]] = defaultdict(list)
+    by_subject: dict[str, list[Entry]] = defaultdict(list)
     for entry in entries:
-        of[entry.subject].append(entry)
-    records = [votes.record_vote(tx, vote, of[Key.VOTE.of(vote.id)]) for vote in scope.votes]
+        by_subject[entry.subject].append(entry)
+    records = [votes.record_vote(tx, vote, by_subject[Key.VOTE.of(vote.id)]) for vote in scope.votes]
     files = {
         "log.jsonl": "".join(f"{line}\n" for line in _write_log(tx, entries, records)).encode(),
         "votes.jsonl": "".join(f"{canonical_json(record.line)}\n" for record in records).encode(),
@@ -98,13 +100,15 @@ def sign_files(files: Files, signer: Signer) -> Files:
 
 def _write_log(tx: Transaction, entries: Iterable[Entry], records: Collection[VoteRecord]) -> Iterator[str]:
     """The record in order: public entries, the hashes of secret and erased ones, and hashes of the rest."""
-    shown = {entry.number: entry for entry in (*entries, *tx.record.erasures())}
+    by_number = {entry.number: entry for entry in (*entries, *tx.record.erasures())}
     openly = {Key.VOTE.of(record.vote.id) for record in records if record.openly}
-    lines = {number: _write_entry(entry, openly) for number, entry in shown.items()}
+    lines = {number: _write_entry(entry, openly) for number, entry in by_number.items()}
     roots = (
         record.line.get(when, "").partition(":")[0] for record in records for when in ("opened", "closed")
     )
-    for first, size in list_covering_subtrees(tx.record.size(), shown.keys(), map(int, filter(None, roots))):
+    for first, size in list_covering_subtrees(
+        tx.record.size(), by_number.keys(), map(int, filter(None, roots))
+    ):
         lines[first] = canonical_json(
             {"first": first, "node": tx.record.hash_range(first, size), "size": size}
         )

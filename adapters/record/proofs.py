@@ -14,21 +14,21 @@ Over = Callable[[int, int], str]
 
 
 def list_covering_subtrees(
-    size: int, shown: Collection[int], roots: Iterable[int]
+    size: int, leaves: Collection[int], roots: Iterable[int]
 ) -> Iterator[tuple[int, int]]:
-    """The fewest complete subtrees, as (first, size), that cover all leaves except those `shown`.
+    """The fewest complete subtrees, as (first, size), that cover all leaves except those `leaves`.
 
     They do not cross the earlier tree sizes in `roots`, so that those roots can be calculated from them too.
     """
-    marks = sorted({*roots, *shown, *(number + 1 for number in shown)})
-    known = frozenset(shown)
+    marks = sorted({*roots, *leaves, *(number + 1 for number in leaves)})
+    left_out = frozenset(leaves)
 
     def parts(first: int, width: int) -> Iterator[tuple[int, int]]:
         after = bisect_right(marks, first)
         if after < len(marks) and marks[after] < first + width:
             yield from parts(first, width // 2)
             yield from parts(first + width // 2, width // 2)
-        elif first not in known:
+        elif first not in left_out:
             yield first, width
 
     first = 0
@@ -54,8 +54,8 @@ def prove_inclusion(number: int, size: int, over: Over) -> list[str]:
 
 def prove_receipt(tx: Transaction, entry: Entry) -> dict[str, object]:
     """Proves that a ballot is in the record, up to the root shown with the result, or to the latest."""
-    seen = tx.record.witness(int(split_key(entry.subject)[1]))
-    size, root = (seen.size, seen.root) if seen else tx.log.root()
+    witness = tx.record.witness(int(split_key(entry.subject)[1]))
+    size, root = (witness.size, witness.root) if witness else tx.log.root()
     return {
         "entry": entry.canonical,
         "proof": prove_inclusion(entry.number, size, tx.record.hash_range),

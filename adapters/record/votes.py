@@ -91,14 +91,14 @@ def _list_reasons(tx: Transaction, entries: Iterable[Entry]) -> dict[str, object
 
 
 def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:
-    figures, around = facts.find_shown_figures(tx, vote), facts.find_circumstances(tx, vote)
-    count: dict[str, object] = {"cast": tx.ballots.turnout(vote.id).cast, "present": around.present}
+    figures, circumstances = facts.find_shown_figures(tx, vote), facts.find_circumstances(tx, vote)
+    count: dict[str, object] = {"cast": tx.ballots.turnout(vote.id).cast, "present": circumstances.present}
     if figures and vote.rule.secrecy is not Secrecy.OPEN:
         count["choices"] = dict(facts.count_choices(tx, vote))
     if isinstance(figures, Contest):
         count["winners"] = figures.count.winners
-    if around.lot and not awaits_lot(vote):
-        count["lot"] = [str(number) for number in around.lot]  # too large for many JSON parsers
+    if circumstances.lot and not awaits_lot(vote):
+        count["lot"] = [str(number) for number in circumstances.lot]  # too large for many JSON parsers
     return count
 
 

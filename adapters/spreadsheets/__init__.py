@@ -81,8 +81,8 @@ def _choose_sheet(sheets: Iterator[Sheet]) -> tuple[str, str]:
     """Chooses the first sheet with two cells in a row. If there is none, the first that is not empty."""
     passed: list[str] = []
     for sheet in sheets:
-        written, width = _write_csv(sheet.rows)
-        if width > 1 and not _SUMMARY.match(written):
+        text, width = _write_csv(sheet.rows)
+        if width > 1 and not _SUMMARY.match(text):
             columns = [write_option_key(at - 1).upper() for at in sorted(sheet.hidden_columns) if at <= width]
             is_one = not passed and not any(sheets)
             notes = (
@@ -90,9 +90,9 @@ def _choose_sheet(sheets: Iterator[Sheet]) -> tuple[str, str]:
                 _name_hidden("rows", sorted(sheet.hidden_rows)),
                 _name_hidden("columns", columns),
             )
-            return written, "; ".join(filter(None, notes))
-        if written:
-            passed.append(written)
+            return text, "; ".join(filter(None, notes))
+        if text:
+            passed.append(text)
     return passed[0] if passed else "", ""
 
 

@@ -42,8 +42,8 @@ def read_sheets(file: ZipFile) -> Iterator[Sheet]:
             table = Sheet(sheet.get("name", ""))
             areas = (area.get("ref", "").partition(":") for area in read_elements(file, part, "mergeCell"))
             merged = {first: last for first, _, last in areas}
-            shown = read_elements(file, part, "row", "col")
-            table.rows = _read_rows(shown, _Book(strings, formats, first_day), table, merged)
+            elements = read_elements(file, part, "row", "col")
+            table.rows = _read_rows(elements, _Book(strings, formats, first_day), table, merged)
             yield table
 
 
@@ -138,11 +138,11 @@ def _read_value(cell: Element, book: _Book) -> str:
             return _unescape(value)
 
 
-def _read_number(value: str, shown: str, first_day: datetime) -> str:
+def _read_number(value: str, number_format: str, first_day: datetime) -> str:
     """A number as text; a share or a date must not pass for another number."""
-    if "%" in shown:
+    if "%" in number_format:
         return f"{100 * float(value):g}%"
-    if re.search("[dmyhs]", shown):
+    if re.search("[dmyhs]", number_format):
         return str(first_day + timedelta(seconds=round(_DAY * float(value)))).removesuffix(" 00:00:00")
     return value.removesuffix(".0")
 

@@ -19,9 +19,9 @@ from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, Vote
 from bot.elections.prompts import ELECTION_DRAFTED
 from bot.elections.seating import give_seats, settle_if_over
-from bot.facts import votes as vote_facts
 from bot.facts.elections import find_cap, has_withdrawn, list_current_votes
 from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.votes import find_shown_figures
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes.opening import open_vote, read_profile
@@ -102,16 +102,18 @@ def _confirm_candidate(tx: Transaction, election: Election, vote: Vote) -> None:
 
 def _fill_by_ranking(tx: Transaction, election: Election, vote: Vote, seals: Seals) -> bool:
     """Fills the seats by ranking and cap. Returns whether a run-off between tied candidates is needed."""
-    every = tx.elections.candidates(election.id)
+    all_candidates = tx.elections.candidates(election.id)
     options = {option.key for option in vote.rule.options}
-    candidates = {c.key: c for c in every if c.key in options and not c.seat}
+    candidates = {c.key: c for c in all_candidates if c.key in options and not c.seat}
     places = _find_places(tx, vote, candidates.values())
-    _store_places(tx, every, places, min((c.place for c in candidates.values() if c.place), default=1))
-    left = len(election.seats) - len([c for c in every if c.seat])
+    _store_places(
+        tx, all_candidates, places, min((c.place for c in candidates.values() if c.place), default=1)
+    )
+    left = len(election.seats) - len([c for c in all_candidates if c.seat])
     gone = {key for key, candidate in candidates.items() if has_withdrawn(tx, candidate)}
-    able = [[key for key in place if key not in gone] for place in places]
-    cap = find_cap(tx, election, every)
-    filling = fill_seats(able, left, cap)
+    remaining = [[key for key in place if key not in gone] for place in places]
+    cap = find_cap(tx, election, all_candidates)
+    filling = fill_seats(remaining, left, cap)
     _log_seats(tx, vote, left, gone, cap, filling)
     give_seats(tx, election, [candidates[key] for key in filling.elected])
     if filling.tied:
@@ -134,11 +136,11 @@ def _log_seats(
 
 
 def _find_places(tx: Transaction, vote: Vote, candidates: Iterable[Candidate]) -> Places:
-    counts = vote_facts.find_shown_figures(tx, vote)
+    counts = find_shown_figures(tx, vote)
     if isinstance(counts, Contest):
         return list_places(counts.count)
-    kept = sorted((c.place, c.key) for c in candidates if c.place is not None)
-    return [(key,) for _, key in kept]
+    stored = sorted((c.place, c.key) for c in candidates if c.place is not None)
+    return [(key,) for _, key in stored]
 
 
 def _store_places(tx: Transaction, candidates: Iterable[Candidate], places: Places, first: int) -> None:
@@ -149,9 +151,9 @@ def _store_places(tx: Transaction, candidates: Iterable[Candidate], places: Plac
 
 def _open_run_off(tx: Transaction, election: Election, vote: Vote, tied: Sequence[str], seals: Seals) -> None:
     """Opens a run-off between tied candidates. Its method settles ties by lot."""
-    every = tx.elections.candidates(election.id)
-    left = len(election.seats) - len([c for c in every if c.seat])
-    seated = fill_seats([(key,) for key in tied], left, find_cap(tx, election, every)).elected
+    all_candidates = tx.elections.candidates(election.id)
+    left = len(election.seats) - len([c for c in all_candidates if c.seat])
+    seated = fill_seats([(key,) for key in tied], left, find_cap(tx, election, all_candidates)).elected
     options = tuple(option for option in vote.rule.options if option.key in tied)
     rule = replace(vote.rule.for_new_draft(), options=options, kind=Kind.STV_SCOTTISH, seats=len(seated))
     window = min(read_profile(tx, vote).window, RUN_OFF_FOR)

@@ -39,9 +39,9 @@ def close_nominations(tx: Transaction, election_id: int, speeches: Speeches) -> 
         return
     tx.elections.set_state(election.id, ElectionState.VOTING)
     key = Key.ELECTION.of(election.id)
-    stand = continue_election(tx, election, speeches, scheduled=False)
+    standing_ids = continue_election(tx, election, speeches, scheduled=False)
     for candidate in tx.elections.candidates(election.id):
-        if candidate.consent is Consent.ACCEPTED and candidate.id not in stand:
+        if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
             tell(tx, join_key(key, "not-standing"), NOT_STANDING, candidate.id, [candidate.member_id])
     tx.slots.touch(key, urgency=0)
 
@@ -50,18 +50,18 @@ def continue_election(
     tx: Transaction, election: Election, speeches: Speeches, *, scheduled: bool
 ) -> frozenset[int]:
     """Declares the candidates elected or drafts their vote, and returns the ids of those who stand."""
-    stand = _assign_keys(tx, election)
-    every = tx.elections.candidates(election.id)
-    cap = facts.find_cap(tx, election, every)
-    seated = fill_seats([(c.key,) for c in stand], len(election.seats), cap).elected
-    match choose_method(len(stand), len(seated), election.rules):
+    standing = _assign_keys(tx, election)
+    candidates = tx.elections.candidates(election.id)
+    cap = facts.find_cap(tx, election, candidates)
+    seated = fill_seats([(c.key,) for c in standing], len(election.seats), cap).elected
+    match choose_method(len(standing), len(seated), election.rules):
         case SeatingMethod.VACANT:
             settle_election(tx, election)
         case SeatingMethod.DECLARED:
-            give_seats(tx, election, stand)
+            give_seats(tx, election, standing)
             settle_election(tx, election)
         case SeatingMethod.CONFIRMED:
-            for candidate in stand:
+            for candidate in standing:
                 _draft_vote(
                     tx,
                     election,
@@ -70,28 +70,28 @@ def continue_election(
                     candidate.id,
                 )
         case SeatingMethod.VOTE:
-            _draft_vote(tx, election, _build_contest(tx, election, stand, len(seated)), scheduled)
-    return frozenset(c.id for c in stand)
+            _draft_vote(tx, election, _build_contest(tx, election, standing, len(seated)), scheduled)
+    return frozenset(c.id for c in standing)
 
 
 def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
     """The candidates who stand, sorted by name, each with an option key."""
     candidates = tx.elections.candidates(election.id)
-    stand = list_standing(candidates, election.rules.seconders, facts.find_voting_units(tx))
-    names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in stand}
+    standing = list_standing(candidates, election.rules.seconders, facts.find_voting_units(tx))
+    names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in standing}
     keyed = [
         replace(c, key=write_option_key(at))
-        for at, c in enumerate(sorted(stand, key=lambda c: (names[c.id], c.id)))
+        for at, c in enumerate(sorted(standing, key=lambda c: (names[c.id], c.id)))
     ]
     for candidate in keyed:
         tx.elections.change(candidate.id, key=candidate.key)
     return keyed
 
 
-def _build_contest(tx: Transaction, election: Election, stand: Sequence[Candidate], seats: int) -> Rule:
+def _build_contest(tx: Transaction, election: Election, standing: Sequence[Candidate], seats: int) -> Rule:
     """The rule for a vote between candidates. Forms list them in a different order for each voter."""
     language = tx.community.languages[0]
-    options = tuple(Option(c.key, ((language, _name_option(tx, c)),)) for c in stand)
+    options = tuple(Option(c.key, ((language, _name_option(tx, c)),)) for c in standing)
     rule = draft_rule(_read_profile(tx, election), election.question, options, seats)
     return replace(rule, cap=election.rules.cap)
 

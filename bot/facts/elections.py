@@ -6,10 +6,15 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 
 from bot.domain.community import choose_name
-from bot.domain.elections import candidates, seats
-from bot.domain.elections import elections as rules
+from bot.domain.elections import candidates
 from bot.domain.elections.candidates import Consent, list_runners_up
-from bot.domain.elections.seats import Cap
+from bot.domain.elections.elections import (
+    Election,
+    ElectionState,
+    can_change_candidates,
+    find_runner_up_deadline,
+)
+from bot.domain.elections.seats import Cap, is_elected, is_in_constituency
 from bot.domain.groups.groups import Group
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Seat
@@ -20,7 +25,7 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 
 
-def find_voting_group(tx: Transaction, election: rules.Election) -> Group:
+def find_voting_group(tx: Transaction, election: Election) -> Group:
     """The group that votes: the plenary or the body itself."""
     profile = tx.community.profile(election.profile)
     if profile is None or profile.body is not Body.PLENARY:
@@ -28,7 +33,7 @@ def find_voting_group(tx: Transaction, election: rules.Election) -> Group:
     return next(g for g in tx.groups.all() if g.kind.value in profile.group_kinds)
 
 
-def find_opening_meeting(tx: Transaction, election: rules.Election) -> Meeting | None:
+def find_opening_meeting(tx: Transaction, election: Election) -> Meeting | None:
     """The meeting with which the vote opens and terms begin, if its rules say so."""
     profile = tx.community.profile(election.profile)
     if election.meeting_id is None or profile is None or not profile.from_meeting:
@@ -36,18 +41,18 @@ def find_opening_meeting(tx: Transaction, election: rules.Election) -> Meeting |
     return tx.meetings.get(election.meeting_id)
 
 
-def find_constituency(tx: Transaction, election: rules.Election) -> str:
+def find_constituency(tx: Transaction, election: Election) -> str:
     """The constituency of its candidates; "" for any. All its seats have the same one."""
     entry = tx.community.seat(election.seats[0])
     return entry.constituency if entry else ""
 
 
 def find_voting_units(tx: Transaction) -> dict[int, int]:
-    known = tx.organisations.by_id()
-    return {o: find_top_organisation(o, known).id for o in known}
+    units = tx.organisations.by_id()
+    return {o: find_top_organisation(o, units).id for o in units}
 
 
-def list_current_votes(tx: Transaction, election: rules.Election) -> list[Vote]:
+def list_current_votes(tx: Transaction, election: Election) -> list[Vote]:
     """The latest votes of an election: one, or one for each candidate to confirm."""
     held = tx.elections.votes(election.id)
     latest = [round_ for round_ in held if round_.candidate_id is not None] or held[-1:]
@@ -61,9 +66,9 @@ def _find_latest(tx: Transaction, vote_id: int) -> Vote | None:
     return tx.votes.get(vote_id)
 
 
-def may_still_change(tx: Transaction, election: rules.Election) -> bool:
+def may_still_change(tx: Transaction, election: Election) -> bool:
     """Whether candidates can still withdraw or change their statement."""
-    return rules.can_change_candidates(election, [vote.state for vote in list_current_votes(tx, election)])
+    return can_change_candidates(election, [vote.state for vote in list_current_votes(tx, election)])
 
 
 def has_withdrawn(tx: Transaction, candidate: candidates.Candidate) -> bool:
@@ -72,14 +77,14 @@ def has_withdrawn(tx: Transaction, candidate: candidates.Candidate) -> bool:
     return candidate.consent is not candidates.Consent.ACCEPTED or organisation != candidate.organisation_id
 
 
-def find_cap(tx: Transaction, election: rules.Election, candidates: Iterable[candidates.Candidate]) -> Cap:
+def find_cap(tx: Transaction, election: Election, candidates: Iterable[candidates.Candidate]) -> Cap:
     """The cap for the remaining seats. Seats that are kept or already won count."""
-    known, every = find_voting_units(tx), tuple(candidates)
-    won = [c.organisation_id for c in every if c.seat]
+    units, all_candidates = find_voting_units(tx), tuple(candidates)
+    won = [c.organisation_id for c in all_candidates if c.seat]
     return Cap(
         election.rules.cap,
-        {c.key: known[c.organisation_id] for c in every if c.key},
-        Counter(known[o] for o in (*_list_seated(tx, election.group_id, election.seats), *won)),
+        {c.key: units[c.organisation_id] for c in all_candidates if c.key},
+        Counter(units[o] for o in (*_list_seated(tx, election.group_id, election.seats), *won)),
     )
 
 
@@ -97,16 +102,16 @@ def _list_seated(tx: Transaction, group_id: int, but: Collection[str]) -> list[i
 def is_election_seat(tx: Transaction, slug: str) -> bool:
     """Whether a seat in the community's file is filled by elections."""
     entry = tx.community.seat(slug)
-    return entry is not None and seats.is_elected(entry)
+    return entry is not None and is_elected(entry)
 
 
-def find_last_election(tx: Transaction, seat: Seat) -> rules.Election | None:
+def find_last_election(tx: Transaction, seat: Seat) -> Election | None:
     """The election that last filled a seat, while its runners-up still follow."""
-    filled = (
-        e for e in tx.elections.list_in_state(rules.ElectionState.SETTLED, limit=100) if seat.slug in e.seats
+    elections = (
+        e for e in tx.elections.list_in_state(ElectionState.SETTLED, limit=100) if seat.slug in e.seats
     )
-    latest = next(filled, None)
-    return latest if latest and tx.now < rules.find_runner_up_deadline(latest) else None
+    latest = next(elections, None)
+    return latest if latest and tx.now < find_runner_up_deadline(latest) else None
 
 
 def find_asked_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | None:
@@ -121,15 +126,15 @@ def find_next_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | N
     election, entry = find_last_election(tx, seat), tx.community.seat(seat.slug)
     if election is None or entry is None:
         return None
-    known = find_voting_units(tx)
+    units = find_voting_units(tx)
     holders = {other.holder_id for other in tx.seats.all() if other.group_id == seat.group_id}
-    taken = Counter(known[o] for o in _list_seated(tx, seat.group_id, (seat.slug,)))
+    seats_held = Counter(units[o] for o in _list_seated(tx, seat.group_id, (seat.slug,)))
     for candidate in list_runners_up(tx.elections.candidates(election.id)):
         organisation = tx.organisations.get(candidate.organisation_id)
-        is_full = election.rules.cap and taken[known[organisation.id]] >= election.rules.cap
+        is_full = election.rules.cap and seats_held[units[organisation.id]] >= election.rules.cap
         if not (
             has_withdrawn(tx, candidate) or candidate.member_id in holders or is_full
-        ) and seats.is_in_constituency(organisation, entry.constituency):
+        ) and is_in_constituency(organisation, entry.constituency):
             return candidate
     return None
 

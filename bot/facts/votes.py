@@ -6,8 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import lru_cache
 
-from bot.domain.counting import figures as counting
-from bot.domain.counting.figures import Choices, Circumstances, Figures
+from bot.domain.counting.figures import Choices, Circumstances, Figures, count_figures
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING, Role
 from bot.domain.keys import Key
@@ -107,8 +106,8 @@ def list_voters(tx: Transaction, vote: Vote, unit: str) -> Iterator[tuple[Member
     for member_id, _ in tx.voters.of_unit(vote, unit):
         member = tx.people.member(member_id)
         if not before or not member.find_absence_end(tx.now):
-            heard = any(is_reachable(tx, voter) for voter in before)
-            yield member, vote.closes_at - LAST_DAY if heard else opened
+            is_covered = any(is_reachable(tx, voter) for voter in before)
+            yield member, vote.closes_at - LAST_DAY if is_covered else opened
         before.append(member)
 
 
@@ -197,9 +196,9 @@ def calculate_figures(tx: Transaction, vote: Vote) -> Figures:
 
 
 @lru_cache(16)
-def _count_figures(rule: Rule, made: tuple[tuple[str, int], ...], around: Circumstances) -> Figures:
+def _count_figures(rule: Rule, counts: tuple[tuple[str, int], ...], circumstances: Circumstances) -> Figures:
     """Every voter's message shows the same count. The key is all that it depends on, so it is never stale."""
-    return counting.count_figures(rule, dict(made), around)
+    return count_figures(rule, dict(counts), circumstances)
 
 
 def find_disclosure(tx: Transaction, vote: Vote) -> Disclosure:
@@ -227,26 +226,30 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
     """Marks after the close do not change a known result. If a rule counts presence, voting shows it too."""
     if vote.meeting_id is None:
         return 0
-    there = list_present(
+    present = list_present(
         tx.attendance.of_meeting(vote.meeting_id, min(vote.closed_at or tx.now, vote.closes_at))
     )
     if vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT:
         if vote.closed_at is None:
-            there |= list_voters_in_hall(tx, read_meeting(tx, vote.meeting_id))
+            present |= list_voters_in_hall(tx, read_meeting(tx, vote.meeting_id))
         for event in tx.log.list_since(VOTE_CLOSED, vote.closed_at) if vote.closed_at else ():
             if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
                 return int(event.payload["present"])
-    return len(_find_units(there, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused))
+    return len(
+        _find_units(present, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused)
+    )
 
 
-def _find_units(organisations: Iterable[int], known: Mapping[int, Organisation]) -> frozenset[str]:
-    return frozenset(as_unit(find_top_organisation(organisation, known)).id for organisation in organisations)
+def _find_units(organisations: Iterable[int], by_id: Mapping[int, Organisation]) -> frozenset[str]:
+    return frozenset(as_unit(find_top_organisation(organisation, by_id)).id for organisation in organisations)
 
 
 def count_gathering(tx: Transaction, meeting: Meeting, marks: Iterable[Mark]) -> Gathering:
     """How many voting units are present by these marks, and how many a motion of the meeting needs."""
-    known = tx.organisations.by_id()
-    roll = frozenset(unit.id for unit in build_plenary_roll(tx.sign_ups.registrations(meeting.id), known))
+    organisations = tx.organisations.by_id()
+    roll = frozenset(
+        unit.id for unit in build_plenary_roll(tx.sign_ups.registrations(meeting.id), organisations)
+    )
     quorums = (p.quorum for p in tx.community.profiles if p.body is Body.PLENARY)
     needed = count_needed(next(quorums, Quorum(QuorumOf.NONE)), len(roll))
-    return Gathering(len(_find_units(list_present(marks), known) & roll), len(roll), needed)
+    return Gathering(len(_find_units(list_present(marks), organisations) & roll), len(roll), needed)

@@ -47,10 +47,13 @@ def ask_before_changing(ctx: Context, vote: Vote, choice: str) -> None:
     question = phrase("{name}", name=name_question(vote.rule, ctx.speech))
     if is_open:
         old = name_choice(vote.rule, ballot.choice, ctx.speech)
-        asked = Refusal("Change your vote from {old} to {new}?", old=old, new=new, remedy=question)
+        refusal = Refusal("Change your vote from {old} to {new}?", old=old, new=new, remedy=question)
         keep = phrase("Keep {old}", old=old)
     else:
-        asked, keep = Refusal("Change your vote to {new}?", new=new, remedy=question), phrase("Keep my vote")
-    raise asked.offer(phrase("Change it to {new}", new=new), "vote", number, choice).offer(
+        refusal, keep = (
+            Refusal("Change your vote to {new}?", new=new, remedy=question),
+            phrase("Keep my vote"),
+        )
+    raise refusal.offer(phrase("Change it to {new}", new=new), "vote", number, choice).offer(
         keep, "own", number
     )

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable
 
 from bot.commands.context import Context
-from bot.domain.counting import ballot_reader as heard
 from bot.domain.counting import choices
+from bot.domain.counting.ballot_reader import BallotReader
 from bot.domain.counting.motion import ABSTAIN, CHOICES
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.refusal import Phrase, Refusal, phrase
@@ -16,7 +16,7 @@ from bot.domain.votes.rule import Rule
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
 from bot.requests import ODD_PLACE
-from bot.votes.cards import ballots as ballot_cards
+from bot.votes.cards.ballots import build_ballot_buttons, name_choice, name_option, name_with_letter
 from bot.votes.options import match_option
 
 LONGEST_ECHO = 80
@@ -59,10 +59,10 @@ def _refuse_question(ctx: Context, vote: Vote, words: str) -> None:
 def _offer_options(ctx: Context, vote: Vote, refusal: Refusal, likely: str = "") -> Refusal:
     """Adds the buttons of the vote, and first that of the `likely` choice."""
     refusal.remedy = _suggest_options(ctx, vote)
-    first = ballot_cards.name_choice(vote.rule, likely, ctx.speech) if likely else ""
+    first = name_choice(vote.rule, likely, ctx.speech) if likely else ""
     if first:
         refusal.offer(phrase("{name}", name=first), "vote", stamp_number(vote), likely)
-    for button in ballot_cards.build_ballot_buttons(vote, ctx.speech).buttons:
+    for button in build_ballot_buttons(vote, ctx.speech).buttons:
         if button.label != first:
             refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
     return refusal
@@ -79,10 +79,10 @@ def _drop_own_name(ctx: Context, words: str) -> str:
     return re.sub(rf"(?<!\w){re.escape(own)}(?!\w)", " ", words, flags=re.IGNORECASE) if own else words
 
 
-def _ask_which_option(ctx: Context, vote: Vote, words: str, meant: Iterable[str]) -> Refusal:
+def _ask_which_option(ctx: Context, vote: Vote, words: str, possible: Iterable[str]) -> Refusal:
     refusal = Refusal("“{choice}” can mean several options.", choice=words, remedy="Which do you mean?")
-    for choice in meant:
-        label = ballot_cards.name_choice(vote.rule, choice, ctx.speech)
+    for choice in possible:
+        label = name_choice(vote.rule, choice, ctx.speech)
         refusal.offer(phrase("{name}", name=label), "vote", stamp_number(vote), choice)
     return refusal
 
@@ -95,8 +95,8 @@ def _read_exactly(ctx: Context, vote: Vote, words: str) -> str:
         key = _find_option(ctx, vote.rule, word)
         if key is not None:
             return key
-        shown = word if len(word) <= LONGEST_ECHO else f"{word[:LONGEST_ECHO]}…"
-        refusal = Refusal("“{choice}” is not one of the options.", choice=shown)
+        echo = word if len(word) <= LONGEST_ECHO else f"{word[:LONGEST_ECHO]}…"
+        refusal = Refusal("“{choice}” is not one of the options.", choice=echo)
         raise _offer_options(
             ctx, vote, refusal, guess_choice(ctx, vote.rule, words) if ctx.request.args.line else ""
         )
@@ -104,28 +104,28 @@ def _read_exactly(ctx: Context, vote: Vote, words: str) -> str:
     return choices.parse_choice(vote.rule.kind.ballot_form, words, find_meant)
 
 
-def build_ballot_reader(ctx: Context, rule: Rule) -> heard.BallotReader:
-    called = {option.key: [name for _, name in option.names] for option in rule.options}
-    spoken = (ABSTAIN, *(called if rule.kind is Kind.MOTION else ()))
+def build_ballot_reader(ctx: Context, rule: Rule) -> BallotReader:
+    names = {option.key: [name for _, name in option.names] for option in rule.options}
+    spoken = (ABSTAIN, *(names if rule.kind is Kind.MOTION else ()))
     question = [text for _, text in rule.question]
-    return _build_reader(ctx, rule.kind.ballot_form, called, spoken, question)
+    return _build_reader(ctx, rule.kind.ballot_form, names, spoken, question)
 
 
-def build_motion_reader(ctx: Context) -> heard.BallotReader:
+def build_motion_reader(ctx: Context) -> BallotReader:
     """Reads typed answers to any question with yes or no."""
     return _build_reader(ctx, BallotForm.ONE, {}, CHOICES, ())
 
 
 def _build_reader(
     ctx: Context,
-    says: BallotForm,
-    called: dict[str, list[str]],
+    form: BallotForm,
+    names: dict[str, list[str]],
     spoken: Iterable[str],
     question: Iterable[str],
-) -> heard.BallotReader:
+) -> BallotReader:
     speeches = [ctx.speeches(code) for code in ctx.tx.community.languages]
     synonyms = {key: [word for speech in speeches for word in speech.names("choice", key)] for key in spoken}
-    return heard.BallotReader(says, called, ctx.speech.vocabulary, synonyms, question)
+    return BallotReader(form, names, ctx.speech.vocabulary, synonyms, question)
 
 
 def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:
@@ -133,7 +133,7 @@ def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:
     if key is not None:
         raise Refusal(
             "Give {option} a whole number: 1, 2, 3…",
-            option=ballot_cards.name_option(vote.rule, key, ctx.language),
+            option=name_option(vote.rule, key, ctx.language),
             remedy="1 for your favourite, then 2, 3… Equal numbers are allowed.",
         )
 
@@ -141,9 +141,7 @@ def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:
 def _suggest_options(ctx: Context, vote: Vote) -> Phrase:
     if vote.rule.kind.ballot_form is BallotForm.ONE:
         return phrase("Choose one:")
-    names = (
-        ballot_cards.name_with_letter(vote.rule, option.key, ctx.language) for option in vote.rule.options
-    )
+    names = (name_with_letter(vote.rule, option.key, ctx.language) for option in vote.rule.options)
     return phrase("You can choose: {options}.", options=", ".join(names))
 
 

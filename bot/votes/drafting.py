@@ -41,14 +41,14 @@ class DraftPlan:
 def plan_draft(ctx: Context, profile: Profile, rule: Rule) -> DraftPlan:
     meeting = ctx.tx.meetings.next() if profile.body is Body.PLENARY else None
     opens_at = meeting.starts_at if meeting and profile.from_meeting else None
-    chosen = _read_close(ctx, profile, opens_at, meeting)
-    closes_at = chosen or (opens_at or ctx.now) + profile.window
+    chosen_close = _read_close(ctx, profile, opens_at, meeting)
+    closes_at = chosen_close or (opens_at or ctx.now) + profile.window
     return DraftPlan(
         add_endorsement(ctx, profile, rule, closes_at),
         closes_at,
         opens_at,
         meeting.id if meeting else None,
-        chose_close=chosen is not None,
+        chose_close=chosen_close is not None,
     )
 
 

@@ -109,13 +109,13 @@ def _list_candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
     names: dict[Subject, Iterable[str]] = {Subject.of_output(o): (str(o.id), o.title) for o in outputs}
     groups = {group.id: group for group in tx.groups.all()}
     names |= {s: groups[g].entry.list_names() for g, s in find_mandates_in_force(tx, groups.values()).items()}
-    known = {subject.unversioned: called for subject, called in names.items()}
+    by_subject = {subject.unversioned: spellings for subject, spellings in names.items()}
     endorsed = list_endorsed_versions(tx)
     return [
         Candidate(
             subject,
             plain(say_subject(tx, subject, speech)),
-            frozenset(map(fold_text, (str(subject), *known[subject.unversioned]))),
+            frozenset(map(fold_text, (str(subject), *by_subject[subject.unversioned]))),
             latest=subject in names,
             endorsed=subject in endorsed,
         )
@@ -184,20 +184,22 @@ def _refuse_given(ctx: Context) -> None:
 @name_parameter("on")
 def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
     """The version that “on” names: to withdraw an endorsement, an endorsed one; otherwise the latest."""
-    words, every = ctx.text("on"), _list_candidates(ctx.tx, ctx.speech)
-    meant = [candidate for candidate in every if (candidate.endorsed if withdraws else candidate.latest)]
+    words, candidates = ctx.text("on"), _list_candidates(ctx.tx, ctx.speech)
+    possible = [
+        candidate for candidate in candidates if (candidate.endorsed if withdraws else candidate.latest)
+    ]
     if not words:
         refusal = Refusal(
             "These rules endorse an output or a mandate. Say which one after “on”.",
-            remedy=_suggest_candidates(meant),
+            remedy=_suggest_candidates(possible),
         )
-        raise _offer_candidates(ctx, refusal, meant)
+        raise _offer_candidates(ctx, refusal, possible)
     wanted = fold_text(words.lstrip("#"))
-    called = [candidate for candidate in every if wanted in candidate.called]
-    fits = [candidate for candidate in called if candidate in meant] or called
+    spellings = [candidate for candidate in candidates if wanted in candidate.called]
+    fits = [candidate for candidate in spellings if candidate in possible] or spellings
     if len(fits) == 1:
         return fits[0].subject
-    close = fits or _find_similar(wanted, meant) or meant
+    close = fits or _find_similar(wanted, possible) or possible
     refusal = Refusal(
         marked("“{words}” can mean several things.")
         if fits
@@ -208,12 +210,12 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
     raise _offer_candidates(ctx, refusal, close)
 
 
-def _find_similar(wanted: str, every: Sequence[Candidate]) -> list[Candidate]:
-    alike = {name for candidate in every for name in candidate.called}
+def _find_similar(wanted: str, candidates: Sequence[Candidate]) -> list[Candidate]:
+    alike = {name for candidate in candidates for name in candidate.called}
     close = set(get_close_matches(wanted, alike, 5, 0.6))
     return [
         candidate
-        for candidate in every
+        for candidate in candidates
         if candidate.called & close or any(wanted in name for name in candidate.called)
     ]
 

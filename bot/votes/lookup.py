@@ -15,7 +15,6 @@ from bot.domain.profiles import Body, Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes import stamps
 from bot.domain.votes.rights import MAY_CLOSE, MAY_DRAFT, MAY_OPEN
-from bot.domain.votes.stamps import StampMatch, stamp_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import was_discarded_unseen, was_on_agenda
 from bot.facts.votes import lock_vote
@@ -98,18 +97,18 @@ def _build_unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refus
     return kind(marked("I cannot find vote {word}."), word=word).offer("See votes", "votes")
 
 
-def _match_vote(ctx: Context, vote: Vote) -> StampMatch:
+def _match_vote(ctx: Context, vote: Vote) -> stamps.StampMatch:
     args = ctx.request.args
     if args.pressed:
         return stamps.match_stamp(vote, args.tokens[:1])
     if args.fields:
         return stamps.match_stamp(vote, args.fields.get(stamps.FIELD, "").split())
-    return StampMatch.THIS
+    return stamps.StampMatch.THIS
 
 
 def refuse_other_vote(ctx: Context, vote: Vote) -> None:
     """Refuses a button or form that belongs to an earlier vote with the same number."""
-    if _match_vote(ctx, vote) is StampMatch.ANOTHER:
+    if _match_vote(ctx, vote) is stamps.StampMatch.ANOTHER:
         raise Refusal(
             "This is from an earlier vote {number}, which is gone. Nothing was counted.", number=vote.id
         ).offer("See open votes", "votes")
@@ -117,9 +116,9 @@ def refuse_other_vote(ctx: Context, vote: Vote) -> None:
 
 def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str) -> None:
     """Asks for confirmation if a ballot without a stamp may belong to an earlier vote."""
-    if _match_vote(ctx, vote) is not StampMatch.UNSAID or _is_numbered_by_hand(ctx, vote, choice):
+    if _match_vote(ctx, vote) is not stamps.StampMatch.UNSAID or _is_numbered_by_hand(ctx, vote, choice):
         return
-    asked = Refusal(
+    refusal = Refusal(
         "This may be from an earlier vote {number}, so it is not counted yet.",
         number=vote.id,
         remedy=phrase(
@@ -129,8 +128,8 @@ def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str)
     # A message must not repeat the words of a secret ballot from a form.
     if ctx.request.args.pressed or vote.rule.secrecy is Secrecy.OPEN:
         because = ("because", reason) if reason else ()
-        asked.offer("Yes, count it", "vote", stamp_number(vote), words, *because)
-    raise asked.offer("See the vote", "vote", stamp_number(vote))
+        refusal.offer("Yes, count it", "vote", stamps.stamp_number(vote), words, *because)
+    raise refusal.offer("See the vote", "vote", stamps.stamp_number(vote))
 
 
 def _is_numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:

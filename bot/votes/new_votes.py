@@ -10,8 +10,8 @@ from bot.domain.groups.groups import ACTIVE_STATES, Group
 from bot.domain.instants import write_moment
 from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.domain.profiles import Body, Profile
-from bot.domain.votes import drafts as rules
 from bot.domain.votes import rights
+from bot.domain.votes.drafts import Door, find_door, find_usual_profile, has_chosen_close
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.groups import list_groups_of
 from bot.phrases import Speech
@@ -34,9 +34,9 @@ def may_start(actor: Actor) -> bool:
     return any(can_be_allowed(actor, action) for action in rights.MAY_DRAFT.values())
 
 
-def list_offers(tx: Transaction, actor: Actor, door: rules.Door) -> list[Offer]:
+def list_offers(tx: Transaction, actor: Actor, door: Door) -> list[Offer]:
     """The groups in which somebody may start this kind of vote now, or whose people they may ask quickly."""
-    if door is rules.Door.ASK:
+    if door is Door.ASK:
         return [Offer(group, ()) for group in list_askable_groups(tx, actor)]
     meets = tx.meetings.next() is not None
     offers = []
@@ -45,7 +45,7 @@ def list_offers(tx: Transaction, actor: Actor, door: rules.Door) -> list[Offer]:
             profile
             for profile in tx.community.profiles
             if group.kind.value in profile.group_kinds
-            and rules.find_usual_profile((profile,), door)
+            and find_usual_profile((profile,), door)
             and (meets or profile.body is not Body.PLENARY)
             and is_allowed(actor, rights.MAY_DRAFT[profile.body], Target(group_id=group.id))
         )
@@ -69,7 +69,7 @@ def list_askable_groups(tx: Transaction, actor: Actor) -> list[Group]:
 
 
 def build_start_form(
-    tx: Transaction, actor: Actor, door: rules.Door, speech: Speech, fields: Mapping[str, str] | None = None
+    tx: Transaction, actor: Actor, door: Door, speech: Speech, fields: Mapping[str, str] | None = None
 ) -> Form | None:
     """The form for a new vote, with the values in `said`. None if the member may start none."""
     open_to = list_offers(tx, actor, door)
@@ -77,7 +77,7 @@ def build_start_form(
         return None
     values = fields or {}
     groups = [offer.group for offer in open_to]
-    if door is rules.Door.ASK:
+    if door is Door.ASK:
         return draft_forms.build_poll_form(groups, values, speech)
     group = draft_forms.build_group_input(values.get("group", ""), groups, speech)
     return draft_forms.build_vote_form(
@@ -87,15 +87,15 @@ def build_start_form(
 
 def build_draft_form(tx: Transaction, vote: Vote, speech: Speech, zone: str) -> Form:
     """The form to change a draft. The group cannot be changed."""
-    group, door = tx.groups.get(vote.group_id), rules.find_door(vote.rule)
+    group, door = tx.groups.get(vote.group_id), find_door(vote.rule)
     profiles = tuple(
         p
         for p in tx.community.profiles
-        if group.kind.value in p.group_kinds and rules.find_usual_profile((p,), door)
+        if group.kind.value in p.group_kinds and find_usual_profile((p,), door)
     )
     values = _list_values(vote, vote.rule.question[0][0])
     profile = tx.community.profile(vote.rule.profile)
-    if profile and rules.has_chosen_close(vote, profile):
+    if profile and has_chosen_close(vote, profile):
         values["closes"] = write_moment(vote.closes_at, zone)
     inputs = tuple(_build_inputs(tx, door, [Offer(group, profiles)], values, speech))
     return draft_forms.build_vote_form(door, "redraft", inputs, {"vote": str(vote.id)}, speech)
@@ -104,9 +104,9 @@ def build_draft_form(tx: Transaction, vote: Vote, speech: Speech, zone: str) -> 
 def list_repeated_values(tx: Transaction, vote: Vote, speech: Speech) -> dict[str, str]:
     values = _list_values(vote, speech.language) | {"group": tx.groups.get(vote.group_id).slug}
     profile = tx.community.profile(vote.rule.profile)
-    taken = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
-    if profile and rules.has_chosen_close(vote, profile):
-        values["closes"] = f"{max(round(taken.total_seconds() / 3600), 1)}h"
+    window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
+    if profile and has_chosen_close(vote, profile):
+        values["closes"] = f"{max(round(window.total_seconds() / 3600), 1)}h"
     return values
 
 
@@ -126,27 +126,29 @@ def _list_values(vote: Vote, language: str) -> dict[str, str]:
         "until": rule.expires,
         "withdrawing": "withdrawing" if rule.withdraws else "",
     }
-    if rules.find_door(rule) is not rules.Door.DECIDE:
+    if find_door(rule) is not Door.DECIDE:
         fields["options"] = "\n".join(choose_name(option.names, language) for option in rule.options)
     return fields
 
 
 def _build_inputs(
-    tx: Transaction, door: rules.Door, open_to: Iterable[Offer], fields: Mapping[str, str], speech: Speech
+    tx: Transaction, door: Door, open_to: Iterable[Offer], fields: Mapping[str, str], speech: Speech
 ) -> Iterable[Input]:
     """All inputs except the group, those that can be collapsed last."""
-    asked = sorted(open_to, key=lambda offer: offer.group.slug != fields.get("group"))
-    profiles = [profile for offer in asked for profile in offer.profiles]
-    meant = [rules.find_usual_profile(offer.profiles, door) for offer in asked]
+    offers = sorted(open_to, key=lambda offer: offer.group.slug != fields.get("group"))
+    profiles = [profile for offer in offers for profile in offer.profiles]
+    usual_profiles = [find_usual_profile(offer.profiles, door) for offer in offers]
     yield draft_forms.build_question_input(fields.get("question", ""), speech)
-    if door is not rules.Door.DECIDE:
+    if door is not Door.DECIDE:
         yield draft_forms.build_options_input(fields.get("options", ""), speech)
-    yield draft_forms.build_closes_input(fields.get("closes", ""), [p.window for p in meant if p], speech)
-    if door is not rules.Door.ASK:
+    yield draft_forms.build_closes_input(
+        fields.get("closes", ""), [p.window for p in usual_profiles if p], speech
+    )
+    if door is not Door.ASK:
         # Without explicit rules, a vote without options would become one on yes or no.
-        first = next((p for p in meant if p), None) if door is rules.Door.CHOOSE else None
+        first = next((p for p in usual_profiles if p), None) if door is Door.CHOOSE else None
         yield draft_forms.build_rules_input(fields.get("profile", ""), profiles, speech, first)
-    if door is rules.Door.CHOOSE:
+    if door is Door.CHOOSE:
         yield Line("seats", speech.words("How many win"), fields.get("seats", ""), optional=True)
     if any(profile.endorses for profile in profiles):
         yield from draft_forms.build_endorsement_inputs(fields, list_endorsable(tx, speech), speech)

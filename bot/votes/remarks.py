@@ -50,8 +50,8 @@ def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> None:
     """Stores a comment and shows it under the vote's messages. An edited message changes its comment."""
     discussed = find_discussed_vote(ctx)
     place = find_place(ctx) if discussed and discussed.id == vote.id else None
-    if place and (known := ctx.tx.remarks.find_by_message(place)):
-        reword_remark(ctx.tx, known, text)
+    if place and (existing := ctx.tx.remarks.find_by_message(place)):
+        reword_remark(ctx.tx, existing, text)
         return
     same = ctx.member.id, kind, text
     recent = (

@@ -63,8 +63,10 @@ def find_matching(
 ) -> list[tuple[Vote, str]]:
     """The votes in which the words are a choice, with that choice."""
     readers = ((vote, build_ballot_reader(ctx, vote.rule)) for vote in votes)
-    read = ((vote, of.read(words, alone=False, plain=plain, mended=mended).choice) for vote, of in readers)
-    return [(vote, choice) for vote, choice in read if choice]
+    choices = (
+        (vote, reader.read(words, alone=False, plain=plain, mended=mended).choice) for vote, reader in readers
+    )
+    return [(vote, choice) for vote, choice in choices if choice]
 
 
 def read_lone_choice(words: str, vote: Vote, ctx: Context) -> str:
@@ -75,9 +77,9 @@ def read_lone_choice(words: str, vote: Vote, ctx: Context) -> str:
         return choice if letter in (choice, "") else ""
     if _GOES_ON.search(words) and not is_private:
         return ""  # “Yes, that is what Ana told me too” is said to the others
-    read = reader.read(words, mended=False, plain=is_private and is_motion)
-    if read.choice or read.unsure or is_motion or vote.rule.kind.ballot_form is not BallotForm.ONE:
-        return read.choice
+    reading = reader.read(words, mended=False, plain=is_private and is_motion)
+    if reading.choice or reading.unsure or is_motion or vote.rule.kind.ballot_form is not BallotForm.ONE:
+        return reading.choice
     return _pick(words, [option.key for option in vote.rule.options])
 
 

@@ -30,19 +30,19 @@ class ReadChoice:
 class BallotReader:
     def __init__(
         self,
-        says: BallotForm,
-        called: Mapping[str, Iterable[str]],
+        form: BallotForm,
+        option_names: Mapping[str, Iterable[str]],
         vocabulary: Vocabulary,
         synonyms: Mapping[str, Iterable[str]],
         question: Iterable[str] = (),
     ) -> None:
-        self._says, self._vocabulary = says, vocabulary
+        self._form, self._vocabulary = form, vocabulary
         spelt = {
             key: [" ".join(vocabulary.write_digits(split_texts(name))) for name in names]
-            for key, names in called.items()
+            for key, names in option_names.items()
         }
         self._names = cache_names(spelt, synonyms=synonyms)
-        self._keys = [key for key in called if key not in synonyms]
+        self._options = [key for key in option_names if key not in synonyms]
         """options that have a place in an order; “next” does not answer yes or no"""
         self._places = vocabulary.values.get("places", {})
         about = {word for text in question for word in split_texts(text)} - vocabulary.words("doubts")
@@ -80,56 +80,58 @@ class BallotReader:
         strong = [m for m in mentions if m.end - m.start > 1 or digits[m.start] not in self._weak]
         if strong or not alone:
             mentions = strong
-        named = tuple(dict.fromkeys(key for m in mentions if len(m.keys) == 1 for key in m.keys))
-        if not named:
+        keys = tuple(dict.fromkeys(key for m in mentions if len(m.keys) == 1 for key in m.keys))
+        if not keys:
             return ReadChoice(self._everything(spelt) or self._by_letters(spelt, alone))
         if None in self._vocabulary.blank_phrases("unclear", spelt) or self._begins_noun(mentions, digits):
-            return ReadChoice("", named)
+            return ReadChoice("", keys)
         left = self._vocabulary.blank_phrases("courtesy", spelt, "request")
         for mention in mentions:
             left[mention.start : mention.end] = [None] * (mention.end - mention.start)
-        if self._says is BallotForm.ORDER and _has_other_order(line, len(named)):
-            return ReadChoice("", named)
+        if self._form is BallotForm.ORDER and _has_other_order(line, len(keys)):
+            return ReadChoice("", keys)
         return ReadChoice(
-            self._write_choice(named, self._leftover_words(left, self._plain if plain else self._ignored)),
-            named,
+            self._write_choice(keys, self._leftover_words(left, self._plain if plain else self._ignored)),
+            keys,
         )
 
     def guess(self, line: str) -> str:
         """The choice in the first clause that has one: “no, it is too dear”, “the second option”."""
-        clauses = [line] if self._says is not BallotForm.ONE else _CLAUSE.split(line)
+        clauses = [line] if self._form is not BallotForm.ONE else _CLAUSE.split(line)
         choices = (self._guess_clause(split_texts(clause)) for clause in clauses)
         return next(filter(None, choices), "")
 
     def _guess_clause(self, words: Sequence[str]) -> str:
-        known = self._vocabulary
-        reasons = (at for at, word in enumerate(words) if word in known.words("because"))
+        vocabulary = self._vocabulary
+        reasons = (at for at, word in enumerate(words) if word in vocabulary.words("because"))
         spelt = (self._names.correct_word(word) if len(word) > 7 else word for word in words)
-        clause = known.write_digits(spelt)[: next(reasons, len(words))]
-        every = self._find_mentions(clause, clause)
-        mentions = [m for m in every if m.end - m.start > 1 or clause[m.start] not in self._weak]
-        named = tuple(dict.fromkeys(key for m in mentions if len(m.keys) == 1 for key in m.keys))
-        is_all = not known.words("everything").isdisjoint(clause[:1]) or clause[1:] == [str(len(self._keys))]
-        if self._says is BallotForm.ANY and is_all:
-            return "=".join(key for key in sorted(self._keys) if key not in named)
+        clause = vocabulary.write_digits(spelt)[: next(reasons, len(words))]
+        all_mentions = self._find_mentions(clause, clause)
+        mentions = [m for m in all_mentions if m.end - m.start > 1 or clause[m.start] not in self._weak]
+        keys = tuple(dict.fromkeys(key for m in mentions if len(m.keys) == 1 for key in m.keys))
+        is_all = not vocabulary.words("everything").isdisjoint(clause[:1]) or clause[1:] == [
+            str(len(self._options))
+        ]
+        if self._form is BallotForm.ANY and is_all:
+            return "=".join(key for key in sorted(self._options) if key not in keys)
         inside = {at for m in mentions for at in range(m.start, m.end)}
         rest = [word for at, word in enumerate(clause) if at not in inside]
-        if not (self._doubts - known.words("but")).isdisjoint(rest):
+        if not (self._doubts - vocabulary.words("but")).isdisjoint(rest):
             return ""
-        if len(named) == 2 and self._says is BallotForm.ONE and clause[mentions[-1].start - 1] == "to":
-            return named[1]  # “from no to yes”
-        if not named and self._says is BallotForm.ONE:
+        if len(keys) == 2 and self._form is BallotForm.ONE and clause[mentions[-1].start - 1] == "to":
+            return keys[1]  # “from no to yes”
+        if not keys and self._form is BallotForm.ONE:
             return self._guess_place(clause)
         after = [
             clause[m.end] for m in mentions if m.end < len(clause) and clause[m.end - 1] in ("no", "non")
         ]
-        if not known.words("before a vote", "courtesy").issuperset(after):  # “no objection”
+        if not vocabulary.words("before a vote", "courtesy").issuperset(after):  # “no objection”
             return ""
-        return self._write_choice(named, []) if named else ""
+        return self._write_choice(keys, []) if keys else ""
 
     def _guess_place(self, spoken: Sequence[str]) -> str:
         """An option by its place or letter: “the 3rd one”, “option b”."""
-        others = self._vocabulary.words("small", "courtesy", "choosing") - {*self._keys}
+        others = self._vocabulary.words("small", "courtesy", "choosing") - {*self._options}
         words = [word for word in spoken if word not in others or word == "option"]
         if "option" not in words and "opcion" not in words and len(words) > 2:
             return ""
@@ -139,15 +141,15 @@ class BallotReader:
             if word not in self._vocabulary.words("order")
         )
         keys = [
-            *(self._keys[at - 1] for at in places if 0 < at <= len(self._keys)),
-            *(w for w in words[1:] if w in self._keys),
+            *(self._options[at - 1] for at in places if 0 < at <= len(self._options)),
+            *(w for w in words[1:] if w in self._options),
         ]
         return keys[0] if keys else ""
 
-    def _begins_noun(self, mentions: Iterable[Mention], said: Sequence[str]) -> bool:
+    def _begins_noun(self, mentions: Iterable[Mention], words: Sequence[str]) -> bool:
         """Whether a yes or a no belongs to the next word: “no vote on 12”."""
-        spoken = (m.end for m in mentions if m.keys <= self._spoken and said[m.end - 1] not in self._weak)
-        return any(not self._nouns.isdisjoint(said[end : end + 1]) for end in spoken)
+        spoken = (m.end for m in mentions if m.keys <= self._spoken and words[m.end - 1] not in self._weak)
+        return any(not self._nouns.isdisjoint(words[end : end + 1]) for end in spoken)
 
     def _find_mentions(self, spoken: Sequence[str], typed: Sequence[str]) -> list[Mention]:
         """The options that are mentioned. A joining word counts as an option only if nothing else does.
@@ -155,13 +157,13 @@ class BallotReader:
         So “y” and “si a la 1” are a yes; “no y gracias”, “oui si …” and “si on …” are not. “sí” is always a
         yes.
         """
-        others = ["" if word in self._joining else known for known, word in zip(spoken, typed, strict=True)]
+        others = ["" if word in self._joining else digits for digits, word in zip(spoken, typed, strict=True)]
         if mentions := self._names.find_mentions(others):
             return mentions
         after = [*typed[1:], ""][: len(typed)]
         answers = [
-            "" if word in self._conditions and following and following not in self._answered else known
-            for known, word, following in zip(spoken, typed, self._drop_courtesy(after), strict=True)
+            "" if word in self._conditions and following and following not in self._answered else digits
+            for digits, word, following in zip(spoken, typed, self._drop_courtesy(after), strict=True)
         ]
         return self._names.find_mentions(answers)
 
@@ -170,10 +172,10 @@ class BallotReader:
 
     def _by_letters(self, spoken: Sequence[str], alone: bool) -> str:
         """Several options by letter or number only: “a and c”, “b, then a”, “1 and 3”."""
-        if self._says is BallotForm.ANY:  # in a ranking, numbers could be places
-            numbered = {str(at): key for at, key in enumerate(self._keys, 1)}
+        if self._form is BallotForm.ANY:  # in a ranking, numbers could be places
+            numbered = {str(at): key for at, key in enumerate(self._options, 1)}
             spoken = [numbered.get(word, word) for word in spoken]
-        letters = [word for word in spoken if word in self._keys]
+        letters = [word for word in spoken if word in self._options]
         between = self._vocabulary.words("small", "courtesy")
         others = [w for w in spoken if w not in letters and w not in between and (w,) not in self._places]
         mere = [
@@ -196,8 +198,8 @@ class BallotReader:
         """The options in conflict if a number is the name of one option and the place of another."""
         for mention in mentions:
             word = spoken[mention.start]
-            if mention.end - mention.start == 1 and word.isdecimal() and 0 < int(word) <= len(self._keys):
-                both = mention.keys | {self._keys[int(word) - 1]}
+            if mention.end - mention.start == 1 and word.isdecimal() and 0 < int(word) <= len(self._options):
+                both = mention.keys | {self._options[int(word) - 1]}
                 if len(both) > 1:
                     return tuple(sorted(both))
         return ()
@@ -212,42 +214,40 @@ class BallotReader:
     def _everything(self, spoken: list[str]) -> str:
         left = self._vocabulary.blank_phrases("everything", spoken)
         everything = (
-            self._says is BallotForm.ANY and None in left and not self._leftover_words(left, self._ignored)
+            self._form is BallotForm.ANY and None in left and not self._leftover_words(left, self._ignored)
         )
-        return "=".join(sorted(self._keys)) if everything else ""
+        return "=".join(sorted(self._options)) if everything else ""
 
-    def _write_choice(self, named: tuple[str, ...], rest: list[str]) -> str:
-        match self._says:
+    def _write_choice(self, keys: tuple[str, ...], rest: list[str]) -> str:
+        match self._form:
             case BallotForm.ONE:
-                return named[0] if len(named) == 1 and not rest else ""
+                return keys[0] if len(keys) == 1 and not rest else ""
             case BallotForm.ANY:
-                return (
-                    "=".join(sorted(named)) if not rest and (ABSTAIN not in named or len(named) == 1) else ""
-                )
+                return "=".join(sorted(keys)) if not rest and (ABSTAIN not in keys or len(keys) == 1) else ""
             case BallotForm.ORDER:
-                if ABSTAIN in named:
-                    return ABSTAIN if len(named) == 1 and not rest else ""
-                return ">".join(named) if not self._is_out_of_order(rest, len(named)) else ""
+                if ABSTAIN in keys:
+                    return ABSTAIN if len(keys) == 1 and not rest else ""
+                return ">".join(keys) if not self._is_out_of_order(rest, len(keys)) else ""
             case _:
                 return ""
 
-    def _is_out_of_order(self, rest: list[str], named: int) -> bool:
+    def _is_out_of_order(self, rest: list[str], count: int) -> bool:
         """Whether words are left that are not places, or places that are not in order.
 
         The word for the last place fits after all other options.
         """
         places, order = self._places, self._vocabulary.words("order")
-        last = max(places.values(), default=0) if named == len(self._keys) else 0
+        last = max(places.values(), default=0) if count == len(self._options) else 0
         positions = [places.get((word,), int(word) if word.isdecimal() else 0) for word in rest]
         then = {places.get((word,)) for word in rest if word in order}  # “Lima, then Oslo, then Rome”
-        beyond = any(named < place != last for place in positions)
+        beyond = any(count < place != last for place in positions)
         shared = any(place == other for place, other in pairwise(positions) if other not in then)
         return (
             beyond or 0 in positions or shared or any(place > other for place, other in pairwise(positions))
         )
 
 
-def _has_other_order(line: str, named: int) -> bool:
+def _has_other_order(line: str, count: int) -> bool:
     """Whether signs may mean another order than that of the words: “a < b”, “a/b, c”, “a > b and c”."""
     signs = _SIGNS.findall(line)
-    return not {"<", "=", "/"}.isdisjoint(signs) or 0 < len(signs) < named - 1
+    return not {"<", "=", "/"}.isdisjoint(signs) or 0 < len(signs) < count - 1

@@ -29,15 +29,15 @@ def write_option_key(number: int) -> str:
     return (write_option_key(rest - 1) if rest else "") + _LETTERS[letter]
 
 
-def parse_choice(says: BallotForm, words: str, meant: Meant) -> str:
+def parse_choice(form: BallotForm, words: str, find_key: Meant) -> str:
     """The choice for typed words such as "yes", "A, C" or "A > C = D ? B"."""
     ranked, _, without = words.partition("?")
-    if says is not BallotForm.ORDER:
-        return _parse_unordered(says, words, meant)
-    places = [sorted(map(meant, _split_words(place, "="))) for place in _split_words(ranked, ">")]
+    if form is not BallotForm.ORDER:
+        return _parse_unordered(form, words, find_key)
+    places = [sorted(map(find_key, _split_words(place, "="))) for place in _split_words(ranked, ">")]
     if places == [[ABSTAIN]]:
         return ABSTAIN
-    no_opinion = sorted(map(meant, re.split(r"[\s,=]+", without.strip()) if without.strip() else ()))
+    no_opinion = sorted(map(find_key, re.split(r"[\s,=]+", without.strip()) if without.strip() else ()))
     _refuse_twice(chain(*places, no_opinion))
     if not places:
         raise Refusal("You have ranked nobody.", remedy="Rank at least one, or abstain.")
@@ -45,11 +45,11 @@ def parse_choice(says: BallotForm, words: str, meant: Meant) -> str:
     return f"{order}?{'='.join(no_opinion)}" if no_opinion else order
 
 
-def _parse_unordered(says: BallotForm, words: str, meant: Meant) -> str:
+def _parse_unordered(form: BallotForm, words: str, find_key: Meant) -> str:
     keys = (
-        [meant(words)]
-        if says is BallotForm.ONE
-        else sorted({meant(word) for word in _split_words(words, ",=")})
+        [find_key(words)]
+        if form is BallotForm.ONE
+        else sorted({find_key(word) for word in _split_words(words, ",=")})
     )
     if ABSTAIN in keys and len(keys) > 1:
         raise Refusal("To abstain is to choose nothing.", remedy="Choose options, or abstain.")

@@ -140,11 +140,11 @@ def gather_ballots(candidates: Iterable[str], rankings: Iterable[tuple[Ranking, 
     numbers: Counter[Ranking] = Counter()
     for ranking, number in rankings:
         numbers[ranking] += number
-    known = tuple(candidates)
-    standing = frozenset(known)
+    names = tuple(candidates)
+    standing = frozenset(names)
     for ranking in numbers:
         _check(ranking, standing)
-    return Ballots(known, tuple((ranking, number) for ranking, number in numbers.items() if number > 0))
+    return Ballots(names, tuple((ranking, number) for ranking, number in numbers.items() if number > 0))
 
 
 def _check(ranking: Ranking, known: frozenset[str]) -> None:

@@ -6,11 +6,11 @@ from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from bot.domain.counting import lots, methods, motion
+from bot.domain.counting import methods
 from bot.domain.counting.choices import read_ranking
 from bot.domain.counting.count import Count, SettledBy, TieOver, gather_ballots
-from bot.domain.counting.lots import Lot
-from bot.domain.counting.motion import ABSTAIN, Tally
+from bot.domain.counting.lots import Lot, make_key
+from bot.domain.counting.motion import ABSTAIN, Tally, determine_motion_result, tally_choices
 from bot.domain.profiles import Kind
 from bot.domain.votes.quorum import is_quorum_met
 from bot.domain.votes.rule import Rule
@@ -88,23 +88,23 @@ class Circumstances:
     """numbers for the lot: first the committed one, then the chair's"""
 
 
-def count_figures(rule: Rule, choices: Choices, around: Circumstances) -> Figures:
+def count_figures(rule: Rule, choices: Choices, circumstances: Circumstances) -> Figures:
     """The figures of a vote with ballots. Consensus calls have none."""
-    eligible = len(rule.units) - around.recused
+    eligible = len(rule.units) - circumstances.recused
     if rule.kind is Kind.MOTION:
-        made = Counter(choices).elements()
-        return motion.tally_choices(made, eligible, recused=around.recused, present=around.present)
+        answers = Counter(choices).elements()
+        return tally_choices(answers, eligible, recused=circumstances.recused, present=circumstances.present)
     ballots = gather_ballots(
         (o.key for o in rule.options), ((read_ranking(c), n) for c, n in choices.items())
     )
-    lot = Lot(lots.make_key([number] for number in around.lot))
+    lot = Lot(make_key([number] for number in circumstances.lot))
     return Contest(
         eligible,
         sum(choices.values()),
         choices.get(ABSTAIN, 0),
         methods.count_ballots(ballots, rule.seats, methods.Method(rule.kind.value), lot),
-        around.recused,
-        around.present,
+        circumstances.recused,
+        circumstances.present,
     )
 
 
@@ -113,7 +113,7 @@ def determine_result(rule: Rule, figures: Figures) -> Result:
     if rule.straw:
         return Result.POLLED
     if isinstance(figures, Tally):
-        return motion.determine_motion_result(rule, figures)
+        return determine_motion_result(rule, figures)
     if not is_quorum_met(rule.quorum, figures):
         return Result.NO_QUORUM
     if figures.decided == 0:

@@ -77,10 +77,10 @@ class StageHistory:
     def _votes(self, candidate: str) -> tuple[Fraction, ...]:
         return tuple(stage[candidate] for stage in self.stages)
 
-    def _differing_stage(self, one: str, other: str) -> int | None:
+    def _differing_stage(self, first: str, other: str) -> int | None:
         """The last stage at whose end the two had different totals."""
         for number in range(len(self.stages), 0, -1):
-            if self.stages[number - 1][one] != self.stages[number - 1][other]:
+            if self.stages[number - 1][first] != self.stages[number - 1][other]:
                 return number
         return None
 

@@ -126,16 +126,16 @@ def fill_seats(places: Places, seats: int, cap: Cap) -> Filling:
     """Seats candidates in order, within the cap. Tied ones get seats only if all of them can."""
     elected: list[str] = []
     passed_over: list[str] = []
-    taken: Counter[int] = Counter()
+    seats_won: Counter[int] = Counter()
     for place in places:
-        able = tuple(c for c in place if taken[cap.of[c]] < cap.room(cap.of[c]))
+        within_cap = tuple(c for c in place if seats_won[cap.of[c]] < cap.room(cap.of[c]))
         if len(elected) == seats:
             break
-        passed_over += (c for c in place if c not in able)
-        wanted = Counter(cap.of[c] for c in able)
-        whole = all(taken[unit] + number <= cap.room(unit) for unit, number in wanted.items())
-        if len(elected) + len(able) > seats or not whole:
-            return Filling(tuple(elected), able, seats - len(elected), tuple(passed_over))
-        elected += able
-        taken += wanted
+        passed_over += (c for c in place if c not in within_cap)
+        wanted = Counter(cap.of[c] for c in within_cap)
+        whole = all(seats_won[unit] + number <= cap.room(unit) for unit, number in wanted.items())
+        if len(elected) + len(within_cap) > seats or not whole:
+            return Filling(tuple(elected), within_cap, seats - len(elected), tuple(passed_over))
+        elected += within_cap
+        seats_won += wanted
     return Filling(tuple(elected), (), seats - len(elected), tuple(passed_over))

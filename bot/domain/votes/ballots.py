@@ -74,10 +74,10 @@ def decide_by_rank(ballot: Ballot) -> CastOutcome:
 
 def _is_known(press: Press) -> bool:
     """Whether a press with the same time and choice was already carried out."""
-    known = (press.current, *press.superseded)
+    earlier = (press.current, *press.superseded)
     return any(
         old is not None and (old.clicked_at, old.choice) == (press.ballot.clicked_at, press.ballot.choice)
-        for old in known
+        for old in earlier
     )
 
 
@@ -95,7 +95,7 @@ def _is_resend(press: Press) -> bool:
 
 def select_counting_ballots(ballots: Iterable[Ballot]) -> Mapping[str, Ballot]:
     """The ballot that counts for each unit: the delegate's, or the alternate's if there is no other."""
-    chosen: dict[str, Ballot] = {}
+    by_unit: dict[str, Ballot] = {}
     for ballot in sorted(ballots, key=lambda b: b.rank is Rank.DELEGATE):
-        chosen[ballot.unit] = ballot
-    return chosen
+        by_unit[ballot.unit] = ballot
+    return by_unit

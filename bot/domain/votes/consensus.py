@@ -53,8 +53,8 @@ def list_objections(steps: Iterable[Step]) -> tuple[Step, ...]:
 def replay_call(closes_at: datetime, steps: Sequence[Step]) -> ConsensusCall:
     """The state of a call after these steps, oldest first."""
     stopped_at: datetime | None = None
-    for taken, step in enumerate(steps, 1):
-        if not list_objections(steps[:taken]):
+    for number, step in enumerate(steps, 1):
+        if not list_objections(steps[:number]):
             stopped_at = None
         elif stopped_at is None:
             stopped_at = step.at

@@ -29,8 +29,8 @@ def find_door(rules: Profile | Rule) -> Door:
     """The purpose that these rules serve."""
     if rules.straw:
         return Door.ASK
-    named = rules.kind is not Kind.MOTION and rules.kind.ballot_form is not BallotForm.NOTHING
-    return Door.CHOOSE if named else Door.DECIDE
+    has_options = rules.kind is not Kind.MOTION and rules.kind.ballot_form is not BallotForm.NOTHING
+    return Door.CHOOSE if has_options else Door.DECIDE
 
 
 def find_usual_profile(possible: Sequence[Profile], door: Door) -> Profile | None:
@@ -43,9 +43,9 @@ def has_chosen_close(vote: Vote, profile: Profile) -> bool:
     """Whether the mover of a vote chose when it closes, and did not leave that to its rules."""
     if vote.chose_close is not None:
         return vote.chose_close
-    taken = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
+    window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
     # 0.1.0 moved `drafted_at` by a microsecond for each name it took out of a rule.
-    return abs(taken - profile.window) > timedelta(seconds=1)
+    return abs(window - profile.window) > timedelta(seconds=1)
 
 
 def calculate_close(vote: Vote, profile: Profile, now: datetime) -> datetime:

@@ -77,8 +77,8 @@ class Endorsement:
 
 def determine_endorsement(subject: Subject, votes: Iterable[Vote], now: datetime, zone: str) -> Endorsement:
     """The current endorsement of a version; `zone` is the community's time zone."""
-    named = str(subject)
-    counted = [v for v in votes if v.rule.subject == named and _can_endorse(v)]
+    version = str(subject)
+    counted = [v for v in votes if v.rule.subject == version and _can_endorse(v)]
     endorsement = Endorsement()
     for vote in sorted(counted, key=lambda v: (v.opened_at or v.drafted_at, v.id)):
         endorsement = _apply_vote(endorsement, vote, now, zone)
@@ -98,9 +98,9 @@ def gives_endorsement(vote: Vote) -> bool:
 
 
 def _apply_vote(before: Endorsement, vote: Vote, now: datetime, zone: str) -> Endorsement:
-    stands, withdraws = before.is_endorsed, vote.rule.withdraws
+    is_endorsed, withdraws = before.is_endorsed, vote.rule.withdraws
     if is_under_way(vote):
-        if stands:
+        if is_endorsed:
             return replace(before, contested=vote)
         return before if withdraws else Endorsement(EndorsementState.SOUGHT, vote)
     if vote.state is not VoteState.CERTIFIED:
@@ -110,9 +110,9 @@ def _apply_vote(before: Endorsement, vote: Vote, now: datetime, zone: str) -> En
             last = vote.rule.last_day
             over = last is not None and now >= end_of(last, zone)
             return Endorsement(EndorsementState.EXPIRED if over else EndorsementState.ENDORSED, vote)
-        case Result.PASSED if stands:
+        case Result.PASSED if is_endorsed:
             return Endorsement(EndorsementState.WITHDRAWN, vote)
-        case Result.NOT_PASSED if not (withdraws or stands):
+        case Result.NOT_PASSED if not (withdraws or is_endorsed):
             return Endorsement(EndorsementState.DECLINED, vote)
         case _:
             return before

@@ -45,18 +45,18 @@ class QuickPoll:
 def check_options(options: Sequence[str]) -> tuple[str, ...]:
     """The options without repeats; refuses too few, too many and too long ones."""
     different = {" ".join(option.split()).casefold(): " ".join(option.split()) for option in options}
-    kept = tuple(option for option in different.values() if option)
-    if len(kept) < 2:
+    names = tuple(option for option in different.values() if option)
+    if len(names) < 2:
         raise Refusal("A poll needs at least two options.")
-    if len(kept) > MOST_OPTIONS:
+    if len(names) > MOST_OPTIONS:
         raise Refusal("A poll has at most {count} options.", count=MOST_OPTIONS)
-    if long := next((option for option in kept if len(option) > LONGEST_OPTION), None):
+    if long := next((option for option in names if len(option) > LONGEST_OPTION), None):
         raise Refusal(
             "“{option}…” is too long for an option.",
             option=long[:30],
             remedy=phrase("An option has at most {count} characters.", count=LONGEST_OPTION),
         )
-    return kept
+    return names
 
 
 def change_answer(poll: QuickPoll, before: Sequence[int], option: int) -> tuple[int, ...]:

@@ -40,10 +40,10 @@ def render_excerpt(tx: Transaction, vote: Vote, speech: Speech, url: str) -> lis
         return []
     text, papers = speech.prose(background.text), background.papers
     excerpt = text.cut(lines=3, characters=300)
-    shown: list[Element] = [
+    elements: list[Element] = [
         *([excerpt] if background.text else []),
         *render_papers(papers[:MOST_BRIEF], speech),
     ]
     if (excerpt != text or len(papers) > MOST_BRIEF) and vote.state is not VoteState.DRAFT:
-        shown.append(speech.paragraph(Link(speech.words("Read all"), f"{url}/votes/{vote.id}")))
-    return shown
+        elements.append(speech.paragraph(Link(speech.words("Read all"), f"{url}/votes/{vote.id}")))
+    return elements

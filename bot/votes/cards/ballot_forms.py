@@ -19,9 +19,9 @@ from bot.facts.votes import find_own_ballot
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
-from bot.votes.cards import backgrounds, endorsements, questions, remark_forms
+from bot.votes.cards import backgrounds, endorsements, remark_forms
 from bot.votes.cards.ballots import name_choice, name_options, name_with_letter
-from bot.votes.cards.questions import name_vote
+from bot.votes.cards.questions import name_vote, say_numbered_question, say_question
 from bot.votes.cards.rule_words import say_straw, say_voting_for
 
 BALLOT, REASON = "vote", "reason"
@@ -84,8 +84,8 @@ def build_confirmation_form(
     intro: list[views.Element] = []
     for ballot in ballots:
         rule = ballot.vote.rule
-        asked = questions.say_question(rule, speech)
-        intro.append(speech.paragraph(*asked, style=views.Style.NORMAL if alone else views.Style.HEADING))
+        question = say_question(rule, speech)
+        intro.append(speech.paragraph(*question, style=views.Style.NORMAL if alone else views.Style.HEADING))
         intro.append(speech.paragraph(*say_voting_for(rule, ballot.unit, speech)))
         intro.append(speech.fields(_describe_choice(rule, ballot.choice, speech)))
         if shared := _name_shared_rank(rule, ballot.choice, speech):
@@ -138,7 +138,7 @@ def build_veto_form(facts: CastingFacts, speech: Speech) -> views.Form:
     """Asks for the reason that a veto needs."""
     vote, rule = facts.vote, facts.vote.rule
     intro = (
-        speech.paragraph(*questions.say_question(rule, speech)),
+        speech.paragraph(*say_question(rule, speech)),
         speech.paragraph(*say_voting_for(rule, expect(facts.unit), speech)),
         speech.paragraph(_explain_veto(speech), style=views.Style.NOTICE),
         speech.text("You have not voted yet."),
@@ -161,32 +161,32 @@ def _explain_veto(speech: Speech) -> str:
 def _render_intro(vote: Vote, unit: Unit, speech: Speech) -> list[views.Element]:
     example = speech.write_command("vote", vote.id, speech.name("choice", ABSTAIN))
     return [
-        speech.paragraph(*questions.say_question(vote.rule, speech)),
+        speech.paragraph(*say_question(vote.rule, speech)),
         *(speech.paragraph(*words) for words in say_straw(vote.rule, speech)),
         speech.paragraph(*say_voting_for(vote.rule, unit, speech)),
         speech.text("To abstain, type {command}.", views.Style.MUTED, command=example),
     ]
 
 
-def _build_inputs(vote: Vote, unit: Unit, stands: str, speech: Speech, *, alone: bool) -> list[views.Input]:
-    field, says = f"{BALLOT}{vote.id}", vote.rule.kind.ballot_form
-    label = speech.words("Your vote") if alone else views.plain(questions.say_numbered_question(vote, speech))
+def _build_inputs(vote: Vote, unit: Unit, current: str, speech: Speech, *, alone: bool) -> list[views.Input]:
+    field, form = f"{BALLOT}{vote.id}", vote.rule.kind.ballot_form
+    label = speech.words("Your vote") if alone else views.plain(say_numbered_question(vote, speech))
     optional = not alone
     options = tuple((o.key, name_with_letter(vote.rule, o.key, speech.language)) for o in vote.rule.options)
-    match says:
+    match form:
         case BallotForm.ONE:
-            made: views.Input = views.Choice(
-                field, label, _add_abstention(vote, options, speech), stands, "", optional
+            choice_input: views.Input = views.Choice(
+                field, label, _add_abstention(vote, options, speech), current, "", optional
             )
         case BallotForm.ANY:
             hint = speech.words("Choose as many as you like.")
-            made = views.Several(
-                field, label, options, tuple(filter(None, stands.split("="))), hint, optional
+            choice_input = views.Several(
+                field, label, options, tuple(filter(None, current.split("="))), hint, optional
             )
         case _:
             label = _ask_for_ranking(vote, unit, speech) if alone else label
-            made = _build_ranking_input(vote, unit, field, label, stands, speech, optional=optional)
-    inputs: list[views.Input] = [made]
+            choice_input = _build_ranking_input(vote, unit, field, label, current, speech, optional=optional)
+    inputs: list[views.Input] = [choice_input]
     if vote.rule.threshold.veto:
         hint = _explain_veto(speech)
         inputs.append(views.Line(f"{REASON}{vote.id}", speech.words("Reason"), "", hint, optional=True))
@@ -211,9 +211,9 @@ def _add_abstention(
 
 
 def _build_ranking_input(
-    vote: Vote, unit: Unit, name: str, label: str, stands: str, speech: Speech, *, optional: bool
+    vote: Vote, unit: Unit, name: str, label: str, current: str, speech: Speech, *, optional: bool
 ) -> views.Ranking:
-    ranking = read_ranking(stands or ABSTAIN)
+    ranking = read_ranking(current or ABSTAIN)
     ranked = ((key, str(at)) for at, place in enumerate(ranking.places, 1) for key in place)
     hint = (
         speech.words(

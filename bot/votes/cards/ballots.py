@@ -81,10 +81,10 @@ def _write_example_choice(rule: Rule, speech: Speech) -> str:
 def build_ballot_buttons(vote: Vote, speech: Speech) -> Actions:
     """The buttons to vote. They contain the option's number, never the choice in words."""
     rule, number = vote.rule, stamp_number(vote)
-    says = rule.kind.ballot_form
-    if says is BallotForm.NOTHING:
+    form = rule.kind.ballot_form
+    if form is BallotForm.NOTHING:
         return Actions((speech.button("Object", "object", number, style=Style.DANGER, form=True),))
-    if says is BallotForm.ONE and len(rule.options) <= MOST_BUTTONS:
+    if form is BallotForm.ONE and len(rule.options) <= MOST_BUTTONS:
         buttons = tuple(
             Button(choose_name(option.names, speech.language), "vote", (number, str(at)))
             for at, option in enumerate(rule.options, 1)

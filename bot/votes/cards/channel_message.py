@@ -86,14 +86,14 @@ _ENDED = {
 
 def render_result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
     """The message that announces a result. On our own web pages, `url` is empty."""
-    shown = votes.render_vote(tx, vote, speech, url)
+    card = votes.render_vote(tx, vote, speech, url)
     secret = facts.find_disclosure(tx, vote) is Disclosure.NOTHING
     short = not secret and not vote.rule.straw and vote.result in _ENDED
     title = _name_news(tx, vote, vote.result, speech) if vote.result and short else _name_result(vote, speech)
     link = (Text((Link(speech.words("Details"), f"{url}/votes/{vote.id}"),), speech.language),) if url else ()
     # In chats, the text already contains the three numbers of a motion; only web pages also show the chart.
-    counted = bool(url) and vote.rule.kind is Kind.MOTION
-    body = (element for element in shown.body if not (counted and isinstance(element, Chart)))
+    hides_chart = bool(url) and vote.rule.kind is Kind.MOTION
+    body = (element for element in card.body if not (hides_chart and isinstance(element, Chart)))
     return speech.card(title, *body, *link)
 
 

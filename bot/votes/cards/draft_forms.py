@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import timedelta
 
-from bot import views
 from bot.domain.community import choose_name
 from bot.domain.counting.motion import NO, YES
 from bot.domain.groups.groups import Group
@@ -45,9 +44,9 @@ def build_closes_input(value: str, windows: Iterable[timedelta], speech: Speech)
 def build_group_input(value: str, offered: Sequence[Group], speech: Speech) -> Input:
     """The input for the group. If there is only one, it is already chosen."""
     pairs = tuple((group.slug, group.title_in(speech.language)) for group in offered)
-    known = value if value in {slug for slug, _ in pairs} else ""
+    default = value if value in {slug for slug, _ in pairs} else ""
     return Choice(
-        "group", speech.words("Who is asked"), pairs, known or (pairs[0][0] if len(pairs) == 1 else "")
+        "group", speech.words("Who is asked"), pairs, default or (pairs[0][0] if len(pairs) == 1 else "")
     )
 
 
@@ -113,20 +112,18 @@ def build_poll_form(groups: Sequence[Group], fields: Mapping[str, str], speech: 
     )
 
 
-def build_message_form(
-    question: str, link: str, ways: Sequence[tuple[str, str]], speech: Speech
-) -> views.Form:
+def build_message_form(question: str, link: str, ways: Sequence[tuple[str, str]], speech: Speech) -> Form:
     """Asks how to put a message to a vote. The message is the question, and the link leads back to it."""
     room = LONGEST_QUESTION - len(link) - 1
-    shown = question if len(question) <= room else f"{question[: room - 1].rstrip()}…"
+    text = question if len(question) <= room else f"{question[: room - 1].rstrip()}…"
     options = "\n".join(speech.name("choice", key).capitalize() for key in (YES, NO))
-    return views.Form(
+    return Form(
         speech.words("Put to a vote"),
         "putvote",
         (
-            views.Paragraph("question", speech.words("Question"), shown, limit=room),
-            views.Choice("asked", speech.words("Asked as"), tuple(ways), ways[0][0]),
-            views.Paragraph(
+            Paragraph("question", speech.words("Question"), text, limit=room),
+            Choice("asked", speech.words("Asked as"), tuple(ways), ways[0][0]),
+            Paragraph(
                 "options",
                 speech.words("Options"),
                 options,

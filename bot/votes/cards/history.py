@@ -9,7 +9,7 @@ from bot.domain.counting.figures import Contest
 from bot.domain.counting.lots import hash_commitment
 from bot.domain.counting.motion import NO
 from bot.domain.expecting import expect
-from bot.domain.votes import history as rules
+from bot.domain.votes import history
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.votes import calculate_figures, find_counted_ballots
 from bot.phrases import Speech, marked
@@ -19,27 +19,27 @@ from bot.votes.cards.ballots import name_option
 from bot.votes.cards.rule_words import join_facts
 
 _STEPS = {
-    rules.StepKind.DRAFTED: marked("drafted"),
-    rules.StepKind.SCHEDULED: marked("set to open with the meeting"),
-    rules.StepKind.OPENED: marked("opened"),
-    rules.StepKind.RECUSED: marked("{unit} stays out"),
-    rules.StepKind.RECORDED: marked("vote for {unit} recorded by the secretariat"),
-    rules.StepKind.VETOED: marked("{unit} vetoed"),
-    rules.StepKind.OBJECTED: marked("{unit} objected"),
-    rules.StepKind.WITHDREW: marked("{unit} took its objection back"),
-    rules.StepKind.MOVED: marked("put to a vote"),
-    rules.StepKind.SUSPENDED: marked("paused: restored from a backup"),
-    rules.StepKind.RESUMED: marked("goes on"),
-    rules.StepKind.EXTENDED: marked("given more time"),
-    rules.StepKind.CLOSED: marked("closed"),
-    rules.StepKind.TIE_BROKEN: marked("tie decided"),
-    rules.StepKind.LOT_DRAWN: marked("lot drawn"),
-    rules.StepKind.CHALLENGED: marked("{unit} challenged the result"),
-    rules.StepKind.UPHELD: marked("challenge accepted: cancelled"),
-    rules.StepKind.DISMISSED: marked("challenge rejected"),
-    rules.StepKind.CERTIFIED: marked("final"),
-    rules.StepKind.VOIDED: marked("cancelled"),
-    rules.StepKind.RUN_AGAIN: marked("run again"),
+    history.StepKind.DRAFTED: marked("drafted"),
+    history.StepKind.SCHEDULED: marked("set to open with the meeting"),
+    history.StepKind.OPENED: marked("opened"),
+    history.StepKind.RECUSED: marked("{unit} stays out"),
+    history.StepKind.RECORDED: marked("vote for {unit} recorded by the secretariat"),
+    history.StepKind.VETOED: marked("{unit} vetoed"),
+    history.StepKind.OBJECTED: marked("{unit} objected"),
+    history.StepKind.WITHDREW: marked("{unit} took its objection back"),
+    history.StepKind.MOVED: marked("put to a vote"),
+    history.StepKind.SUSPENDED: marked("paused: restored from a backup"),
+    history.StepKind.RESUMED: marked("goes on"),
+    history.StepKind.EXTENDED: marked("given more time"),
+    history.StepKind.CLOSED: marked("closed"),
+    history.StepKind.TIE_BROKEN: marked("tie decided"),
+    history.StepKind.LOT_DRAWN: marked("lot drawn"),
+    history.StepKind.CHALLENGED: marked("{unit} challenged the result"),
+    history.StepKind.UPHELD: marked("challenge accepted: cancelled"),
+    history.StepKind.DISMISSED: marked("challenge rejected"),
+    history.StepKind.CERTIFIED: marked("final"),
+    history.StepKind.VOIDED: marked("cancelled"),
+    history.StepKind.RUN_AGAIN: marked("run again"),
 }
 
 
@@ -62,31 +62,31 @@ def _say_state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     if vote.state is VoteState.VOID:
         return _say_why_void(steps, speech)
     if vote.state is VoteState.CERTIFIED:
-        at = max(step.at for step in steps if step.kind is rules.StepKind.CERTIFIED)
+        at = max(step.at for step in steps if step.kind is history.StepKind.CERTIFIED)
         return speech.say("Final since {at}.", at=at)
-    decides_until, until = rules.find_chair_deadline(vote), rules.find_challenge_deadline(vote, steps)
-    match rules.determine_certificate(vote, steps, tx.now):
-        case rules.Certificate.NOT_NEEDED:
+    decides_until, until = history.find_chair_deadline(vote), history.find_challenge_deadline(vote, steps)
+    match history.determine_certificate(vote, steps, tx.now):
+        case history.Certificate.NOT_NEEDED:
             return ()
-        case rules.Certificate.UNSETTLED if decides_until and rules.awaits_chair(vote):
+        case history.Certificate.UNSETTLED if decides_until and history.awaits_chair(vote):
             return speech.say(
                 "The chair decides until {at}. Without an answer, it is rejected.", at=decides_until
             )
-        case rules.Certificate.UNSETTLED if decides_until:
+        case history.Certificate.UNSETTLED if decides_until:
             return _say_lot(tx, vote, decides_until, speech)
-        case rules.Certificate.CHALLENGED:
+        case history.Certificate.CHALLENGED:
             return speech.say("The result is challenged. It is not final until that is decided.")
-        case rules.Certificate.CHALLENGEABLE if until:
+        case history.Certificate.CHALLENGEABLE if until:
             return speech.say("The result can be challenged until {at}. Then it becomes final.", at=until)
         case _:
             return speech.say("The result is not final yet.")
 
 
-def _say_why_void(steps: Sequence[rules.Step], speech: Speech) -> Spans:
-    ended = rules.find_last_step(steps, rules.VOIDING)
+def _say_why_void(steps: Sequence[history.Step], speech: Speech) -> Spans:
+    ended = history.find_last_step(steps, history.VOIDING)
     if ended is None or ended.member_id is None:
         return ()
-    if ended.kind is rules.StepKind.UPHELD:
+    if ended.kind is history.StepKind.UPHELD:
         return speech.say("A challenge was accepted: {reason}", reason=ended.reason)
     return speech.say("Reason: {reason}", reason=ended.reason)
 
@@ -117,11 +117,11 @@ def render_steps(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
 
 
 def _render_step(
-    tx: Transaction, vote: Vote, step: rules.Step, names: dict[str, str], speech: Speech
+    tx: Transaction, vote: Vote, step: history.Step, names: dict[str, str], speech: Speech
 ) -> Text:
     who = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
     what = speech.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
-    if step.kind is rules.StepKind.CLOSED and vote.was_counted_late:
+    if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
         what = speech.words("counted, after an outage")
     why = (step.reason,) if step.reason else ()
     return speech.paragraph(*join_facts((Moment(step.at),), (what,), who, why))
@@ -151,5 +151,5 @@ def render_vetoes(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
     names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
     return [
         speech.text("Veto of {organisation}: “{reason}”", organisation=Strong(names[unit]), reason=reason)
-        for unit, reason in rules.list_vetoes(tx.vote_history.steps(vote.id), against).items()
+        for unit, reason in history.list_vetoes(tx.vote_history.steps(vote.id), against).items()
     ]

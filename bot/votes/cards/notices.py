@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.votes import history as rules
+from bot.domain.votes.history import RULINGS, StepKind, find_last_step
 from bot.domain.votes.remarks import is_discussed
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
@@ -13,8 +13,8 @@ from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
-from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import history, own_ballots, questions
+from bot.votes.cards.ballots import build_ballot_buttons
 from bot.votes.cards.remarks import name_author
 
 
@@ -34,7 +34,7 @@ def render_reserve(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
             organisation=Strong(acting[0].name),
             at=vote.closes_at,
         ),
-        ballot_cards.build_ballot_buttons(vote, speech),
+        build_ballot_buttons(vote, speech),
     )
 
 
@@ -56,7 +56,7 @@ def render_extension(
         speech.text("Reason: {reason}", Style.MUTED, reason=steps[-1].reason),
         *questions.render_question(tx, vote, speech, url)[1:],
         *(own_ballots.render_own_ballot(tx, vote, *acting, speech) if acting else ()),
-        *(ballot_cards.build_ballot_buttons(vote, speech).buttons if silent else (see,)),
+        *(build_ballot_buttons(vote, speech).buttons if silent else (see,)),
     )
 
 
@@ -74,8 +74,8 @@ def render_ruling(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) ->
     vote = tx.votes.get(prompt.subject_id)
     if vote is None:
         return None
-    step = expect(rules.find_last_step(tx.vote_history.steps(vote.id), rules.RULINGS))
-    upheld = step.kind is rules.StepKind.UPHELD
+    step = expect(find_last_step(tx.vote_history.steps(vote.id), RULINGS))
+    upheld = step.kind is StepKind.UPHELD
     title = (
         speech.words("Challenge accepted: vote {number} is cancelled", number=vote.id)
         if upheld

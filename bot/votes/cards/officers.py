@@ -5,23 +5,32 @@ from __future__ import annotations
 from bot.domain.counting.motion import NO, YES
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import ASKED, Prompt
-from bot.domain.votes import history as rules
-from bot.domain.votes.history import StepKind
+from bot.domain.votes.history import (
+    WITHOUT_RESULT,
+    Certificate,
+    Step,
+    StepKind,
+    awaits_chair,
+    awaits_lot,
+    determine_certificate,
+    list_open_challenges,
+    may_run_again,
+)
 from bot.domain.votes.quorum import Past, list_usual_voters
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Style, Text
-from bot.votes.cards import history, questions, votes
+from bot.votes.cards import history, votes
 from bot.votes.cards.notices import render_with_state
-from bot.votes.cards.questions import build_details_button
+from bot.votes.cards.questions import build_details_button, name_question, render_news
 from bot.votes.cards.results import say_outcome
 
 
 def render_tie(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if vote is None or not rules.awaits_chair(vote):
+    if vote is None or not awaits_chair(vote):
         return None
     choices = (
         Button(speech.name("choice", key).capitalize(), "tiebreak", (str(vote.id), key)) for key in (YES, NO)
@@ -32,7 +41,7 @@ def render_tie(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
 
 def render_lot(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if vote is None or not rules.awaits_lot(vote):
+    if vote is None or not awaits_lot(vote):
         return None
     button = speech.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
     title = speech.words("A lot decides: your number, vote {number}", number=vote.id)
@@ -41,17 +50,11 @@ def render_lot(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
 
 def render_no_result(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if (
-        vote is None
-        or vote.result not in rules.WITHOUT_RESULT
-        or tx.vote_history.rerun_as(vote.id) is not None
-    ):
+    if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
         return None
     title = speech.words("No result: vote {number}", number=vote.id)
     buttons = [speech.button("See result", "result", str(vote.id))]
-    if prompt.unit == ASKED and rules.may_run_again(
-        vote, is_rerun=tx.vote_history.rerun_of(vote.id) is not None
-    ):
+    if prompt.unit == ASKED and may_run_again(vote, is_rerun=tx.vote_history.rerun_of(vote.id) is not None):
         buttons.insert(0, speech.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
     return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), *buttons)
 
@@ -60,8 +63,7 @@ def render_certify(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     vote = tx.votes.get(prompt.subject_id)
     if (
         vote is None
-        or rules.determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now)
-        is not rules.Certificate.READY
+        or determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now) is not Certificate.READY
     ):
         return None
     button = speech.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
@@ -71,7 +73,7 @@ def render_certify(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
 
 def render_challenge(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    waiting = rules.list_open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
+    waiting = list_open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
     if vote is None or not waiting:
         return None
     ruling = (
@@ -84,7 +86,7 @@ def render_challenge(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
     return render_with_state(tx, vote, speech, title, *reasons, *buttons)
 
 
-def _render_challenge_reason(tx: Transaction, vote: Vote, step: rules.Step, speech: Speech) -> Text:
+def _render_challenge_reason(tx: Transaction, vote: Vote, step: Step, speech: Speech) -> Text:
     unit = tx.rolls.get_unit(vote.id, step.unit)
     name = unit.name if unit else step.unit
     return speech.text("{organisation}: {reason}", Style.NOTICE, organisation=name, reason=step.reason)
@@ -120,7 +122,7 @@ def render_suggestion(tx: Transaction, prompt: Prompt, member: Member, speech: S
         return None
     person = tx.people.member(drafted.member_id).name
     return speech.card(
-        questions.name_question(vote.rule, speech),
+        name_question(vote.rule, speech),
         speech.text(
             "{person} suggests this vote for {group}.", person=person, group=tx.groups.get(vote.group_id)
         ),
@@ -162,7 +164,7 @@ def render_forecast(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
         speech.button("See the vote", "vote", str(vote.id)),
         speech.button("Extend the vote", "extend", str(vote.id)),
     )
-    return questions.render_news(vote, title, speech, *body, *buttons)
+    return render_news(vote, title, speech, *body, *buttons)
 
 
 def _list_past_votes(tx: Transaction) -> list[Past]:
@@ -180,7 +182,7 @@ def render_key_lost(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) 
         "Ask the operator where the key went: every server needs the same keys folder, and "
         "nothing may tidy it up. Then have the vote run again."
     )
-    return questions.render_news(vote, title, speech, votes.render_lost_key(speech), remedy)
+    return render_news(vote, title, speech, votes.render_lost_key(speech), remedy)
 
 
 def render_over(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, __: str) -> Card | None:
@@ -189,4 +191,4 @@ def render_over(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, __: 
     if vote is None:
         return None
     result = Text(say_outcome(tx, vote, speech), speech.language) if vote.state in COUNTED_STATES else None
-    return speech.card(questions.name_question(vote.rule, speech), result, build_details_button(vote, speech))
+    return speech.card(name_question(vote.rule, speech), result, build_details_button(vote, speech))

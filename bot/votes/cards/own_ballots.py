@@ -11,10 +11,9 @@ from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text
-from bot.votes.cards import ballots as ballot_cards
-from bot.votes.cards import questions, receipts
-from bot.votes.cards.ballots import name_choice
-from bot.votes.cards.questions import build_details_button, render_context
+from bot.votes.cards import receipts
+from bot.votes.cards.ballots import build_ballot_buttons, name_choice, render_option_line
+from bot.votes.cards.questions import build_details_button, name_question, render_context
 from bot.votes.cards.rule_words import join_sentences, say_voting_for
 
 
@@ -93,11 +92,11 @@ def render_own_view(
 def render_request(tx: Transaction, vote: Vote, words: Spans, speech: Speech, url: str) -> Card:
     """The question with its buttons. `said` is what the reader’s organisation has done so far."""
     return speech.card(
-        questions.name_question(vote.rule, speech),
+        name_question(vote.rule, speech),
         *render_context(tx, vote, speech, url),
-        *ballot_cards.render_option_line(vote, speech),
+        *render_option_line(vote, speech),
         Text(words, speech.language),
-        *ballot_cards.build_ballot_buttons(vote, speech).buttons,
+        *build_ballot_buttons(vote, speech).buttons,
         build_details_button(vote, speech),
     )
 
@@ -122,7 +121,7 @@ def say_voted(
         if own:
             return speech.say("Your vote for {organisation} is in.", organisation=who)
         return speech.say("{organisation} has voted.", organisation=who)
-    choice = Strong(ballot_cards.name_choice(vote.rule, ballot.choice, speech))
+    choice = Strong(name_choice(vote.rule, ballot.choice, speech))
     if vote.rule.personal:
         return speech.say("You voted {choice}.", choice=choice)
     if own:

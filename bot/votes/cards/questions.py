@@ -10,8 +10,8 @@ from bot.domain.votes.votes import Vote
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, plain
-from bot.votes.cards import backgrounds, endorsements, remarks
-from bot.votes.cards.backgrounds import render_excerpt
+from bot.votes.cards import endorsements, remarks
+from bot.votes.cards.backgrounds import render_excerpt, render_whole
 
 
 def say_question(rule: Rule, speech: Speech) -> Spans:
@@ -57,11 +57,7 @@ def render_question(
     return (
         Text(say_question(vote.rule, speech), speech.language),
         *endorsements.render_subject(tx, vote, speech, url),
-        *(
-            backgrounds.render_whole(tx, vote, speech)
-            if is_whole
-            else backgrounds.render_excerpt(tx, vote, speech, url)
-        ),
+        *(render_whole(tx, vote, speech) if is_whole else render_excerpt(tx, vote, speech, url)),
         *endorsements.link_circulated_minutes(tx, vote, speech, url),
         *remarks.render_doubts(tx, vote, speech),
     )

@@ -33,8 +33,8 @@ def render_poll(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | 
         body.append(_render_dates(poll, speech))
     if poll.is_open(tx.now):
         body += _render_buttons(poll, speech, is_charted=people > 0)
-        chosen = tx.quick_polls.get_answer(poll.id, reader) if reader else ()
-        if own := [_list_labels(poll)[number - 1] for number in chosen]:
+        numbers = tx.quick_polls.get_answer(poll.id, reader) if reader else ()
+        if own := [_list_labels(poll)[number - 1] for number in numbers]:
             body.append(speech.text("Your answer: {answer}", answer=views.Strong(", ".join(own))))
     else:
         body.append(_render_result(poll, counts, people, speech))
@@ -42,11 +42,11 @@ def render_poll(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | 
         body.append(views.Chart("", tuple(zip(_list_labels(poll), counts, strict=True)), speech.language))
     if poll.is_open(tx.now):
         body.append(_render_footer(tx, poll, people, speech))
-    shown = speech.card(split_link(poll.question)[0], *body, *_offer_best(tx, poll, counts, speech))
+    card = speech.card(split_link(poll.question)[0], *body, *_offer_best(tx, poll, counts, speech))
     if not poll.dates:
-        return shown
+        return card
     return replace(
-        shown, own=views.Own("answers", (str(poll.id), "own"), label=speech.words("In my time zone"))
+        card, own=views.Own("answers", (str(poll.id), "own"), label=speech.words("In my time zone"))
     )
 
 
@@ -68,9 +68,9 @@ def offer_call_after_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[v
     zone, best = tx.people.member(vote.mover_id).zone, {}
     for option in (offered for offered in vote.rule.options if offered.key in figures.count.winners):
         name = choose_name(option.names, speech.language)
-        meant = find_dates(name, vote.drafted_at, zone, speech.vocabulary)
-        if len(meant) == 1 and ":" in meant[0]:
-            best[name] = instant(meant[0], EVER, zone)
+        dates = find_dates(name, vote.drafted_at, zone, speech.vocabulary)
+        if len(dates) == 1 and ":" in dates[0]:
+            best[name] = instant(dates[0], EVER, zone)
     buttons = _offer_call(tx, vote.group_id, best, speech)
     return [views.Actions(tuple(buttons))] if buttons else []
 
@@ -93,7 +93,7 @@ def render_answers(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Ca
     pairs: list[tuple[str, views.Spans]] = []
     for number, label in enumerate(_list_labels(poll), 1):
         people = [
-            tx.people.member(member_id).name for member_id, chosen in answers.items() if number in chosen
+            tx.people.member(member_id).name for member_id, numbers in answers.items() if number in numbers
         ]
         pairs.append((label, (str(len(people)) if poll.anonymous else ", ".join(people) or "—",)))
     title = split_link(poll.question)[0]

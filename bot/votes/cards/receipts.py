@@ -27,19 +27,19 @@ def render_receipt(ballot: Ballot, speech: Speech) -> tuple[Text, ...]:
 
 def render_witness(tx: Transaction, vote_id: int, speech: Speech) -> tuple[Text, ...]:
     """The record's root hash at the close."""
-    seen = tx.record.witness(vote_id)
-    if seen is None:
+    witness = tx.record.witness(vote_id)
+    if witness is None:
         return ()
-    root, key = Code(f"{seen.size}:{seen.root}"), Code(seen.key[:KEY_SHOWN])
+    root, key = Code(f"{witness.size}:{witness.root}"), Code(witness.key[:KEY_SHOWN])
     return (speech.text("Root of the record: {root}. Key: {key}", Style.MUTED, root=root, key=key),)
 
 
 def render_record_link(tx: Transaction, vote_id: int, speech: Speech, url: str) -> tuple[Text, ...]:
     """A link to check a result. It contains the record's root, so that chat platforms keep a copy."""
-    seen = tx.record.witness(vote_id)
-    if seen is None:
+    witness = tx.record.witness(vote_id)
+    if witness is None:
         return ()
-    address = f"{url}/votes/{vote_id}#record={seen.size}:{seen.root}:{seen.key[:KEY_SHOWN]}"
+    address = f"{url}/votes/{vote_id}#record={witness.size}:{witness.root}:{witness.key[:KEY_SHOWN]}"
     return (speech.paragraph(Link(speech.words("Check the result"), address), style=Style.MUTED),)
 
 

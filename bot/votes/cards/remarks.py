@@ -22,11 +22,11 @@ def name_author(tx: Transaction, remark: Remark) -> str:
     """The author with their organisation. An alternate gives the organisation's reason."""
     name = tx.people.member(remark.member_id).name
     if remark.given is None:
-        known = remark.organisation_id
-        return name if known is None else f"{name}, {tx.organisations.get(known).name}"
+        organisation_id = remark.organisation_id
+        return name if organisation_id is None else f"{name}, {tx.organisations.get(organisation_id).name}"
     unit = tx.rolls.get_unit(remark.vote_id, remark.given.unit)
-    called = unit.name if unit else name
-    return called if called == name or remark.given.rank is Rank.ALTERNATE else f"{name}, {called}"
+    unit_name = unit.name if unit else name
+    return unit_name if unit_name == name or remark.given.rank is Rank.ALTERNATE else f"{name}, {unit_name}"
 
 
 def render_remark(tx: Transaction, remark: Remark, speech: Speech) -> Card:
@@ -80,16 +80,16 @@ def render_discussion(
     if vote.state in COUNTED_STATES:
         order = [option.key for option in vote.rule.options]
         reasons.sort(key=lambda r: _find_place(order, counted[r.given.unit].choice) if r.given else 0)
-        shown = [*reasons, *reversed(others)]
+        ordered = [*reasons, *reversed(others)]
     else:
-        shown = sorted((*reasons, *others), key=lambda r: r.edited_at or r.at, reverse=True)
+        ordered = sorted((*reasons, *others), key=lambda r: r.edited_at or r.at, reverse=True)
     return [
         (
             speech.paragraph(*_say_heading(tx, vote, remark, _find_choice(vote, remark, counted), speech)),
             _render_text(remark, speech),
             *(_render_buttons(remark, speech, actor) if actor else ()),
         )
-        for remark in shown[:most]
+        for remark in ordered[:most]
     ]
 
 
@@ -110,8 +110,8 @@ def _say_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, speec
         return (who, " · ", *when)
     now = name_choice(vote.rule, choice, speech)
     first = name_choice(vote.rule, remark.given.choice, speech)
-    chosen = now if now == first else speech.words("first {before}, then {choice}", before=first, choice=now)
-    return (who, " · ", chosen, " · ", *when)
+    choices = now if now == first else speech.words("first {before}, then {choice}", before=first, choice=now)
+    return (who, " · ", choices, " · ", *when)
 
 
 def _render_buttons(remark: Remark, speech: Speech, actor: Actor) -> tuple[Actions, ...]:

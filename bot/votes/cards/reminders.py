@@ -11,10 +11,10 @@ from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Text
-from bot.votes.cards import ballots as ballot_cards
-from bot.votes.cards import endorsements, questions, votes
+from bot.votes.cards import endorsements, votes
+from bot.votes.cards.ballots import name_choice
 from bot.votes.cards.own_ballots import find_counting_ballot, render_request, say_not_voted, say_voted
-from bot.votes.cards.questions import build_details_button
+from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.results import say_outcome
 from bot.votes.cards.rule_words import join_sentences, say_short_secrecy
 
@@ -40,7 +40,7 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     ballot = find_counting_ballot(tx, vote, unit)
     if vote.state in COUNTED_STATES:
         own = (
-            ballot_cards.name_choice(vote.rule, ballot.choice, speech)
+            name_choice(vote.rule, ballot.choice, speech)
             if ballot and vote.rule.secrecy is Secrecy.OPEN
             else ""
         )
@@ -53,7 +53,7 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
         button = speech.button("Change", "change", stamp_number(vote))
     else:
         return votes.render_vote(tx, vote, speech, url)
-    title = questions.name_question(vote.rule, speech)
+    title = name_question(vote.rule, speech)
     return speech.card(title, Text(words, speech.language), button)
 
 

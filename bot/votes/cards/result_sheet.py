@@ -58,9 +58,9 @@ def _render_roll(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
         names = ", ".join(unit.name for unit in units)
         heading = speech.text("Who could vote ({count})", Style.HEADING, count=len(units))
         return [heading, speech.paragraph(names)]
-    stands, recused = facts.find_counted_ballots(tx, vote), tx.ballots.recused_units(vote.id)
+    ballots, recused = facts.find_counted_ballots(tx, vote), tx.ballots.recused_units(vote.id)
     rows = tuple(
-        ((unit.name,), (_name_ballot(vote, stands.get(unit.id), speech, recused=unit.id in recused),))
+        ((unit.name,), (_name_ballot(vote, ballots.get(unit.id), speech, recused=unit.id in recused),))
         for unit in units
     )
     return [
@@ -93,8 +93,8 @@ def _render_record(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]
     if root:
         words = speech.say("{root}, after {size} entries", root=Code(root), size=size)
         pairs.append((speech.words("Root of the record at the opening"), words))
-    if seen := tx.record.witness(vote.id):
-        words = speech.say("{root}, after {size} entries", root=Code(seen.root), size=str(seen.size))
+    if witness := tx.record.witness(vote.id):
+        words = speech.say("{root}, after {size} entries", root=Code(witness.root), size=str(witness.size))
         pairs.append((speech.words("Root of the record at the close"), words))
     lot = tx.vote_history.lot(vote.id)
     if lot and not awaits_lot(vote):

@@ -24,7 +24,7 @@ from bot.votes import eligibility
 from bot.votes.cards import ballot_forms as cards
 from bot.votes.cards.questions import name_vote
 from bot.votes.casting import cast_ballot, check_choice, refuse_not_open
-from bot.votes.commands import ballots as ballot_commands
+from bot.votes.commands.ballots import confirm_ballot, render_cast_ballot
 from bot.votes.lookup import find_vote
 
 router = Router()
@@ -82,16 +82,14 @@ def cast_(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     choices = _read_ballots(ctx.request.args.fields)
     if not choices:
-        shown = ctx.request.args.fields.get(FIELD, "").split()
-        again = shown if len(shown) == 1 else ()  # otherwise all that wait
+        numbers = ctx.request.args.fields.get(FIELD, "").split()
+        again = numbers if len(numbers) == 1 else ()  # otherwise all that wait
         raise Refusal("You have not chosen anything yet.").offer("Try again", "fill", *again)
     if cards.LOOK in ctx.request.args.fields:
         return Reply(_build_confirmation(ctx, choices))
     if len(choices) == 1:
         ((number, (words, reason)),) = choices.items()
-        return ballot_commands.confirm_ballot(
-            ctx, cast_ballot(ctx, _read_facts(ctx, number), words, reason), reason
-        )
+        return confirm_ballot(ctx, cast_ballot(ctx, _read_facts(ctx, number), words, reason), reason)
     body: list[Element] = []
     for number in choices:
         try:
@@ -143,10 +141,10 @@ def _read_ballots(fields: Mapping[str, str]) -> dict[int, tuple[str, str]]:
 
 
 def _cast(ctx: Context, number: int, choices: Mapping[int, tuple[str, str]]) -> list[Element]:
-    taken = cast_ballot(ctx, _read_facts(ctx, number), *choices[number])
+    cast = cast_ballot(ctx, _read_facts(ctx, number), *choices[number])
     return [
-        ctx.speech.paragraph(name_vote(taken.vote, ctx.speech), style=Style.HEADING),
-        *ballot_commands.render_cast_ballot(ctx, taken),
+        ctx.speech.paragraph(name_vote(cast.vote, ctx.speech), style=Style.HEADING),
+        *render_cast_ballot(ctx, cast),
     ]
 
 

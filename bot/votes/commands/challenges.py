@@ -9,7 +9,7 @@ from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
-from bot.domain.votes import history as rules
+from bot.domain.votes import history
 from bot.domain.votes.votes import Unit, Vote, VoteState
 from bot.facts.prompts import renew_requests
 from bot.facts.votes import lock_vote, read_vote
@@ -38,13 +38,13 @@ def challenge(ctx: Context) -> Reply:
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
     unit = _find_delegate_unit(ctx, vote)
     _refuse_unchallengeable(ctx, vote)
-    if any(step.unit == unit.id for step in rules.list_open_challenges(ctx.tx.vote_history.steps(vote.id))):
+    if any(step.unit == unit.id for step in history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))):
         raise Refusal("{organisation} has challenged this result already.", organisation=unit.name)
-    reason = rules.check_reason(ctx.text("reason"))
-    ctx.tx.vote_history.add_step(vote.id, rules.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
-    told = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
+    reason = history.check_reason(ctx.text("reason"))
+    ctx.tx.vote_history.add_step(vote.id, history.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
+    readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
     prompts.ask_officers(ctx.tx, vote, prompts.CHALLENGED, officers.list_judges(ctx.tx, vote), unit.id)
-    prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, told, unit.id)
+    prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, readers, unit.id)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
         "Challenged",
@@ -64,7 +64,7 @@ def _find_delegate_unit(ctx: Context, vote: Vote) -> Unit:
 
 
 def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
-    until = rules.find_challenge_deadline(vote, ctx.tx.vote_history.steps(vote.id))
+    until = history.find_challenge_deadline(vote, ctx.tx.vote_history.steps(vote.id))
     if not vote.rule.certified or not vote.rule.challenge or until is None:
         raise Refusal(
             "Vote {number} cannot be challenged. Its result is not settled, or its rules do not allow it.",
@@ -99,15 +99,15 @@ def ruling(ctx: Context) -> Reply:
         ctx.authorise(Action.RULE_ON_CHALLENGE, Target(group_id=body))
     if vote.mover_id == ctx.member.id:
         raise NotAllowed("You proposed this vote, so somebody else decides on the challenge.")
-    upheld, reason = _is_upheld(ctx), rules.check_reason(ctx.text("reason"))
+    upheld, reason = _is_upheld(ctx), history.check_reason(ctx.text("reason"))
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    waiting = rules.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
+    waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
     if vote.state is not VoteState.CLOSED or not waiting:
         raise Refusal("No challenge to vote {number} waits to be decided.", number=vote.id)
     if upheld:
-        void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason, rules.StepKind.UPHELD)
+        void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason, history.StepKind.UPHELD)
     else:
-        ctx.tx.vote_history.add_step(vote.id, rules.StepKind.DISMISSED, ctx.member.id, reason=reason)
+        ctx.tx.vote_history.add_step(vote.id, history.StepKind.DISMISSED, ctx.member.id, reason=reason)
         ctx.log("challenge-dismissed", Key.VOTE.of(vote.id), reason=ctx.quote(reason))
         announce(ctx.tx, vote, ctx.after)
     _tell_ruled(ctx, vote, [s.member_id for s in waiting])
@@ -126,8 +126,8 @@ def _is_upheld(ctx: Context) -> bool:
 
 def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None:
     people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challengers) if m is not None]
-    told = (m for m in (*people, *officers.list_certifiers(ctx.tx)) if m.id != ctx.member.id)
-    prompts.inform_members(ctx.tx, vote, prompts.RULED, told, len(ctx.tx.vote_history.steps(vote.id)))
+    readers = (m for m in (*people, *officers.list_certifiers(ctx.tx)) if m.id != ctx.member.id)
+    prompts.inform_members(ctx.tx, vote, prompts.RULED, readers, len(ctx.tx.vote_history.steps(vote.id)))
 
 
 @router.command(
@@ -144,11 +144,11 @@ def certify(ctx: Context) -> Reply:
     """Makes a result final. Only now does a plenary vote endorse something."""
     ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    ready = rules.determine_certificate(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
-    if ready is not rules.Certificate.READY:
+    ready = history.determine_certificate(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
+    if ready is not history.Certificate.READY:
         raise _build_not_ready_refusal(ready, vote, ctx.tx)
     ctx.tx.votes.set_state(vote.id, VoteState.CERTIFIED)
-    ctx.tx.vote_history.add_step(vote.id, rules.StepKind.CERTIFIED, ctx.member.id)
+    ctx.tx.vote_history.add_step(vote.id, history.StepKind.CERTIFIED, ctx.member.id)
     ctx.tx.timers.cancel(Key.VOTE.of(vote.id, "certify"))
     ctx.log("vote-certified", Key.VOTE.of(vote.id))
     renew_requests(ctx.tx, prompts.CERTIFY, vote.id)
@@ -160,18 +160,18 @@ def certify(ctx: Context) -> Reply:
     return show_outcome(ctx, vote)
 
 
-def _build_not_ready_refusal(why: rules.Certificate, vote: Vote, tx: Transaction) -> Refusal:
+def _build_not_ready_refusal(why: history.Certificate, vote: Vote, tx: Transaction) -> Refusal:
     match why:
-        case rules.Certificate.UNSETTLED:
+        case history.Certificate.UNSETTLED:
             return Refusal("Vote {number} has no final result yet.", number=vote.id)
-        case rules.Certificate.CHALLENGED:
+        case history.Certificate.CHALLENGED:
             return Refusal(
                 "A challenge to vote {number} waits to be decided.",
                 number=vote.id,
                 remedy="It can be made final once that is done.",
             )
-        case rules.Certificate.CHALLENGEABLE:
-            until = rules.find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
+        case history.Certificate.CHALLENGEABLE:
+            until = history.find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
             return Refusal(
                 "Vote {number} cannot be final yet. It can be challenged until {at}. "
                 "Make it final after that.",

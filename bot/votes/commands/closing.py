@@ -27,7 +27,7 @@ from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.votes.cards import channel_message
-from bot.votes.cards import votes as cards
+from bot.votes.cards.votes import render_vote
 from bot.votes.closing import close_vote, void_vote
 from bot.votes.drafting import preview_draft
 from bot.votes.endorsements import refuse_moot
@@ -122,9 +122,9 @@ def void(ctx: Context) -> Reply:
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason)
     if vote.mover_id != ctx.member.id and is_private(ctx.tx, vote):
         return ctx.show(ctx.speech.words("Draft discarded"), ctx.button("See votes", "votes"))
-    shown = cards.render_vote(ctx.tx, read_vote(ctx.tx, vote.id), ctx.speech, ctx.url)
+    card = render_vote(ctx.tx, read_vote(ctx.tx, vote.id), ctx.speech, ctx.url)
     again = (ctx.button("Run it again", "rerun", str(vote.id)),) if vote.opened_at else ()
-    return ctx.show(shown.title, *shown.body, *again)
+    return ctx.show(card.title, *card.body, *again)
 
 
 @router.command(

@@ -27,11 +27,11 @@ from bot.facts.prompts import tell
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Style, Text
-from bot.votes import drafting, new_votes
+from bot.votes import new_votes
 from bot.votes.cards import questions
 from bot.votes.closing import void_vote
 from bot.votes.commands import motions
-from bot.votes.drafting import create_draft, plan_draft, preview_draft
+from bot.votes.drafting import create_draft, list_drafts, plan_draft, preview_draft
 from bot.votes.endorsements import PARAMS
 from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote, is_private
 from bot.votes.opening import read_profile
@@ -67,7 +67,7 @@ def drafts(ctx: Context) -> Reply:
         return preview_draft(ctx, vote, read_profile(ctx.tx, vote))
     ctx.authorise(Action.SEE)
     body: list[Element] = []
-    for vote in drafting.list_drafts(ctx.tx, ctx.member.id):
+    for vote in list_drafts(ctx.tx, ctx.member.id):
         group = ctx.tx.groups.get(vote.group_id).name_in(ctx.language)
         line = (*questions.say_numbered_question(vote, ctx.speech), f" — {group}")
         see = ctx.button("Preview", "drafts", str(vote.id))
@@ -240,8 +240,8 @@ def reuse(ctx: Context) -> Reply:
 
 def _lock_draft(ctx: Context) -> Vote:
     """The named draft, locked, if the member may change it."""
-    named = _authorise_draft(ctx, find_vote(ctx))
-    vote = lock_vote(ctx.tx, named.id)
+    draft = _authorise_draft(ctx, find_vote(ctx))
+    vote = lock_vote(ctx.tx, draft.id)
     _refuse_begun(ctx, vote)
     return vote
 
@@ -323,10 +323,10 @@ def _read_language(ctx: Context, vote: Vote) -> str:
 
 def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
     question = _set_text(rule.question, language, motions.check_question(ctx))
-    named = read_option_names(ctx)
+    names = read_option_names(ctx)
     if rule.kind is Kind.MOTION or not rule.options:
         return replace(rule, question=question)
-    if len(named) != len(rule.options) or any(len(name) > LONGEST_OPTION for name in named):
+    if len(names) != len(rule.options) or any(len(name) > LONGEST_OPTION for name in names):
         raise Refusal(
             "Translate all {number} options in the same order, in {limit} characters each.",
             number=len(rule.options),
@@ -335,7 +335,7 @@ def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
         )
     options = (
         Option(option.key, _set_text(option.names, language, name))
-        for option, name in zip(rule.options, named, strict=True)
+        for option, name in zip(rule.options, names, strict=True)
     )
     return replace(rule, question=question, options=tuple(options))
 

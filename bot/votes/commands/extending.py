@@ -130,7 +130,7 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str) 
     tx.log.append("vote-extended", key, details, by)
     if election := tx.elections.of_vote(vote.id):
         tx.slots.touch(Key.ELECTION.of(election.id))
-    told = {member.id for member in facts.list_people_on_roll(tx, vote)} - {by}
+    readers = {member.id for member in facts.list_people_on_roll(tx, vote)} - {by}
     occurrence = join_key(EXTENDED.name, vote.id, closes_at)
-    tell(tx, occurrence, EXTENDED, vote.id, told, deadline=closes_at)
+    tell(tx, occurrence, EXTENDED, vote.id, readers, deadline=closes_at)
     replan_prompts(tx)

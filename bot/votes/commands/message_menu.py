@@ -55,19 +55,19 @@ _UNNAMED = re.compile(r"<@[^<>]*>")
 def put_vote(ctx: Context) -> Reply:
     """Shows the form for a message. The filled-in form asks the people here, or drafts a vote of a group."""
     ctx.authorise(Action.BASICS)
-    question, link, asked = _read_message(ctx), ctx.text("link").strip(), ctx.text("asked")
+    question, link, whom = _read_message(ctx), ctx.text("link").strip(), ctx.text("asked")
     if len(link) > LONGEST_LINK:
         link = ""
-    if not question or not asked:
+    if not question or not whom:
         return Reply(build_message_form(question, link, _list_ways(ctx), ctx.speech))
-    named, usual = read_option_names(ctx), name_yes_no(ctx)
-    options = "" if named == usual else ctx.text("options")  # a formal vote on yes or no has rules of its own
+    names, usual = read_option_names(ctx), name_yes_no(ctx)
+    options = "" if names == usual else ctx.text("options")  # a formal vote on yes or no has rules of its own
     ctx.values = {**ctx.values, "question": f"{question} {link}".strip(), "options": options}
-    if asked == HERE:
-        return ask_people(ctx, check_question(ctx), named or usual)
-    group = next((group for group in ctx.tx.groups.all() if group.slug == asked), None)
+    if whom == HERE:
+        return ask_people(ctx, check_question(ctx), names or usual)
+    group = next((group for group in ctx.tx.groups.all() if group.slug == whom), None)
     if group is None:
-        raise Refusal("I find no group called “{words}”.", words=asked)
+        raise Refusal("I find no group called “{words}”.", words=whom)
     return draft_motion(ctx, group)
 
 

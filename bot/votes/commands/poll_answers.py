@@ -12,7 +12,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import QuickPoll, change_answer
 from bot.facts.groups import list_groups_of
 from bot.requests import Reply
-from bot.votes.cards import quick_polls as cards
+from bot.votes.cards.quick_polls import render_answers, render_poll
 from bot.votes.closing import close_poll
 from bot.votes.commands.quick_polls import check_may_ask, find_conversation, post_poll
 
@@ -51,11 +51,11 @@ def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     ctx.tx.slots.touch(Key.POLL.of(poll.id), after=EDITED_AFTER)
     request = ctx.request
     if request.conversation.personal or request.message or not request.args.pressed:
-        return Reply(cards.render_poll(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
+        return Reply(render_poll(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     languages = conversation.languages if conversation else ()
     speech = ctx.speeches(languages[0]) if languages else ctx.speech
-    return Reply(cards.render_poll(ctx.tx, poll, speech), public=True, replaces=True)
+    return Reply(render_poll(ctx.tx, poll, speech), public=True, replaces=True)
 
 
 @router.command(
@@ -71,9 +71,9 @@ def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
 def answer(ctx: Context) -> Reply:
     poll = _find_open(ctx)
     before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
-    chosen = change_answer(poll, before, ctx.number("option"))
-    if chosen != before:
-        ctx.tx.quick_polls.answer(poll.id, ctx.member.id, chosen)
+    after = change_answer(poll, before, ctx.number("option"))
+    if after != before:
+        ctx.tx.quick_polls.answer(poll.id, ctx.member.id, after)
     return _show_again(ctx, poll)
 
 
@@ -105,8 +105,8 @@ def unanswer(ctx: Context) -> Reply:
 )
 def answers(ctx: Context) -> Reply:
     if "own" in ctx.values:
-        return Reply(cards.render_poll(ctx.tx, _find_poll(ctx), ctx.speech, ctx.member.id))
-    return Reply(cards.render_answers(ctx.tx, _find_poll(ctx), ctx.speech))
+        return Reply(render_poll(ctx.tx, _find_poll(ctx), ctx.speech, ctx.member.id))
+    return Reply(render_answers(ctx.tx, _find_poll(ctx), ctx.speech))
 
 
 @router.command(

@@ -53,8 +53,8 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         checked = check_options(dates or options)
     here, group_id = find_conversation(ctx), group.id if group else None
     for earlier in ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN):
-        asked = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
-        if earlier.is_open(ctx.now) and asked == (question, checked, group_id, here):
+        content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
+        if earlier.is_open(ctx.now) and content == (question, checked, group_id, here):
             return Reply(cards.render_poll(ctx.tx, earlier, ctx.speech), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
@@ -112,10 +112,10 @@ def _read_dates(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
     """The options as instants if each of them names an hour of a day; otherwise nothing."""
     dates = []
     for option in options:
-        meant = find_dates(option, ctx.now, ctx.member.zone, ctx.speech.vocabulary)
-        if len(meant) != 1 or ":" not in meant[0]:
+        readings = find_dates(option, ctx.now, ctx.member.zone, ctx.speech.vocabulary)
+        if len(readings) != 1 or ":" not in readings[0]:
             return ()
-        dates.append(instant(meant[0], ctx.now, ctx.member.zone).astimezone(UTC).isoformat())
+        dates.append(instant(readings[0], ctx.now, ctx.member.zone).astimezone(UTC).isoformat())
     return tuple(dates)
 
 
@@ -161,8 +161,8 @@ def poll(ctx: Context) -> Reply:
     if not options and _is_yes_no_question(question, ctx.speech.vocabulary):
         options = name_yes_no(ctx)
     if not options:
-        asked = (GROUP, QUESTION, replace(OPTIONS, optional=False), CLOSES)
-        return show_form(ctx, {**ctx.said, "group": group.slug}, asked)
+        params = (GROUP, QUESTION, replace(OPTIONS, optional=False), CLOSES)
+        return show_form(ctx, {**ctx.said, "group": group.slug}, params)
     rule = draft_rule(profile, ((ctx.language, question),), build_options(ctx, profile, options))
     return preview_draft(ctx, create_draft(ctx, group, profile, limit_to_one_answer(ctx, rule)), profile)
 
@@ -211,15 +211,15 @@ def _asks_as_member(ctx: Context, group: Group) -> bool:
     return not may_draft and group in list_askable_groups(ctx.tx, ctx.actor)
 
 
-def _choose_group(ctx: Context, named: Group | None) -> Reply:
+def _choose_group(ctx: Context, group: Group | None) -> Reply:
     """In private nobody else could answer, so the reader chooses whom to ask."""
     groups = list_askable_groups(ctx.tx, ctx.actor)
     if not groups:
         raise build_alone_refusal()
     question, options = read_question(ctx)
     fields = {**ctx.said, "question": question, "options": "\n".join(options)}
-    if named:
-        fields["group"] = named.slug
+    if group:
+        fields["group"] = group.slug
     return Reply(build_poll_form(groups, fields, ctx.speech))
 
 
@@ -230,8 +230,8 @@ def build_alone_refusal() -> Refusal:
     )
 
 
-def _is_yes_no_question(question: str, known: Vocabulary) -> bool:
+def _is_yes_no_question(question: str, vocabulary: Vocabulary) -> bool:
     """Whether yes or no can answer the question: « on se voit lundi ? », but not « on se voit quand ? »."""
     words = split_texts(question)
-    begins = not known.words("yes or no").isdisjoint(words[:1])
-    return begins and known.words("asking").isdisjoint(words[-1:])
+    begins = not vocabulary.words("yes or no").isdisjoint(words[:1])
+    return begins and vocabulary.words("asking").isdisjoint(words[-1:])

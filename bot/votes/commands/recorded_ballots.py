@@ -18,7 +18,7 @@ from bot.domain.votes.votes import NOBODY, Ballot, Unit, Vote
 from bot.facts.votes import find_voting_unit, lock_vote
 from bot.requests import Reply
 from bot.views import Style
-from bot.votes.cards import votes as cards
+from bot.votes.cards.votes import render_participation
 from bot.votes.casting import refuse_not_open, seal_ballot
 from bot.votes.choices import read_choice
 from bot.votes.lookup import find_vote
@@ -61,16 +61,16 @@ def ballot(ctx: Context) -> Reply:
         raise Refusal("{organisation} has already voted itself. That vote counts.", organisation=unit.name)
     reference = read_letter(ctx)
     choice = read_choice(ctx, vote, ctx.text("choice"))
-    made = Ballot(unit.id, Rank.DELEGATE, choice, NOBODY, NOBODY, ctx.tx.now, nonce=create_nonce())
-    ctx.tx.ballots.cast(vote.id, seal_ballot(ctx, vote, made), CastOutcome.COUNTED)
+    recorded = Ballot(unit.id, Rank.DELEGATE, choice, NOBODY, NOBODY, ctx.tx.now, nonce=create_nonce())
+    ctx.tx.ballots.cast(vote.id, seal_ballot(ctx, vote, recorded), CastOutcome.COUNTED)
     ctx.tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, reference)
-    details = {"choice": made.choice} if vote.rule.secrecy is Secrecy.OPEN else {}
+    details = {"choice": recorded.choice} if vote.rule.secrecy is Secrecy.OPEN else {}
     ctx.tx.log.append(
         "ballot-recorded",
         Key.VOTE.of(vote.id),
         {"unit": unit.id, "letter": ctx.quote(reference), **details},
         ctx.member.id,
-        made.nonce,
+        recorded.nonce,
     )
     voters = [ctx.tx.people.member(m) for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
     inform_members(ctx.tx, vote, RECORDED, voters, unit.id, len(ctx.tx.vote_history.steps(vote.id)))
@@ -83,13 +83,13 @@ def ballot(ctx: Context) -> Reply:
             letter=reference,
         ),
         ctx.speech.text("Its delegate can still change it until {at}.", Style.MUTED, at=vote.closes_at),
-        *cards.render_participation(ctx.tx, vote, ctx.speech),
+        *render_participation(ctx.tx, vote, ctx.speech),
     )
 
 
 def _find_unit(ctx: Context, vote: Vote) -> Unit:
-    named = expect(ctx.organisation())
-    top = find_voting_unit(ctx.tx, named.id)
+    organisation = expect(ctx.organisation())
+    top = find_voting_unit(ctx.tx, organisation.id)
     unit = ctx.tx.rolls.get_unit(vote.id, top.id)
     if unit is None:
         raise Refusal("{organisation} is not in vote {number}.", organisation=top.name, number=vote.id)

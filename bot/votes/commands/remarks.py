@@ -12,9 +12,8 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.remarks import Remark, RemarkKind, check_remark, is_discussed
 from bot.domain.votes.votes import Vote
-from bot.facts import votes as facts
 from bot.facts.prompts import tell
-from bot.facts.votes import read_vote
+from bot.facts.votes import find_own_ballot, read_vote
 from bot.requests import Reply
 from bot.views import Element, Style
 from bot.votes import remarks as remark_steps
@@ -130,7 +129,7 @@ def reason(ctx: Context) -> Reply:
     refuse_call(vote)
     refuse_not_open(vote, ctx.now)
     refuse_reason(vote)
-    ballot = facts.find_own_ballot(ctx.tx, vote, *expect(acting))
+    ballot = find_own_ballot(ctx.tx, vote, *expect(acting))
     if ballot is None:
         raise Refusal("You have not voted yet.", remedy="Vote first, then say why.").offer(
             "See the vote", "vote", str(vote.id)
@@ -211,5 +210,5 @@ def _show_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     vote = read_vote(ctx.tx, remark.vote_id)
     card = cards.render_remark(ctx.tx, remark, ctx.speech)
     who = ctx.speech.paragraph(card.title, style=Style.MUTED)
-    read = ctx.button("Read comments", "comments", str(vote.id))
-    return ctx.show(title, *_render_question(ctx, vote), *card.body, who, read)
+    button = ctx.button("Read comments", "comments", str(vote.id))
+    return ctx.show(title, *_render_question(ctx, vote), *card.body, who, button)

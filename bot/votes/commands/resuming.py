@@ -14,7 +14,7 @@ from bot.facts.prompts import replan_prompts
 from bot.facts.votes import read_vote
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
-from bot.votes.cards import votes as cards
+from bot.votes.cards.votes import render_vote
 from bot.votes.commands.closing import OPENERS
 from bot.votes.lookup import lock_as_opener
 from bot.votes.prompts import RESUMED, inform_members
@@ -44,7 +44,7 @@ def resume(ctx: Context) -> Reply:
     replan_prompts(tx)
     voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}
     inform_members(tx, vote, RESUMED, map(tx.people.member, voters), tx.epochs.current().number)
-    return Reply(cards.render_vote(tx, read_vote(tx, vote.id), ctx.speech, ctx.url))
+    return Reply(render_vote(tx, read_vote(tx, vote.id), ctx.speech, ctx.url))
 
 
 def _refuse_unfit(ctx: Context, vote: Vote) -> None:
