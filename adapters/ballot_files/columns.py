@@ -63,7 +63,7 @@ _SUMS = frozenset(
 
 
 LEAST = 3
-"""So many ranks can be 1, 2, 3 by chance."""
+"""Up to this many ballots can have the ranks 1, 2, 3 in a column by chance."""
 _CODE = re.compile(r"\d.*|\S*\d\S*")
 """“2 May 2026 10:00” or “R_7k”, but not “Region 2”."""
 

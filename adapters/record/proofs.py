@@ -16,7 +16,7 @@ Over = Callable[[int, int], str]
 def list_covering_subtrees(
     size: int, leaves: Collection[int], roots: Iterable[int]
 ) -> Iterator[tuple[int, int]]:
-    """The fewest complete subtrees, as (first, size), that cover all leaves except those `leaves`.
+    """The fewest complete subtrees, as (first, size), that cover all leaves except the listed `leaves`.
 
     They do not cross the earlier tree sizes in `roots`, so that those roots can be calculated from them too.
     """

@@ -28,7 +28,7 @@ from bot.votes.opening import open_vote, read_profile
 
 
 def keep_winners(tx: Transaction, vote: Vote, contest: Contest) -> None:
-    """For a secret vote with too few ballots to store its figures."""
+    """Stores the winners of a secret vote that has too few ballots to keep its figures."""
     election = tx.elections.of_vote(vote.id)
     if election:
         _store_places(tx, tx.elections.candidates(election.id), [(key,) for key in contest.count.winners], 1)

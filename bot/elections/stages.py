@@ -1,4 +1,4 @@
-"""From nominations to the draft of a vote."""
+"""Closes nominations, drafts the vote, and redrafts it after a withdrawal. Lists the timers."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.profiles import Kind, Profile
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
+from bot.domain.votes.drafts import LONGEST_OPTION
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
@@ -29,7 +30,7 @@ from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Spans, plain
 from bot.votes.opening import schedule_vote
-from bot.votes.options import LONGEST_OPTION, yes_no_options
+from bot.votes.options import yes_no_options
 
 
 def close_nominations(tx: Transaction, election_id: int, speeches: Speeches) -> None:
@@ -118,9 +119,9 @@ def _build_confirmation(
     return replace(draft_rule(_read_profile(tx, election), question, options, 1), kind=Kind.MOTION)
 
 
-def say_in_each(languages: Sequence[str], speeches: Speeches, said: Callable[[Speech], Spans]) -> Names:
+def say_in_each(languages: Sequence[str], speeches: Speeches, say: Callable[[Speech], Spans]) -> Names:
     spoken = {speech.language: speech for speech in map(speeches, languages)}
-    return tuple((language, plain(said(speech))) for language, speech in spoken.items())
+    return tuple((language, plain(say(speech))) for language, speech in spoken.items())
 
 
 def _read_profile(tx: Transaction, election: Election) -> Profile:
@@ -174,7 +175,7 @@ def void_draft(tx: Transaction, vote: Vote, actor_id: int, reason: str = "") -> 
 
 
 def withdraw_candidate(tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches) -> bool:
-    """Once the vote is open, its ballot does not change. Returns whether that was early enough."""
+    """Withdraws a candidate. Returns whether they leave the ballot, which is fixed once the vote opens."""
     early = facts.may_still_change(tx, election)
     key = {"key": ""} if early else {}
     tx.elections.change(candidate.id, consent=Consent.WITHDRAWN.value, **key)

@@ -40,7 +40,7 @@ def read_vote(tx: Transaction, vote_id: int) -> Vote:
 
 
 def lock_vote(tx: Transaction, vote_id: int) -> Vote:
-    """The same, with its lock, so that nobody else changes it."""
+    """Locks a vote that is known to exist, so that nobody else changes it, and returns it."""
     return expect(tx.votes.lock(vote_id))
 
 
@@ -78,6 +78,11 @@ def find_own_ballot(tx: Transaction, vote: Vote, unit: Unit, rank: Rank) -> Ball
     return next((ballot for ballot in tx.ballots.of_unit(vote.id, unit.id) if ballot.rank is rank), None)
 
 
+def find_counting_ballot(tx: Transaction, vote: Vote, unit: Unit) -> Ballot | None:
+    """The delegate's ballot, otherwise the alternate's."""
+    return select_counting_ballots(tx.ballots.of_unit(vote.id, unit.id)).get(unit.id)
+
+
 def find_predecessor(tx: Transaction, vote: Vote, ballot: Ballot) -> Member | None:
     """Who cast a ballot but no longer votes for the unit. It counts until their successor replaces it."""
     voters = tx.voters.of_unit(vote, ballot.unit)
@@ -100,7 +105,10 @@ def find_silent_unit(tx: Transaction, vote: Vote, unit: str) -> Unit | None:
 
 
 def list_voters(tx: Transaction, vote: Vote, unit: str) -> Iterator[tuple[Member, datetime]]:
-    """The alternate is asked on the last day, or from the beginning if the delegate cannot act."""
+    """The voters of a unit, each with the time from which they are asked to vote.
+
+    The alternate is asked on the last day, or from the beginning if the delegate cannot act.
+    """
     opened = vote.opened_at or tx.now
     before: list[Member] = []
     for member_id, _ in tx.voters.of_unit(vote, unit):
@@ -223,7 +231,10 @@ def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
 
 
 def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int:
-    """Marks after the close do not change a known result. If a rule counts presence, voting shows it too."""
+    """How many units of the roll were at the meeting before the close.
+
+    If the rule counts presence, a unit that votes during a session is present too.
+    """
     if vote.meeting_id is None:
         return 0
     present = list_present(

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from bot.commands.context import Context
 from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
+from bot.facts.votes import find_counting_ballot
 from bot.requests import Args, Meant
 from bot.views import plain
 from bot.votes.cards.ballots import name_choice
@@ -39,8 +39,8 @@ def ask_before_changing(ctx: Context, vote: Vote, choice: str) -> None:
     if ctx.request.is_edit:  # it can change only the ballot that its own message has cast
         return
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
-    ballots = select_counting_ballots(ctx.tx.ballots.of_unit(vote.id, acting[0].id)) if acting else {}
-    ballot, is_open = next(iter(ballots.values()), None), vote.rule.secrecy is Secrecy.OPEN
+    ballot = find_counting_ballot(ctx.tx, vote, acting[0]) if acting else None
+    is_open = vote.rule.secrecy is Secrecy.OPEN
     if ballot is None or (is_open and ballot.choice == choice):
         return
     new, number = name_choice(vote.rule, choice, ctx.speech), stamp_number(vote)

@@ -82,7 +82,7 @@ def create_draft(
 def _read_close(
     ctx: Context, profile: Profile, opens_at: datetime | None, meeting: Meeting | None
 ) -> datetime | None:
-    """The close asked for, or the one set for the meeting it opens with; None leaves it to the rules."""
+    """The close that the mover typed, or the one set for the meeting. None means that the rules decide."""
     words = ctx.text("closes")
     if not words:
         window = ctx.tx.phases.of_meeting(meeting.id).get(Phase.VOTING) if meeting and opens_at else None

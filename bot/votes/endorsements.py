@@ -1,4 +1,4 @@
-"""Reads what a motion endorses: an output or a mandate, until when, or that it ends an endorsement."""
+"""Reads which output or mandate a motion endorses, and updates the messages about an endorsement."""
 
 from __future__ import annotations
 
@@ -94,11 +94,11 @@ MOST_OFFERED = 8
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """A version that can be endorsed. `called` contains all names that members can type, folded."""
+    """A version that can be endorsed. `spellings` contains all names that members can type, folded."""
 
     subject: Subject
     label: str
-    called: frozenset[str]
+    spellings: frozenset[str]
     latest: bool
     endorsed: bool
 
@@ -195,8 +195,8 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
         )
         raise _offer_candidates(ctx, refusal, possible)
     wanted = fold_text(words.lstrip("#"))
-    spellings = [candidate for candidate in candidates if wanted in candidate.called]
-    fits = [candidate for candidate in spellings if candidate in possible] or spellings
+    matches = [candidate for candidate in candidates if wanted in candidate.spellings]
+    fits = [candidate for candidate in matches if candidate in possible] or matches
     if len(fits) == 1:
         return fits[0].subject
     close = fits or _find_similar(wanted, possible) or possible
@@ -211,12 +211,12 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
 
 
 def _find_similar(wanted: str, candidates: Sequence[Candidate]) -> list[Candidate]:
-    alike = {name for candidate in candidates for name in candidate.called}
+    alike = {name for candidate in candidates for name in candidate.spellings}
     close = set(get_close_matches(wanted, alike, 5, 0.6))
     return [
         candidate
         for candidate in candidates
-        if candidate.called & close or any(wanted in name for name in candidate.called)
+        if candidate.spellings & close or any(wanted in name for name in candidate.spellings)
     ]
 
 

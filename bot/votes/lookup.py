@@ -1,4 +1,4 @@
-"""Finds the vote that a command, button or form is about.
+"""Finds the vote that a command, button or form is about, and says who may see or change it.
 
 After a restored backup, an old button can carry the number of a different vote.
 """
@@ -14,7 +14,7 @@ from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes import stamps
-from bot.domain.votes.rights import MAY_CLOSE, MAY_DRAFT, MAY_OPEN
+from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import was_discarded_unseen, was_on_agenda
 from bot.facts.votes import lock_vote
@@ -26,7 +26,8 @@ from bot.votes.cards.questions import say_question
 def is_private(tx: Transaction, vote: Vote) -> bool:
     """Whether only its mover sees a draft, because they can open it or hand it in themselves."""
     is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
-    if not (is_draft and not was_on_agenda(tx, vote)) and not was_discarded_unseen(tx, vote):
+    is_unseen = (is_draft and not was_on_agenda(tx, vote)) or was_discarded_unseen(tx, vote)
+    if not is_unseen:
         return False
     mover = Asker(tx, tx.people.member(vote.mover_id), admitted=True)
     hands_in = can_be_handed_in(tx, vote) and has_right(mover, MAY_DRAFT, vote)
@@ -41,7 +42,7 @@ def can_be_handed_in(tx: Transaction, vote: Vote) -> bool:
 
 
 def has_right(actor: Actor, rights: Mapping[Body, Action], vote: Vote) -> bool:
-    """Whether somebody may do what `rights` asks of the vote's body, such as `MAY_OPEN`."""
+    """Whether somebody has the right that a table such as `MAY_OPEN` names for the vote's body."""
     return is_allowed(actor, rights[Body(vote.rule.body)], Target(group_id=vote.group_id))
 
 
@@ -83,7 +84,7 @@ def find_vote(ctx: Context) -> Vote:
 
 
 def find_visible_vote(ctx: Context, kind: type[Refusal] = Refusal) -> Vote:
-    """The same for a member who only wants to read. Refuses drafts of others with a `kind` of refusal."""
+    """The vote that a member wants to read. Refuses drafts of others with this `kind` of refusal."""
     vote = find_vote(ctx)
     unseen = was_discarded_unseen(ctx.tx, vote) and not may_change(ctx.tx, ctx.actor, vote)
     if unseen or not may_see(ctx.tx, ctx.actor, vote):
@@ -140,6 +141,6 @@ def _is_numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:
 
 def lock_as_opener(ctx: Context) -> Vote:
     """The named vote, locked, if the member may open and close it."""
-    named = find_vote(ctx)
-    authorise_vote(ctx, MAY_CLOSE, named)
-    return lock_vote(ctx.tx, named.id)
+    vote = find_vote(ctx)
+    authorise_vote(ctx, MAY_OPEN, vote)
+    return lock_vote(ctx.tx, vote.id)

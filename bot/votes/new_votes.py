@@ -71,7 +71,7 @@ def list_askable_groups(tx: Transaction, actor: Actor) -> list[Group]:
 def build_start_form(
     tx: Transaction, actor: Actor, door: Door, speech: Speech, fields: Mapping[str, str] | None = None
 ) -> Form | None:
-    """The form for a new vote, with the values in `said`. None if the member may start none."""
+    """The form for a new vote, with the values in `fields`. None if the member may start none."""
     open_to = list_offers(tx, actor, door)
     if not open_to:
         return None

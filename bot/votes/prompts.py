@@ -147,12 +147,12 @@ KINDS: tuple[PromptKind, ...] = (
 
 REQUESTS = (OPENING.name, VOTE.name)
 SOON = timedelta(seconds=2)
-"""Several ballots cast together need one look at the messages."""
+"""Delay of the update, so that several ballots need only one."""
 OVERLAP = timedelta(minutes=1)
 
 
 def update_soon(tx: Transaction, vote_id: int) -> None:
-    """Has the requests of a vote updated shortly.
+    """Sets a timer that updates the requests of a vote.
 
     It is called for every ballot. Only the first of several writes, so that on PostgreSQL the others do not
     wait for its row. A timer that is about to fire may miss this ballot, and is set again.
@@ -164,7 +164,7 @@ def update_soon(tx: Transaction, vote_id: int) -> None:
 
 
 def check_sent_request(tx: Transaction, prompt: Prompt) -> None:
-    """Has a request updated if the vote came in, or closed, while the request was being sent."""
+    """Updates a request if the ballot arrived, or the vote closed, while the request was being sent."""
     if prompt.deadline <= tx.now or tx.ballots.of_unit(prompt.subject_id, prompt.unit):
         update_soon(tx, prompt.subject_id)
 

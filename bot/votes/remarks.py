@@ -31,10 +31,14 @@ def find_who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
     return Target(voters=frozenset({member.id}) if concerned else frozenset())
 
 
-def find_discussed_vote(ctx: Context) -> Vote | None:
+def find_answered(ctx: Context) -> tuple[str, str]:
+    """The kind and the number of what is shown in the message that the typed words answer."""
     request = ctx.request
-    shown = ctx.tx.slots.find_key(request.conversation, request.answers) if request.answers else ""
-    kind, number = split_key(shown)
+    return split_key(ctx.tx.slots.find_key(request.conversation, request.answers) if request.answers else "")
+
+
+def find_discussed_vote(ctx: Context) -> Vote | None:
+    kind, number = find_answered(ctx)
     if kind not in _SHOWN_IN:
         return None
     remark = ctx.tx.remarks.get(int(number)) if kind == "remark" else None

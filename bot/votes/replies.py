@@ -13,7 +13,7 @@ from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
 from bot.requests import Args, Meant
 from bot.votes.choices import build_ballot_reader
-from bot.votes.remarks import find_discussed_vote
+from bot.votes.remarks import find_answered, find_discussed_vote
 
 _THUMBS = {"+1": "👍", "-1": "👎", ":+1:": "👍", ":-1:": "👎"}
 _MARKED = re.compile(r"\W*(\w{1,2})[.):]\s+(\S.*)", re.DOTALL)
@@ -22,29 +22,21 @@ _GOES_ON = re.compile(r"[,;:.!?–—]\s*\w")
 """A sentence after the first words."""
 
 
-def _find_answered(ctx: Context) -> tuple[str, str]:
-    """The kind and the number of what is shown in the message that the typed words answer."""
-    request = ctx.request
-    shown = ctx.tx.slots.find_key(request.conversation, request.answers) if request.answers else ""
-    kind, _, number = shown.partition(":")
-    return kind, number
-
-
 def find_answered_vote(ctx: Context) -> Vote | None:
     """The open vote whose notice the typed words answer."""
-    kind, number = _find_answered(ctx)
+    kind, number = find_answered(ctx)
     return find_open_vote(ctx.tx, int(number)) if kind == "vote" else None
 
 
 def is_awaited(vote: Vote | None, ctx: Context) -> bool:
-    """Whether somebody has not voted yet. Later, “yes” may answer another question."""
+    """Whether the reader still has to vote. After that, “yes” may answer another question."""
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote else None
     return bool(vote and acting and find_silent_unit(ctx.tx, vote, acting[0].id))
 
 
 def read_reply(typed: str, ctx: Context) -> Meant | None:
     """The answer to the vote or poll that the words reply to, if they are one choice and nothing else."""
-    (kind, number), words = _find_answered(ctx), _THUMBS.get(typed.strip(), typed.strip())
+    (kind, number), words = find_answered(ctx), _THUMBS.get(typed.strip(), typed.strip())
     if kind == "poll":
         return _read_poll_answer(words, int(number), ctx)
     vote = find_answered_vote(ctx)

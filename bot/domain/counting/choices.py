@@ -10,6 +10,7 @@ import hashlib
 import re
 from collections.abc import Callable, Iterable
 from itertools import chain
+from string import ascii_lowercase
 
 from bot.domain.counting.count import Ranking
 from bot.domain.counting.motion import ABSTAIN
@@ -20,13 +21,11 @@ from bot.domain.votes.rule import Rule
 Meant = Callable[[str], str]
 """Returns the key of the option that a word means. Raises a refusal if there is none."""
 
-_LETTERS = "abcdefghijklmnopqrstuvwxyz"
-
 
 def write_option_key(number: int) -> str:
     """The key of the option at this index: "a" to "z", then "aa"."""
-    rest, letter = divmod(number, len(_LETTERS))
-    return (write_option_key(rest - 1) if rest else "") + _LETTERS[letter]
+    rest, letter = divmod(number, len(ascii_lowercase))
+    return (write_option_key(rest - 1) if rest else "") + ascii_lowercase[letter]
 
 
 def parse_choice(form: BallotForm, words: str, find_key: Meant) -> str:

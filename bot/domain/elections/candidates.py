@@ -110,7 +110,7 @@ def find_candidacy(candidates: Iterable[Candidate], member_id: int) -> Candidate
 
 
 LONGEST_STATEMENT = 1500
-"""In code points."""
+"""In code points. The hint in bot/elections/commands/candidacies.py repeats the number."""
 
 
 class Consent(StrEnum):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -110,16 +110,15 @@ class Cap:
         return self.most - self.held.get(unit, 0) if self.most else len(self.of)
 
 
-def list_places(count: Count, absent: Collection[str] = ()) -> Places:
-    """The ranking of a count as places, without candidates who have withdrawn."""
+def list_places(count: Count) -> Places:
+    """The ranking of a count as places. Candidates in an open tie share one."""
     tied = {c: tie.candidates for tie in count.ties if tie.settled is SettledBy.OPEN for c in tie.candidates}
     places: list[tuple[str, ...]] = []
     for candidate in count.ranking:
         together = tied.get(candidate, (candidate,))
         if not any(candidate in place for place in places):
             places.append(tuple(c for c in count.ranking if c in together))
-    kept = (tuple(c for c in place if c not in absent) for place in places)
-    return tuple(place for place in kept if place)
+    return tuple(places)
 
 
 def fill_seats(places: Places, seats: int, cap: Cap) -> Filling:

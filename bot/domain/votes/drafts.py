@@ -1,4 +1,4 @@
-"""What somebody wants from a new vote, and which rules fit."""
+"""The draft of a vote: its limits, the rules that fit its purpose, and when it closes."""
 
 from __future__ import annotations
 
@@ -14,6 +14,9 @@ from bot.domain.votes.votes import Vote
 
 LONGEST_QUESTION = 500
 """A question must fit a button's message on every platform, in code points."""
+MOST_OPTIONS = 50
+LONGEST_OPTION = 75
+"""In code points, so that an option fits a button on every platform."""
 
 
 class Door(StrEnum):
@@ -40,7 +43,7 @@ def find_usual_profile(possible: Sequence[Profile], door: Door) -> Profile | Non
 
 
 def has_chosen_close(vote: Vote, profile: Profile) -> bool:
-    """Whether the mover of a vote chose when it closes, and did not leave that to its rules."""
+    """Whether the mover chose the close, instead of leaving it to the rules."""
     if vote.chose_close is not None:
         return vote.chose_close
     window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)

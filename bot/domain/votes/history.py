@@ -12,7 +12,7 @@ from bot.domain.text_limits import check_length
 from bot.domain.votes.votes import Result, Vote, VoteState
 
 LONGEST_REASON = 1000
-"""In code points."""
+"""For a step such as a veto, an objection or an extension. The reason for a ballot is in remarks.py."""
 
 
 class StepKind(StrEnum):
@@ -154,14 +154,13 @@ class Certificate(StrEnum):
     CHALLENGEABLE = "challengeable"
 
 
-def determine_certificate(vote: Vote, steps: Iterable[Step], now: datetime) -> Certificate:
-    known = tuple(steps)
+def determine_certificate(vote: Vote, steps: Sequence[Step], now: datetime) -> Certificate:
     if vote.state is not VoteState.CLOSED or is_final(vote):
         return Certificate.NOT_NEEDED
-    until = find_challenge_deadline(vote, known)
+    until = find_challenge_deadline(vote, steps)
     if until is None:
         return Certificate.UNSETTLED
-    if list_open_challenges(known):
+    if list_open_challenges(steps):
         return Certificate.CHALLENGED
     return Certificate.READY if now >= until else Certificate.CHALLENGEABLE
 

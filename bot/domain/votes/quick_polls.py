@@ -8,11 +8,12 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.votes.drafts import LONGEST_OPTION
 
 OPEN_FOR = timedelta(days=3)
+"""How long a poll is open if nobody chooses its close."""
+SHORTEST, LONGEST = timedelta(minutes=1), timedelta(days=90)
 MOST_OPTIONS = 20
-LONGEST_OPTION = 75
-"""characters, what Slack takes in a button"""
 
 Answers = Mapping[int, tuple[int, ...]]
 """The options that each member chose, numbered from 1."""

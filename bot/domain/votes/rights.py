@@ -1,4 +1,4 @@
-"""The right that somebody needs to draft, open or close a vote, by the body that votes."""
+"""The right that somebody needs to draft or open a vote, by the body that votes."""
 
 from __future__ import annotations
 
@@ -13,12 +13,15 @@ MAY_DRAFT: Mapping[Body, Action] = {
     Body.SEATS: Action.DRAFT_BODY_VOTE,
     Body.PERSONS: Action.DRAFT_GROUP_VOTE,
 }
-"""The action to authorise, by the body that votes."""
+
 MAY_OPEN: Mapping[Body, Action] = {
     Body.GROUP: Action.OPEN_GROUP_VOTE,
     Body.PLENARY: Action.OPEN_PLENARY_VOTE,
     Body.SEATS: Action.OPEN_BODY_VOTE,
     Body.PERSONS: Action.OPEN_GROUP_VOTE,
 }
-MAY_CLOSE = MAY_OPEN
 """If you may open a vote, you may also extend it, close it early, cancel it and run it again."""
+
+DRAFTING = tuple(dict.fromkeys(MAY_DRAFT.values()))
+OPENING = tuple(dict.fromkeys(MAY_OPEN.values()))
+"""The actions that commands declare."""

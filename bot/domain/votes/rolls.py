@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from bot.domain.groups.groups import Membership, Role
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Registration
-from bot.domain.people.delegations import represent_self
+from bot.domain.people.delegations import organisation_unit, represent_self
 from bot.domain.people.organisations import Organisation, find_ancestors
 from bot.domain.votes.votes import Unit
 
@@ -19,7 +19,7 @@ def find_top_organisation(organisation_id: int, organisations: Mapping[int, Orga
 
 
 def as_unit(organisation: Organisation) -> Unit:
-    return Unit(f"o{organisation.id}", organisation.name)
+    return Unit(organisation_unit(organisation.id), organisation.name)
 
 
 def build_plenary_roll(

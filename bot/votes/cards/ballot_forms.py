@@ -25,7 +25,7 @@ from bot.votes.cards.questions import name_vote, say_numbered_question, say_ques
 from bot.votes.cards.rule_words import say_straw, say_voting_for
 
 BALLOT, REASON = "vote", "reason"
-"""What the inputs of a vote are called, its number after them."""
+"""The names of a vote's inputs begin with these words and end with its number."""
 LOOK = "look"
 """The field of a form whose choices are shown in words before they are cast."""
 
@@ -126,7 +126,7 @@ def _describe_choice(rule: Rule, choice: str, speech: Speech) -> Iterator[tuple[
 
 
 def _name_shared_rank(rule: Rule, choice: str, speech: Speech) -> str:
-    """The options with which a ranking stops to count, where equal ranks do not (Scottish STV)."""
+    """The first options that share a rank. In Scottish STV, a ranking counts only up to them."""
     if rule.kind is not Kind.STV_SCOTTISH:
         return ""
     return next(

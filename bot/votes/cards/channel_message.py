@@ -12,7 +12,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, Vot
 from bot.facts import votes as facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Actions, Card, Chart, Element, Link, Own, Style, Text, plain
+from bot.views import Actions, Card, Chart, Element, Link, Own, Style, plain
 from bot.votes.cards import endorsements, questions, votes
 from bot.votes.cards.ballots import build_ballot_buttons, render_option_line
 from bot.votes.cards.quick_polls import offer_call_after_vote
@@ -42,28 +42,25 @@ def _render_open(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Itera
     yield from render_option_line(vote, speech)
     who = questions.say_who_decides(tx, vote, speech)
     turnout = votes.say_turnout(tx.ballots.turnout(vote.id), speech)
-    yield Text(join_facts(who, turnout, speech.say("until {at}", at=vote.closes_at)), speech.language)
+    yield speech.paragraph(*join_facts(who, turnout, speech.say("until {at}", at=vote.closes_at)))
     yield Actions((*build_ballot_buttons(vote, speech).buttons, questions.build_details_button(vote, speech)))
     yield from render_running_tally(tx, vote, speech)
-    yield Text(
-        join_sentences(say_one_vote(vote.rule, speech), say_short_secrecy(vote.rule, speech)),
-        speech.language,
-        Style.MUTED,
+    yield speech.paragraph(
+        *join_sentences(say_one_vote(vote.rule, speech), say_short_secrecy(vote.rule, speech)),
+        style=Style.MUTED,
     )
 
 
 def _render_counted(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
     yield from questions.render_link(choose_name(vote.rule.question, speech.language), speech)
-    yield Text(say_outcome(tx, vote, speech), speech.language)
+    yield speech.paragraph(*say_outcome(tx, vote, speech))
     yield from render_winners(tx, vote, speech)
     yield from offer_call_after_vote(tx, vote, speech)
     yield from endorsements.render_subject(tx, vote, speech, url)
     yield Actions((questions.build_details_button(vote, speech),))
     worth = [text.spans for text in endorsements.render_worth(vote, speech)]
-    yield Text(
-        join_facts((tx.groups.get(vote.group_id).title_in(speech.language),), *worth),
-        speech.language,
-        Style.MUTED,
+    yield speech.paragraph(
+        *join_facts((tx.groups.get(vote.group_id).title_in(speech.language),), *worth), style=Style.MUTED
     )
 
 
@@ -71,7 +68,7 @@ def render_announcement(tx: Transaction, vote: Vote, speech: Speech, url: str) -
     """The reply under the message of a vote that tells people in the thread how it ended."""
     if vote.rule.kind is Kind.CONSENSUS or vote.state not in COUNTED_STATES:
         return render_result(tx, vote, speech, url)
-    question = Text((questions.name_question(vote.rule, speech),), speech.language, Style.MUTED)
+    question = speech.paragraph(questions.name_question(vote.rule, speech), style=Style.MUTED)
     return speech.card(plain(say_outcome(tx, vote, speech)), question)
 
 
@@ -90,7 +87,7 @@ def render_result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card
     secret = facts.find_disclosure(tx, vote) is Disclosure.NOTHING
     short = not secret and not vote.rule.straw and vote.result in _ENDED
     title = _name_news(tx, vote, vote.result, speech) if vote.result and short else _name_result(vote, speech)
-    link = (Text((Link(speech.words("Details"), f"{url}/votes/{vote.id}"),), speech.language),) if url else ()
+    link = (speech.paragraph(Link(speech.words("Details"), f"{url}/votes/{vote.id}")),) if url else ()
     # In chats, the text already contains the three numbers of a motion; only web pages also show the chart.
     hides_chart = bool(url) and vote.rule.kind is Kind.MOTION
     body = (element for element in card.body if not (hides_chart and isinstance(element, Chart)))

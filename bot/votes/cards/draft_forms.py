@@ -35,7 +35,7 @@ def build_options_input(value: str, speech: Speech) -> Input:
 
 
 def build_closes_input(value: str, windows: Iterable[timedelta], speech: Speech) -> Input:
-    """Until when it is open; `windows` are what the rules that may be meant would give it."""
+    """The input for the close. `windows` are the usual voting periods of the rules on offer."""
     usual = set(windows)
     hint = speech.say("Otherwise open for {time}.", time=usual.pop()) if len(usual) == 1 else ()
     return Line("closes", speech.words("Closes"), value, plain(hint), optional=True, holds="moment")

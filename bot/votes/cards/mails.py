@@ -24,7 +24,7 @@ def adapt_request(tx: Transaction, prompt: Prompt, _: Member, card: Card, speech
     return speech.card(
         speech.words("{group}: {question}", group=group, question=card.title),
         speech.paragraph(*questions.say_who_decides(tx, vote, speech), style=Style.MUTED),
-        Text((card.title,), speech.language, Style.HEADING),
+        speech.paragraph(card.title, style=Style.HEADING),
         *(part for part in card.body if not isinstance(part, Actions)),
         Actions(tuple(button for button in card.buttons if button != details)),
         Actions((more,)),
@@ -49,8 +49,8 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     return speech.card(
         endorsements.name_endorsement(tx, vote, speech)
         or speech.words("{outcome}: {question}", outcome=outcome, question=question),
-        Text((question,), speech.language, Style.HEADING),
-        Text(say_outcome(tx, vote, speech), speech.language) if is_counted else None,
+        speech.paragraph(question, style=Style.HEADING),
+        speech.paragraph(*say_outcome(tx, vote, speech)) if is_counted else None,
         *render_winners(tx, vote, speech),
         *own_ballots.render_own_vote(tx, vote, member, speech),
         *endorsements.render_worth(vote, speech),

@@ -132,10 +132,11 @@ def render_suggestion(tx: Transaction, prompt: Prompt, member: Member, speech: S
 
 
 LOOKED_AT = 20
+"""Number of past votes that show who usually votes."""
 
 
 def render_forecast(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
-    """Tells the opener. Only the secretariat sees names, because it may know who has voted."""
+    """Warns the opener that votes are missing. Only the secretariat may know who has not voted."""
     vote = facts.find_open_vote(tx, prompt.subject_id)
     if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
         return None
@@ -152,7 +153,7 @@ def render_forecast(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
             cast=cast,
             at=vote.closes_at,
         ),
-        Text(usual, speech.language),
+        speech.paragraph(*usual),
     ]
     if likely and "secretary" in member.community_roles:
         names = ", ".join(unit.name for unit in likely)
@@ -190,5 +191,5 @@ def render_over(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, __: 
     vote = tx.votes.get(prompt.subject_id)
     if vote is None:
         return None
-    result = Text(say_outcome(tx, vote, speech), speech.language) if vote.state in COUNTED_STATES else None
+    result = speech.paragraph(*say_outcome(tx, vote, speech)) if vote.state in COUNTED_STATES else None
     return speech.card(name_question(vote.rule, speech), result, build_details_button(vote, speech))

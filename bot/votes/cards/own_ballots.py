@@ -5,7 +5,6 @@ from __future__ import annotations
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.profiles import Secrecy
-from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.votes import Ballot, Unit, Vote
 from bot.facts import votes as facts
 from bot.phrases import Speech
@@ -20,12 +19,13 @@ from bot.votes.cards.rule_words import join_sentences, say_voting_for
 def render_own_ballot(
     tx: Transaction, vote: Vote, unit: Unit, rank: Rank, speech: Speech
 ) -> tuple[Element, ...]:
+    """The ballot of the reader's rank, also if their predecessor has cast it."""
     own = facts.find_own_ballot(tx, vote, unit, rank)
     before = facts.find_predecessor(tx, vote, own) if own else None
     if own is None or before is None:
         return render_ballot(tx, vote, unit, rank, own, speech)
     return (
-        Text(say_voting_for(vote.rule, unit, speech), speech.language),
+        speech.paragraph(*say_voting_for(vote.rule, unit, speech)),
         _render_inherited(vote, own, before, speech),
         *((render_reserve(tx, vote, unit, speech),) if rank is Rank.ALTERNATE else ()),
     )
@@ -51,15 +51,13 @@ def _render_inherited(vote: Vote, ballot: Ballot, before: Member, speech: Speech
 def render_ballot(
     tx: Transaction, vote: Vote, unit: Unit, rank: Rank, own: Ballot | None, speech: Speech
 ) -> tuple[Element, ...]:
-    """The same if the caller already has the ballot."""
-    elements: list[Element] = [Text(say_voting_for(vote.rule, unit, speech), speech.language)]
+    """For whom the reader votes, and their `own` ballot, which the caller has already read."""
+    elements: list[Element] = [speech.paragraph(*say_voting_for(vote.rule, unit, speech))]
     if own is None:
         elements.append(speech.text("You have not voted yet."))
     elif vote.rule.secrecy is Secrecy.OPEN:
         label = Strong(name_choice(vote.rule, own.choice, speech))
-        elements.append(
-            Text(speech.say("You voted {choice}, {at}.", choice=label, at=own.cast_at), speech.language)
-        )
+        elements.append(speech.text("You voted {choice}, {at}.", choice=label, at=own.cast_at))
     else:
         elements.append(speech.text("Your vote arrived {at}.", at=own.cast_at))
     if own is not None:
@@ -83,19 +81,19 @@ def render_own_view(
     tx: Transaction, vote: Vote, unit: Unit, reader: Member, speech: Speech, url: str
 ) -> Card:
     """An open vote for somebody who votes: what counts for them now, and the buttons."""
-    ballot = find_counting_ballot(tx, vote, unit)
+    ballot = facts.find_counting_ballot(tx, vote, unit)
     state = say_voted(tx, vote, unit, ballot, reader, speech) if ballot else say_not_voted(vote, unit, speech)
     until = speech.say("Until {at} you can change it.", at=vote.closes_at) if ballot else ()
     return render_request(tx, vote, join_sentences(state, until), speech, url)
 
 
 def render_request(tx: Transaction, vote: Vote, words: Spans, speech: Speech, url: str) -> Card:
-    """The question with its buttons. `said` is what the reader’s organisation has done so far."""
+    """The question with its buttons. `words` say what the reader’s organisation has done so far."""
     return speech.card(
         name_question(vote.rule, speech),
         *render_context(tx, vote, speech, url),
         *render_option_line(vote, speech),
-        Text(words, speech.language),
+        speech.paragraph(*words),
         *build_ballot_buttons(vote, speech).buttons,
         build_details_button(vote, speech),
     )
@@ -134,11 +132,7 @@ def say_voted(
 
 def render_own_vote(tx: Transaction, vote: Vote, member: Member, speech: Speech) -> list[Text]:
     acting = tx.voters.find_unit_of(vote, member.id)
-    ballot = find_counting_ballot(tx, vote, acting[0]) if acting else None
+    ballot = facts.find_counting_ballot(tx, vote, acting[0]) if acting else None
     if acting is None or ballot is None:
         return []
-    return [Text(say_voted(tx, vote, acting[0], ballot, member, speech), speech.language)]
-
-
-def find_counting_ballot(tx: Transaction, vote: Vote, unit: Unit) -> Ballot | None:
-    return select_counting_ballots(tx.ballots.of_unit(vote.id, unit.id)).get(unit.id)
+    return [speech.paragraph(*say_voted(tx, vote, acting[0], ballot, member, speech))]

@@ -55,7 +55,7 @@ def render_question(
 ) -> tuple[Element, ...]:
     """The question first, then what it is about."""
     return (
-        Text(say_question(vote.rule, speech), speech.language),
+        speech.paragraph(*say_question(vote.rule, speech)),
         *endorsements.render_subject(tx, vote, speech, url),
         *(render_whole(tx, vote, speech) if is_whole else render_excerpt(tx, vote, speech, url)),
         *endorsements.link_circulated_minutes(tx, vote, speech, url),

@@ -26,7 +26,7 @@ MOST_BUTTONS = 5
 
 
 def render_poll(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = None) -> views.Card:
-    """The question and the answers so far, or the result. A `reader` alone with it sees their own answer."""
+    """The question and the answers so far, or the result. A private card shows the `reader` their answer."""
     people, counts = tx.quick_polls.count(poll)
     body: list[views.Element] = [*render_link(poll.question, speech)]
     if poll.dates:
@@ -61,7 +61,7 @@ def _offer_best(
 
 
 def offer_call_after_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[views.Actions]:
-    """The same for a straw poll whose winner was a day and an hour when it was asked."""
+    """Offers to plan a call if the winner of a straw poll is a day with an hour."""
     figures = find_shown_figures(tx, vote) if vote.rule.straw else None
     if not isinstance(figures, Contest) or vote.group_id == tx.groups.plenary.id:
         return []
@@ -88,7 +88,7 @@ def _offer_call(
 
 
 def render_answers(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Card:
-    """Who chose what, for one reader; of an anonymous poll, the numbers alone."""
+    """Who chose what. An anonymous poll shows only the numbers."""
     answers = tx.quick_polls.answers(poll.id)
     pairs: list[tuple[str, views.Spans]] = []
     for number, label in enumerate(_list_labels(poll), 1):
@@ -97,7 +97,7 @@ def render_answers(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Ca
         ]
         pairs.append((label, (str(len(people)) if poll.anonymous else ", ".join(people) or "—",)))
     title = split_link(poll.question)[0]
-    return speech.card(title, views.Fields(tuple(pairs), speech.language))
+    return speech.card(title, speech.fields(pairs))
 
 
 def _list_labels(poll: QuickPoll) -> Sequence[str]:
@@ -107,7 +107,7 @@ def _list_labels(poll: QuickPoll) -> Sequence[str]:
 
 def _render_dates(poll: QuickPoll, speech: Speech) -> views.Fields:
     pairs = zip(_list_labels(poll), poll.options, strict=True)
-    return views.Fields(tuple((label, (_read_moment(option),)) for label, option in pairs), speech.language)
+    return speech.fields(((label, (_read_moment(option),)) for label, option in pairs))
 
 
 def _read_moment(option: str) -> views.Moment:
@@ -131,7 +131,7 @@ def _build_option_buttons(poll: QuickPoll) -> tuple[views.Button, ...]:
 
 
 def _build_menu(poll: QuickPoll, speech: Speech) -> tuple[views.Button, ...]:
-    """What few need: behind the menu where a platform has one."""
+    """The buttons that few people need. A platform with a menu puts them there."""
     number = (str(poll.id),)
     return (
         speech.button("Who answered", "answers", *number, style=views.Style.MUTED),
@@ -166,7 +166,7 @@ def _render_result(poll: QuickPoll, counts: Sequence[int], people: int, speech: 
             options=tuple(names),
             most=most,
         )
-    return views.Text(line, speech.language)
+    return speech.paragraph(*line)
 
 
 def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: views.Person, speech: Speech) -> views.Spans:
@@ -184,4 +184,4 @@ def _render_footer(tx: Transaction, poll: QuickPoll, people: int, speech: Speech
     if people:
         spans += [" · ", *speech.count("{count} answer", "{count} answers", people)]
     spans += [" · ", *speech.say("until {at}", at=poll.closes_at)]
-    return views.Text(tuple(spans), speech.language, views.Style.MUTED)
+    return speech.paragraph(*spans, style=views.Style.MUTED)

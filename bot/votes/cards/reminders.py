@@ -6,14 +6,14 @@ from bot.domain.people.people import Member
 from bot.domain.profiles import Secrecy
 from bot.domain.prompts.prompts import EVER, Matter, Prompt, build_key, list_occasions, schedule_reader
 from bot.domain.votes.stamps import stamp_number
-from bot.domain.votes.votes import COUNTED_STATES, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Text
+from bot.views import Card
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import name_choice
-from bot.votes.cards.own_ballots import find_counting_ballot, render_request, say_not_voted, say_voted
+from bot.votes.cards.own_ballots import render_request, say_not_voted, say_voted
 from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.results import say_outcome
 from bot.votes.cards.rule_words import join_sentences, say_short_secrecy
@@ -25,7 +25,7 @@ def render_reminder(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
     unit = facts.find_silent_unit(tx, vote, prompt.unit) if vote else None
     if vote is None or unit is None or not facts.is_asked(tx, vote, unit, member):
         return None
-    last = speech.say("This is the last reminder.") if _is_last(tx, prompt, member) else ()
+    last = speech.say("This is the last reminder.") if _is_last(tx, vote, prompt, member) else ()
     secret = () if vote.rule.secrecy is Secrecy.OPEN else say_short_secrecy(vote.rule, speech)
     words = join_sentences(say_not_voted(vote, unit, speech), last, secret)
     return render_request(tx, vote, words, speech, url)
@@ -37,13 +37,10 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     unit = tx.rolls.get_unit(vote.id, prompt.unit) if vote else None
     if vote is None or unit is None:
         return None
-    ballot = find_counting_ballot(tx, vote, unit)
+    ballot = facts.find_counting_ballot(tx, vote, unit)
     if vote.state in COUNTED_STATES:
-        own = (
-            name_choice(vote.rule, ballot.choice, speech)
-            if ballot and vote.rule.secrecy is Secrecy.OPEN
-            else ""
-        )
+        is_public = vote.rule.secrecy is Secrecy.OPEN
+        own = name_choice(vote.rule, ballot.choice, speech) if ballot and is_public else ""
         own_vote = speech.say("Your vote: {choice}.", choice=own) if own else ()
         settled, button = endorsements.say_settled(tx, vote, speech), build_details_button(vote, speech)
         words = join_sentences(settled, say_outcome(tx, vote, speech), own_vote)
@@ -54,12 +51,11 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     else:
         return votes.render_vote(tx, vote, speech, url)
     title = name_question(vote.rule, speech)
-    return speech.card(title, Text(words, speech.language), button)
+    return speech.card(title, speech.paragraph(*words), button)
 
 
-def _is_last(tx: Transaction, prompt: Prompt, member: Member) -> bool:
-    vote = facts.find_open_vote(tx, prompt.subject_id)
-    if vote is None or vote.opened_at is None:
+def _is_last(tx: Transaction, vote: Vote, prompt: Prompt, member: Member) -> bool:
+    if vote.opened_at is None:
         return False
     matter = Matter(vote.id, vote.opened_at, vote.closes_at)
     planned = [

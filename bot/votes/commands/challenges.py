@@ -100,7 +100,7 @@ def ruling(ctx: Context) -> Reply:
     if vote.mover_id == ctx.member.id:
         raise NotAllowed("You proposed this vote, so somebody else decides on the challenge.")
     upheld, reason = _is_upheld(ctx), history.check_reason(ctx.text("reason"))
-    vote = lock_vote(ctx.tx, find_vote(ctx).id)
+    vote = lock_vote(ctx.tx, vote.id)
     waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
     if vote.state is not VoteState.CLOSED or not waiting:
         raise Refusal("No challenge to vote {number} waits to be decided.", number=vote.id)

@@ -18,7 +18,7 @@ from bot.domain.votes.history import (
     may_close_early,
     may_run_again,
 )
-from bot.domain.votes.rights import MAY_CLOSE
+from bot.domain.votes.rights import OPENING
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import suggest_items
 from bot.facts.hall import count_silent, is_complete, is_show_of_hands
@@ -38,12 +38,11 @@ from bot.votes.prompts import NO_RESULT
 router = Router()
 
 REASON = Param("reason", Takes.TEXT, "Reason", hint="Everybody who can vote can read it.")
-OPENERS = tuple(dict.fromkeys(MAY_CLOSE.values()))
 
 
 @router.command(
     "close",
-    *OPENERS,
+    *OPENING,
     summary="Close a vote early, where its rules allow it",
     example="close 12 Everybody has voted.",
     params=(VOTE, REASON),
@@ -100,7 +99,7 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
 
 @router.command(
     "void",
-    *OPENERS,
+    *OPENING,
     summary="Stop a vote, or set its result aside before it is final",
     example="void 12 The question names the wrong version.",
     tells=True,
@@ -129,7 +128,7 @@ def void(ctx: Context) -> Reply:
 
 @router.command(
     "rerun",
-    *OPENERS,
+    *OPENING,
     summary="Run a cancelled vote, or one with too few votes, again",
     example="rerun 12 Too few had voted.",
     params=(VOTE, REASON),

@@ -16,9 +16,9 @@ from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.votes.drafts import find_door, keep_translations
+from bot.domain.votes.drafts import LONGEST_OPTION, find_door, keep_translations
 from bot.domain.votes.history import StepKind
-from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
+from bot.domain.votes.rights import DRAFTING, MAY_DRAFT, MAY_OPEN, OPENING
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.agenda import put_on_agenda, was_on_agenda
@@ -35,27 +35,20 @@ from bot.votes.drafting import create_draft, list_drafts, plan_draft, preview_dr
 from bot.votes.endorsements import PARAMS
 from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote, is_private
 from bot.votes.opening import read_profile
-from bot.votes.options import (
-    LONGEST_OPTION,
-    build_options,
-    limit_to_one_answer,
-    read_option_names,
-    read_seats,
-)
+from bot.votes.options import build_options, limit_to_one_answer, read_option_names, read_seats
 from bot.votes.prompts import SUGGESTED
 
 router = Router()
 
 MOST_SENT = 3
 """How many questions from one member may wait for a lead."""
-DRAFTERS = tuple(dict.fromkeys(MAY_DRAFT.values()))
-CHANGERS = tuple(dict.fromkeys((*DRAFTERS, *MAY_OPEN.values())))
+CHANGING = (*DRAFTING, *OPENING)
 
 
 @router.command(
     "drafts",
     Action.SEE,
-    *CHANGERS,
+    *CHANGING,
     effect=Effect.READS,
     summary="Your drafts of votes",
     example="drafts",
@@ -63,7 +56,7 @@ CHANGERS = tuple(dict.fromkeys((*DRAFTERS, *MAY_OPEN.values())))
 )
 def drafts(ctx: Context) -> Reply:
     if ctx.text("vote"):
-        vote = _authorise_draft(ctx, find_vote(ctx))
+        vote = _find_draft(ctx)
         return preview_draft(ctx, vote, read_profile(ctx.tx, vote))
     ctx.authorise(Action.SEE)
     body: list[Element] = []
@@ -113,10 +106,10 @@ def suggest(ctx: Context) -> Reply:
     )
 
 
-def _asks_same(one: Rule, other: Rule) -> bool:
+def _asks_same(rule: Rule, other: Rule) -> bool:
     """Whether two votes have the same question in some language, apart from case and punctuation."""
-    first, second = ({fold_text(text) for _, text in rule.question} for rule in (one, other))
-    return not first.isdisjoint(second)
+    questions = {fold_text(text) for _, text in rule.question}
+    return any(fold_text(text) in questions for _, text in other.question)
 
 
 def _was_sent_by(ctx: Context, vote: Vote) -> bool:
@@ -129,7 +122,7 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
 
 @router.command(
     "redraft",
-    *CHANGERS,
+    *CHANGING,
     summary="Change a draft of a vote",
     example="redraft 12 “Adopt the common vocabulary?” closes in 5d",
     params=(
@@ -137,7 +130,7 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
         replace(motions.QUESTION, optional=True),
         motions.OPTIONS,
         motions.RULES,
-        Param("seats", Takes.WORD, "How many win", optional=True, after="seats"),
+        motions.SEATS,
         motions.CLOSES,
         *(replace(param, moves=param.takes is Takes.MOMENT) for param in PARAMS),
     ),
@@ -175,7 +168,7 @@ def redraft(ctx: Context) -> Reply:
 
 @router.command(
     "hand in",
-    *CHANGERS,
+    *CHANGING,
     summary="Put a draft on the agenda of a meeting",
     example="hand in 12",
     params=(VOTE,),
@@ -198,7 +191,7 @@ def hand_in(ctx: Context) -> Reply:
 
 @router.command(
     "discard",
-    *CHANGERS,
+    *CHANGING,
     summary="Discard a draft of a vote",
     example="discard 12",
     params=(motions.DRAFT,),
@@ -217,7 +210,7 @@ def discard(ctx: Context) -> Reply:
 
 @router.command(
     "reuse",
-    *DRAFTERS,
+    *DRAFTING,
     effect=Effect.READS,
     summary="Start a vote like an earlier one",
     example="reuse 12",
@@ -240,15 +233,14 @@ def reuse(ctx: Context) -> Reply:
 
 def _lock_draft(ctx: Context) -> Vote:
     """The named draft, locked, if the member may change it."""
-    draft = _authorise_draft(ctx, find_vote(ctx))
-    vote = lock_vote(ctx.tx, draft.id)
+    vote = lock_vote(ctx.tx, _find_draft(ctx).id)
     _refuse_begun(ctx, vote)
     return vote
 
 
-def _authorise_draft(ctx: Context, vote: Vote) -> Vote:
-    actions = MAY_DRAFT if vote.mover_id == ctx.member.id else MAY_OPEN
-    authorise_vote(ctx, actions, vote)
+def _find_draft(ctx: Context) -> Vote:
+    vote = find_vote(ctx)
+    authorise_vote(ctx, MAY_DRAFT if vote.mover_id == ctx.member.id else MAY_OPEN, vote)
     find_visible_vote(ctx)  # refuses a private draft, also to those who may open it
     _refuse_begun(ctx, vote)
     return vote
@@ -267,9 +259,7 @@ def _refuse_begun(ctx: Context, vote: Vote) -> None:
 
 @router.command(
     "translate",
-    Action.DRAFT_GROUP_VOTE,
-    Action.DRAFT_PLENARY_MOTION,
-    Action.DRAFT_BODY_VOTE,
+    *DRAFTING,
     summary="Give a draft’s question in another language",
     example="translate 12 fr “Adopter le vocabulaire commun ?”",
     params=(

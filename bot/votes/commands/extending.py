@@ -13,7 +13,7 @@ from bot.domain.instants import end_of, put_off, write_moment
 from bot.domain.keys import Key, join_key
 from bot.domain.refusal import Refusal
 from bot.domain.votes.history import StepKind, check_reason
-from bot.domain.votes.rights import MAY_CLOSE
+from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.stamps import parse_vote_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
@@ -22,7 +22,7 @@ from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.views import plain
 from bot.votes.cards.questions import say_question
-from bot.votes.commands.closing import OPENERS, REASON
+from bot.votes.commands.closing import REASON
 from bot.votes.lookup import has_right, lock_as_opener, may_see
 from bot.votes.prompts import EXTENDED
 
@@ -33,7 +33,7 @@ def _list_extendable(ctx: Context) -> list[tuple[str, str]]:
     return [
         (str(vote.id), f"{vote.id}: {plain(say_question(vote.rule, ctx.speech))}")
         for vote in ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
-        if has_right(ctx.actor, MAY_CLOSE, vote)
+        if has_right(ctx.actor, MAY_OPEN, vote)
     ]
 
 
@@ -47,7 +47,7 @@ def _write_close(ctx: Context) -> str:
 
 @router.command(
     "extend",
-    *OPENERS,
+    *OPENING,
     summary="Give an open vote more time",
     example="extend 12 by 2 days because Two delegates are travelling.",
     tells=True,

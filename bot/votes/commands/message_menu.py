@@ -1,4 +1,4 @@
-"""What the menu of a message offers: to put the message to a vote, and to show a vote in a chat."""
+"""Commands in the menu of a message: put the message to a vote, or show a vote in a chat."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import replace_ids
 from bot.domain.typed_words import split_texts
+from bot.domain.votes.rights import DRAFTING
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote
 from bot.requests import Reply
 from bot.views import Button
@@ -37,9 +38,7 @@ _UNNAMED = re.compile(r"<@[^<>]*>")
 @router.command(
     "putvote",
     Action.BASICS,
-    Action.DRAFT_GROUP_VOTE,
-    Action.DRAFT_PLENARY_MOTION,
-    Action.DRAFT_BODY_VOTE,
+    *DRAFTING,
     summary="Put a message to a vote",
     example="putvote Should we share the warehouse?",
     params=(

@@ -31,7 +31,7 @@ def _find_poll(ctx: Context) -> QuickPoll:
 
 
 def _may_see(ctx: Context, poll: QuickPoll) -> bool:
-    """Whether the reader may see a poll. A button stands below it, but a typed number may be a guess."""
+    """Whether the reader may see a poll. A press proves it, but a typed number may be a guess."""
     if ctx.request.args.pressed and not ctx.request.conversation.personal:
         return True
     if poll.asker_id == ctx.member.id or poll.conversation_id == find_conversation(ctx):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 
 from bot.commands.context import AGAIN, Context, Param, Takes
 from bot.commands.forms import show_form
@@ -20,7 +20,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase, to_type
 from bot.domain.typed_words import split_texts
 from bot.domain.vocabulary import Vocabulary
-from bot.domain.votes.quick_polls import OPEN_FOR, QuickPoll, check_options
+from bot.domain.votes.quick_polls import LONGEST, OPEN_FOR, SHORTEST, QuickPoll, check_options
 from bot.domain.votes.rule import draft_rule
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
@@ -39,9 +39,6 @@ from bot.votes.new_votes import list_askable_groups
 from bot.votes.options import build_options, limit_to_one_answer
 
 router = Router()
-
-SHORTEST = timedelta(minutes=1)
-LONGEST = timedelta(days=90)
 
 
 def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group | None = None) -> Reply:
@@ -81,8 +78,7 @@ def check_may_ask(ctx: Context, group: Group) -> None:
 
 
 def find_conversation(ctx: Context) -> int:
-    conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
-    return conversation.id
+    return expect(ctx.tx.conversations.get(ctx.request.conversation)).id
 
 
 def post_poll(ctx: Context, poll: QuickPoll) -> Reply:

@@ -33,17 +33,18 @@ def receipt(ctx: Context) -> Reply:
             code=ctx.text("code"),
             remedy="It has 12 letters and digits. Compare them once more.",
         )
-    sought = receipts.find_by_receipt(ctx.tx, ctx.text("code"))
-    if sought is None:
+    vote_and_entry = receipts.find_by_receipt(ctx.tx, ctx.text("code"))
+    if vote_and_entry is None:
         raise Refusal(
             "I cannot find this receipt in the record.",
             remedy="If you have just voted, try again in a minute.",
         )
+    vote, entry = vote_and_entry
     return ctx.done(
         "Your vote is in the record",
-        *receipts.render_entry(ctx.tx, *sought, ctx.member, ctx.speech),
+        *receipts.render_entry(ctx.tx, vote, entry, ctx.member, ctx.speech),
         ctx.speech.text(
-            "Check it yourself: {page}", page=ctx.page(f"/receipts/{write_receipt(sought[1].nonce)}")
+            "Check it yourself: {page}", page=ctx.page(f"/receipts/{write_receipt(entry.nonce)}")
         ),
     )
 

@@ -48,8 +48,7 @@ router = Router()
 )
 def ballot(ctx: Context) -> Reply:
     """Records a unit's ballot on written instruction. The delegate's own ballot replaces it."""
-    named = find_vote(ctx)
-    vote = lock_vote(ctx.tx, named.id)
+    vote = lock_vote(ctx.tx, find_vote(ctx).id)
     refuse_not_open(vote, ctx.tx.now)
     if not vote.rule.recorded:
         raise Refusal("In vote {number}, the secretariat cannot record votes.", number=vote.id)

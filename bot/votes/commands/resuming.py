@@ -9,13 +9,13 @@ from bot.domain.keys import Key
 from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind
+from bot.domain.votes.rights import OPENING
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.prompts import replan_prompts
 from bot.facts.votes import read_vote
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.cards.votes import render_vote
-from bot.votes.commands.closing import OPENERS
 from bot.votes.lookup import lock_as_opener
 from bot.votes.prompts import RESUMED, inform_members
 
@@ -24,7 +24,7 @@ router = Router()
 
 @router.command(
     "resume",
-    *OPENERS,
+    *OPENING,
     summary="Let a vote go on that was paused when I was restored from a backup",
     example="resume 12",
     params=(VOTE,),

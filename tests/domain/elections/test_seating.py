@@ -135,8 +135,6 @@ def test_the_places_of_a_count_are_its_ranking_and_an_open_tie_is_one_place() ->
     plurality = count_ballots(ballots, 2, Method.PLURALITY, Lot(""))
 
     assert list_places(plurality) == (("a",), ("b", "c"), ("d",))
-    assert list_places(plurality, absent={"b"}) == (("a",), ("c",), ("d",))
-    assert list_places(plurality, absent={"a"})[0] == ("b", "c")
 
 
 def test_what_a_lot_has_settled_is_no_tie_any_more() -> None:
