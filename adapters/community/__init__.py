@@ -7,10 +7,11 @@ from pathlib import Path
 
 from pydantic import ValidationError
 
-from adapters.community.build import build_community, fill_in_defaults, find_languages
+from adapters.community.build import build_community
 from adapters.community.checks import check_entries
+from adapters.community.defaults import fill_in_defaults, find_languages
 from adapters.community.document import LARGEST, CommunityErrors, parse_document
-from adapters.community.errors import explain
+from adapters.community.errors import explain_errors
 from adapters.community.schema import CommunityShape
 from adapters.community.writing import write_community
 from adapters.file_problems import Problem
@@ -31,7 +32,7 @@ def read_community(source: str, name: str) -> Community:
     try:
         shape = CommunityShape.model_validate(tree, context=find_languages(tree))
     except ValidationError as error:
-        raise CommunityErrors([*problems, *explain(error, document)]) from None
+        raise CommunityErrors([*problems, *explain_errors(error, document)]) from None
     if problems:
         raise CommunityErrors(problems)
     return build_community(shape)
@@ -56,9 +57,8 @@ def find(name: str) -> tuple[str, str]:
     Raises CommunityErrors if there is none, or it cannot be read.
     """
     if name in list_communities():
-        return (resources.files("manifest") / "communities" / f"{name}.yaml").read_text(
-            "utf-8"
-        ), f"{name}.yaml"
+        built_in = resources.files("manifest") / "communities" / f"{name}.yaml"
+        return built_in.read_text("utf-8"), built_in.name
     try:
         with Path(name).open("rb") as file:
             content = file.read(LARGEST + 1)

@@ -1,17 +1,13 @@
-"""Builds a community from its checked file, and fills in defaults."""
+"""Builds a community from its checked file."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from datetime import timedelta
-from functools import cache
-from importlib.resources import files
-from itertools import chain, count
-from typing import Any
 
-from adapters.community import values as words
-from adapters.community.document import Document, parse_document
-from adapters.community.profile_schema import CALLED_FOR, ProfileShape, QuorumShape
+from adapters.community import values
+from adapters.community.defaults import list_later_prompts
+from adapters.community.profile_schema import SHORTEST_CALL, ProfileShape, QuorumShape
 from adapters.community.schema import (
     CalendarShape,
     CommunityShape,
@@ -22,7 +18,6 @@ from adapters.community.schema import (
     SourceShape,
     number_seats,
 )
-from adapters.file_problems import Problem
 from bot.domain.community import (
     CalendarRule,
     Charter,
@@ -42,17 +37,11 @@ from bot.domain.community import (
 )
 from bot.domain.people.retention import PERIODS
 from bot.domain.profiles import Body, ElectionRules, Kind, Profile, Quorum, QuorumOf, Threshold
-from bot.domain.spelling import LANGUAGE
 from bot.prompts.kinds import PLANNED
 
 _CHALLENGE = timedelta(days=5)
 _SHORTEST = timedelta(hours=48)
 _TERM = timedelta(days=2 * 365)
-_FIRST_PROMPTS = frozenset({
-    "vote", "update", "registration", "missing", "forecast", "action-due", "review-due", "mandate-expiring",
-    "role-vacant",
-})  # fmt: skip
-"""The kinds that a file switches off by leaving them out. A file may be older than all the others."""
 
 
 def build_community(shape: CommunityShape) -> Community:
@@ -143,14 +132,6 @@ def _build_calendar(calendar: CalendarShape, zone: str, meeting: Names) -> Calen
     )
 
 
-def list_later_prompts(known: Mapping[str, str]) -> Iterator[tuple[str, dict[str, Any]]]:
-    """The default rules that a file gets without naming them. `known` has the `about` of its own rules."""
-    for slug, rule in _read_defaults()["prompts"].items():
-        if rule["about"] not in {*_FIRST_PROMPTS, *known.values()}:
-            names = chain([slug], (f"{slug}-{number}" for number in count(2)))
-            yield next(name for name in names if name not in known), rule
-
-
 def _add_later_prompts(own: Mapping[str, PromptShape]) -> Iterator[tuple[str, PromptShape]]:
     yield from own.items()
     for slug, rule in list_later_prompts({slug: entry.about for slug, entry in own.items()}):
@@ -164,7 +145,7 @@ def _build_prompts(slug: str, entry: PromptShape) -> PromptRule:
 
 def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Profile:
     challenge = entry.challenge if entry.challenge is not None else _CHALLENGE * entry.is_certified
-    least = CALLED_FOR if entry.kind is Kind.CONSENSUS else _SHORTEST
+    least = SHORTEST_CALL if entry.kind is Kind.CONSENSUS else _SHORTEST
     breaks = entry.body is Body.SEATS and entry.is_simple and any(s.chair for s in shape.seats.values())
     return Profile(
         slug=slug,
@@ -203,72 +184,4 @@ def _list_kinds(body: Body, shape: CommunityShape) -> tuple[GroupKind, ...]:
 
 def _build_quorum(quorum: QuorumShape) -> Quorum:
     counts = quorum.of in {QuorumOf.NONE, QuorumOf.NUMBER} or quorum.number
-    return Quorum(quorum.of, None if counts else quorum.share or words.HALF, quorum.number)
-
-
-_DEFAULTS = "community-defaults.yaml"
-
-
-def find_languages(tree: dict[str, Any]) -> tuple[str, ...]:
-    """The languages of a file, as far as they are written correctly."""
-    asked = tree.get("languages", ["en"])
-    words = (word for word in asked if isinstance(word, str)) if isinstance(asked, list) else ()
-    return tuple(word for word in words if LANGUAGE.fullmatch(word))
-
-
-def fill_in_defaults(document: Document) -> tuple[dict[str, Any], list[Problem]]:
-    """Adds defaults for missing sections. Also returns errors for those that lack the file's languages."""
-    tree, problems = dict(document.tree), []
-    defaults = _read_defaults()
-    asked, spoken = find_languages(tree), frozenset(defaults["organisations"]["member"]["name"])
-    foreign = [language for language in asked if language not in spoken]
-    for key, default in defaults.items():
-        if key in tree:
-            continue
-        if foreign and "name" in str(default):
-            what = f"nothing built in for `{key}` in {', '.join(foreign)}"
-            problems.append(document.problem(("languages",), what, f"write `{key}:` into the file"))
-            continue
-        tree[key] = _pick_languages(asked, default, spoken)
-    if "profiles" not in document.tree and "profiles" in tree:
-        bodies = set(_list_bodies(tree))
-        tree["profiles"] = {
-            slug: profile
-            for slug, profile in tree["profiles"].items()
-            if profile["body"] in bodies and ("election" not in profile or tree.get("seats"))
-        }
-    return tree, problems
-
-
-@cache
-def _read_defaults() -> dict[str, Any]:
-    return parse_document((files("manifest") / _DEFAULTS).read_text("utf-8"), _DEFAULTS).tree
-
-
-def _pick_languages(asked: Iterable[str], value: Any, spoken: frozenset[str]) -> Any:  # noqa: ANN401 - a tree of YAML values
-    """Keeps only the languages that were `asked` for in texts, which exist in all languages `spoken`."""
-    if isinstance(value, list):
-        return [_pick_languages(asked, item, spoken) for item in value]
-    if not isinstance(value, dict):
-        return value
-    if value.keys() == spoken:
-        return {language: value[language] for language in asked if language in value}
-    return {key: _pick_languages(asked, item, spoken) for key, item in value.items()}
-
-
-def _list_bodies(tree: dict[str, Any]) -> Iterator[str]:
-    seated = {str(seat.get("body")) for seat in list_mappings(tree.get("seats")).values()}
-    for slug, group in list_mappings(tree.get("groups")).items():
-        kind = group.get("kind", GroupKind.WORKING)
-        if slug in seated:
-            yield Body.SEATS
-        elif kind == GroupKind.PLENARY:
-            yield Body.PLENARY
-        elif kind != GroupKind.INFORMATION:
-            yield Body.GROUP
-
-
-def list_mappings(value: Any) -> dict[str, dict[str, Any]]:  # noqa: ANN401 - a tree of YAML values
-    """The entries of a section that are mappings. Other mistakes in it must not stop the checks."""
-    entries = value.items() if isinstance(value, dict) else ()
-    return {key: entry for key, entry in entries if isinstance(entry, dict)}
+    return Quorum(quorum.of, None if counts else quorum.share or values.HALF, quorum.number)

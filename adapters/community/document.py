@@ -166,13 +166,13 @@ class _Walk:
         return curly[1].strip() if curly else text
 
     def _read_items(self, node: yaml.SequenceNode, path: Path) -> Iterator[Any]:
-        kept = 0
+        place = 0
         for item in node.value:
             if self._is_nothing(item, item, "an empty item"):
                 continue
-            self.lines[*path, kept] = item.start_mark.line + 1
-            yield self.value(item, (*path, kept))
-            kept += 1
+            self.lines[*path, place] = item.start_mark.line + 1
+            yield self.value(item, (*path, place))
+            place += 1
 
     def _read_entries(self, node: yaml.MappingNode, path: Path) -> Iterator[tuple[str, Any]]:
         for key, value in node.value:
@@ -211,3 +211,9 @@ class _Walk:
             )
             return None
         return name
+
+
+def list_mappings(value: Any) -> dict[str, dict[str, Any]]:  # noqa: ANN401 - a tree of YAML values
+    """The entries of a section that are mappings. Other mistakes in it must not stop the checks."""
+    entries = value.items() if isinstance(value, dict) else ()
+    return {key: entry for key, entry in entries if isinstance(entry, dict)}

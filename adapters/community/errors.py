@@ -27,7 +27,7 @@ _MEANT = {
 """Explanations and remedies by the first word of pydantic's error type."""
 
 
-def explain(error: ValidationError, document: Document) -> Iterator[Problem]:
+def explain_errors(error: ValidationError, document: Document) -> Iterator[Problem]:
     """Converts every error. A validator may have found several faults at once."""
     for detail in error.errors(include_url=False):
         path = tuple(part for part in detail["loc"] if part != "[key]")

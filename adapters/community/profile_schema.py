@@ -23,7 +23,7 @@ from bot.domain.profiles import (
     Unopposed,
 )
 
-CALLED_FOR = timedelta(days=5)
+SHORTEST_CALL = timedelta(days=5)
 """The shortest time for a consensus call."""
 
 _AShare = Annotated[Share, PlainValidator(values.parse_share)]
@@ -37,7 +37,7 @@ class QuorumShape(Entry):
     share: _AShare | None = None
     number: int = Field(default=0, ge=0, le=100_000)
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         if self.of in {QuorumOf.NONE, QuorumOf.NUMBER} and self.share:
             yield Fault(f"a quorum of `{self.of}` has no share", "remove it", ("share",))
         if self.of is QuorumOf.NUMBER and not self.number:
@@ -103,7 +103,7 @@ class ProfileShape(Entry):
         formal = self.kind is not Kind.CONSENSUS and not self.straw
         return self.body is Body.PLENARY and formal if self.certified is None else self.certified
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         yield from self._check_groups()
         yield from self._check_times()
         yield from self._check_kind()
@@ -150,7 +150,7 @@ class ProfileShape(Entry):
             yield Fault(
                 f"`kind: {self.kind}` has one outcome", "remove it, or choose another kind", ("seats",)
             )
-        if self.kind is Kind.CONSENSUS and min(self.shortest or CALLED_FOR, self.window) < CALLED_FOR:
+        if self.kind is Kind.CONSENSUS and min(self.shortest or SHORTEST_CALL, self.window) < SHORTEST_CALL:
             remedy = "write `window: 5d` or more, and no shorter `shortest`"
             yield Fault("a consensus call stands for at least 5 days", remedy, ("window",))
 

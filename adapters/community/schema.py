@@ -1,4 +1,4 @@
-"""The structure of a community's file: its keys, their types and their defaults."""
+"""The structure of a community's file: its keys, their types and defaults, and the checks of each entry."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import AfterValidator, Field, PlainValidator, WithJsonSchema
 
-from adapters.community import values as words
+from adapters.community import values
 from adapters.community.profile_schema import ProfileShape
 from adapters.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
 from adapters.file_problems import suggest_word
@@ -21,17 +21,17 @@ _LEADS = "leads"
 """Prompts for these people go on to `_THEN` if nobody answers."""
 _THEN = ("co-lead", "focal-point", "secretary")
 
-_Day = Annotated[date, PlainValidator(words.parse_day)]
-_Wall = Annotated[time, PlainValidator(words.parse_time)]
-_Zone = Annotated[str, PlainValidator(words.parse_zone)]
-_Rule = Annotated[str, PlainValidator(words.parse_rule)]
+_Day = Annotated[date, PlainValidator(values.parse_day)]
+_Wall = Annotated[time, PlainValidator(values.parse_time)]
+_Zone = Annotated[str, PlainValidator(values.parse_zone)]
+_Rule = Annotated[str, PlainValidator(values.parse_rule)]
 
 
 class OrganisationsShape(Entry):
     """A class of organisations."""
 
     name: Name
-    votes: Annotated[bool | Literal["nowhere"], PlainValidator(words.parse_votes)] = True
+    votes: Annotated[bool | Literal["nowhere"], PlainValidator(values.parse_votes)] = True
 
 
 class SourceShape(Entry):
@@ -61,7 +61,7 @@ class MandateShape(Entry):
     review: Duration = timedelta(weeks=26)
     minimum_units: int = Field(default=3, ge=1, le=1000)
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         if self.end <= self.start:
             yield Fault(f"{self.end} is not after the start, {self.start}", "write a later day", ("end",))
         if not self.review:
@@ -75,7 +75,7 @@ class GroupShape(Entry):
     contact: Line = ""
     mandate: MandateShape | None = None
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         if self.kind is GroupKind.INFORMATION and self.mandate:
             remedy = "remove it, or write `kind: working`"
             yield Fault("an information-sharing group has no mandate", remedy, ("mandate",))
@@ -93,7 +93,7 @@ class SeatShape(Entry):
     chair: bool = False
     count: int = Field(default=1, ge=1, le=99)
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         if self.chair and self.count > 1:
             yield Fault("a body has one chair", "remove it", ("count",))
         if self.chair and self.kind == "observer":
@@ -133,8 +133,8 @@ class CalendarShape(Entry):
     name: Name | None = None
     phases: PhasesShape = PhasesShape()
 
-    def faults(self) -> Iterator[Fault]:
-        first_day = words.find_first_day(self.rule, self.first)
+    def list_faults(self) -> Iterator[Fault]:
+        first_day = values.find_first_day(self.rule, self.first)
         if first_day is None:
             yield Fault("this rule has no day at all", "compare its days with its months", ("rule",))
         elif first_day != self.first:
@@ -154,7 +154,9 @@ def _parse_kind(value: object) -> str:
     """Parses a kind of prompt. Older files call an update `meeting`."""
     word = "update" if value == "meeting" else str(value)
     if word not in PLANNED:
-        raise words.make_single_error(f"{quote_text(word)} is not possible here", suggest_word(word, PLANNED))
+        raise values.make_single_error(
+            f"{quote_text(word)} is not possible here", suggest_word(word, PLANNED)
+        )
     return word
 
 
@@ -174,11 +176,11 @@ class PromptShape(Entry):
     then: tuple[Literal["co-lead", "focal-point", "secretary"], ...] | None = None
     sent: bool = True
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         kind = PLANNED[self.about]
-        asked = kind.whom
-        if self.whom not in (None, asked):
-            yield Fault(f"prompts about a {self.about} go to {asked}", f"write `whom: {asked}`", ("whom",))
+        whom = kind.whom
+        if self.whom not in (None, whom):
+            yield Fault(f"prompts about a {self.about} go to {whom}", f"write `whom: {whom}`", ("whom",))
         if len(set(self.before)) < len(self.before) or len(set(self.at)) < len(self.at):
             yield Fault("the same prompt twice", "keep each once", ("before",))
         if not all(self.before):
@@ -191,8 +193,8 @@ class PromptShape(Entry):
             yield Fault(f"no {self.about} has a beginning to count from", "write `before`", ("at",))
         if Milestone.OPENING in self.at and not (kind.opening or kind.news):
             yield Fault(f"a {self.about} tells of no opening", "write `at: [half-way]`", ("at",))
-        if self.then and asked != _LEADS:
-            yield Fault(f"prompts about a {self.about} go to {asked} only", "remove it", ("then",))
+        if self.then and whom != _LEADS:
+            yield Fault(f"prompts about a {self.about} go to {whom} only", "remove it", ("then",))
 
     @property
     def afterwards(self) -> tuple[str, ...]:
@@ -207,7 +209,7 @@ class StandingShape(Entry):
     within: Duration = timedelta(days=365)
     warning: Duration = timedelta(weeks=8)
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         if not self.within:
             yield Fault("nothing can be done within no time", "write one such as `365 days`", ("within",))
         if not self.warning:
@@ -224,19 +226,19 @@ class KeepShape(Entry):
     absences: Duration = PERIODS[Kept.ABSENCES]
     reads: Duration = PERIODS[Kept.READS]
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         for kept in PERIODS:
             if getattr(self, kept.value) < LEAST:
                 yield Fault("too short to work with", "write at least `90 days`", (kept.value,))
 
 
-def _each_once(languages: tuple[str, ...]) -> tuple[str, ...]:
+def _check_unique(languages: tuple[str, ...]) -> tuple[str, ...]:
     if len(set(languages)) < len(languages):
-        raise words.make_single_error("a language twice", "keep each once")
+        raise values.make_single_error("a language twice", "keep each once")
     return languages
 
 
-_Languages = Annotated[tuple[Language, ...], Field(min_length=1), AfterValidator(_each_once)]
+_Languages = Annotated[tuple[Language, ...], Field(min_length=1), AfterValidator(_check_unique)]
 
 
 class CommunityShape(Entry):

@@ -89,7 +89,7 @@ def parse_share(value: object) -> Share:
     share = _SHARE.fullmatch(text)
     if not share:
         raise make_single_error(
-            f"{quote_text(text)} is not a share", _share_remedy(text, "more than", "at least")
+            f"{quote_text(text)} is not a share", _suggest_share(text, "more than", "at least")
         )
     at_least = share[1] == "at least"
     return Share(_parse_fraction(text, share[2], share[3], whole_is_possible=at_least), at_least)
@@ -104,7 +104,7 @@ def parse_limit(value: object) -> Share:
     text = _require_text(value)
     limit = _LIMIT.fullmatch(text)
     if not limit:
-        raise make_single_error(f"{quote_text(text)} is not a limit", _share_remedy(text, "at most"))
+        raise make_single_error(f"{quote_text(text)} is not a limit", _suggest_share(text, "at most"))
     return Share(_parse_fraction(text, limit[1], limit[2], whole_is_possible=True), at_least=False)
 
 
@@ -118,7 +118,7 @@ def _parse_fraction(text: str, part: str, whole: str, *, whole_is_possible: bool
     return Fraction(int(part), int(whole))
 
 
-def _share_remedy(text: str, *flags: str) -> str:
+def _suggest_share(text: str, *flags: str) -> str:
     bare, decimal = _BARE.fullmatch(text), _DECIMAL.fullmatch(text)
     if bare:
         return "write " + " or ".join(f"`{flag} {bare[1]}/{bare[2]}`" for flag in flags)
@@ -236,13 +236,13 @@ class Entry(BaseModel):
 
     model_config = ConfigDict(extra="forbid", frozen=True, arbitrary_types_allowed=True)
 
-    def faults(self) -> Iterator[Fault]:
+    def list_faults(self) -> Iterator[Fault]:
         """Yields conflicts between values that are correct on their own."""
         yield from ()
 
     @model_validator(mode="after")
     def _check_faults(self) -> Self:
-        if faults := tuple(self.faults()):
+        if faults := tuple(self.list_faults()):
             raise make_error(faults)
         return self
 
@@ -291,7 +291,7 @@ def _add_language(value: object, info: ValidationInfo) -> object:
     return {info.context[0]: value}
 
 
-def _in_every_language(texts: dict[str, str], info: ValidationInfo) -> dict[str, str]:
+def _check_translations(texts: dict[str, str], info: ValidationInfo) -> dict[str, str]:
     languages: tuple[str, ...] = info.context or tuple(texts)
     faults = [
         Fault(f"{quote_text(other)} is not among the file's languages", "add it to `languages`", (other,))
@@ -312,5 +312,5 @@ Language = Annotated[str, AfterValidator(_check_language)]
 Line = Annotated[str, Field(max_length=100), AfterValidator(_check_line)]
 Link = Annotated[str, AfterValidator(_check_link)]
 _Paragraph = Annotated[str, Field(max_length=2000), AfterValidator(_check_line)]
-Name = Annotated[dict[str, Line], BeforeValidator(_add_language), AfterValidator(_in_every_language)]
-Text = Annotated[dict[str, _Paragraph], BeforeValidator(_add_language), AfterValidator(_in_every_language)]
+Name = Annotated[dict[str, Line], BeforeValidator(_add_language), AfterValidator(_check_translations)]
+Text = Annotated[dict[str, _Paragraph], BeforeValidator(_add_language), AfterValidator(_check_translations)]

@@ -9,7 +9,7 @@ from typing import Any
 
 import yaml
 
-from adapters.community.build import list_later_prompts
+from adapters.community.defaults import list_later_prompts
 from adapters.community.values import write_duration, write_limit, write_share
 from bot.domain.community import (
     CalendarRule,
