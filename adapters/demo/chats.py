@@ -79,13 +79,13 @@ class Chats:
 
     async def show(self, chat: Chat) -> Sequence[tuple[Message, Payload]]:
         """The messages of a chat, each in the form that this person sees."""
-        shown, person = [], self._make_person(chat)
+        messages, person = [], self._make_person(chat)
         for message in tuple(self._messages[chat.conversation.id]):
             if chat.reader in message.own:
-                shown.append((message, message.own[chat.reader]))
+                messages.append((message, message.own[chat.reader]))
             elif shared := message.payloads.get(chat.program):
-                shown.append((message, await person.refresh(self._act(chat), shared) or shared))
-        return shown
+                messages.append((message, await person.refresh(self._act(chat), shared) or shared))
+        return messages
 
     async def press(self, chat: Chat, number: int, action: Payload, fields: Mapping[str, str]) -> None:
         """Presses a button of a message, or of the form in front."""

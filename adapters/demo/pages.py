@@ -200,13 +200,13 @@ def _get_persona(number: str) -> Persona:
     raise Refused(404, "there is nobody of this number")
 
 
-def _find_chat(persona: Persona, asked: Mapping[str, str]) -> Chat:
+def _find_chat(persona: Persona, values: Mapping[str, str]) -> Chat:
     """The chat that a page or form names."""
     conversations = (persona.session.conversation, *CHANNELS)
     programs = {program.value: program for program in (Platform.SLACK, Platform.TEAMS)}
     own = persona.platform if persona.platform in programs else Platform.SLACK
     try:
-        return Chat(persona, conversations[int(asked.get("chat", 0))], programs[asked.get("program", own)])
+        return Chat(persona, conversations[int(values.get("chat", 0))], programs[values.get("program", own)])
     except (LookupError, ValueError):
         raise Refused(404, "there is no such chat") from None
 

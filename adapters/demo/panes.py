@@ -39,15 +39,15 @@ class Pane:
         return self.task is not None and bool(self.marked or self.form or not self.task.button)
 
 
-async def build_pane(chats: Chats, shown: Sequence[Chat], task: Task | None = None) -> Pane:
+async def build_pane(chats: Chats, visible: Sequence[Chat], task: Task | None = None) -> Pane:
     """One person's chats in one window. It gets the task only if it is theirs."""
-    entries = [Entry(chat, *seen) for chat in shown for seen in await chats.show(chat)]
+    entries = [Entry(chat, *seen) for chat in visible for seen in await chats.show(chat)]
     entries = sorted(entries, key=lambda entry: entry.message.number)[-MOST_MESSAGES:]
-    forms = [Entry(chat, Message(FORM, ""), view) for chat in shown for view in chats.forms.get(chat, ())]
-    task = task if task and task.persona == shown[0].persona else None
+    forms = [Entry(chat, Message(FORM, ""), view) for chat in visible for view in chats.forms.get(chat, ())]
+    task = task if task and task.persona == visible[0].persona else None
     buttons = _list_buttons([entry.payload for entry in entries]) if task and not forms else ()
     marked = [button for button in buttons if task and _is_wanted(button, task)]
-    return Pane(shown[0], entries, forms[-1] if forms else None, task, marked[-1] if marked else None)
+    return Pane(visible[0], entries, forms[-1] if forms else None, task, marked[-1] if marked else None)
 
 
 def _list_buttons(part: object) -> Iterator[Payload]:

@@ -46,7 +46,7 @@ def _write_news(speech: Speech) -> str:
     return speech.words("We can host a course in Goma in November.")
 
 
-def _find_group(tx: Transaction) -> int:
+def _find_group_id(tx: Transaction) -> int:
     return next(group.id for group in tx.groups.all() if group.slug == GROUP)
 
 
@@ -58,7 +58,7 @@ JOIN = Task(
     NEWCOMER,
     ("join", GROUP),
     lambda _: f"join {GROUP}",
-    lambda tx, member: _find_group(tx) in {held.group_id for held in tx.memberships.of_member(member.id)},
+    lambda tx, member: _find_group_id(tx) in {held.group_id for held in tx.memberships.of_member(member.id)},
 )
 POST = Task(
     NEWCOMER,
@@ -70,7 +70,7 @@ REPORT = Task(
     LEAD,
     ("report", GROUP),
     lambda speech: f"report {GROUP} on track: {_write_news(speech)}",
-    lambda tx, _: tx.updates.find_report(_find_group(tx), MEETING),
+    lambda tx, _: tx.updates.find_report(_find_group_id(tx), MEETING),
     ReportState.ON_TRACK,
 )
 SIGN_UP = Task(
@@ -124,7 +124,7 @@ class Tour:
         return [
             task
             for task in STEPS[place].tasks
-            if (member := find_member(tx, task.persona))
+            if (member := _find_member(tx, task.persona))
             and not (task.is_done(tx, member) or (task is READ and self.has_read))
         ]
 
@@ -154,7 +154,7 @@ class Tour:
             await stage.move(STEPS[passed + 1].at)
 
 
-def find_member(tx: Transaction, persona: Persona) -> Member | None:
+def _find_member(tx: Transaction, persona: Persona) -> Member | None:
     """The member that a persona is, unless a visitor has erased them."""
     identity = tx.accounts.get(persona.session.identity)
     return tx.people.member(identity.member_id) if identity else None
@@ -162,7 +162,7 @@ def find_member(tx: Transaction, persona: Persona) -> Member | None:
 
 def _set_language(tx: Transaction, language: str) -> None:
     for persona, (_, channel) in CHATS.items():
-        if member := find_member(tx, persona):
+        if member := _find_member(tx, persona):
             tx.people.set(member.id, language=language)
         if conversation := tx.conversations.get(channel.conversation):
             tx.conversations.follow(conversation.id, conversation.follows, (language,))

@@ -113,10 +113,10 @@ def _add_running(app: typer.Typer, program: Program) -> None:
         """List the coming reminders, and what will be erased; changes nothing."""
         from adapters.program import forecasts
 
-        prompts = program.report(weeks)
+        prompts = program.forecast_prompts(weeks)
         typer.echo(forecasts.write_json(prompts) if json else forecasts.describe_prompts(prompts))
         if not json:
-            typer.echo(forecasts.describe_ending(program.ending(weeks)))
+            typer.echo(forecasts.describe_erasures(program.forecast_erasures(weeks)))
 
     @app.command()
     def doctor(json: DiagnosisOption = False) -> None:
@@ -214,14 +214,14 @@ def _add_database(app: typer.Typer, program: Program) -> None:
 
 
 def _make_progress() -> Progress:
-    shown = -1
+    last_percent = -1
 
     def show(done: int, total: int) -> None:
-        nonlocal shown
+        nonlocal last_percent
         percent = 100 * done // max(total, 1)
-        if percent != shown and sys.stderr.isatty():
+        if percent != last_percent and sys.stderr.isatty():
             typer.echo(f"\r{percent} %", err=True, nl=percent == 100)
-            shown = percent
+            last_percent = percent
 
     return show
 
@@ -271,13 +271,13 @@ def _add_platforms(app: typer.Typer) -> None:
         if not bots:
             raise SettingsErrors(["MICROSOFT_APP_ID: is missing"])
         for bot in bots:
-            written = file if len(bots) == 1 else file.with_stem(f"{file.stem}-{bot.app_id}")
+            target = file if len(bots) == 1 else file.with_stem(f"{file.stem}-{bot.app_id}")
             try:
                 package = write_package(settings.address(), bot.app_id, bot.name, mentions_only=mentions_only)
             except ValueError as error:
                 raise SettingsErrors([str(error)]) from None
-            written.write_bytes(package)
-            typer.echo(f"Wrote {written}.")
+            target.write_bytes(package)
+            typer.echo(f"Wrote {target}.")
 
 
 def _add_counts(app: typer.Typer) -> None:

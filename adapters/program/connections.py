@@ -1,4 +1,4 @@
-"""Opens the configured platforms: their gates, their messengers, and what they load after the start."""
+"""Connects to the configured platforms: their gates, their messengers, and what they load later."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ async def open_platforms(
     settings: Settings,
     store: Store,
     dispatch: Dispatch,
-    words: Speeches,
+    speeches: Speeches,
     stack: AsyncExitStack,
     clock: Callable[[], datetime] = real_now,
 ) -> Platforms:
@@ -65,14 +65,16 @@ async def open_platforms(
         founded = await store.read(lambda tx: tx.groups.all()[0].founded_at)
         origin = f"{settings.url} {founded.isoformat()}"
         signer = KeyFolder(settings.keys_folder).signer
-        messengers[BY_MAIL] = mail = MailMessenger(server, words, settings.url, origin, real_now, signer)
+        messengers[BY_MAIL] = mail = MailMessenger(server, speeches, settings.url, origin, real_now, signer)
         if mail.login:
             logins[BY_MAIL] = mail.login
     apps, installers, limits = [], {}, Limits()
     for chat in PLATFORMS:
         if ours := settings.connections(chat):
             changes = Changes(store, chat.platform)
-            app = await stack.enter_async_context(chat.serve(ours, dispatch, words, limits, clock, changes))
+            app = await stack.enter_async_context(
+                chat.serve(ours, dispatch, speeches, limits, clock, changes)
+            )
             gates[chat.route] = app.asgi
             messengers.update({(chat.platform, tenant): app.messengers[tenant] for tenant in app.messengers})
             logins |= {(chat.platform, tenant): login for tenant, login in app.logins.items()}
@@ -85,7 +87,7 @@ async def open_platforms(
             gates[chat.route] = chat.without_credentials
     installing = None
     if installers and settings.secret_keys:
-        installing = Installing(store, Vault(settings.secret_keys), words, installers, messengers)
+        installing = Installing(store, Vault(settings.secret_keys), speeches, installers, messengers)
     platforms = Platforms(store, apps, gates, messengers, installing, logins)
     await platforms.refresh()
     return platforms

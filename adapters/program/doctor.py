@@ -1,4 +1,4 @@
-"""Checks an installation: database, disk, clock and connections."""
+"""The checks of `plenary doctor` for an installation: database, free disk space, clock and fonts."""
 
 from __future__ import annotations
 
@@ -77,8 +77,8 @@ async def diagnose(settings: Settings) -> Diagnosis:
 
 
 def _find_missing(settings: Settings) -> Problem | None:
-    file = Path(settings.database.removeprefix("sqlite:///"))
-    if not settings.database.startswith("sqlite:") or file.exists():
+    file = settings.sqlite_file
+    if file is None or file.exists():
         return None
     return Problem("database", "database", f"There is no database at {file}.", _MOVED)
 
@@ -92,8 +92,7 @@ def _open_keys(folder: Path) -> tuple[KeyFolder | None, list[Problem]]:
 
 def _check_disks(settings: Settings) -> Iterator[Problem]:
     folders = {settings.data, settings.keys_folder}
-    if settings.database.startswith("sqlite:"):
-        file = Path(settings.database.removeprefix("sqlite:///"))
+    if file := settings.sqlite_file:
         folders.add(file.parent)
         yield from _check_file_limit(file)
     for folder in folders:
@@ -148,7 +147,7 @@ async def _check_stored_state(
     problems = await store.read(lambda tx: find_problems(tx, seals))
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     problems += _check_numbers(keys, marks, reached, now)
-    problems += _check_fonts(await store.read(_collect_letters))
+    problems += _check_fonts(await store.read(_sample_scripts))
     if await store.read(_lacks_secretary):
         what = "There is no secretary, so nobody can invite people or settle anything."
         problems.append(Problem("secretary", "community", what, "Run “plenary invite-secretary NAME”."))
@@ -157,38 +156,32 @@ async def _check_stored_state(
         remedy = f"Name that file in PLENARY_COMMUNITY, or run “plenary community load {settings.community}”."
         problems.append(Problem("community-file", "community", what, remedy))
     if waiting:
+        what = "This database is a backup that was put in place as it is."
         problems.append(
-            Problem(
-                "backup",
-                "database",
-                "This database is a backup that was put in place as it is.",
-                "Move it away and run “plenary restore” with it.",
-            )
+            Problem("backup", "database", what, "Move it away and run “plenary restore” with it.")
         )
+    return epoch, [*problems, *_check_clocks(reached, before, now)]
+
+
+def _check_clocks(reached: HighWater, before: datetime, now: datetime) -> Iterator[Problem]:
+    """`now` is the database's time, and `before` was this machine's when it asked."""
     if reached.at and reached.at - now > CLOCK_BEHIND:
         what = (
             f"The record was written on {reached.at:%Y-%m-%d}, and this machine's clock shows {now:%Y-%m-%d}."
         )
-        problems.append(Problem("clock", "machine", what, "Set it by NTP."))
+        yield Problem("clock", "machine", what, "Set it by NTP.")
     apart = max(before - now, now - Clock().now())
     if apart > CLOCKS_APART:
-        problems.append(
-            Problem(
-                "clock",
-                "database",
-                f"This machine's clock and the database's are {apart.total_seconds():.0f} s apart.",
-                "Set both by NTP.",
-            )
-        )
-    return epoch, problems
+        what = f"This machine's clock and the database's are {apart.total_seconds():.0f} s apart."
+        yield Problem("clock", "database", what, "Set both by NTP.")
 
 
 def _lacks_secretary(tx: Transaction) -> bool:
     return tx.epochs.has_started() and not tx.people.list_with_role("secretary")
 
 
-def _collect_letters(tx: Transaction) -> Mapping[str, str]:
-    """One letter of each script in which people and organisations write their names, by its name."""
+def _sample_scripts(tx: Transaction) -> Mapping[str, str]:
+    """One letter of each script that occurs in names of people and organisations, by the script's name."""
     organisations = tx.organisations.all()
     people = (
         member.name for organisation in organisations for member in tx.people.list_confirmed(organisation.id)

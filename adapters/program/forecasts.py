@@ -1,4 +1,4 @@
-"""Shows operators the upcoming prompts and erasures, as text or as JSON for other programs."""
+"""What `plenary report` prints: coming reminders and erasures, as text or as JSON."""
 
 from __future__ import annotations
 
@@ -34,10 +34,10 @@ def _describe_occasion(prompt: ForecastPrompt) -> str:
     return f"{write_duration(timedelta(minutes=int(minutes)))} before the end"
 
 
-def describe_ending(ending: ErasureForecast) -> str:
+def describe_erasures(forecast: ErasureForecast) -> str:
     """One line for each person who will be erased, and one for everything else."""
-    people = [f"{at:%Y-%m-%d %H:%M} UTC  {member.name} is erased" for at, member in ending.people]
-    entries = ", ".join(f"{count} of {kept.value}" for kept, count in ending.entries.items() if count)
+    people = [f"{at:%Y-%m-%d %H:%M} UTC  {member.name} is erased" for at, member in forecast.people]
+    entries = ", ".join(f"{count} of {kept.value}" for kept, count in forecast.entries.items() if count)
     return "\n".join([*people, f"Erased in this time: {entries or 'nothing'}."])
 
 

@@ -24,10 +24,10 @@ from bot.ports import Store
 from bot.service.erasure import erase_due_people
 from bot.votes.restoring import Restored, adopt_copy
 
-NOTE_EVERY = 1.0
-"""Seconds between two notes. A new epoch skips many more numbers than are used in this time."""
-LONGEST_NOTE = 5.0
-"""Seconds after which a note counts as failed."""
+MARK_EVERY = 1.0
+"""Seconds between two marks. A new epoch skips many more numbers than are used in this time."""
+LONGEST_WRITE = 5.0
+"""Seconds after which writing a mark counts as failed."""
 NOT_KNOWN = (
     "If an older copy of the database was put in place, nobody can tell, and numbers may be given twice."
 )
@@ -39,27 +39,27 @@ log = logging.getLogger("plenary")
 async def continue_numbering(store: Store, folder: Path) -> Restored | None:
     """Continues after the highest number that was ever given. An older copy of the database begins an epoch.
 
-    Without a note, an older copy cannot be recognised. That is logged, but the bot starts.
+    Without a mark, an older copy cannot be recognised. That is logged, but the bot starts.
     """
-    # The notes first, because they may grow while the database is read.
+    # The marks first, because they may grow while the database is read.
     marks = await asyncio.to_thread(read_marks, folder)
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     for file in marks.unreadable:
         log.warning("%s cannot be read. %s", file, NOT_KNOWN)
     if reached.entries and not marks.known and not marks.unreadable:
         log.warning("No numbers are noted in %s yet. %s", folder, NOT_KNOWN)
-    before, given = marks.known.get(reached.life), find_highest(marks.known.values())
+    before, highest = marks.known.get(reached.life), find_highest(marks.known.values())
     if before and is_older(reached, before):
-        adopted = await store.run(lambda tx: adopt_copy(tx, before, given))
-        await forget_again(store, folder)
+        adopted = await store.run(lambda tx: adopt_copy(tx, before, highest))
+        await erase_again(store, folder)
         return adopted
-    least = before.numbers if before else given
+    least = before.numbers if before else highest
     if any(number > reached.numbers.get(name, 0) for name, number in least.items()):
         await store.run(lambda tx: tx.epochs.skip_numbers(least))
     return None
 
 
-async def forget_again(store: Store, folder: Path) -> None:
+async def erase_again(store: Store, folder: Path) -> None:
     """Erases people again who are still in a copy or backup."""
     marks = await asyncio.to_thread(read_marks, folder)
     reached = await store.read(lambda tx: tx.epochs.read_progress())
@@ -69,31 +69,31 @@ async def forget_again(store: Store, folder: Path) -> None:
 
 
 @asynccontextmanager
-async def note_progress(store: Store, folder: Path) -> AsyncIterator[None]:
+async def keep_marking(store: Store, folder: Path) -> AsyncIterator[None]:
     """Stores the database's highest numbers regularly, and once more at the end of the block."""
     has_failed = False
 
-    async def note() -> None:
+    async def write_mark() -> None:
         nonlocal has_failed
         try:
-            async with asyncio.timeout(LONGEST_NOTE):
+            async with asyncio.timeout(LONGEST_WRITE):
                 reached = await store.read(lambda tx: tx.epochs.read_progress())
                 if reached.entries:
                     await asyncio.to_thread(raise_mark, folder, reached)
             has_failed = False
-        except Exception as error:  # noqa: BLE001 - whatever it is, the next note comes in a second
+        except Exception as error:  # noqa: BLE001 - whatever it is, the next try comes in a second
             if not has_failed:
                 log.warning("the numbers that were given cannot be noted in %s: %r", folder, error)
             has_failed = True
 
     scheduler = Scheduler()
-    scheduler.repeat(note, NOTE_EVERY)
+    scheduler.repeat(write_mark, MARK_EVERY)
     scheduler.start()
     try:
         yield
     finally:
         await scheduler.stop()
-        await note()
+        await write_mark()
 
 
 @dataclass(frozen=True, slots=True)

@@ -46,8 +46,8 @@ class DiskTrouble(logging.Filter):
 
     def filter(self, record: logging.LogRecord) -> bool:
         is_quiet = record.created < self._quiet_until
-        given = (*(record.exc_info or ()), *(record.args or ()))
-        cause = next(filter(None, map(_find_disk_error, given)), None)
+        values = (*(record.exc_info or ()), *(record.args or ()))
+        cause = next(filter(None, map(_find_disk_error, values)), None)
         if cause is None:  # SQLite connects again after each failure, and logs that
             return not (is_quiet and (record.name, record.levelno) == ("store.engine.sqlite", logging.INFO))
         if not hasattr(record, "reference"):

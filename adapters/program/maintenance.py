@@ -1,19 +1,17 @@
-"""Maintenance by an operator: opening the database, loading lists, backup and restore."""
+"""The operator's commands that do not run the bot: loading lists, backup, restore and export."""
 
 from __future__ import annotations
 
-import logging
-from collections.abc import AsyncIterator, Callable, Iterator
-from contextlib import asynccontextmanager
+from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
-from typing import TypeVar
 
 from adapters import community
 from adapters.clock import Clock
 from adapters.encryption.key_folder import KeyFolder
 from adapters.program import highwater
 from adapters.program.cli import Progress
+from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
 from adapters.program.doctor import diagnose
 from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
@@ -27,77 +25,13 @@ from bot.domain.tables import ListRefused
 from bot.people import founding, organisation_import
 from bot.people.erasure import ErasureForecast, forecast_erasures
 from bot.people.signing_in import make_code
-from bot.ports import Store, Transaction
+from bot.ports import Transaction
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis import Diagnosis
 from bot.votes.restoring import Restored, begin_epoch
-from store import DatabaseIsOlder, DatabaseUnusable, back_up, open_store
-
-T = TypeVar("T")
+from store import DatabaseIsOlder, DatabaseUnusable, back_up
 
 SECRETARY_CODE = timedelta(hours=24)
-
-log = logging.getLogger("plenary")
-
-
-class NotRestored(Exception):
-    """The database is a backup that was not restored with `plenary restore`."""
-
-    def __init__(self) -> None:
-        super().__init__(
-            "This database is a backup: it would send again what was sent, and take presses for other votes. "
-            "Move it away and run “plenary restore” with it."
-        )
-
-
-@asynccontextmanager
-async def open_checked_store(
-    settings: Settings, clock: Clock, *, restoring: bool = False, staged: bool = False
-) -> AsyncIterator[Store]:
-    """The migrated store, closed at the end. Refuses a backup unless `restoring` it.
-
-    An older copy of the database is treated like a restored backup. For a demonstration nothing is noted,
-    because its messages go nowhere and its story needs fixed numbers.
-    """
-    settings.data.mkdir(mode=0o700, parents=True, exist_ok=True)
-    store = open_store(settings.database, parse=community.read_stored, clock=clock.shift, inline=staged)
-    try:
-        if await store.read(lambda tx: tx.epochs.waiting_backup_time()) and not restoring:
-            raise NotRestored
-        if restoring or staged:
-            yield store
-            return
-        if restored := await highwater.continue_numbering(store, settings.keys_folder):
-            log.warning(
-                "%s", _describe_restored(restored, "An older copy of the database was put in place, of")
-            )
-        async with highwater.note_progress(store, settings.keys_folder):
-            yield store
-    finally:
-        await store.close()
-
-
-async def run_in_store(settings: Settings, work: Callable[[Transaction], T]) -> T:
-    async with open_checked_store(settings, Clock()) as store:
-        return await store.run(work)
-
-
-async def read_beside(settings: Settings, work: Callable[[Transaction], T]) -> T:
-    """Reads something while the bot may be running."""
-    store = open_store(settings.database, parse=community.read_stored, clock=Clock().shift, read_only=True)
-    try:
-        return await store.read(work)
-    finally:
-        await store.close()
-
-
-def _require_community(tx: Transaction, settings: Settings) -> None:
-    """Loads the community from the settings if there is none yet, as the first `serve` would do."""
-    try:
-        tx.community  # noqa: B018 - raises LookupError if there is none
-    except LookupError:
-        source, label = community.find(settings.community)
-        founding.load_community(tx, community.read_community(source, label), source)
 
 
 class Maintenance:
@@ -119,7 +53,7 @@ class Maintenance:
         """What loading a file would change, one line each. Empty if there is no database yet."""
         loaded = community.read_community(source, label)
         try:
-            groups, seats = run(read_beside(read_settings(), lambda tx: tx.successions(loaded)))
+            groups, seats = run(read_from_store(read_settings(), lambda tx: tx.successions(loaded)))
         except (DatabaseUnusable, DatabaseIsOlder, LookupError, SettingsErrors):
             return []
         return [*_describe_changes("Groups", groups), *_describe_changes("Seats", seats)]
@@ -130,13 +64,13 @@ class Maintenance:
             content = source.read(LARGEST + 1)
         if len(content) > LARGEST:
             raise ListRefused([TOO_LARGE])
-        saved = read_table_text(content)
-        listed, (added, known) = run(_load_list(settings, saved.text))
+        table = read_table_text(content)
+        organisations, (added, known) = run(_load_list(settings, table.text))
         lines = [f"Added {added} organisations; {known} were on the list before and stay as they are."]
-        if listed.unread:
-            lines.append(f"Columns left out: {', '.join(map(quote_text, listed.unread))}.")
-        if saved.note:
-            lines.append(f"Check the list ({saved.note}).")
+        if organisations.unread:
+            lines.append(f"Columns left out: {', '.join(map(quote_text, organisations.unread))}.")
+        if table.note:
+            lines.append(f"Check the list ({table.note}).")
         return "\n".join(lines)
 
     def invite_secretary(self, name: str) -> str:
@@ -155,30 +89,30 @@ class Maintenance:
         """Creates the database for a settings file. Returns the secretary's sign-in link, and problems."""
         settings = read_settings({"PLENARY_SETTINGS": str(file)})
         KeyFolder(settings.keys_folder)  # creates the folder that keeps the database's highest numbers
-        code = run(run_in_store(settings, lambda tx: _set_up_community(tx, settings)))
+        code = run(run_in_store(settings, lambda tx: _found_community(tx, settings)))
         return code and f"{settings.url}/sign-in?code={code}", run(diagnose(settings))
 
     def migrate(self) -> str:
         run(run_in_store(read_settings(), lambda tx: tx.now))
         return "The database has this version's schema."
 
-    def report(self, weeks: int) -> list[ForecastPrompt]:
+    def forecast_prompts(self, weeks: int) -> list[ForecastPrompt]:
         ahead = timedelta(weeks=weeks)
-        return run(read_beside(read_settings(), lambda tx: forecast_prompts(tx, tx.now + ahead)))
+        return run(read_from_store(read_settings(), lambda tx: forecast_prompts(tx, tx.now + ahead)))
 
-    def ending(self, weeks: int) -> ErasureForecast:
+    def forecast_erasures(self, weeks: int) -> ErasureForecast:
         ahead = timedelta(weeks=weeks)
-        return run(read_beside(read_settings(), lambda tx: forecast_erasures(tx, tx.now + ahead)))
+        return run(read_from_store(read_settings(), lambda tx: forecast_erasures(tx, tx.now + ahead)))
 
     def doctor(self) -> Diagnosis:
         return run(diagnose(read_settings()))
 
     def backup(self, file: Path, progress: Progress) -> str:
         """Writes a backup while the bot may be running."""
-        made = back_up(read_settings().database, file, progress)
+        backup = back_up(read_settings().database, file, progress)
         return (
-            f"Wrote {file}: {sum(made.rows.values())} rows as of {made.made_at:%Y-%m-%d %H:%M:%S} UTC, read "
-            "back and whole. It holds no keys of sealed votes."
+            f"Wrote {file}: {sum(backup.rows.values())} rows as of {backup.made_at:%Y-%m-%d %H:%M:%S} UTC, "
+            "read back and whole. It holds no keys of sealed votes."
         )
 
     def restore(self, file: Path, replace: bool, progress: Progress) -> str:
@@ -187,7 +121,7 @@ class Maintenance:
         settings = read_settings()
         with restore_into(settings.database, file, replace=replace, progress=progress) as url:
             restored = run(_begin_epoch(settings.model_copy(update={"database_url": url})))
-            return _describe_restored(restored, "Restored the backup of")
+            return describe_restored(restored, "Restored the backup of")
 
     def export(self, what: str, number: int, folder: Path) -> str:
         """Writes the members' view of the record into a new folder, while the bot may be running."""
@@ -198,7 +132,7 @@ class Maintenance:
             scope = find_scope(tx, what, number)
             return write_record(tx, scope, signer.public_key) if scope else None
 
-        content = run(read_beside(settings, write))
+        content = run(read_from_store(settings, write))
         if content is None:
             return ""
         folder.mkdir(mode=0o700, parents=True)  # it is for members, not for every account here
@@ -207,10 +141,22 @@ class Maintenance:
         return f"Wrote {folder}. Anybody can check it: python3 verify.py {folder}"
 
 
-def _set_up_community(tx: Transaction, settings: Settings) -> str:
-    """Loads the community and names its first secretary. Returns their code, if there was none before."""
+def _require_community(tx: Transaction, settings: Settings) -> None:
+    """Loads the community from the settings if there is none yet, as the first `serve` would do."""
+    try:
+        tx.community  # noqa: B018 - raises LookupError if there is none
+    except LookupError:
+        _load_community(tx, settings)
+
+
+def _load_community(tx: Transaction, settings: Settings) -> None:
     source, label = community.find(settings.community)
     founding.load_community(tx, community.read_community(source, label), source)
+
+
+def _found_community(tx: Transaction, settings: Settings) -> str:
+    """Loads the community and names its first secretary. Returns their code, if there was none before."""
+    _load_community(tx, settings)
     code = ""
     for member in founding.name_secretaries(tx, settings.secretary_keys(), load_speeches()):
         if member.mail:
@@ -231,41 +177,30 @@ def find_replaced_setting(settings: Settings, source: str) -> str:
 
 def _describe_changes(what: str, changes: Succession) -> Iterator[str]:
     renamed = [f"{old} becomes {new}" for old, new in changes.renamed.items()]
-    for does, which in (
+    for change, slugs in (
         ("new", changes.added),
         ("renamed", renamed),
         ("dropped, for nobody has used them", changes.dropped),
         ("over, and kept in the record", changes.recorded),
     ):
-        if which:
-            yield f"{what} {does}: {', '.join(which)}."
+        if slugs:
+            yield f"{what} {change}: {', '.join(slugs)}."
 
 
 async def _load_list(settings: Settings, text: str) -> tuple[OrganisationList, tuple[int, int]]:
     """Reads a list on a snapshot and then loads it, so that votes wait only for the loading."""
     async with open_checked_store(settings, Clock()) as store:
         await store.run(lambda tx: _require_community(tx, settings))
-        listed = await store.read(
+        organisations = await store.read(
             lambda tx: organisation_import.read_organisations(tx, text, load_speeches())
         )
-        return listed, await store.run(lambda tx: organisation_import.load_organisations(tx, listed.rows))
+        return organisations, await store.run(
+            lambda tx: organisation_import.load_organisations(tx, organisations.rows)
+        )
 
 
 async def _begin_epoch(settings: Settings) -> Restored:
     async with open_checked_store(settings, Clock(), restoring=True) as store:
         restored = await store.run(begin_epoch)
-        await highwater.forget_again(store, settings.keys_folder)
+        await highwater.erase_again(store, settings.keys_folder)
         return restored
-
-
-def _describe_restored(restored: Restored, what: str) -> str:
-    epoch = restored.epoch
-    lines = [f"{what} {epoch.backed_up_at:%Y-%m-%d %H:%M} UTC; epoch {epoch.number} begins."]
-    if restored.suspended:
-        numbers = ", ".join(map(str, restored.suspended))
-        lines.append(f"Suspended until who may open them says “resume” or “void”: votes {numbers}.")
-    if restored.held_back:
-        number = restored.held_back
-        lines.append(f"Prompts not sent, because they may have been: {number}; see “plenary doctor”.")
-    lines.append("What happened after that is missing: ballots, roles, departures. Tell the secretariat.")
-    return "\n".join(lines)

@@ -39,7 +39,7 @@ BACKLOG_EVERY = 15.0
 def serve_metrics(address: str) -> None:
     """Serves /metrics at HOST:PORT in a separate thread; raises SettingsErrors if this is impossible."""
     host, _, port = address.rpartition(":")
-    logging.getLogger().addHandler(_Errors(logging.ERROR))
+    logging.getLogger().addHandler(_ErrorCounter(logging.ERROR))
     try:
         start_http_server(int(port), host)
     except OSError as error:
@@ -48,7 +48,6 @@ def serve_metrics(address: str) -> None:
 
 
 def measure_dispatch(dispatch: Dispatch) -> Dispatch:
-
     async def dispatch_measured(request: Request) -> Reply:
         platform = request.identity.platform.value
         started = time.perf_counter()
@@ -66,7 +65,7 @@ def measure_dispatch(dispatch: Dispatch) -> Dispatch:
 
 def count_messages(messengers: Messengers) -> Messengers:
     """Wraps messengers and counts their calls, including messengers added later."""
-    return _Watching(messengers)
+    return _CountedMessengers(messengers)
 
 
 async def measure_backlog(store: Store) -> None:
@@ -83,12 +82,12 @@ async def measure_backlog(store: Store) -> None:
     EPOCH.set(epoch)
 
 
-class _Watching(Mapping[Connection, Messenger]):
+class _CountedMessengers(Mapping[Connection, Messenger]):
     def __init__(self, messengers: Messengers) -> None:
         self._messengers = messengers
 
     def __getitem__(self, connection: Connection) -> Messenger:
-        return _Counted(self._messengers[connection], connection[0])
+        return _CountedMessenger(self._messengers[connection], connection[0])
 
     def __iter__(self) -> Iterator[Connection]:
         return iter(self._messengers)
@@ -97,7 +96,7 @@ class _Watching(Mapping[Connection, Messenger]):
         return len(self._messengers)
 
 
-class _Counted:
+class _CountedMessenger:
     def __init__(self, messenger: Messenger, platform: Platform) -> None:
         self._messenger = messenger
         self._platform = platform.value
@@ -114,9 +113,9 @@ class _Counted:
     async def _count(self, call: Awaitable[T]) -> T:
         outcome = "failed"
         try:
-            done = await call
+            result = await call
             outcome = "sent"
-            return done
+            return result
         except Undelivered as error:
             outcome = type(error).__name__.lower()
             raise
@@ -124,7 +123,7 @@ class _Counted:
             CALLS.labels(self._platform, outcome).inc()
 
 
-class _Errors(logging.Handler):
+class _ErrorCounter(logging.Handler):
     """Counts logged errors by the first two parts of the logger's name."""
 
     def emit(self, record: logging.LogRecord) -> None:

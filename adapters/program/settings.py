@@ -152,6 +152,11 @@ class Settings(BaseModel):
         return self.database_url or f"sqlite:///{self.data / 'plenary.sqlite'}"
 
     @property
+    def sqlite_file(self) -> Path | None:
+        """The file of the database; None for PostgreSQL."""
+        return Path(self.database.removeprefix("sqlite:///")) if self.database.startswith("sqlite:") else None
+
+    @property
     def keys_folder(self) -> Path:
         """The folder for the keys of sealed votes. The default is in the data folder."""
         return self.keys or self.data / "keys"
@@ -200,12 +205,12 @@ def read_settings(environ: Mapping[str, str] = os.environ) -> Settings:
         for name in environ
         if name.startswith("PLENARY_") and name not in VARIABLES
     ]
-    for name, given in nest_variables(environ).items():
+    for name, value in nest_variables(environ).items():
         own = tree.get(name, []) if name in _CHATS else []
         tree[name] = (
-            [*own, *(connection for connection in given if connection not in own)]
+            [*own, *(connection for connection in value if connection not in own)]
             if name in _CHATS
-            else given
+            else value
         )
     try:
         settings = _WHOLE.model_validate(tree)

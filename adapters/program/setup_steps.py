@@ -35,7 +35,7 @@ def run(options: Mapping[str, str | None], file: Path, set_up: SetUp, *, yes: bo
     given.pop("PLENARY_SETTINGS", None)
     given |= {name: answer for name, answer in options.items() if answer is not None}
     asks = sys.stdin.isatty() and not yes
-    _require_free(file, asks=asks, yes=yes)
+    _confirm_overwriting(file, asks=asks, yes=yes)
     answers = _collect_answers(given, asks=asks, yes=yes)
     if answers["PLENARY_COMMUNITY"] not in list_communities():
         answers["PLENARY_COMMUNITY"] = str(Path(answers["PLENARY_COMMUNITY"]).absolute())
@@ -50,10 +50,10 @@ def run(options: Mapping[str, str | None], file: Path, set_up: SetUp, *, yes: bo
         if earlier is not None:  # the bot may be running with these settings
             file.write_bytes(earlier)
         raise
-    _finish(file, _port_option(answers["PLENARY_URL"]), link, diagnosis)
+    _finish(file, _write_port_option(answers["PLENARY_URL"]), link, diagnosis)
 
 
-def _require_free(file: Path, *, asks: bool, yes: bool) -> None:
+def _confirm_overwriting(file: Path, *, asks: bool, yes: bool) -> None:
     if yes or not file.exists():
         return
     if not asks:
@@ -88,15 +88,14 @@ def _collect_answers(given: Answers, *, asks: bool, yes: bool) -> Answers:
 
 
 def _ask(question: Question, default: str | None, answers: Answers) -> str:
-
-    def good(answer: str) -> str:
+    def accept(answer: str) -> str:
         if problems := _check_answer(question.variable, {**answers, question.variable: answer.strip()}):
             raise typer.BadParameter("\n".join(problems))
         return answer.strip()
 
     typer.echo(f"\n{question.why}{' Press Enter to skip it.' if default == '' else ''}")
     reply: str = typer.prompt(
-        question.asks, default, question.hidden, value_proc=good, show_default=bool(default)
+        question.asks, default, question.hidden, value_proc=accept, show_default=bool(default)
     )
     return reply
 
@@ -122,7 +121,7 @@ def _write(file: Path, answers: Answers) -> None:
         raise SettingsErrors([f"--file: {file} cannot be written ({error.strerror})"]) from None
 
 
-def _port_option(url: str) -> str:
+def _write_port_option(url: str) -> str:
     """The option for a trial on another port than the usual one. It has no proxy in front."""
     parts = urlsplit(url)
     is_trial = parts.hostname in {"127.0.0.1", "localhost"} and url != QUESTIONS["url"].default

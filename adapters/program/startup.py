@@ -15,8 +15,9 @@ from adapters.encryption.key_folder import KeyFolder, KeysFolderUnusable
 from adapters.encryption.vault import Vault
 from adapters.program import client_secrets, metrics
 from adapters.program.connections import Platforms, open_platforms
+from adapters.program.database import NotRestored, open_checked_store
 from adapters.program.logs import configure_logging
-from adapters.program.maintenance import Maintenance, NotRestored, open_checked_store
+from adapters.program.maintenance import Maintenance
 from adapters.program.readiness import Readiness
 from adapters.program.scheduler import Scheduler
 from adapters.program.server import Front, count_inherited, require_free, run
@@ -99,33 +100,33 @@ class Program(Maintenance):
 async def serve(settings: Settings, clock: Clock, host: str, port: int, *, staged: bool = False) -> None:
     """Connects all parts and serves until a signal to stop. `staged` runs the demonstration."""
     url = settings.url or f"http://{host}:{port}"
-    seals, words, scheduler = KeyFolder(settings.keys_folder), load_speeches(), Scheduler()
+    seals, speeches, scheduler = KeyFolder(settings.keys_folder), load_speeches(), Scheduler()
     async with AsyncExitStack() as stack:
         store = await stack.enter_async_context(open_checked_store(settings, clock, staged=staged))
         patient = PatientStore(store)  # another replica may be starting too
-        await patient.run(lambda tx: _set_up_community(tx, settings, words, url, seals.signer.public_key))
+        await patient.run(lambda tx: _set_up_community(tx, settings, speeches, url, seals.signer.public_key))
 
         rounds = scheduler.repeat(lambda: stage.tick() if stage else _do_duties(duties), is_final=True)
-        calling = WebhookCaller(store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), url)
+        webhooks = WebhookCaller(store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), url)
         dispatch = metrics.measure_dispatch(
             Dispatcher(
-                store, seals, all_commands(map(words, languages())), words, url, rounds.wake, settings.mails,
-                calling.caller,
+                store, seals, all_commands(map(speeches, languages())), speeches, url, rounds.wake,
+                settings.mails, webhooks.caller,
             )
         )  # fmt: skip
 
-        stage = demo.Stage(store, dispatch, words, clock) if isinstance(store, InlineStore) else None
-        platforms = await open_platforms(settings, store, dispatch, words, stack, clock.now)
+        stage = demo.Stage(store, dispatch, speeches, clock) if isinstance(store, InlineStore) else None
+        platforms = await open_platforms(settings, store, dispatch, speeches, stack, clock.now)
         web = WebApp(
-            store, dispatch, words, url, settings.board, demo.Demo(stage) if stage else None,
+            store, dispatch, speeches, url, settings.board, demo.Demo(stage) if stage else None,
             mails=settings.mails, installs=platforms.installing, signer=seals.signer,
         )  # fmt: skip
 
         messengers = stage.messengers if stage else metrics.count_messages(platforms.messengers)
         sender = Sender(patient, messengers, stage.seconds if stage else time.monotonic)
-        duties = Duties(store, seals, sender, words, list_occurrences, url, web.changed, calling)
+        duties = Duties(store, seals, sender, speeches, list_occurrences, url, web.changed, webhooks)
         store.listen(web.changed)
-        _repeat_background_work(scheduler, store, platforms, words, url)
+        _repeat_background_work(scheduler, store, platforms, speeches, url)
         if stage:
             await stack.enter_async_context(stage.perform(duties.tick))
 
@@ -139,7 +140,7 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
                 await platforms.warm()
 
         # These end first, because they need all the rest.
-        for running in (calling, duties.couriers, scheduler):
+        for running in (webhooks, duties.couriers, scheduler):
             stack.push_async_callback(running.stop)
         await serve_http(Front(platforms.gates, web.asgi, Readiness(store)), host, port, start, web.close)
 
@@ -150,9 +151,9 @@ async def _do_duties(duties: Duties) -> None:
 
 
 def _repeat_background_work(
-    scheduler: Scheduler, store: Store, platforms: Platforms, words: Speeches, url: str
+    scheduler: Scheduler, store: Store, platforms: Platforms, speeches: Speeches, url: str
 ) -> None:
-    scheduler.repeat(partial(erase_due_people, store, words, url), is_final=True)
+    scheduler.repeat(partial(erase_due_people, store, speeches, url), is_final=True)
     scheduler.repeat(platforms.refresh)
     scheduler.repeat(
         partial(client_secrets.check_logins, store, platforms.logins), client_secrets.CHECK_EVERY
@@ -165,18 +166,20 @@ async def tick(settings: Settings, clock: Clock) -> None:
     seals = KeyFolder(settings.keys_folder)
     async with AsyncExitStack() as stack:
         store = await stack.enter_async_context(open_checked_store(settings, clock))
-        words = load_speeches()
+        speeches = load_speeches()
         dispatcher = Dispatcher(
-            store, seals, all_commands(map(words, languages())), words, settings.url, lambda: None
+            store, seals, all_commands(map(speeches, languages())), speeches, settings.url, lambda: None
         )
-        platforms = await open_platforms(settings, store, dispatcher, words, stack)
+        platforms = await open_platforms(settings, store, dispatcher, speeches, stack)
         sender = Sender(PatientStore(store), platforms.messengers, time.monotonic)
-        calling = WebhookCaller(
+        webhooks = WebhookCaller(
             store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), settings.url
         )
-        duties = Duties(store, seals, sender, words, list_occurrences, settings.url, lambda: None, calling)
+        duties = Duties(
+            store, seals, sender, speeches, list_occurrences, settings.url, lambda: None, webhooks
+        )
         await duties.deliverer.begin()
-        await erase_due_people(store, words, settings.url)
+        await erase_due_people(store, speeches, settings.url)
         await duties.tick()
         await duties.couriers.stop()
 
@@ -192,17 +195,17 @@ def load_named_community(tx: Transaction, settings: Settings) -> None:
         founding.load_community(tx, file, source)
 
 
-def _set_up_community(tx: Transaction, settings: Settings, words: Speeches, url: str, key: str) -> None:
+def _set_up_community(tx: Transaction, settings: Settings, speeches: Speeches, url: str, key: str) -> None:
     """Makes sure that the record has our key, and that a community, its meetings and a secretary exist."""
     tx.record.set_public_key(key)
     load_named_community(tx, settings)
     plan_calendar(tx, list_occurrences)
     replan_prompts(tx)
     plan_secret_warnings(tx, client_secrets.list_secrets(settings))
-    identities.rename_ids(tx, words)
+    identities.rename_ids(tx, speeches)
     for group in tx.groups.all():  # earlier versions named leads without their organisations
         represent_leads(tx, group)
-    for member in founding.name_secretaries(tx, settings.secretary_keys(), words):
+    for member in founding.name_secretaries(tx, settings.secretary_keys(), speeches):
         if member.mail and settings.mail_server:
             welcome_secretary(tx, member.id)
         if member.mail:

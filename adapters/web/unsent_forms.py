@@ -25,14 +25,14 @@ LONGEST = 64 * 1024
 
 def keep_form(site: Site, form: Mapping[str, str]) -> Response:
     """Redirects to the sign-in page and keeps the form in a cookie. Shortens its texts if necessary."""
-    kept = {name: value for name, value in form.items() if name not in ("token", "once")}
+    fields = {name: value for name, value in form.items() if name not in ("token", "once")}
     response = site.redirect("/sign-in")
-    texts = [name for name in kept if name.startswith(("text", "field-"))]
-    while len(packed := _pack_form(kept)) > LARGEST:
-        longest = max(texts, key=lambda name: len(kept[name]), default="")
-        if not kept.get(longest):
+    texts = [name for name in fields if name.startswith(("text", "field-"))]
+    while len(packed := _pack_form(fields)) > LARGEST:
+        longest = max(texts, key=lambda name: len(fields[name]), default="")
+        if not fields.get(longest):
             return response  # our own pages never send this much
-        kept[longest] = kept[longest][: len(kept[longest]) * 3 // 4]
+        fields[longest] = fields[longest][: len(fields[longest]) * 3 // 4]
     site.remember(response, COOKIE, packed, LIFETIME)
     return response
 

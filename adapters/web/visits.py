@@ -100,6 +100,8 @@ def preferred_language(request: HttpRequest, languages: Sequence[str]) -> str:
     chosen = request.cookies.get(LANGUAGE_COOKIE, "")
     if chosen in languages:
         return chosen
-    asked = [part.partition(";")[0].strip() for part in request.headers.get("accept-language", "").split(",")]
-    preferred = negotiate_locale(asked[:20], list(languages), sep="-")
+    accepted = [
+        part.partition(";")[0].strip() for part in request.headers.get("accept-language", "").split(",")
+    ]
+    preferred = negotiate_locale(accepted[:20], list(languages), sep="-")
     return next((code for code in languages if code == preferred), languages[0])

@@ -28,14 +28,14 @@ OF_DESK = ("nudge", "invitations")
 
 
 def routes(site: Site) -> list[Route]:
-    async def answer(request: HttpRequest, visit: Visit) -> Response:
+    async def show(request: HttpRequest, visit: Visit) -> Response:
         token = request.path_params["token"]
-        kept = await site.store.read(lambda tx: stored_answers.find_answer(tx, token, visit))
-        if kept is None:
+        answer = await site.store.read(lambda tx: stored_answers.find_answer(tx, token, visit))
+        if answer is None:
             return site.redirect("/chat")
-        return await show_answer(site, visit, kept, f"answers/{token}")
+        return await show_answer(site, visit, answer, f"answers/{token}")
 
-    return [Route("/answers/{token}", site.for_members(answer))]
+    return [Route("/answers/{token}", site.for_members(show))]
 
 
 async def redirect_to_answer(
@@ -53,9 +53,8 @@ async def redirect_to_answer(
     except (Overloaded, CommitUnknown):
         return await show_answer(site, visit, answer)
     if goes_back:
-        return site.redirect(
-            f"{answer.back}{'&' if '?' in answer.back else '?'}{stored_answers.DONE}={token}"
-        )
+        separator = "&" if "?" in answer.back else "?"
+        return site.redirect(f"{answer.back}{separator}{stored_answers.DONE}={token}")
     return site.redirect(f"/{at}?answer={token}" if starts and answer.form else f"/answers/{token}")
 
 

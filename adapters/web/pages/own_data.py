@@ -107,7 +107,7 @@ def _write_value(value: Any) -> str:  # noqa: ANN401 - the value of any column
 def _write_data(tx: Transaction, visit: Visit) -> str:
     """The same data as JSON. Each kind has its purpose and the date of its erasure."""
     member, speech = expect(visit.member), visit.speech
-    kept = [
+    sections = [
         {
             "kind": kind.value,
             "what": cards.name_kind(kind, speech),
@@ -117,7 +117,7 @@ def _write_data(tx: Transaction, visit: Visit) -> str:
         }
         for kind, rows in collect_own_data(tx, member).items()
     ]
-    return json.dumps({"at": tx.now.isoformat(), "kept": kept}, ensure_ascii=False, indent=1)
+    return json.dumps({"at": tx.now.isoformat(), "kept": sections}, ensure_ascii=False, indent=1)
 
 
 def _write_times(values: Mapping[str, Any]) -> dict[str, Any]:

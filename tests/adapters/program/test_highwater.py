@@ -14,6 +14,7 @@ import pytest
 from adapters import community
 from adapters.clock import Clock
 from adapters.program import maintenance
+from adapters.program.database import open_checked_store, run_in_store
 from adapters.program.doctor import diagnose
 from adapters.program.settings import Settings
 from adapters.text.catalogues import load_speeches
@@ -48,7 +49,7 @@ class Installation:
         return self.folder / "plenary.sqlite"
 
     def does(self, work: Callable[[Transaction], T]) -> T:
-        return asyncio.run(maintenance.run_in_store(self.settings, work))
+        return asyncio.run(run_in_store(self.settings, work))
 
     def drafts(self) -> int:
         """Drafts a vote on the record and returns its number."""
@@ -181,7 +182,7 @@ def test_a_demonstration_leaves_no_mark(tmp_path: Path) -> None:
     bot = Installation(tmp_path)
 
     async def played() -> None:
-        async with maintenance.open_checked_store(bot.settings, Clock(), staged=True) as store:
+        async with open_checked_store(bot.settings, Clock(), staged=True) as store:
             await store.run(lambda tx: tx.log.append("something", "vote:1", {}))
 
     asyncio.run(played())
@@ -199,7 +200,7 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
 
     async def killed() -> int:
         """Kills the server after a second, so that it cannot store anything at the end."""
-        async with maintenance.open_checked_store(bot.settings, Clock()) as store:
+        async with open_checked_store(bot.settings, Clock()) as store:
             before, number = mark.read_text(), await store.run(drafted)
             await asyncio.to_thread(until, lambda: mark.read_text() != before)
             monkeypatch.setattr("adapters.program.highwater.raise_mark", lambda *_: None)

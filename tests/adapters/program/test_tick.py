@@ -5,7 +5,7 @@ from pathlib import Path
 
 from adapters import community
 from adapters.clock import Clock
-from adapters.program.maintenance import read_beside, run_in_store
+from adapters.program.database import read_from_store, run_in_store
 from adapters.program.settings import Settings
 from adapters.program.startup import tick
 from bot.domain.people.people import IdentityKey, Platform
@@ -31,7 +31,7 @@ def test_somebody_with_only_a_browser_gets_what_is_due(tmp_path: Path) -> None:
     asyncio.run(tick(settings, Clock()))
 
     delivered, parked = asyncio.run(
-        read_beside(
+        read_from_store(
             settings, lambda tx: (tx.messages.list_sent_to(member_id, 9), tx.deliveries.list_parked())
         )
     )

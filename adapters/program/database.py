@@ -1,0 +1,83 @@
+"""Opens the database for the bot and for maintenance, and recognises backups and older copies."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
+from typing import TypeVar
+
+from adapters import community
+from adapters.clock import Clock
+from adapters.program import highwater
+from adapters.program.settings import Settings
+from bot.ports import Store, Transaction
+from bot.votes.restoring import Restored
+from store import open_store
+
+T = TypeVar("T")
+log = logging.getLogger("plenary")
+
+
+class NotRestored(Exception):
+    """The database is a backup that was not restored with `plenary restore`."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "This database is a backup: it would send again what was sent, and take presses for other votes. "
+            "Move it away and run “plenary restore” with it."
+        )
+
+
+@asynccontextmanager
+async def open_checked_store(
+    settings: Settings, clock: Clock, *, restoring: bool = False, staged: bool = False
+) -> AsyncIterator[Store]:
+    """The migrated store, closed at the end. Refuses a backup unless `restoring` it.
+
+    An older copy of the database is treated like a restored backup. For a demonstration nothing is noted,
+    because its messages go nowhere and its story needs fixed numbers.
+    """
+    settings.data.mkdir(mode=0o700, parents=True, exist_ok=True)
+    store = open_store(settings.database, parse=community.read_stored, clock=clock.shift, inline=staged)
+    try:
+        if await store.read(lambda tx: tx.epochs.waiting_backup_time()) and not restoring:
+            raise NotRestored
+        if restoring or staged:
+            yield store
+            return
+        if restored := await highwater.continue_numbering(store, settings.keys_folder):
+            log.warning(
+                "%s", describe_restored(restored, "An older copy of the database was put in place, of")
+            )
+        async with highwater.keep_marking(store, settings.keys_folder):
+            yield store
+    finally:
+        await store.close()
+
+
+async def run_in_store(settings: Settings, work: Callable[[Transaction], T]) -> T:
+    async with open_checked_store(settings, Clock()) as store:
+        return await store.run(work)
+
+
+async def read_from_store(settings: Settings, work: Callable[[Transaction], T]) -> T:
+    """Reads something while the bot may be running."""
+    store = open_store(settings.database, parse=community.read_stored, clock=Clock().shift, read_only=True)
+    try:
+        return await store.read(work)
+    finally:
+        await store.close()
+
+
+def describe_restored(restored: Restored, what: str) -> str:
+    epoch = restored.epoch
+    lines = [f"{what} {epoch.backed_up_at:%Y-%m-%d %H:%M} UTC; epoch {epoch.number} begins."]
+    if restored.suspended:
+        numbers = ", ".join(map(str, restored.suspended))
+        lines.append(f"Suspended until who may open them says “resume” or “void”: votes {numbers}.")
+    if restored.held_back:
+        number = restored.held_back
+        lines.append(f"Prompts not sent, because they may have been: {number}; see “plenary doctor”.")
+    lines.append("What happened after that is missing: ballots, roles, departures. Tell the secretariat.")
+    return "\n".join(lines)
