@@ -53,7 +53,7 @@ def test_one_person_may_open_so_many_pages() -> None:
         with pytest.raises(Refused):
             hub.admit("ana")
         hub.admit("grace")
-        with hub.page("grace"), pytest.raises(Refused):
+        with hub.register("grace"), pytest.raises(Refused):
             hub.admit("peter")
     hub.admit("ana")
 
@@ -61,5 +61,5 @@ def test_one_person_may_open_so_many_pages() -> None:
 def _opened(hub: Hub, person: str, many: int) -> ExitStack:
     stack = ExitStack()
     for _ in range(many):
-        stack.enter_context(hub.page(person))
+        stack.enter_context(hub.register(person))
     return stack
