@@ -107,7 +107,7 @@ class SlackPerson:
     def private(self) -> list[Shown]:
         """The answers and whatever else only this person has seen, without Slack's own errors."""
         mine = (self.team, self.user)
-        seen = (s for s in self.slack.shown if (s.team, s.to) == mine and s.kind not in ("trouble", "home"))
+        seen = (s for s in self.slack.shown if (s.team, s.to) == mine and s.kind != "home")
         return [one for one in seen if not is_note(self.slack.text_of(one))]
 
     def _next(self, seen: int) -> str:

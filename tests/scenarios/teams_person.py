@@ -148,7 +148,7 @@ class TeamsPerson:
     def _channels(self) -> list[Message]:
         seen = (m for m in self.teams.log.all() if m.only_for in (None, self.user))
         rosters = (m for m in seen if m.place.channel and self.user in m.place.roster)
-        return [m for m in rosters if m.deleted_at is None and not isinstance(m.by, User)]
+        return [m for m in rosters if not isinstance(m.by, User)]
 
     def _text(self, message: Message) -> str:
         return tidy(text_of(message.seen_by(self.user)))

@@ -11,30 +11,21 @@
         assert slack.violations == []
 """
 
-from .budgets import Tier
 from .client import Client, How
-from .delivery import FORGERIES, Delivery, Signed
-from .filling import Impossible
-from .reading import Link, Mention, links, mentions, text_of
-from .slack import USUAL_SCOPES, FakeSlack
-from .world import Call, Message, Refused, Shown, View
+from .delivery import FORGERIES, Delivery
+from .reading import links, mentions, text_of
+from .slack import FakeSlack
+from .world import USUAL_SCOPES, Message, Shown, View
 
 __all__ = [
     "FORGERIES",
     "USUAL_SCOPES",
-    "Call",
     "Client",
     "Delivery",
     "FakeSlack",
     "How",
-    "Impossible",
-    "Link",
-    "Mention",
     "Message",
-    "Refused",
     "Shown",
-    "Signed",
-    "Tier",
     "View",
     "links",
     "mentions",

@@ -4,7 +4,7 @@ import base64
 from dataclasses import dataclass, field
 
 from . import chat, people, views
-from .budgets import SPECIAL, TIER_1, TIER_4, Fault
+from .budgets import SPECIAL, TIER_1, Fault
 from .method import Method, Request
 from .oauth import Installations
 from .shapes import Json
@@ -98,13 +98,7 @@ class Api:
         if authorization.startswith("Basic "):
             client, _, secret = base64.b64decode(authorization.removeprefix("Basic ")).decode().partition(":")
             args = args | {"client_id": client, "client_secret": secret}
-        fault = self._world.faults.next("oauth.v2.access", "")
-        if fault and not fault.accept:
-            return _faulty(fault)
-        if wait := self._world.budgets.take(TIER_4, "oauth.v2.access", ""):
-            raise Refused("ratelimited", retry_after=wait)
-        done = Answer(200, {"ok": True, **self._installations.access(args)})
-        return _faulty(fault) if fault else done
+        return Answer(200, {"ok": True, **self._installations.access(args)})
 
     def connect(self, authorization: str, url: str) -> Answer:
         """apps.connections.open: only the app token can open a socket."""
@@ -129,15 +123,15 @@ class Api:
             team, args = url.team if url else "", body if isinstance(body, dict) else {}
             fault = world.faults.next(RESPONSE_URL, team)
             if fault and not fault.accept:
-                return self._record(RESPONSE_URL, team, args, _faulty(fault), took_effect=False, url=name)
+                return self._record(RESPONSE_URL, team, args, _faulty(fault), took_effect=False)
             try:
                 if wait := world.budgets.take(SPECIAL, RESPONSE_URL, team):
                     raise Refused("ratelimited", retry_after=wait)
                 chat.respond(world, name, body)
             except Refused as refused:
-                return self._record(RESPONSE_URL, team, args, self._refused_url(refused, team), url=name)
+                return self._record(RESPONSE_URL, team, args, self._refused_url(refused, team))
             done = _faulty(fault) if fault else Answer(200, {"ok": True})
-            return self._record(RESPONSE_URL, team, args, done, took_effect=True, url=name)
+            return self._record(RESPONSE_URL, team, args, done, took_effect=True)
 
     def _refused_url(self, refused: Refused, team: str) -> Answer:
         if refused.error in ("used_url", "expired_url"):
@@ -147,18 +141,12 @@ class Api:
         return answer if answer.status == 429 else Answer(404 if missing else 400, answer.body)
 
     def _record(
-        self,
-        name: str,
-        team: str,
-        args: Json,
-        answer: Answer,
-        took_effect: bool | None = None,
-        url: str = "",
+        self, name: str, team: str, args: Json, answer: Answer, took_effect: bool | None = None
     ) -> Answer:
         ok = isinstance(answer.body, dict) and answer.body.get("ok") is True
         error = answer.body.get("error") if isinstance(answer.body, dict) else None
         outcome = "ok" if ok else str(error or ("hang" if answer.hang is not None else answer.status))
         shown = {key: value for key, value in args.items() if key != "token"}
         effect = ok if took_effect is None else took_effect
-        self._world.calls.append(Call(name, team, shown, outcome, self._world.clock(), effect, url))
+        self._world.calls.append(Call(name, team, shown, outcome, self._world.clock(), effect))
         return answer

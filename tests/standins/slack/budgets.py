@@ -45,9 +45,7 @@ class Budgets:
 
 @dataclass(slots=True)
 class Fault:
-    """What goes wrong with some calls: an HTTP status, an error or no answer. With `accept` the work is
-    done anyway.
-    """
+    """An HTTP status, an error or no answer for some calls. With `accept` the work is done anyway."""
 
     method: str
     times: int

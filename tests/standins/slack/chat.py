@@ -14,9 +14,7 @@ _METADATA = shape({"event_type": string(255), "event_payload": anything})
 
 
 def checked(world: World, where: str, args: Json) -> Json:
-    """Returns text, blocks and metadata of a message, or raises Slack's refusal, which is also a
-    violation.
-    """
+    """Returns text, blocks and metadata of a message. A refusal is also a violation."""
     text, blocks, metadata = args.get("text") or "", args.get("blocks"), args.get("metadata")
     try:
         _check(text, blocks, metadata)
@@ -28,7 +26,7 @@ def checked(world: World, where: str, args: Json) -> Json:
     content: Json = {"text": text[:MOST_TEXT]}
     content |= {"blocks": copy.deepcopy(blocks)} if blocks else {}
     content |= {"metadata": copy.deepcopy(metadata)} if metadata else {}
-    return content | {name: args[name] for name in ("link_names", "parse") if args.get(name)}
+    return content
 
 
 def _check(text: Any, blocks: Any, metadata: Any) -> None:
@@ -61,7 +59,7 @@ def _destination(request: Request) -> Channel:
     channel = request.world.dm(request.workspace, person.id) if person else request.channel()
     if channel.archived:
         raise Refused("is_archived")
-    if request.workspace.bot_user not in channel.members and "chat:write.public" not in request.token.scopes:
+    if request.workspace.bot_user not in channel.members:
         raise Refused("not_in_channel")
     return channel
 
@@ -101,14 +99,12 @@ def _own(request: Request) -> Message:
 
 
 def update(request: Request) -> Json:
-    """Text without blocks removes the blocks. Metadata stays unless it is given."""
+    """Text without blocks removes the blocks. Metadata stays."""
     message = _own(request)
     content = _sent(request)
     if len(content["text"]) > MOST_TEXT_TO_EDIT:
         raise Refused("msg_too_long")
     kept = {name: message.content[name] for name in ("metadata", "thread_ts") if name in message.content}
-    if request.args.get("metadata") is not None:
-        kept.pop("metadata", None)
     request.world.edit(message, kept | content)
     answer = {"channel": message.channel, "ts": message.ts, "text": message.text}
     return answer | {"message": as_json(request.workspace, message)}
@@ -158,10 +154,10 @@ def respond(world: World, name: str, body: Any) -> None:
     answer(world, url, body)
 
 
-_SENT = "channel text blocks metadata mrkdwn parse link_names as_user"
-_POSTED = f"{_SENT} thread_ts reply_broadcast unfurl_links unfurl_media"
+_SENT = "channel text blocks"
+_POSTED = f"{_SENT} metadata thread_ts unfurl_links unfurl_media"
 METHODS = {
     "chat.postMessage": Method(post_message, PER_WORKSPACE, _POSTED, ("chat:write",)),
-    "chat.update": Method(update, TIER_3, f"{_SENT} ts reply_broadcast", ("chat:write",)),
+    "chat.update": Method(update, TIER_3, f"{_SENT} ts", ("chat:write",)),
     "chat.postEphemeral": Method(post_ephemeral, TIER_4, f"{_SENT} user thread_ts", ("chat:write",)),
 }

@@ -3,21 +3,20 @@
 import html
 import json
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from typing import Any, Protocol, TypedDict, Unpack
 
 from . import chat, payloads, views
-from .delivery import FORM, JSON, Delivery, Forgery, form, post, signed
-from .filling import Impossible, chosen, find, menu, must_be_complete, state_of
+from .delivery import FORM, JSON, Delivery, Forgery, Signed, form, post, signed
+from .filling import Impossible, chosen, find, must_be_complete, state_of
 from .shapes import Json
-from .world import Channel, Message, Refused, Shown, User, View, World
+from .world import Channel, Message, Refused, User, View, World
 
 COMMAND, INTERACTIVE, EVENT = "slash_commands", "interactive", "events_api"
 
 
 class How(TypedDict, total=False):
-    """`at` is the time of the signature. `alter` changes the payload before it, and `tamper` the request
-    after it.
-    """
+    """`alter` changes the payload before it is signed `at` a time, and `tamper` the signed request."""
 
     at: float
     alter: Callable[[Json], Json | None]
@@ -27,8 +26,6 @@ class How(TypedDict, total=False):
 
 class Transport(Protocol):
     def deliver(self, kind: str, payload: Json, how: How) -> Delivery: ...
-
-    def again(self, delivery: Delivery) -> Delivery: ...
 
 
 class OverHttp:
@@ -46,12 +43,10 @@ class OverHttp:
     def send(self, body: bytes, content_type: str, how: How) -> Delivery:
         at, secret = how.get("at", self._world.clock()), self._world.app.signing_secret
         request = signed(secret, body, content_type, at, how.get("headers", {}))
-        return post(self._url, how["tamper"](request) if "tamper" in how else request, self._patience)
+        return self.post(how["tamper"](request) if "tamper" in how else request)
 
-    def again(self, delivery: Delivery) -> Delivery:
-        if delivery.sent is None:
-            raise Impossible("only what was sent over HTTP can be sent again")
-        return post(self._url, delivery.sent, self._patience)
+    def post(self, request: Signed) -> Delivery:
+        return post(self._url, request, self._patience)
 
 
 class Client:
@@ -71,9 +66,7 @@ class Client:
         raw: bool = False,
         **how: Unpack[How],
     ) -> Delivery:
-        """Types a command, by default in the private conversation. @name and #name become ids unless
-        `raw`.
-        """
+        """Types a command, by default in private. @name and #name become ids, unless it is `raw`."""
         person = self._person(user)
         with self._world.lock:
             home, here = person.team, self._workspace
@@ -85,68 +78,54 @@ class Client:
             at = self._world, self._workspace, person, here.id
             fields = payloads.command(*at, word, said, self._actions + url)
         delivery = self._deliver(COMMAND, fields, how)
-        if _genuine(how):
-            self._answered(delivery, url, word)
+        if delivery.ok and delivery.body.strip() and _genuine(how):
+            self._show_answer(delivery, url)
         return delivery
 
     def press(
-        self,
-        user: str,
-        shown: Message | View,
-        what: str,
-        *,
-        choice: Any = None,
-        values: dict[str, Any] | None = None,
-        action_ts: str | None = None,
-        **how: Unpack[How],
+        self, user: str, shown: Message | View, what: str, *, action_ts: str | None = None, **how: Unpack[How]
     ) -> Delivery:
-        """Presses a button or chooses from a list, by action id or label, in something that this person
-        sees.
-        """
+        """Presses a button or chooses from a menu, by action id or label, in something that they see."""
         person = self._person(user)
         with self._world.lock:
             self._must_see(person, shown)
             block, element = find(shown.blocks, what)
-            if choice is None and what in menu(element):
-                choice = what
-            picked = {} if element["type"] == "button" else chosen(element, choice)
-            given = dict(values or {})
-            if picked and element["type"] != "overflow":
-                given[element["action_id"]] = choice
+            picked = {} if element["type"] == "button" else chosen(element, what)
+            given = {element["action_id"]: what} if element["type"] == "static_select" else {}
             state = state_of(shown.blocks, given, shown.state if isinstance(shown, View) else {})
             if isinstance(shown, View):
                 shown.state, url = state, ""
             else:
-                url = self._actions + self._bound(person, shown)
+                url = self._actions + self._world.response_url(
+                    self._workspace.id, shown.channel, person.id, shown
+                )
             acted = payloads.action(block, element, picked, action_ts or self._world.new_ts())
             payload = payloads.block_actions(self._world, self._workspace, person, shown, acted, state, url)
-        return self._trouble(self._deliver(INTERACTIVE, payload, how), user, how)
+        return self._deliver(INTERACTIVE, payload, how)
 
     def shortcut(
         self, user: str, message: Message, callback_id: str = "put_to_vote", **how: Unpack[How]
     ) -> Delivery:
-        """Choose a shortcut of the app in the menu of any message that this person sees."""
+        """Chooses a shortcut of the app in the menu of any message that this person sees."""
         person = self._person(user)
         with self._world.lock:
             self._must_see(person, message)
             url = self._world.response_url(self._workspace.id, message.channel, user, None)
             at = self._world, self._workspace, person, message
             payload = payloads.message_action(*at, callback_id, self._actions + url)
-        return self._trouble(self._deliver(INTERACTIVE, payload, how), user, how)
+        return self._deliver(INTERACTIVE, payload, how)
 
-    def submit(
-        self, user: str, view: View | None = None, values: dict[str, Any] | None = None, **how: Unpack[How]
-    ) -> Delivery:
+    def submit(self, user: str, values: dict[str, Any] | None = None, **how: Unpack[How]) -> Delivery:
         """Fills in the open modal, by block id, action id or label, and submits it."""
         person = self._person(user)
         with self._world.lock:
-            front = self._front(user, view)
+            front = self._front(user)
             if "submit" not in front.content:
                 raise Impossible("this modal has nothing to submit with")
             front.state = state_of(front.blocks, values or {}, front.state)
             must_be_complete(front.blocks, front.state)
             payload = payloads.submission(self._world, self._workspace, person, front)
-        delivery = self._trouble(self._deliver(INTERACTIVE, payload, how), user, how)
+        delivery = self._deliver(INTERACTIVE, payload, how)
         if delivery.ok and _genuine(how):
             with self._world.lock:
                 views.submitted(self._world, front, delivery.json if delivery.body.strip() else None)
@@ -155,7 +134,7 @@ class Client:
     def close(self, user: str) -> None:
         """Closes the open modal. The product gets no event."""
         with self._world.lock:
-            self._world.stack(self._workspace.id, user).remove(self._front(user, None))
+            self._world.stack(self._workspace.id, user).remove(self._front(user))
 
     def open_home(self, user: str, **how: Unpack[How]) -> Delivery:
         self._person(user)
@@ -248,14 +227,15 @@ class Client:
         return self._deliver(EVENT, payload, how)
 
     def send(self, body: bytes, content_type: str = FORM, **how: Unpack[How]) -> Delivery:
-        """Sends any bytes with a valid signature, including what Slack would never send."""
-        if not isinstance(self._transport, OverHttp):
-            raise Impossible("a socket takes no bytes")
+        """Sends any bytes with a valid signature, over HTTP, even if Slack would never send them."""
+        assert isinstance(self._transport, OverHttp)
         return self._transport.send(body, content_type, how)
 
     def resend(self, delivery: Delivery) -> Delivery:
-        """Sends the same signed bytes again. Nobody sees the answer."""
-        return self._transport.again(delivery)
+        """Sends the same signed bytes again, over HTTP. Nobody sees the answer."""
+        assert isinstance(self._transport, OverHttp)
+        assert delivery.sent
+        return self._transport.post(delivery.sent)
 
     def _deliver(self, kind: str, payload: Json, how: How) -> Delivery:
         if "alter" in how:
@@ -286,15 +266,10 @@ class Client:
         if not visible:
             raise Impossible(f"{person.id} does not see this")
 
-    def _bound(self, person: User, shown: Message) -> str:
-        """A new response_url for the current message, even if an earlier version of it was pressed."""
-        live = self._world.live(shown)
-        return self._world.response_url(self._workspace.id, shown.channel, person.id, live)
-
-    def _front(self, user: str, view: View | None) -> View:
+    def _front(self, user: str) -> View:
         stack = self._world.stack(self._workspace.id, user)
-        if not stack or view not in (None, stack[-1]):
-            raise Impossible(f"{user} does not have this modal in front")
+        if not stack:
+            raise Impossible(f"{user} has no open modal")
         return stack[-1]
 
     def _escaped(self, text: str) -> str:
@@ -328,28 +303,11 @@ class Client:
         event = {"type": "message", "subtype": subtype, "hidden": True, "ts": self._world.new_ts(), **what}
         return self.event(payloads.placed(self._workspace.channels[message.channel], event), **how)
 
-    def _answered(self, delivery: Delivery, url: str, word: str) -> None:
-        """Shows the HTTP answer to a command."""
-        bound = self._world.response_urls[url]
-        with self._world.lock:
-            if not delivery.ok:
-                problem = "dispatch_failed" if delivery.status else "operation_timeout"
-                self._failed(bound.user, f"{word} failed with the error {problem!r}")
-            elif delivery.body.strip():
-                said = delivery.json if isinstance(delivery.json, dict) else {"text": delivery.text}
-                try:
-                    chat.answer(self._world, bound, said, "command response")
-                except Refused as refused:
-                    self._failed(bound.user, refused.error)
-
-    def _trouble(self, delivery: Delivery, user: str, how: How) -> Delivery:
-        if not delivery.ok and _genuine(how):
-            self._failed(user, f"We had some trouble connecting ({delivery.status or delivery.problem})")
-        return delivery
-
-    def _failed(self, user: str, text: str) -> None:
-        """Shows an error of Slack itself, which is not a message."""
-        self._world.shown.append(Shown("trouble", self._workspace.id, "", user, {"text": text}))
+    def _show_answer(self, delivery: Delivery, url: str) -> None:
+        """Shows the HTTP answer to a command. If Slack refuses it, that is a violation."""
+        body = delivery.json if isinstance(delivery.json, dict) else {"text": delivery.text}
+        with self._world.lock, suppress(Refused):
+            chat.answer(self._world, self._world.response_urls[url], body, "command response")
 
 
 def _genuine(how: How) -> bool:

@@ -36,7 +36,6 @@ class Delivery:
     status: int
     body: bytes
     headers: Mapping[str, str]
-    elapsed: float
     sent: Signed | None
     problem: str = ""
     port: int = 0
@@ -86,25 +85,24 @@ def form(fields: Mapping[str, str]) -> bytes:
 
 def post(url: str, request: Signed, patience: float) -> Delivery:
     """Sends the request and waits no longer than Slack."""
-    parts, started = urlsplit(url), time.monotonic()
+    parts = urlsplit(url)
     connection = http.client.HTTPConnection(parts.hostname or "", parts.port, timeout=patience)
     try:
         connection.request("POST", parts.path, request.body, dict(request.headers))
         port = connection.sock.getsockname()[1]
         answer = connection.getresponse()
         body, headers = answer.read(), {name.lower(): value for name, value in answer.getheaders()}
-        return Delivery(answer.status, body, headers, time.monotonic() - started, request, port=port)
+        return Delivery(answer.status, body, headers, request, port=port)
     except (OSError, http.client.HTTPException) as problem:
         said = "timed out" if isinstance(problem, TimeoutError) else repr(problem)
-        return Delivery(0, b"", {}, time.monotonic() - started, request, said)
+        return Delivery(0, b"", {}, request, said)
     finally:
         connection.close()
 
 
-def _resigned(request: Signed, secret: str = "another secret", stamp: str | None = None) -> Signed:
-    stamp = request.headers["x-slack-request-timestamp"] if stamp is None else stamp
-    proof = signature(secret, stamp, request.body)
-    return request.but(x_slack_signature=proof, x_slack_request_timestamp=stamp)
+def _resigned(request: Signed, secret: str = "another secret") -> Signed:
+    stamp = request.headers["x-slack-request-timestamp"]
+    return request.but(x_slack_signature=signature(secret, stamp, request.body))
 
 
 def _proof(request: Signed) -> str:

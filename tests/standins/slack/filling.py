@@ -56,8 +56,6 @@ def chosen(element: Json, answer: Any) -> Json:
         return {"type": kind, "selected_option": None if answer is None else _option(element, answer)}
     if kind in _SEVERAL:
         answers = [answer] if isinstance(answer, str) else answer or []
-        if len(answers) > element.get("max_selected_items", len(answers)):
-            raise Impossible(f"no more than {element['max_selected_items']} can be chosen here")
         return {"type": kind, "selected_options": [_option(element, one) for one in answers]}
     if kind == "rich_text_input":
         return {"type": kind, "rich_text_value": as_rich_text(answer) if isinstance(answer, str) else answer}

@@ -63,18 +63,16 @@ class Request:
             raise Refused("not_in_channel")
         return channel
 
-    def user(self, error: str = "user_not_found") -> User:
+    def user(self) -> User:
         user = self.workspace.users.get(str(self.need("user")))
         if user is None:
-            raise Refused(error)
+            raise Refused("user_not_found")
         return user
 
 
 @dataclass(frozen=True, slots=True)
 class Method:
-    """Needs one of `scopes`. Arguments that are not in `args` are a violation. Some methods accept no
-    JSON.
-    """
+    """A method needs one of its `scopes`. An argument that is not in `args` is a violation."""
 
     run: Callable[[Request], Json]
     tier: Tier

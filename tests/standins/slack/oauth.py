@@ -4,26 +4,9 @@ from dataclasses import dataclass
 from urllib.parse import parse_qs, urlencode, urlsplit
 
 from .shapes import Json
-from .world import Refused, Token, Workspace, World
+from .world import USUAL_SCOPES, Refused, Token, Workspace, World
 
 CODE_SECONDS = 600.0
-SCOPES = frozenset(
-    [
-        "app_mentions:read",
-        "channels:history",
-        "channels:read",
-        "chat:write",
-        "chat:write.public",
-        "commands",
-        "groups:history",
-        "groups:read",
-        "im:history",
-        "im:read",
-        "im:write",
-        "users:read",
-        "users:read.email",
-    ]
-)
 
 
 @dataclass
@@ -49,8 +32,8 @@ class Installations:
         if asked.get("client_id") != self._world.app.client_id:
             raise Refused("invalid_client_id")
         scopes = frozenset(asked.get("scope", "").split(",")) - {""}
-        if not scopes or scopes - SCOPES:
-            raise Refused("invalid_scope", messages=sorted(scopes - SCOPES))
+        if not scopes or scopes - USUAL_SCOPES:
+            raise Refused("invalid_scope", messages=sorted(scopes - USUAL_SCOPES))
         redirect = asked.get("redirect_uri", "")
         if urlsplit(redirect).scheme != "https" and urlsplit(redirect).hostname not in (
             "127.0.0.1",

@@ -114,7 +114,7 @@ def said(world: World, workspace: Workspace, user: User, message: Message) -> Js
     return event
 
 
-_KINDS = {"public": "channel", "private": "group", "im": "im", "mpim": "mpim"}
+_KINDS = {"public": "channel", "private": "group", "im": "im"}
 
 
 def placed(channel: Channel, event: Json) -> Json:

@@ -1,7 +1,5 @@
 """People and conversations: auth.test, and the users and conversations methods."""
 
-from decimal import Decimal
-
 from .budgets import SPECIAL, TIER_2, TIER_3, TIER_4
 from .chat import as_json
 from .method import Method, Request
@@ -24,9 +22,7 @@ def auth_test(request: Request) -> Json:
 
 
 def _user(request: Request, user: User) -> Json:
-    """The language only on request and the mail address only with its scope. Neither for people from other
-    companies.
-    """
+    """The language needs a flag and the mail address a scope. People of other companies have neither."""
     teams = request.world.workspaces_of(user, request.workspace)
     stranger = user.team != request.workspace.id and not teams
     known: Json = {"id": user.id, "team_id": user.team, "name": user.name, "tz": user.tz}
@@ -54,17 +50,14 @@ def users_info(request: Request) -> Json:
 
 
 def exchange(request: Request) -> Json:
-    """Converts people's old ids to those in the enterprise, or the other way round."""
+    """Converts people's old ids to those in the enterprise."""
     workspace, users = request.workspace, request.need("users")
     if not workspace.enterprise:
         raise Refused("not_enterprise_team")
     asked = users if isinstance(users, list) else str(users).split(",")
     if len(asked) > 400:
         raise Refused("too_many_users")
-    ids = workspace.global_ids
-    if request.flag("to_old"):
-        ids = {new: old for old, new in ids.items()}
-    known = {user: ids.get(user, user) for user in asked if user in workspace.users}
+    known = {user: workspace.global_ids.get(user, user) for user in asked if user in workspace.users}
     unknown = [user for user in asked if user not in known]
     return {
         "enterprise_id": workspace.enterprise,
@@ -77,12 +70,11 @@ def exchange(request: Request) -> Json:
 def _channel(channel: Channel, request: Request) -> Json:
     known: Json = {"id": channel.id, "is_archived": channel.archived, "context_team_id": request.workspace.id}
     known |= {"is_channel": channel.kind == "public", "is_group": channel.kind == "private"}
-    known |= {"is_im": channel.kind == "im", "is_mpim": channel.kind == "mpim"}
+    known |= {"is_im": channel.kind == "im", "is_mpim": False}
     known["is_private"] = channel.kind != "public"
     if channel.kind == "im":
         return known | {"user": next(iter(channel.members - {request.workspace.bot_user}))}
-    known |= {"name": channel.name, "is_member": request.workspace.bot_user in channel.members}
-    return known | ({"num_members": len(channel.members)} if request.flag("include_num_members") else {})
+    return known | {"name": channel.name, "is_member": request.workspace.bot_user in channel.members}
 
 
 def conversations_info(request: Request) -> Json:
@@ -124,40 +116,23 @@ def _readable(request: Request) -> Channel:
 
 
 def _page(request: Request, messages: list[Message]) -> Json:
-    """Returns `limit` messages between oldest and latest. The cursor is the start of the next page."""
-    limit, start = request.whole("limit", 100), request.whole("cursor", 0)
+    """The first `limit` messages. Plenary never asks for a second page."""
+    limit = request.whole("limit", 100)
     if not 1 <= limit <= 999:
         raise Refused("invalid_limit")
-    limit = min(limit, request.world.app.longest_page)
-    oldest, latest = _instant(request, "oldest", "0"), _instant(request, "latest", "9999999999")
-    ends = (oldest, latest) if request.flag("inclusive") else ()
-    found = [m for m in messages if oldest < Decimal(m.ts) < latest or Decimal(m.ts) in ends]
-    shown = [
-        as_json(request.workspace, m, request.flag("include_all_metadata"))
-        for m in found[start : start + limit]
-    ]
-    more = len(found) > start + limit
-    answer: Json = {"messages": shown, "has_more": more}
-    return answer | ({"response_metadata": {"next_cursor": str(start + limit)}} if more else {})
+    page = messages[: min(limit, request.world.app.longest_page)]
+    shown = [as_json(request.workspace, message, request.flag("include_all_metadata")) for message in page]
+    return {"messages": shown, "has_more": len(page) < len(messages)}
 
 
-def _instant(request: Request, name: str, otherwise: str) -> Decimal:
-    written = str(request.args.get(name) or otherwise)
-    if not written.replace(".", "", 1).isdigit():
-        raise Refused(f"invalid_ts_{name}")
-    return Decimal(written)
-
-
-_HISTORY = ("channels:history", "groups:history", "im:history", "mpim:history")
-_READ = ("channels:read", "groups:read", "im:read", "mpim:read")
-_PAGE = "channel cursor limit latest oldest inclusive include_all_metadata"
+_HISTORY = ("channels:history", "groups:history", "im:history")
+_READ = ("channels:read", "groups:read", "im:read")
+_PAGE = "channel limit include_all_metadata"
 METHODS = {
     "auth.test": Method(auth_test, SPECIAL, ""),
-    "migration.exchange": Method(exchange, TIER_2, "users to_old", takes_json=False),
+    "migration.exchange": Method(exchange, TIER_2, "users", takes_json=False),
     "users.info": Method(users_info, TIER_4, "user include_locale", ("users:read",), takes_json=False),
-    "conversations.info": Method(
-        conversations_info, TIER_3, "channel include_locale include_num_members", _READ, takes_json=False
-    ),
+    "conversations.info": Method(conversations_info, TIER_3, "channel", _READ, takes_json=False),
     "conversations.open": Method(conversations_open, TIER_3, "users", ("im:write",)),
     "conversations.history": Method(conversations_history, TIER_3, _PAGE, _HISTORY, takes_json=False),
     "conversations.replies": Method(conversations_replies, TIER_3, f"{_PAGE} ts", _HISTORY, takes_json=False),

@@ -1,6 +1,4 @@
-"""The text and the mentions that people see in a message or view. It has its own parser for mrkdwn and
-blocks.
-"""
+"""The text and the mentions that people see in a message or view, read without the product's parsers."""
 
 import html
 import re
@@ -18,9 +16,7 @@ _BROADCASTS = {"here", "channel", "everyone"}
 
 @dataclass(frozen=True, slots=True)
 class Mention:
-    """Somebody mentioned in a message. `kind` is user, usergroup, channel or broadcast; `target` is an id
-    or range.
-    """
+    """`kind` is user, usergroup, channel or broadcast; `target` is an id or a range."""
 
     kind: str
     target: str

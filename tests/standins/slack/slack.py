@@ -11,29 +11,13 @@ from .api import METHODS, Api
 from .budgets import Fault, Tier
 from .client import Client, OverHttp, Transport
 from .delivery import Delivery
-from .filling import Impossible
-from .oauth import SCOPES, Installations
+from .oauth import Installations
 from .server import Server
 from .shapes import Json
 from .sockets import Sockets
-from .world import Call, Channel, Clock, Message, Shown, Token, User, View, Workspace, World
+from .world import USUAL_SCOPES, Call, Channel, Clock, Message, Shown, Token, User, View, Workspace, World
 
-USUAL_SCOPES = frozenset(
-    [
-        "app_mentions:read",
-        "chat:write",
-        "commands",
-        "im:history",
-        "im:write",
-        "users:read",
-        "users:read.email",
-        "channels:history",
-        "channels:read",
-        "groups:history",
-        "groups:read",
-    ]
-)
-FAILING = {*METHODS, "response_url", "oauth.v2.access"}
+FAILING = {*METHODS, "response_url"}
 
 
 class FakeSlack:
@@ -81,17 +65,13 @@ class FakeSlack:
         app_token: str | None = None,
         *,
         enterprise: str = "",
-        org_install: bool = False,
     ) -> Workspace:
         """Adds a workspace. Without a bot token, the app is not installed there yet."""
-        granted = frozenset(scopes)
-        if granted - SCOPES:
-            raise ValueError(f"no such scopes: {sorted(granted - SCOPES)}")
         name, bot, bot_id = team_id.lower(), self.world.new_id("U0BOT"), self.world.new_id("B0BOT")
-        workspace = Workspace(team_id, name, bot, bot_id, enterprise, org_install)
+        workspace = Workspace(team_id, name, bot, bot_id, enterprise)
         self.world.workspaces[team_id] = workspace
         if bot_token is not None:
-            self.world.tokens[bot_token] = Token(bot_token, team_id, granted)
+            self.world.tokens[bot_token] = Token(bot_token, team_id, frozenset(scopes))
         if app_token is not None:
             self.app.app_tokens.add(app_token)
         return workspace
@@ -134,9 +114,7 @@ class FakeSlack:
         return channel
 
     def approve(self, authorize_url: str, team: str, user: str) -> str:
-        """Agrees to the installation as this person; returns the address to which the browser is
-        redirected.
-        """
+        """Agrees to the installation as this person; returns the address of the redirect."""
         with self.world.lock:
             return self._installations.approve(authorize_url, team, user)
 
@@ -181,21 +159,19 @@ class FakeSlack:
 
     # People
 
-    def client(
-        self, team: str, base_url: str | None = None, path: str = "/slack/events", patience: float = PATIENCE
-    ) -> Client:
+    def client(self, team: str, base_url: str | None = None, patience: float = PATIENCE) -> Client:
         """The people of a workspace, who reach the product at `base_url`, or over its sockets without one."""
         over: Transport = OverSocket(self._server, self._sockets, patience)
         if base_url is not None:
-            over = OverHttp(self.world, base_url.rstrip("/") + path, patience)
+            over = OverHttp(self.world, f"{base_url.rstrip('/')}/slack/events", patience)
         return Client(self.world, team, over, self.url + "actions/")
 
     @property
     def sockets(self) -> int:
         return self._sockets.count
 
-    def disconnect_sockets(self, reason: str = "refresh_requested") -> None:
-        self._server.run(self._sockets.disconnect(reason))
+    def disconnect_sockets(self) -> None:
+        self._server.run(self._sockets.disconnect())
 
     # What people have seen
 
@@ -225,7 +201,7 @@ class FakeSlack:
 
     @property
     def shown(self) -> list[Shown]:
-        """Everything that anybody has seen, in order, including edits and Slack's own errors."""
+        """Everything that anybody has seen, in order, including edits."""
         with self.world.lock:
             return list(self.world.shown)
 
@@ -234,8 +210,8 @@ class FakeSlack:
         with self.world.lock:
             return list(self.world.calls)
 
-    def calls_of(self, method: str, team: str | None = None) -> list[Call]:
-        return [call for call in self.calls if call.method == method and team in (None, call.team)]
+    def calls_of(self, method: str) -> list[Call]:
+        return [call for call in self.calls if call.method == method]
 
     @property
     def violations(self) -> list[str]:
@@ -257,9 +233,5 @@ class OverSocket:
         self._server, self._sockets, self._patience = server, sockets, patience
 
     def deliver(self, kind: str, payload: Json, how: Any) -> Delivery:
-        retry = how.get("headers", {}).get("x-slack-retry-num")
-        work = self._sockets.deliver(kind, payload, int(retry) if retry else None, self._patience)
+        work = self._sockets.deliver(kind, payload, self._patience)
         return self._server.run(work, self._patience + 5)
-
-    def again(self, delivery: Delivery) -> Delivery:
-        raise Impossible("only what was sent over HTTP can be sent again")

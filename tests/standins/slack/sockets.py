@@ -4,14 +4,11 @@ import asyncio
 import itertools
 import json
 import secrets
-import time
 
 from aiohttp import WSMsgType, web
 
 from .delivery import Delivery
 from .shapes import Json
-
-MOST_SOCKETS = 10
 
 
 class Sockets:
@@ -37,8 +34,6 @@ class Sockets:
         """Serves an app's socket from its single-use ticket to its end."""
         if request.query.get("ticket") not in self._tickets:
             return web.Response(status=404, text="no such ticket")
-        if self.count >= MOST_SOCKETS:
-            return web.Response(status=429, text="too_many_websockets")
         self._tickets.discard(request.query["ticket"])
         socket = web.WebSocketResponse()
         await socket.prepare(request)
@@ -61,27 +56,27 @@ class Sockets:
         if waiting is not None and not waiting.done():
             waiting.set_result(ack)
 
-    async def deliver(self, kind: str, payload: Json, retry_num: int | None, patience: float) -> Delivery:
+    async def deliver(self, kind: str, payload: Json, patience: float) -> Delivery:
         """Sends a payload and waits for the acknowledgement. The status is 200, or 0 without one."""
         if not self._open:
-            return Delivery(0, b"", {}, 0.0, None, "no socket is open")
-        name, started = secrets.token_hex(8), time.monotonic()
+            return Delivery(0, b"", {}, None, "no socket is open")
+        name = secrets.token_hex(8)
         envelope: Json = {"envelope_id": name, "type": kind, "payload": payload}
         envelope["accepts_response_payload"] = kind != "events_api"
         if kind == "events_api":
-            envelope |= {"retry_attempt": retry_num or 0, "retry_reason": "timeout" if retry_num else ""}
+            envelope |= {"retry_attempt": 0, "retry_reason": ""}
         waiting = self._acks[name] = asyncio.get_running_loop().create_future()
         await self._open[next(self._turn) % self.count].send_json(envelope)
         try:
             ack = await asyncio.wait_for(waiting, patience)
         except TimeoutError:
-            return Delivery(0, b"", {}, time.monotonic() - started, None, "timed out")
+            return Delivery(0, b"", {}, None, "timed out")
         answer = ack.get("payload")
         body = b"" if answer is None else json.dumps(answer).encode()
-        return Delivery(200, body, {"content-type": "application/json"}, time.monotonic() - started, None)
+        return Delivery(200, body, {"content-type": "application/json"}, None)
 
-    async def disconnect(self, reason: str = "refresh_requested") -> None:
+    async def disconnect(self) -> None:
         """Asks every socket to reconnect and then closes it."""
         for socket in list(self._open):
-            await socket.send_json({"type": "disconnect", "reason": reason, "debug_info": {}})
+            await socket.send_json({"type": "disconnect", "reason": "refresh_requested", "debug_info": {}})
             await socket.close()

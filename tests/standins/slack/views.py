@@ -85,15 +85,9 @@ def open_view(request: Request) -> Json:
     return {"view": as_json(world, add(world, team, user, content))}
 
 
-def _same_hash(request: Request, view: View) -> None:
-    if request.args.get("hash") and request.args["hash"] != view.hash:
-        raise Refused("hash_conflict")
-
-
 def update(request: Request) -> Json:
     for view in _open(request.world, request.workspace.id):
         if view.id == request.need("view_id"):
-            _same_hash(request, view)
             return {"view": as_json(request.world, request.world.show_view(view, _sent(request, MODAL)))}
     raise Refused("not_found")
 
@@ -103,8 +97,6 @@ def publish(request: Request) -> Json:
     if user not in request.workspace.users:
         raise Refused("user_not_found")
     view = world.homes.get((team, user))
-    if view is not None:
-        _same_hash(request, view)
     content = _sent(request, HOME)
     if view is None:
         name = world.new_id("V")
@@ -147,6 +139,6 @@ def _errors(view: View, errors: object) -> None:
 
 METHODS = {
     "views.open": Method(open_view, TIER_4, "trigger_id view"),
-    "views.update": Method(update, TIER_4, "view_id hash view"),
-    "views.publish": Method(publish, TIER_4, "user_id hash view"),
+    "views.update": Method(update, TIER_4, "view_id view"),
+    "views.publish": Method(publish, TIER_4, "user_id view"),
 }

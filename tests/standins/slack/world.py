@@ -14,6 +14,21 @@ from .shapes import Json
 
 TRIGGER_SECONDS = 3.0
 RESPONSE_USES, RESPONSE_SECONDS = 5, 30 * 60.0
+USUAL_SCOPES = frozenset(
+    [
+        "app_mentions:read",
+        "chat:write",
+        "commands",
+        "im:history",
+        "im:write",
+        "users:read",
+        "users:read.email",
+        "channels:history",
+        "channels:read",
+        "groups:history",
+        "groups:read",
+    ]
+)
 Clock = Callable[[], float]
 
 
@@ -41,7 +56,7 @@ class Channel:
     id: str
     name: str
     members: set[str]
-    kind: str = "public"  # public, private, im, mpim
+    kind: str = "public"  # public, private or im
     archived: bool = False
 
     @property
@@ -77,10 +92,6 @@ class Message:
     @property
     def metadata(self) -> Json | None:
         return self.content.get("metadata")
-
-    def version(self, place: int) -> "Message":
-        """An earlier version of the message, to press a button that has changed since."""
-        return Message(self.team, self.channel, self.ts, self.author, self.versions[place], self.ephemeral_to)
 
 
 @dataclass
@@ -158,10 +169,7 @@ class ResponseUrl:
 
 @dataclass(frozen=True)
 class Call:
-    """A request of the product, with `ok` or the returned error.
-
-    `url` is the name of the response_url, or empty for a method.
-    """
+    """A request of the product, with `ok` or the returned error."""
 
     method: str
     team: str
@@ -169,7 +177,6 @@ class Call:
     outcome: str
     at: float
     took_effect: bool
-    url: str = ""
 
 
 @dataclass(frozen=True)
@@ -235,12 +242,11 @@ class World:
         self.response_urls[name] = ResponseUrl(team, channel, user, message, self.clock())
         return name
 
-    def dm(self, workspace: Workspace, *users: str) -> Channel:
-        """The bot's conversation with these people, opened if necessary."""
-        key = (workspace.id, frozenset(users))
+    def dm(self, workspace: Workspace, user: str) -> Channel:
+        """The bot's conversation with this person, opened if necessary."""
+        key = (workspace.id, frozenset({user}))
         if key not in self._dms:
-            prefix, kind = ("D", "im") if len(users) == 1 else ("G", "mpim")
-            channel = Channel(self.new_id(prefix), "directmessage", {workspace.bot_user, *users}, kind)
+            channel = Channel(self.new_id("D"), "directmessage", {workspace.bot_user, user}, "im")
             self._dms[key] = workspace.channels[channel.id] = channel
         return self._dms[key]
 
@@ -312,10 +318,6 @@ class World:
         """A current message that everybody sees. Like in Slack, ephemeral messages cannot be found."""
         message = self._by_ts.get((team, channel, ts))
         return None if message is None or message.deleted or message.ephemeral_to else message
-
-    def live(self, shown: Message) -> Message:
-        """The current version of a message."""
-        return self._by_ts[shown.team, shown.channel, shown.ts]
 
     def visible(self, team: str, channel: str) -> list[Message]:
         return [message for message in self._messages[team, channel] if not message.deleted]

@@ -1,6 +1,4 @@
-"""Checks the bot's activities and answers: refuses what Teams refuses, and records what it would show
-wrongly.
-"""
+"""Refuses the activities that Teams refuses, and notes those that it would show wrongly."""
 
 import json
 from collections.abc import Callable, Iterator

@@ -25,10 +25,7 @@ GIVES_UP = timedelta(seconds=15)  # the time-out of Teams; here it is `PATIENCE`
 class How(TypedDict, total=False):
     """Differences between a request and the usual one."""
 
-    token: str | None  # None: no Authorization header
     activity: Json  # merged into the usual activity; shapes.ABSENT removes a field
-    body: bytes  # sent instead of the activity
-    headers: Mapping[str, str | None]  # None removes a header
     timestamp: datetime  # the time of the press
 
 
@@ -56,9 +53,7 @@ class Client:
     def install(
         self, where: User | Team | Channel, by: User | None = None, **how: Unpack[How]
     ) -> list[Answer]:
-        """Installs the app for a person or in a team. Sends an installationUpdate and a
-        conversationUpdate.
-        """
+        """Installs the app for a person or in a team, with an installationUpdate and a conversationUpdate."""
         return self._changed(where, by, how, added=True)
 
     def uninstall(
@@ -82,7 +77,7 @@ class Client:
             user = by or channel.team.members[0]
             selected = self._place(channel)
             about = self._place(channel.team.general) if channel.members is None else selected
-        now = how.get("timestamp") or self._clock()
+        now = self._clock()
         told = [self.shapes.installed(user, selected, now, "add" if added else "remove")]
         if added or selected.channel is not None:
             told.append(
@@ -109,7 +104,7 @@ class Client:
         **how: Unpack[How],
     ) -> Answer:
         """Mentions the bot in a channel, in a new thread or in an existing one."""
-        place = self._place(channel.general if isinstance(channel, Team) else channel)
+        place = self._place(channel)
         self._directory.require_roster(self._app, place)
         if user not in place.roster:
             raise LookupError(f"{user.name} is not in the team")
@@ -125,7 +120,7 @@ class Client:
         **how: Unpack[How],
     ) -> Answer:
         """Writes in a channel without mentioning the bot. The bot only gets this if the team has agreed."""
-        place = self._place(channel.general if isinstance(channel, Team) else channel)
+        place = self._place(channel)
         assert place.channel
         if not self._directory.hears(self._app, place.channel.team):
             raise LookupError("the bot is not told of what does not name it")
@@ -152,9 +147,8 @@ class Client:
         *,
         to_bot: bool = True,
     ) -> Answer:
-        now = how.get("timestamp") or self._clock()
         activity = self.shapes.message(
-            user, place, text, now, thread=thread, mentioning=mentioning, to_bot=to_bot
+            user, place, text, self._clock(), thread=thread, mentioning=mentioning, to_bot=to_bot
         )
         self._log.add(place, thread, activity, user, message_id=activity["id"])
         return self.deliver(activity, **how)
@@ -216,20 +210,13 @@ class Client:
         now = how.get("timestamp") or self._clock()
         return self.deliver(self.shapes.submitted(user, message, data, now), **how)
 
-    def fetch_dialog(
-        self,
-        user: User,
-        message: Message,
-        which: str | int,
-        inputs: Mapping[str, object] | None = None,
-        **how: Unpack[How],
-    ) -> Dialog:
+    def fetch_dialog(self, user: User, message: Message, which: str | int, **how: Unpack[How]) -> Dialog:
         """Presses a button that opens a dialog."""
         pressed = self._button(user, message, which)
         data = pressed.action.get("data") or {}
         if (data.get("msteams") or {}).get("type") != "task/fetch":
             raise LookupError(f"{which!r} opens no dialog")
-        value = {"data": filled(pressed, inputs), "context": {"theme": "default"}}
+        value = {"data": filled(pressed, None), "context": {"theme": "default"}}
         if isinstance(message.by, User):
             return Dialog(user, message, self._extend(user, message.place, message, "fetchTask", value, how))
         return Dialog(user, message, self._invoke(user, message, "task/fetch", value, how))
@@ -251,7 +238,7 @@ class Client:
     def open_action(
         self, user: User, message: Message, command: str = "putvote", **how: Unpack[How]
     ) -> Dialog:
-        """Choose an action of the message extension in the menu of any message."""
+        """Chooses an action of the message extension in the menu of any message."""
         value = {
             "commandId": command,
             "commandContext": "message",
@@ -268,32 +255,29 @@ class Client:
         inputs: Mapping[str, object] | None = None,
         *,
         which: str | int = 0,
-        command: str = "putvote",
         **how: Unpack[How],
     ) -> Dialog:
-        """Fill in the dialog of an action. One that asks for it first adds the app to the conversation."""
+        """Fills in the dialog of an action. One that asks for it first adds the app to the conversation."""
         data, place = filled(button(dialog.card, which), inputs), dialog.shown.place
         if (data.get("msteams") or {}).get("justInTimeInstall"):
             assert place.channel
             self._directory.install(self._app, place.channel.team)
-        value = {"commandId": command, "commandContext": "message", "context": {"theme": "default"}}
+        value = {"commandId": "putvote", "commandContext": "message", "context": {"theme": "default"}}
         value |= {"data": data}
         answer = self._extend(user, place, dialog.shown, "submitAction", value, how)
         return Dialog(user, dialog.shown, answer)
 
-    def search(
-        self, user: User, channel: Channel | Team, text: str, command: str = "findvote", **how: Unpack[How]
-    ) -> Answer:
-        """Type into the search of the message extension; before the first letter it asks for `initialRun`."""
-        place = self._place(channel.general if isinstance(channel, Team) else channel)
+    def search(self, user: User, channel: Channel | Team, text: str, **how: Unpack[How]) -> Answer:
+        """Searches in the message extension. Without a text it asks for `initialRun`."""
+        place = self._place(channel)
         typed = {"name": "search", "value": text} if text else {"name": "initialRun", "value": "true"}
-        value = {"commandId": command, "parameters": [typed], "queryOptions": {"skip": 0, "count": 25}}
+        value = {"commandId": "findvote", "parameters": [typed], "queryOptions": {"skip": 0, "count": 25}}
         return self._extend(user, place, None, "query", value, how)
 
-    def paste(self, user: User, channel: Channel | Team, found: Answer, which: int = 0) -> Message:
-        """Send a card that the search has found, as a message of one's own."""
-        place = self._place(channel.general if isinstance(channel, Team) else channel)
-        one = found.json["composeExtension"]["attachments"][which]
+    def paste(self, user: User, channel: Channel | Team, found: Answer) -> Message:
+        """Sends the first card that the search has found, as the person's own message."""
+        place = self._place(channel)
+        one = found.json["composeExtension"]["attachments"][0]
         activity = {"attachments": [{name: one[name] for name in ("contentType", "content")}]}
         self._directory.install(self._app, place.channel.team)  # its buttons bring the bot along
         return self._log.add(place, None, activity, user)
@@ -307,49 +291,39 @@ class Client:
         value: Json,
         how: How,
     ) -> Answer:
-        now = how.get("timestamp") or self._clock()
         thread = message.thread if message else None
-        answer = self.deliver(self.shapes.extend(user, place, thread, name, value, now), **how)
+        answer = self.deliver(self.shapes.extend(user, place, thread, name, value, self._clock()), **how)
         return self._checked(place, f"composeExtension/{name}", answer)
 
-    def resend(
-        self,
-        answer: Answer,
-        *,
-        new_id: bool = True,
-        later: timedelta = GIVES_UP,
-        **how: Unpack[How],
-    ) -> Answer:
+    def resend(self, answer: Answer, *, new_id: bool = True) -> Answer:
         """Repeats a press whose answer came too late, with a new id and a later time."""
         again = dict(answer.activity)
         if new_id:
             again["id"] = f"f:{uuid.uuid4()}" if again["type"] == "invoke" else self._log.new_id()
-            again["timestamp"] = stamp(datetime.fromisoformat(again["timestamp"]) + later)
-        return self.deliver(again, **how)
+            again["timestamp"] = stamp(datetime.fromisoformat(again["timestamp"]) + GIVES_UP)
+        return self.deliver(again)
 
     def deliver(self, usual: Json, /, **how: Unpack[How]) -> Answer:
         """Sends an activity with a valid token. Without an answer the status is 504."""
         if "timestamp" in how:
             usual = usual | {"timestamp": stamp(how["timestamp"])}
         activity = overridden(usual, how.get("activity"))
-        token = how["token"] if "token" in how else self._keys.token(self._app, self.shapes.service_url)
-        headers: dict[str, str | None] = {
-            "Content-Type": "application/json; charset=utf-8",
-            "User-Agent": "Microsoft-SkypeBotApi (Microsoft-BotFramework/3.0)",
-            "Authorization": None if token is None else f"Bearer {token}",
-        }
-        headers |= how.get("headers", {})
-        body = how.get("body", json.dumps(activity, ensure_ascii=False).encode("utf-8", "surrogatepass"))
-        answer = self._post(body, {k: v for k, v in headers.items() if v is not None}, activity)
+        answer = self._post(activity)
         if answer.status in (500, 501, 504):
             self._log.violation(f"the bot answered {answer.status} to {activity.get('type')}")
         return answer
 
-    def _post(self, body: bytes, headers: Mapping[str, str], activity: Json) -> Answer:
+    def _post(self, activity: Json) -> Answer:
+        headers = {
+            "Content-Type": "application/json; charset=utf-8",
+            "User-Agent": "Microsoft-SkypeBotApi (Microsoft-BotFramework/3.0)",
+            "Authorization": f"Bearer {self._keys.token(self._app, self.shapes.service_url)}",
+        }
+        body = json.dumps(activity, ensure_ascii=False).encode("utf-8", "surrogatepass")
         address = urlsplit(self._url)
         connection = http.client.HTTPConnection(address.netloc, timeout=PATIENCE)
         try:
-            connection.request("POST", address.path, body, dict(headers))
+            connection.request("POST", address.path, body, headers)
             port = connection.sock.getsockname()[1]
             response = connection.getresponse()
             return Answer(response.status, dict(response.getheaders()), response.read(), activity, port)
@@ -378,11 +352,10 @@ class Client:
         return answer
 
     def _button(self, user: User, message: Message, which: str | int) -> Button:
-        if message.deleted_at is not None:
-            raise LookupError("the message was deleted")
         if user not in message.place.roster or message.only_for not in (None, user):
             raise LookupError(f"{user.name} does not see the message")
         return button(message.seen_by(user), which)
 
-    def _place(self, channel: Channel) -> Conversation:
+    def _place(self, channel: Channel | Team) -> Conversation:
+        """A team has the id of its General channel."""
         return self._directory.conversation(self._app, channel.id)

@@ -11,7 +11,7 @@ from .messages import Log, Message
 from .people import App, Channel, Conversation, Directory, Json, User
 from .refusal import Refused
 
-Answer = tuple[int, Json | list[Json] | None]
+Answer = tuple[int, Json]
 
 
 @dataclass(slots=True)

@@ -35,19 +35,12 @@ class FakeTeams:
     because the product checks them with it.
     """
 
-    def __init__(
-        self,
-        app_id: str = APP_ID,
-        app_password: str = APP_PASSWORD,
-        tenant: str = TENANT,
-        *,
-        clock: Callable[[], datetime] = _now,
-    ) -> None:
+    def __init__(self, *, app_password: str = APP_PASSWORD, clock: Callable[[], datetime] = _now) -> None:
         self.directory = Directory()
-        self.tenant = self.directory.add_tenant(tenant)
-        self.app = self.directory.add_app(App(app_id, app_password, tenant))
-        self.keys = KeyServer(app_id, time.time)
-        self.login = Login(self.directory, SigningKey(f"{app_id}/entra"), time.time)
+        self.tenant = self.directory.add_tenant(TENANT)
+        self.app = self.directory.add_app(App(APP_ID, app_password, TENANT))
+        self.keys = KeyServer(APP_ID, time.time)
+        self.login = Login(self.directory, SigningKey(f"{APP_ID}/entra"), time.time)
         self.log = Log(clock)
         self.throttle = Throttle(clock)
         self.sample_action: Json = {"verb": "help", "data": {}}
@@ -86,13 +79,12 @@ class FakeTeams:
         """A serviceUrl that is not allowed. Requests to it count as `hits["trap"]`."""
         return f"http://localhost:{self._server.port}/trap/"
 
-    def environment(self, app: App | None = None) -> dict[str, str]:
+    def environment(self) -> dict[str, str]:
         """The settings of a bot that uses this stand-in."""
-        app = app or self.app
         return {
-            "MICROSOFT_APP_ID": app.id,
-            "MICROSOFT_APP_PASSWORD": app.password,
-            "MICROSOFT_APP_TENANT_ID": app.tenant,
+            "MICROSOFT_APP_ID": self.app.id,
+            "MICROSOFT_APP_PASSWORD": self.app.password,
+            "MICROSOFT_APP_TENANT_ID": self.app.tenant,
             "MICROSOFT_APP_TYPE": "SingleTenant",
             "MICROSOFT_OPENID_METADATA_URL": self.openid_url,
             "MICROSOFT_LOGIN_URL": self.login_url,
@@ -101,9 +93,9 @@ class FakeTeams:
 
     # People and apps
 
-    def add_app(self, app_id: str, password: str, tenant: str | None = None) -> App:
+    def add_app(self, app_id: str, password: str) -> App:
         """Adds another bot in the same cloud."""
-        return self.directory.add_app(App(app_id, password, self.directory.add_tenant(tenant)))
+        return self.directory.add_app(App(app_id, password, self.directory.add_tenant()))
 
     def add_tenant(self, tenant: str | None = None) -> str:
         return self.directory.add_tenant(tenant)
@@ -116,16 +108,15 @@ class FakeTeams:
         *,
         locale: str = "fr-FR",
         timezone: str = "Africa/Nairobi",
-        mail: str | None = None,
     ) -> User:
-        """Adds a person to a tenant. Object id and mail address depend on the name unless given."""
+        """Adds a person to a tenant. The mail address and the default object id depend on the name."""
         aad_id = aad_id or str(uuid.uuid5(uuid.NAMESPACE_DNS, f"{tenant}/{name}"))
-        mail = mail or f"{name.lower().replace(' ', '.')}@{tenant[:8]}.example"
+        mail = f"{name.lower().replace(' ', '.')}@{tenant[:8]}.example"
         return self.directory.add_user(User(tenant, name, aad_id, mail, tenant, locale, timezone))
 
-    def add_guest(self, tenant: str, user: User, aad_id: str | None = None) -> User:
+    def add_guest(self, tenant: str, user: User) -> User:
         """Adds a person from another tenant as a guest, with another object id and MRI."""
-        aad_id = aad_id or str(uuid.uuid5(uuid.NAMESPACE_DNS, f"{tenant}/{user.aad_id}"))
+        aad_id = str(uuid.uuid5(uuid.NAMESPACE_DNS, f"{tenant}/{user.aad_id}"))
         return self.directory.add_user(
             User(tenant, user.name, aad_id, user.mail, user.home, user.locale, user.timezone)
         )
@@ -137,19 +128,13 @@ class FakeTeams:
         """With members it is a private or shared channel, to which the app must be added by itself."""
         return self.directory.add_channel(team, name, members or None)
 
-    def block(self, user: User, *, blocked: bool = True) -> None:
+    def block(self, user: User) -> None:
         """Blocks the bot in the person's private chat."""
-        self.directory.block(self.app, user, blocked=blocked)
+        self.directory.block(self.app, user)
 
-    def disable(self, tenant: str, *, disabled: bool = True) -> None:
-        """Disables the bot as the tenant's administrator."""
-        self.directory.disable(self.app, tenant, disabled=disabled)
-
-    def client(self, base_url: str, app: App | None = None) -> Client:
+    def client(self, base_url: str) -> Client:
         """The actions of people with the bot at this address."""
-        return Client(
-            base_url, app or self.app, self.directory, self.keys, self.log, self.service_url, self._clock
-        )
+        return Client(base_url, self.app, self.directory, self.keys, self.log, self.service_url, self._clock)
 
     # Activities for the token cases
 
@@ -232,13 +217,12 @@ class FakeTeams:
             message
             for message in self.log.all()
             if wanted in (message.place.id, message.conversation_id)
-            and message.deleted_at is None
             and (everyone or isinstance(message.by, App))
         ]
 
-    def personal(self, user: User, *, app: App | None = None) -> list[Message]:
+    def personal(self, user: User) -> list[Message]:
         """The bot's messages in the person's private chat."""
-        return self.messages(self.directory.personal(app or self.app, user))
+        return self.messages(self.directory.personal(self.app, user))
 
     def channel(self, channel: Channel | Team | str) -> list[Message]:
         """The bot's messages in a channel, which is given directly, by team (General) or by id."""

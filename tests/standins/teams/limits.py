@@ -17,20 +17,6 @@ WRITES: Mapping[float, int] = {1: 7, 2: 8, 30: 60, 3600: 1800}
 READS: Mapping[float, int] = {1: 14, 2: 16, 30: 120, 3600: 3600}
 TENANT: Mapping[float, int] = {1: 30}
 
-STATUS_OF_CODE = {
-    "ConversationBlockedByUser": 403,
-    "BotNotInConversationRoster": 403,
-    "BotDisabledByAdmin": 403,
-    "MessageWritesBlocked": 403,
-    "ConversationNotFound": 404,
-    "BotNotRegistered": 401,
-    "MessageSizeTooBig": 413,
-    "PreconditionFailed": 412,
-    "TooManyRequests": 429,
-    "ServiceError": 500,
-    "BadGateway": 502,
-    "GatewayTimeout": 504,
-}
 CODE_OF_STATUS = {
     412: "PreconditionFailed",
     413: "MessageSizeTooBig",
@@ -38,6 +24,15 @@ CODE_OF_STATUS = {
     500: "ServiceError",
     502: "BadGateway",
     504: "GatewayTimeout",
+}
+STATUS_OF_CODE = {
+    **{code: status for status, code in CODE_OF_STATUS.items()},
+    "ConversationBlockedByUser": 403,
+    "BotNotInConversationRoster": 403,
+    "BotDisabledByAdmin": 403,
+    "MessageWritesBlocked": 403,
+    "ConversationNotFound": 404,
+    "BotNotRegistered": 401,
 }
 
 

@@ -27,7 +27,6 @@ class Message:
     only_for: User | None = None
     history: list[Json] = field(default_factory=list)
     changed_at: list[datetime] = field(default_factory=list)
-    deleted_at: datetime | None = None
     _seen: dict[User, Json] = field(default_factory=dict)
 
     @property
@@ -97,11 +96,9 @@ class Log:
         return message
 
     def find(self, place: Conversation, message_id: str) -> Message | None:
-        """The message with this id in this conversation, unless it was deleted."""
+        """The message with this id in this conversation."""
         message = self._messages.get(message_id)
-        if message is None or message.place.id != place.id or message.deleted_at is not None:
-            return None
-        return message
+        return message if message and message.place.id == place.id else None
 
     def all(self) -> list[Message]:
         return list(self._messages.values())

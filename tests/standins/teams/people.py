@@ -128,7 +128,6 @@ class Directory:
         self._installed: set[tuple[str, str]] = set()
         self._hearing: set[tuple[str, str]] = set()
         self._blocked: set[tuple[str, str]] = set()
-        self._disabled: set[tuple[str, str]] = set()
 
     def add_app(self, app: App) -> App:
         self.apps[app.id] = app
@@ -174,11 +173,8 @@ class Directory:
     def uninstall(self, app: App, where: User | Team) -> None:
         self._installed.discard((app.id, _scope(app, where)))
 
-    def block(self, app: App, user: User, *, blocked: bool = True) -> None:
-        (self._blocked.add if blocked else self._blocked.discard)((app.id, user.mri(app)))
-
-    def disable(self, app: App, tenant: str, *, disabled: bool = True) -> None:
-        (self._disabled.add if disabled else self._disabled.discard)((app.id, tenant))
+    def block(self, app: App, user: User) -> None:
+        self._blocked.add((app.id, user.mri(app)))
 
     def consent(self, app: App, team: Team) -> None:
         """Lets the app read every message in the team (ChannelMessage.Read.Group)."""
@@ -214,8 +210,6 @@ class Directory:
 
     def require_roster(self, app: App, place: Conversation) -> None:
         """Refuses an app that may not act there, with the code of Teams."""
-        if (app.id, place.tenant) in self._disabled:
-            raise Refused(403, "BotDisabledByAdmin", "The bot is disabled by the tenant's administrator.")
         if place.user is not None and (app.id, place.user.mri(app)) in self._blocked:
             raise Refused(403, "ConversationBlockedByUser", "User blocked the conversation with the bot.")
         present = (

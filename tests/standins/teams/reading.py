@@ -84,7 +84,7 @@ def _answered(item: Json, answers: dict[str, object]) -> tuple[str, object]:
     if item.get("isRequired") and value in (None, ""):
         raise ValueError(f"{item.get('label')!r} is required: {item.get('errorMessage')}")
     _within(item, value)
-    if value is None and item["type"] in ("Input.Text", "Input.Date", "Input.Time"):
+    if value is None and item["type"] == "Input.Text":
         value = ""
     return name, value
 

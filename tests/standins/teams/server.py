@@ -1,7 +1,6 @@
 """The HTTP server with all endpoints of the stand-in, its counters and faults, in a separate thread."""
 
 import asyncio
-import json
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager, ExitStack
@@ -108,7 +107,7 @@ class Server:
         except Refused as refused:
             return self._refusal(call, refused)
         call.status = status
-        return _json(status, body)
+        return web.json_response(body, status=status)
 
     def _refusal(self, call: Call, refused: Refused, *, injected: bool = False) -> web.Response:
         call.status, call.code = refused.status, refused.code
@@ -121,19 +120,7 @@ class Server:
             else {"error": {"code": refused.code, "message": refused.message}}
         )
         headers = {} if refused.retry_after is None else {"Retry-After": str(-int(-refused.retry_after // 1))}
-        return _json(refused.status, body, headers)
-
-
-def _json(status: int, body: object, headers: dict[str, str] | None = None) -> web.Response:
-    if body is None:
-        return web.Response(status=status, headers=headers)
-    return web.Response(
-        status=status,
-        headers=headers,
-        body=json.dumps(body).encode(),
-        content_type="application/json",
-        charset="utf-8",
-    )
+        return web.json_response(body, status=refused.status, headers=headers)
 
 
 def _as_refusal(fault: Fault) -> Refused:

@@ -78,6 +78,13 @@ class Shapes:
             "timezone": user.timezone,
         }
 
+    def _act(self, user: User, place: Conversation, thread: str | None, now: datetime) -> Json:
+        """The common part of everything that a person's client sends."""
+        return self._base(user, place, thread, now) | {
+            "locale": user.locale,
+            "entities": [self._client_info(user)],
+        }
+
     def message(
         self,
         user: User,
@@ -89,9 +96,7 @@ class Shapes:
         mentioning: tuple[User, ...] = (),
         to_bot: bool = True,
     ) -> Json:
-        """A typed text. In a channel it starts with a mention of the bot if it is `to_bot`. `@Name`
-        mentions the given people.
-        """
+        """A typed text in which `@Name` mentions people. With `to_bot` it mentions the bot in a channel."""
         names = [self.app.name] if place.channel is not None and to_bot else []
         people = [(self.app.mri, self.app.name)] * len(names)
         people += [(other.mri(self.app), other.name) for other in mentioning]
@@ -144,12 +149,10 @@ class Shapes:
             "source": {"name": "message"},
             "legacy": {"replyToId": shown.id},
         }
-        return self._base(user, shown.place, shown.thread, now) | {
+        return self._act(user, shown.place, shown.thread, now) | {
             "type": "message",
             "id": self.log.new_id(),
-            "locale": user.locale,
             "channelData": data,
-            "entities": [self._client_info(user)],
             "replyToId": shown.id,
             "value": value,
         }
@@ -157,13 +160,11 @@ class Shapes:
     def invoke(self, user: User, shown: Message, name: str, value: Json, now: datetime) -> Json:
         """A press that waits for its answer."""
         data = self._channel_data(shown.place) | {"source": {"name": "message"}}
-        return self._base(user, shown.place, shown.thread, now) | {
+        return self._act(user, shown.place, shown.thread, now) | {
             "type": "invoke",
             "name": name,
             "id": f"f:{uuid.uuid4()}",
-            "locale": user.locale,
             "channelData": data,
-            "entities": [self._client_info(user)],
             "replyToId": shown.id,
             "value": value,
         }
@@ -173,13 +174,11 @@ class Shapes:
     ) -> Json:
         """An invoke of the message extension, which answers no message of the bot."""
         source = {"source": {"name": value.get("commandContext", "compose")}}
-        return self._base(user, place, thread, now) | {
+        return self._act(user, place, thread, now) | {
             "type": "invoke",
             "name": f"composeExtension/{name}",
             "id": f"f:{uuid.uuid4()}",
-            "locale": user.locale,
             "channelData": self._channel_data(place) | source,
-            "entities": [self._client_info(user)],
             "value": value,
         }
 
@@ -210,12 +209,10 @@ class Shapes:
 
     def installed(self, user: User, place: Conversation, now: datetime, action: str) -> Json:
         """An installationUpdate with the action `add` or `remove`."""
-        return self._base(user, place, None, now) | {
+        return self._act(user, place, None, now) | {
             "type": "installationUpdate",
             "action": action,
             "id": f"f:{uuid.uuid4()}",
-            "locale": user.locale,
-            "entities": [self._client_info(user)],
             "channelData": self._event_data(place),
         }
 
