@@ -7,17 +7,12 @@ from collections.abc import Sequence
 
 import pytest
 
-from tests.scenarios.people import Person, await_result, counted, open_motion
+from tests.scenarios.people import Person, counted, open_motion
 from tests.scenarios.town import Town
 
 pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
 COMMUNITY = "standards"
-
-
-def _result(stage: Town, number: int, *, days: float = 0) -> str:
-    stage.later(days=days, hours=1)
-    return await_result(stage.secretary, number, "Closed")
 
 
 def _cast(number: int, people: Sequence[Person], *choices: str) -> None:
@@ -44,7 +39,7 @@ def test_a_confidential_approval_shows_how_many_and_never_who(
     assert "est enregistré" in francophone.says(f"voter {number} Dara")
     assert "is in." in typist.says(f"vote {number} C")
 
-    result = _result(stage, number, days=7)
+    result = stage.await_closing(number, days=7)
 
     assert "Chosen, in this order: Bo, Cleo." in result
     assert "5 of 9 voted." in result
@@ -63,9 +58,9 @@ def test_three_to_one_meets_at_least_three_quarters_and_is_not_more(
     for number in (enough, stricter):
         _cast(number, formats_group, *["yes"] * 6, *["no"] * 2)
 
-    assert "Rejected. 6 for, 2 against" in _result(stage, stricter, days=7)
+    assert "Rejected. 6 for, 2 against" in stage.await_closing(stricter, days=7)
 
-    passed = _result(stage, enough)
+    passed = stage.await_closing(enough)
     assert "Passed. 6 for, 2 against" in passed
     assert "For: 6 of 8 (75.00%), counting the votes for and against. Needed: at least 3/4." in passed
     assert "Quorum reached (3)." in passed
@@ -75,7 +70,7 @@ def test_an_abstention_spoils_unanimity_of_all_ballots(stage: Town, formats_grou
     number = open_motion(stage.secretary, "formats “All of us?” as unanimity")
     _cast(number, formats_group, "yes", "yes", "yes", "yes", "yes", "abstain")
 
-    result = _result(stage, number, days=7)
+    result = stage.await_closing(number, days=7)
 
     assert "Rejected. 5 for, 0 against, 1 abstained." in result
     assert "Needed: all of them" in result
@@ -95,9 +90,9 @@ def test_of_seven_seats_four_pass_and_abstainers_count_for_the_quorum_only(stage
     _cast(failing, board, "yes", "yes", "yes", "abstain", "abstain", "abstain", "abstain")
     _cast(short, board, "yes", "yes", "yes")
 
-    assert "Too few votes: nothing is decided." in _result(stage, short, days=3)
+    assert "Too few votes: nothing is decided." in stage.await_closing(short, days=3)
 
-    passed, failed = (_result(stage, number) for number in (passing, failing))
+    passed, failed = (stage.await_closing(number) for number in (passing, failing))
     assert "Passed. 4 for, 3 against" in passed
     assert "For: 4 of 7 (57.14%), counting all who can vote" in passed
     assert "Rejected. 3 for, 0 against, 4 abstained." in failed

@@ -8,7 +8,7 @@ import pytest
 
 from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import AddPeople, Person, await_result, counted, open_motion, told
+from tests.scenarios.people import AddPeople, Person, counted, open_motion, told
 from tests.scenarios.town import CHANNEL, PLATFORMS, Town
 
 pytestmark = pytest.mark.lab
@@ -18,11 +18,6 @@ COMMUNITY = "steering"
 def _opens(stage: Town, motion: str) -> int:
     """Lets the secretary open a vote; returns its number."""
     return open_motion(stage.secretary, f"maintainers {motion}")
-
-
-def _result(stage: Town, number: int, *, days: float = 0) -> str:
-    stage.later(days=days, hours=1)
-    return await_result(stage.secretary, number, "Closed")
 
 
 def test_a_candidate_of_whom_most_have_no_opinion_is_compared_with_nobody_by_them(
@@ -44,11 +39,11 @@ def test_a_candidate_of_whom_most_have_no_opinion_is_compared_with_nobody_by_the
     for number in (known, unknown):
         assert "Cleo > Ana > Bo" in third.says(f"vote {number} C > A > B")
 
-    result = _result(stage, known, days=14)
+    result = stage.await_closing(known, days=14)
     assert "Chosen: Cleo." in result
     assert "3 of 3 voted." in result
     assert re.search(r"Preferred to.* C.* A.* B", result), result
-    assert "Chosen: Ana." in _result(stage, unknown)
+    assert "Chosen: Ana." in stage.await_closing(unknown)
 
 
 def _places(number: int, **places: str) -> dict[str, str]:
@@ -77,10 +72,10 @@ def test_a_press_against_asks_for_the_reason_of_the_veto(
     assert counted(critic.says(f"vote {mended} no because it is early"), "No")
     assert counted(critic.says(f"vote {mended} yes"), "Yes")
 
-    result = _result(stage, vetoed, days=3)
+    result = stage.await_closing(vetoed, days=3)
     assert "Rejected. 3 for, 1 against" in result
     assert f"Veto of {critic.name}: “It breaks every release”" in result
-    assert "Passed. 4 for, 0 against" in _result(stage, mended)
+    assert "Passed. 4 for, 0 against" in stage.await_closing(mended)
 
 
 def test_fewer_than_the_minimum_for_do_not_pass(stage: Town, add_maintainers: AddPeople) -> None:
@@ -90,7 +85,7 @@ def test_fewer_than_the_minimum_for_do_not_pass(stage: Town, add_maintainers: Ad
         person.says(f"vote {number} yes")
     assert counted(people[2].says(f"vote {number} abstain"), "Abstain")
 
-    result = _result(stage, number, days=3)
+    result = stage.await_closing(number, days=3)
 
     assert "Rejected. 2 for, 0 against, 1 abstained." in result
     assert "For: 2; needed: at least 3." in result
@@ -116,7 +111,7 @@ def test_two_thirds_of_all_with_at_most_a_quarter_against(
     stage.later(days=7)
 
     for (yes, no), outcome in outcomes.items():
-        result = _result(stage, votes[yes, no])
+        result = stage.await_closing(votes[yes, no])
         assert f"{outcome} {yes} for, {no} against" in result
         assert f"For: {yes} of {roll}" in result
         assert f"Against: {no} of {roll} who can vote" in result
@@ -176,7 +171,7 @@ def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, add_ma
         assert f"You voted {choice}" in answer
     until(lambda: re.search(r"Spaces\W+2.*Tabs\W+1", notice()) and "3 of 3 have voted" in notice())
 
-    result = _result(stage, number, days=1)
+    result = stage.await_closing(number, days=1)
     assert f"Result of straw poll {number}" in result
     assert "Straw poll, nothing is decided. Ahead: Spaces. 3 of 3 voted." in result
 

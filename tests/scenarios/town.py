@@ -19,7 +19,7 @@ from tests.rigs.finding import code_in, find_in
 from tests.rigs.server import ROOT, Server
 from tests.rigs.waiting import PATIENCE, until
 from tests.scenarios.names import FAMILIES, MINISTRIES, ORGANISATIONS, PEOPLE
-from tests.scenarios.people import Person, tidy
+from tests.scenarios.people import Person, await_result, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.waiting import until_done
@@ -176,6 +176,11 @@ class Town:
         clerk.says(f"motion {group} “{question}” {among} closes {closes}")
         opened = clerk.presses("Open the vote", question)
         return int(opened.partition("Vote ")[2].partition(" is open")[0])
+
+    def await_closing(self, number: int, *, days: float = 0) -> str:
+        """Lets these days and an hour pass, and returns the vote's result."""
+        self.later(days=days, hours=1)
+        return await_result(self.secretary, number, "Closed")
 
     def read_channel(self, channel: str = CHANNEL) -> list[str]:
         """The texts in a channel of Slack, oldest first."""

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import hashlib
-import hmac
 import json
 import time
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
@@ -30,6 +28,7 @@ from tests.adapters.blocking import BlockingMessenger
 from tests.rigs.background import in_background, serve_asgi
 from tests.rigs.waiting import PATIENCE, until
 from tests.standins.slack import USUAL_SCOPES, Client, FakeSlack
+from tests.standins.slack.delivery import signed
 
 CANARY = "canaryword"
 """A member's word, which must not appear in any log."""
@@ -148,14 +147,8 @@ class Routed:
 
 
 def signed_headers(body: bytes, kind: str, secret: str = SECRET, at: float | None = None) -> dict[str, str]:
-    stamp = str(int(time.time() if at is None else at))
-    proof = hmac.new(secret.encode(), f"v0:{stamp}:".encode() + body, hashlib.sha256).hexdigest()
-    return {
-        "content-type": kind,
-        "content-length": str(len(body)),
-        "x-slack-request-timestamp": stamp,
-        "x-slack-signature": f"v0={proof}",
-    }
+    length = {"content-length": str(len(body))}
+    return dict(signed(secret, body, kind, time.time() if at is None else at, length).headers)
 
 
 def form_of(payload: Any) -> bytes:

@@ -44,6 +44,11 @@ def _notice(here: Scene, channel: str = "C1", view: Card = VOTE) -> Message:
     return notice
 
 
+def _await_private(here: Scene, user: str) -> Message:
+    """The newest message that only this person sees, as soon as there is one."""
+    return until(lambda: here.slack.ephemerals("T1", user))[-1]
+
+
 def test_a_press_on_a_notice_is_dispatched_and_answered_privately(here: Scene) -> None:
     notice = _notice(here)
     delivery = here.people.press("UBOB", notice, "Yes", action_ts="1810306800.000123")
@@ -54,8 +59,7 @@ def test_a_press_on_a_notice_is_dispatched_and_answered_privately(here: Scene) -
     assert request.conversation == ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
     assert request.clicked_at == datetime(2027, 5, 14, 15, 0, 0, 123, tzinfo=UTC)
     assert request.hints == Hints()
-    until(lambda: here.slack.ephemerals("T1", "UBOB"))
-    assert "Your vote is in." in here.slack.text_of(here.slack.ephemerals("T1", "UBOB")[-1])
+    assert "Your vote is in." in here.slack.text_of(_await_private(here, "UBOB"))
     assert len(here.slack.messages("T1", "C1")) == 1
     assert here.slack.messages("T1", "C1")[0].versions == notice.versions
     assert (
@@ -273,8 +277,7 @@ def test_where_the_modal_does_not_open_a_button_tries_again(here: Scene) -> None
     here.slack.fail("views.open", error="expired_trigger_id")
     here.core.replies["motion"] = Reply(FORM)
     here.people.command("UANN", "/wg", "motion water", channel="C1")
-    until(lambda: here.slack.ephemerals("T1", "UANN"))
-    here.people.press("UANN", here.slack.ephemerals("T1", "UANN")[-1], "Open the form")
+    here.people.press("UANN", _await_private(here, "UANN"), "Open the form")
     assert (here.core.last.command, here.core.last.args.tokens) == ("motion", ("water",))
     until(lambda: here.slack.modals("T1", "UANN"))
 
@@ -292,13 +295,11 @@ def test_the_home_tab_is_the_start(here: Scene) -> None:
 def test_a_press_on_the_home_tab_answers_in_a_modal_and_the_tab_stays_true(here: Scene) -> None:
     here.core.replies["home"] = Reply(card("Start", Actions((Button("Join", "join", ("water",)),))))
     here.people.open_home("UANN")
-    until(lambda: here.slack.home("T1", "UANN"))
+    home = until(lambda: here.slack.home("T1", "UANN"))
     here.core.replies["join"] = Reply(
         card("You have joined", Actions((Button("Leave", "leave", ("water",)),)))
     )
     here.core.replies["home"] = Reply(card("Start, with Water"))
-    home = here.slack.home("T1", "UANN")
-    assert home is not None
     here.people.press("UANN", home, "Join")
     until(lambda: here.slack.modals("T1", "UANN"))
     until(lambda: "with Water" in here.slack.text_of(here.slack.home("T1", "UANN")))
@@ -311,9 +312,7 @@ def test_a_press_on_the_home_tab_answers_in_a_modal_and_the_tab_stays_true(here:
 def test_a_form_on_the_home_tab_is_a_button_that_opens_it(here: Scene) -> None:
     here.core.replies["home"] = Reply(FORM)
     here.people.open_home("UANN")
-    until(lambda: here.slack.home("T1", "UANN"))
-    home = here.slack.home("T1", "UANN")
-    assert home is not None
+    home = until(lambda: here.slack.home("T1", "UANN"))
     here.people.press("UANN", home, "Open the form")
     until(lambda: here.slack.modals("T1", "UANN"))
 
@@ -322,7 +321,7 @@ def test_a_mention_is_answered_to_its_writer_alone(here: Scene) -> None:
     assert here.people.mention("UANN", "C1", "Help vote").ok
     assert (here.core.last.command, here.core.last.args.tokens) == ("help", ("vote",))
     assert here.core.last.conversation.id == "C1"
-    until(lambda: here.slack.ephemerals("T1", "UANN"))
+    _await_private(here, "UANN")
 
 
 def test_people_mentioned_beside_the_bot_come_with_their_names(here: Scene) -> None:
@@ -340,9 +339,7 @@ def test_nobody_is_shown_by_an_id_whom_slack_does_not_name(here: Scene) -> None:
 
 
 def test_a_form_brings_emoji_as_pictures(here: Scene) -> None:
-    here.core.replies["motion"] = Reply(FORM)
-    here.people.command("UANN", "/wg", "motion", channel="C1")
-    until(lambda: here.slack.modals("T1", "UANN"))
+    _open_form(here)
     here.people.submit("UANN", values={"Question": "More :truck:?", "Profile": "third"})
 
     assert here.core.last.args.fields["question"] == "More 🚚?"
@@ -357,8 +354,7 @@ def test_a_public_answer_to_a_mention_is_posted(here: Scene) -> None:
 def test_a_form_asked_for_by_mention_is_a_button_that_opens_it(here: Scene) -> None:
     here.core.replies["motion"] = Reply(FORM)
     here.people.mention("UANN", "C1", "motion water")
-    until(lambda: here.slack.ephemerals("T1", "UANN"))
-    here.people.press("UANN", here.slack.ephemerals("T1", "UANN")[-1], "Open the form")
+    here.people.press("UANN", _await_private(here, "UANN"), "Open the form")
     until(lambda: here.slack.modals("T1", "UANN"))
     assert here.core.last.args.tokens == ("water",)
 
@@ -384,9 +380,9 @@ def _keep_busy(here: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_a_press_that_takes_long_is_answered_once_it_is_stored(
     here: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    _notice(here)
+    notice = _notice(here)
     _keep_busy(here, monkeypatch)
-    assert here.people.press("UBOB", here.slack.messages("T1", "C1")[0], "Yes").ok
+    assert here.people.press("UBOB", notice, "Yes").ok
     (note,) = here.slack.ephemerals("T1", "UBOB")
     assert "I am saving this" in here.slack.text_of(note)
 
@@ -404,10 +400,10 @@ def test_whoever_waited_in_vain_reads_that_nothing_was_saved(
     here: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("adapters.chat.background.LONGEST_TRY", 0)
-    _notice(here)
+    notice = _notice(here)
     _keep_busy(here, monkeypatch)
     here.core.replies["vote"] = Overloaded()
-    assert here.people.press("UBOB", here.slack.messages("T1", "C1")[0], "Yes").ok
+    assert here.people.press("UBOB", notice, "Yes").ok
     here.core.waits = False
     until(lambda: len(here.slack.ephemerals("T1", "UBOB")) == 2)
     assert "I could not save this" in here.slack.text_of(here.slack.ephemerals("T1", "UBOB")[-1])
@@ -424,7 +420,7 @@ def test_a_command_and_a_form_that_take_long_are_answered_later(
     assert (answer := here.people.command("UANN", "/wg", "help")).ok
     assert answer.body == b""
     here.core.waits = False
-    until(lambda: here.slack.ephemerals("T1", "UANN"))
+    _await_private(here, "UANN")
     until(lambda: "Your vote is in." in here.slack.text_of(here.slack.modals("T1", "UANN")[-1]))
 
 
@@ -441,7 +437,7 @@ def test_an_answer_to_typed_words_is_sent_again_after_a_failure_that_passes(
 ) -> None:
     here.slack.fail("chat.postEphemeral", **fault)
     here.people.mention("UANN", "C1", "vote 12 yes")
-    until(lambda: here.slack.ephemerals("T1", "UANN"))
+    _await_private(here, "UANN")
 
 
 def test_whoever_asks_too_often_is_told_to_wait() -> None:
@@ -467,17 +463,17 @@ def test_two_connections_of_one_workspace_are_a_mistake() -> None:
 
 
 def test_a_private_answer_is_tried_again_after_a_failure_that_passes(here: Scene) -> None:
-    _notice(here)
+    notice = _notice(here)
     here.slack.fail("response_url", status=503)
-    here.people.press("UBOB", here.slack.messages("T1", "C1")[0], "Yes")
-    until(lambda: here.slack.ephemerals("T1", "UBOB"))
+    here.people.press("UBOB", notice, "Yes")
+    _await_private(here, "UBOB")
 
 
 def test_what_is_under_way_is_finished_before_the_end() -> None:
     with scene() as here:
-        _notice(here)
+        notice = _notice(here)
         here.slack.fail("response_url", hang=0.3, accept=True)
-        here.people.press("UBOB", here.slack.messages("T1", "C1")[0], "Yes")
+        here.people.press("UBOB", notice, "Yes")
     assert here.slack.ephemerals("T1", "UBOB")
 
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator, Coroutine, Iterator
-from contextlib import AbstractContextManager, asynccontextmanager, contextmanager
+from contextlib import AbstractContextManager, asynccontextmanager, closing, contextmanager
 from dataclasses import dataclass
+from http.client import HTTPConnection
 from typing import Any, TypeVar
+from urllib.parse import urlsplit
 
 import aiohttp
 
@@ -19,6 +21,7 @@ from bot.sending.buckets import Rate
 from bot.views import Card, Text
 from tests.adapters.slack.rig import Core, now, speeches
 from tests.rigs.background import in_background, run_on, serve_asgi
+from tests.rigs.waiting import PATIENCE
 from tests.standins.teams import App, Channel, FakeTeams, User
 
 T = TypeVar("T")
@@ -80,6 +83,9 @@ class Bot:
     def run(self, work: Coroutine[Any, Any, T]) -> T:
         """Runs a coroutine on the adapter's event loop."""
         return run_on(self.loop, work)
+
+    def connect(self) -> closing[HTTPConnection]:
+        return closing(HTTPConnection(urlsplit(self.url).netloc, timeout=PATIENCE))
 
 
 def teams_bot(

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import http.client
 import json
 import logging
 import re
 from collections.abc import Iterator
 from typing import Any
-from urllib.parse import urlsplit
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -20,7 +18,6 @@ from bot.ports import Overloaded
 from bot.requests import Reply, Request
 from bot.sending.buckets import Rate
 from tests.adapters.teams.rig import UNLIMITED, Bot, said, teams_bot
-from tests.rigs.waiting import PATIENCE
 from tests.standins.teams import ABSENT, FakeTeams
 from tests.standins.teams.shapes import overridden
 
@@ -35,20 +32,13 @@ def _post(
     bot: Bot, body: bytes | dict[str, Any], headers: dict[str, str] | None = None, method: str = "POST"
 ) -> tuple[int, dict[str, str], Any]:
     sent = JSON | {"Authorization": _authorise(bot.fake)} | (headers or {})
-    peer = http.client.HTTPConnection(urlsplit(bot.url).netloc, timeout=PATIENCE)
-    try:
+    with bot.connect() as peer:
         peer.request(
             method, "/api/messages", body if isinstance(body, bytes) else json.dumps(body).encode(), sent
         )
         response = peer.getresponse()
-        content = response.read()
-        return (
-            response.status,
-            {k.lower(): v for k, v in response.getheaders()},
-            json.loads(content or b"null"),
-        )
-    finally:
-        peer.close()
+        answered = {name.lower(): value for name, value in response.getheaders()}
+        return response.status, answered, json.loads(response.read() or b"null")
 
 
 def _press(bot: Bot, changes: dict[str, Any] | None = None) -> tuple[int, dict[str, str], Any]:
@@ -222,10 +212,9 @@ def test_a_large_body_is_refused_whatever_its_length_claims(idle_bot: Bot) -> No
     def chunks() -> Iterator[bytes]:
         yield from [b" " * 65536] * 8
 
-    peer = http.client.HTTPConnection(urlsplit(idle_bot.url).netloc, timeout=PATIENCE)
-    peer.request("POST", "/", chunks(), {"Authorization": _authorise(idle_bot.fake)}, encode_chunked=True)
-    assert peer.getresponse().status == 413
-    peer.close()
+    with idle_bot.connect() as peer:
+        peer.request("POST", "/", chunks(), {"Authorization": _authorise(idle_bot.fake)}, encode_chunked=True)
+        assert peer.getresponse().status == 413
 
 
 def test_no_token_is_refused_before_the_body_is_read(idle_bot: Bot) -> None:
@@ -236,14 +225,13 @@ def test_no_token_is_refused_before_the_body_is_read(idle_bot: Bot) -> None:
 
 
 def test_two_authorization_headers_are_refused(idle_bot: Bot) -> None:
-    peer = http.client.HTTPConnection(urlsplit(idle_bot.url).netloc, timeout=PATIENCE)
-    peer.putrequest("POST", "/api/messages")
-    for _ in range(2):
-        peer.putheader("Authorization", _authorise(idle_bot.fake))
-    peer.putheader("Content-Length", "2")
-    peer.endheaders(b"{}")
-    assert peer.getresponse().status == 401
-    peer.close()
+    with idle_bot.connect() as peer:
+        peer.putrequest("POST", "/api/messages")
+        for _ in range(2):
+            peer.putheader("Authorization", _authorise(idle_bot.fake))
+        peer.putheader("Content-Length", "2")
+        peer.endheaders(b"{}")
+        assert peer.getresponse().status == 401
 
 
 def test_only_post_is_offered(idle_bot: Bot) -> None:

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import http.client
 from collections.abc import Awaitable, Callable
 from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from typing import Any
-from urllib.parse import urlsplit
 
 import aiohttp
 import pytest
@@ -19,17 +17,14 @@ from adapters.teams import TeamsConnection
 from adapters.teams.tokens import FETCH_TIMEOUT, Tokens, Unauthorised
 from tests.adapters.teams.rig import Bot, connection
 from tests.rigs.hand import Hand
-from tests.rigs.waiting import PATIENCE, comes
+from tests.rigs.waiting import comes
 from tests.standins.teams import ALWAYS, TOKEN_CASES, FakeTeams, TokenCase
 
 
 def _status(bot: Bot, headers: dict[str, str], body: bytes) -> int:
-    peer = http.client.HTTPConnection(urlsplit(bot.url).netloc, timeout=PATIENCE)
-    try:
+    with bot.connect() as peer:
         peer.request("POST", "/api/messages", body, headers)
         return peer.getresponse().status
-    finally:
-        peer.close()
 
 
 @pytest.mark.parametrize("case", TOKEN_CASES, ids=lambda case: case.name)
