@@ -59,8 +59,9 @@ def clean_log(caplog: pytest.LogCaptureFixture) -> Iterator[None]:
     for logger in (None, "slack_sdk", "slack_bolt"):
         caplog.set_level(logging.DEBUG, logger)
     yield
-    assert CANARY not in caplog.text
-    assert "Traceback" not in caplog.text
+    log = "\n".join(map(caplog.handler.format, caplog.get_records("call")))  # `caplog.text` is empty by now
+    assert CANARY not in log
+    assert "Traceback" not in log
 
 
 @pytest.fixture(scope="module")
