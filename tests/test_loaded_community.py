@@ -10,7 +10,6 @@ from adapters import community
 from adapters.program.maintenance import find_replaced_setting
 from adapters.program.settings import Settings
 from adapters.program.startup import load_named_community
-from bot.domain.people.people import Member
 from bot.facts.prompts import tell
 from bot.groups.prompts import UPDATE
 from bot.people import founding
@@ -36,12 +35,9 @@ def test_a_community_that_an_operator_loads_stays_until_the_settings_name_anothe
     assert office.do(lambda tx: start(tx, Settings(community="manifest/communities/logistics.yaml"))) == ""
 
 
-@pytest.fixture
-def clerk(office: Office) -> Member:
-    return office.member("clerk", "secretary")
+def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Office) -> None:
+    clerk = office.member("clerk", "secretary")
 
-
-def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Office, clerk: Member) -> None:
     def leave_out(tx: Transaction) -> None:
         gone = next(group for group in tx.groups.all() if group.slug == "procurement")
         tell(tx, "late", UPDATE, gone.id, [clerk.id])
@@ -54,9 +50,9 @@ def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Off
         assert "I could not do this" not in office.says("clerk", page), page
 
 
-def test_a_broken_part_takes_no_page_with_it(
-    office: Office, clerk: Member, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_broken_part_takes_no_page_with_it(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    clerk = office.member("clerk", "secretary")
+
     def fail(*_: object) -> None:
         raise RuntimeError(clerk.name)
 

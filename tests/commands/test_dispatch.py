@@ -18,13 +18,9 @@ from bot.requests import Args, Reply, split_command
 from bot.service.dispatch import Dispatcher
 from tests.rigs.office import REGISTRY, WORDS, Office
 
+pytestmark = pytest.mark.usefixtures("ana")
+
 ANSWER = Param("answer", Takes.WORD, "Answer", optional=True)
-
-
-@pytest.fixture
-def office(office: Office) -> Office:
-    office.member("Ana")
-    return office
 
 
 def press(

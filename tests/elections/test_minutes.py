@@ -2,27 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import closing
-from pathlib import Path
-
-import pytest
-
 from bot.domain.meetings.minutes import Part
 from bot.meetings.cards import minutes_parts, minutes_persons
 from bot.requests import Reply, encode_reply
 from bot.views import Card, Element
-from tests.elections.electing import Harbour
+from tests.elections.electing import Founded, Harbour
 from tests.meetings.noting import read
 from tests.rigs.office import WORDS
 
 NAMES = {"a": "Aline", "b": "Bruno", "c": "Clara", "d": "Dario", "e": "Emil"}
-
-
-@pytest.fixture
-def harbour(tmp_path: Path) -> Iterator[Harbour]:
-    with closing(Harbour(tmp_path, "abcde")) as made:
-        yield made
 
 
 def part(harbour: Harbour) -> Card:
@@ -45,7 +33,8 @@ def renamed(harbour: Harbour) -> None:
     harbour.do(lambda tx: [tx.people.set(tx.people.find_by_name(k)[0].id, name=v) for k, v in NAMES.items()])
 
 
-def test_a_count_is_kept_whole_and_without_a_name(harbour: Harbour) -> None:
+def test_a_count_is_kept_whole_and_without_a_name(founded: Founded) -> None:
+    harbour = founded("abcde")
     renamed(harbour)
     election = harbour.call("pilot until “in 2d” as plain")
     harbour.stand(election, "a", "b", "c")
@@ -74,7 +63,8 @@ def test_a_count_is_kept_whole_and_without_a_name(harbour: Harbour) -> None:
     assert "Quota: 3" in public
 
 
-def test_candidates_who_are_elected_without_a_vote_are_there_too(harbour: Harbour) -> None:
+def test_candidates_who_are_elected_without_a_vote_are_there_too(founded: Founded) -> None:
+    harbour = founded("abcde")
     renamed(harbour)
     election = harbour.call("crew until “in 2d” as plain")
     harbour.stand(election, "b", "a")
@@ -88,7 +78,8 @@ def test_candidates_who_are_elected_without_a_vote_are_there_too(harbour: Harbou
     )
 
 
-def test_whoever_is_confirmed_by_a_vote_is_no_name_in_its_question(harbour: Harbour) -> None:
+def test_whoever_is_confirmed_by_a_vote_is_no_name_in_its_question(founded: Founded) -> None:
+    harbour = founded("abcde")
     renamed(harbour)
     election = harbour.call("keeper until “in 2d” as confirmed")
     harbour.stand(election, "a")

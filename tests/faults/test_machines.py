@@ -3,52 +3,20 @@
 from __future__ import annotations
 
 import asyncio
-import os
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from tests.faults.failover import Pair, fail_over, replicas
 from tests.faults.outages import suffer
-from tests.faults.pressing import FOLLOWS, Crowd, crowd, founded
+from tests.faults.pressing import FOLLOWS, Crowd, crowd
 from tests.faults.restarts import restarts
 from tests.faults.rolling import held, roll
-from tests.rigs.cluster import Cluster, Node, cluster
-from tests.rigs.databases import NoPostgres
+from tests.rigs.cluster import Cluster, Node
 from tests.rigs.newer import REVISION
 from tests.rigs.server import Server
 
 pytestmark = pytest.mark.lab
-
-
-@pytest.fixture(scope="module")
-def machines() -> Iterator[Cluster]:
-    """Durable PostgreSQL servers. Without PostgreSQL the tests are skipped, but fail in CI."""
-    try:
-        with cluster() as made:
-            yield made
-    except NoPostgres as reason:
-        if os.environ.get("CI") == "true":
-            raise
-        pytest.skip(str(reason))
-
-
-@pytest.fixture(scope="module")
-def founding(
-    machines: Cluster, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[tuple[Node, Crowd, str]]:
-    """A stopped server to copy, its voters and the name of the database."""
-    node = machines.node()
-    with founded(node, tmp_path_factory.mktemp("crowd"), voters=100, votes=10) as (voting, database):
-        yield node, voting, database
-
-
-@pytest.fixture
-def voting(founding: tuple[Node, Crowd, str]) -> Crowd:
-    """The voters before their first press."""
-    founding[1].begin()
-    return founding[1]
 
 
 def test_replicas_restart_one_by_one_and_into_the_next_version_and_the_database_after_them(

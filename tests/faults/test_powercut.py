@@ -2,29 +2,18 @@
 
 from __future__ import annotations
 
-import os
-import sys
 from dataclasses import replace
 
 import pytest
 
-from tests.faults import tracing
-from tests.faults.powercut import LOADS, contents
-from tests.faults.recording import Recording, recorded
+from tests.faults.powercut import contents
+from tests.faults.recording import Recording
 from tests.faults.replaying import replay
 from tests.faults.tracing import Ended, Sync
 
 STATES = 200
 
 pytestmark = pytest.mark.lab
-
-
-@pytest.fixture(scope="module")
-def recording(tmp_path_factory: pytest.TempPathFactory) -> Recording:
-    if not (sys.platform.startswith("linux") and tracing.available()):
-        assert os.environ.get("CI") != "true", "strace is missing"
-        pytest.skip("no strace here: power cuts were not replayed")
-    return recorded(tmp_path_factory.mktemp("powercut"), LOADS["short"])
 
 
 def test_no_power_cut_corrupts_the_database_or_loses_what_was_acknowledged(recording: Recording) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import random
 import sqlite3
 from collections import Counter
@@ -17,19 +16,15 @@ import pytest
 from bot.domain.people.people import IdentityKey, Platform
 from tests.faults.media import Reader, Taken
 from tests.faults.reminders import Report, Scene, run
-from tests.rigs.databases import NoPostgres
+from tests.rigs.skipping import needs_postgres
 
 pytestmark = pytest.mark.lab
 
 
 @pytest.mark.parametrize("database", ["sqlite", "postgres"])
 def test_no_reminder_is_lost_and_none_comes_twice_unmarked(database: str, tmp_path: Path) -> None:
-    try:
+    with needs_postgres():
         report = run(1, 120, database, tmp_path)
-    except NoPostgres as reason:
-        if os.environ.get("CI") == "true":
-            raise
-        pytest.skip(str(reason))
 
     # A few seconds may pass without a kill. Only a long run must have one.
     assert [line for line in report.violations if not line.startswith("vacuous")] == []

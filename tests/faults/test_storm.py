@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import os
 from itertools import dropwhile
 
 import pytest
 
 from tests.faults.storm import Report, laboratory
-from tests.rigs.databases import NoPostgres
+from tests.rigs.skipping import needs_postgres
 
 pytestmark = pytest.mark.lab
 
@@ -18,14 +17,9 @@ RUNS = 3
 
 @pytest.mark.parametrize("database", ["sqlite", "postgres"])
 def test_no_promise_is_broken_by_a_storm(database: str) -> None:
-    try:
-        with laboratory(database) as made:
-            reports = (made.run(seed) for seed in range(1, RUNS + 1))
-            report = next(dropwhile(_too_calm, reports), None)
-    except NoPostgres as reason:
-        if os.environ.get("CI") == "true":
-            raise
-        pytest.skip(str(reason))
+    with needs_postgres(), laboratory(database) as made:
+        reports = (made.run(seed) for seed in range(1, RUNS + 1))
+        report = next(dropwhile(_too_calm, reports), None)
     assert report, f"in none of {RUNS} runs happened enough"
     assert not report.violations, "\n".join((*report.violations, *map(str, report.blows)))
 

@@ -7,6 +7,7 @@ from bot.people import founding
 from bot.ports import Transaction
 from bot.views import Card
 from tests.rigs.outgoing import deliver
+from tests.rigs.reading import lines
 from tests.rigs.timely import Timely
 
 
@@ -20,3 +21,12 @@ def founding_again(tx: Transaction) -> None:
     """Does the same as a start."""
     source, label = community.find("logistics")
     founding.load_community(tx, community.read_community(source, label), source)
+
+
+def pass_week(timely: Timely) -> list[tuple[str, str]]:
+    """The readers and texts of the news of the next seven days."""
+    news = []
+    for _ in range(14):
+        timely.later(hours=12)
+        news += [(name, lines(card)) for name, card in receive(timely, "news").items()]
+    return news

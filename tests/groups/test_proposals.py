@@ -11,7 +11,7 @@ from bot.domain.groups.groups import Group, GroupState
 from bot.people import founding
 from bot.ports import Transaction
 from tests.groups.steps import founding_again
-from tests.rigs.office import add_delegate, find_group
+from tests.rigs.office import find_group
 from tests.rigs.timely import Timely
 
 FORM = {
@@ -29,14 +29,6 @@ def cash(tx: Transaction) -> Group:
     return find_group(tx, "cash-and-markets")
 
 
-@pytest.fixture
-def open_to_all(timely: Timely) -> Timely:
-    """The delegates "a", "b" and "c" of three organisations, and a secretary."""
-    timely.member("clerk", "secretary")
-    timely.do(lambda tx: [add_delegate(tx, letter, f"Organisation {letter}", "ngo") for letter in "abc"])
-    return timely
-
-
 def proposed(office: Timely) -> Timely:
     assert "I have told the secretariat" in office.fills("a", "propose", FORM)
     return office
@@ -48,62 +40,62 @@ def approved(office: Timely) -> Timely:
     return office
 
 
-def test_a_delegate_fills_in_a_form_with_a_name_in_each_language(open_to_all: Timely) -> None:
-    form = open_to_all.says("a", "propose “Cash and Markets”")
+def test_a_delegate_fills_in_a_form_with_a_name_in_each_language(delegates: Timely) -> None:
+    form = delegates.says("a", "propose “Cash and Markets”")
 
     for field in ("name", "name-fr", "kind", "purpose", "objectives", "end", "deliverables"):
         assert f'"name":"{field}"' in form
     assert '"value":"Cash and Markets"' in form
-    assert "Only for: the delegate of an organisation" in open_to_all.reads("clerk", "propose Cash")
+    assert "Only for: the delegate of an organisation" in delegates.reads("clerk", "propose Cash")
 
 
-def test_a_proposed_group_is_listed_as_such_and_takes_nobody(open_to_all: Timely) -> None:
-    proposed(open_to_all)
+def test_a_proposed_group_is_listed_as_such_and_takes_nobody(delegates: Timely) -> None:
+    proposed(delegates)
 
-    assert "Cash and Markets | working group | proposed | 0" in open_to_all.reads("b", "groups")
+    assert "Cash and Markets | working group | proposed | 0" in delegates.reads("b", "groups")
     for words in ("join cash-and-markets", "join “espèces et marchés”"):
-        assert "is only proposed" in open_to_all.reads("b", words)
-    shown = open_to_all.reads("b", "mandate cash-and-markets")
+        assert "is only proposed" in delegates.reads("b", words)
+    shown = delegates.reads("b", "mandate cash-and-markets")
     assert "This is only proposed." in shown
     assert "2. Agree on a standard" in shown
-    assert "[group cash-and-markets approve]" in open_to_all.told("clerk")
-    assert "is only proposed" in open_to_all.reads("clerk", "adopt cash-and-markets under “Decision 9”")
+    assert "[group cash-and-markets approve]" in delegates.told("clerk")
+    assert "is only proposed" in delegates.reads("clerk", "adopt cash-and-markets under “Decision 9”")
 
 
-def test_approval_founds_it_with_the_mandate_that_was_proposed(open_to_all: Timely) -> None:
-    proposed(open_to_all)
-    open_to_all.later(days=40)
-    form = open_to_all.says("clerk", "group cash-and-markets approve")
+def test_approval_founds_it_with_the_mandate_that_was_proposed(delegates: Timely) -> None:
+    proposed(delegates)
+    delegates.later(days=40)
+    form = delegates.says("clerk", "group cash-and-markets approve")
     assert "Agree how to pay in cash." in form
-    assert "Only for: the secretariat" in open_to_all.reads(
+    assert "Only for: the secretariat" in delegates.reads(
         "a", "group cash-and-markets approve under “Decision 9”"
     )
 
-    open_to_all.says("clerk", "group cash-and-markets approve under “Decision 9”")
+    delegates.says("clerk", "group cash-and-markets approve under “Decision 9”")
 
-    found = open_to_all.do(cash)
-    assert (found.state, found.founded_at) == (GroupState.APPROVED, open_to_all.now)
-    mandate = open_to_all.do(lambda tx: tx.mandates.get_current(found.id))
+    found = delegates.do(cash)
+    assert (found.state, found.founded_at) == (GroupState.APPROVED, delegates.now)
+    mandate = delegates.do(lambda tx: tx.mandates.get_current(found.id))
     assert mandate is not None
     assert (mandate.version, mandate.decision) == (1, "Decision 9")
     assert mandate.charter.start.isoformat() == "2026-09-01"
-    assert open_to_all.do(lambda tx: tx.mandates.get_draft(found.id)) is None
-    assert "It is approved and can be joined." in open_to_all.told("a")
+    assert delegates.do(lambda tx: tx.mandates.get_draft(found.id)) is None
+    assert "It is approved and can be joined." in delegates.told("a")
 
 
 def test_whoever_joins_in_the_first_two_weeks_is_a_founder_and_the_third_makes_it_active(
-    open_to_all: Timely,
+    delegates: Timely,
 ) -> None:
-    approved(open_to_all)
+    approved(delegates)
     for letter, days, founder, state in (
         ("a", 14, True, "approved"),
         ("b", 1, False, "approved"),
         ("c", 0, False, "active"),
     ):
-        open_to_all.later(days=days)
-        assert "You represent" in open_to_all.reads(letter, "join cash and markets")
-        found = open_to_all.do(cash)
-        (joined,) = list(open_to_all.do(lambda tx: tx.memberships.of_group(cash(tx).id)))[-1:]
+        delegates.later(days=days)
+        assert "You represent" in delegates.reads(letter, "join cash and markets")
+        found = delegates.do(cash)
+        (joined,) = list(delegates.do(lambda tx: tx.memberships.of_group(cash(tx).id)))[-1:]
         assert (joined.founder, found.state.value) == (founder, state), letter
 
 
@@ -116,24 +108,22 @@ def test_whoever_joins_in_the_first_two_weeks_is_a_founder_and_the_third_makes_i
         {"name": "service-provision"},
     ],
 )
-def test_a_name_of_another_group_in_any_language_is_refused(
-    open_to_all: Timely, said: dict[str, str]
-) -> None:
-    before = len(open_to_all.do(lambda tx: tx.groups.all()))
+def test_a_name_of_another_group_in_any_language_is_refused(delegates: Timely, said: dict[str, str]) -> None:
+    before = len(delegates.do(lambda tx: tx.groups.all()))
 
     assert "is a name of another group already" in " ".join(
-        open_to_all.fills("a", "propose", {**FORM, **said}).split('","')
+        delegates.fills("a", "propose", {**FORM, **said}).split('","')
     )
-    assert len(open_to_all.do(lambda tx: tx.groups.all())) == before
+    assert len(delegates.do(lambda tx: tx.groups.all())) == before
 
 
-def test_a_proposal_takes_its_names_too(open_to_all: Timely) -> None:
-    proposed(open_to_all)
+def test_a_proposal_takes_its_names_too(delegates: Timely) -> None:
+    proposed(delegates)
     for said in (FORM, {**FORM, "name": "Other", "name-fr": "ESPECES et marchés"}):
-        assert "name of another group already" in open_to_all.fills("b", "propose", said)
+        assert "name of another group already" in delegates.fills("b", "propose", said)
 
-    open_to_all.fills("b", "propose", {**FORM, "name": "Cash and: Markets", "name-fr": ""})
-    assert "cash-and-markets-2" in {g.slug for g in open_to_all.do(lambda tx: tx.groups.all())}
+    delegates.fills("b", "propose", {**FORM, "name": "Cash and: Markets", "name-fr": ""})
+    assert "cash-and-markets-2" in {g.slug for g in delegates.do(lambda tx: tx.groups.all())}
 
 
 @pytest.mark.parametrize(
@@ -147,34 +137,34 @@ def test_a_proposal_takes_its_names_too(open_to_all: Timely) -> None:
         ({"end": "never"}, "as a date"),
     ],
 )
-def test_what_cannot_be_a_group_is_refused(open_to_all: Timely, said: dict[str, str], words: str) -> None:
-    assert words in open_to_all.fills("a", "propose", {**FORM, **said})
+def test_what_cannot_be_a_group_is_refused(delegates: Timely, said: dict[str, str], words: str) -> None:
+    assert words in delegates.fills("a", "propose", {**FORM, **said})
 
 
 @pytest.mark.parametrize("kind", ["information", "“groupe d’information”"])
-def test_an_information_sharing_group_needs_a_name_only(open_to_all: Timely, kind: str) -> None:
-    open_to_all.says("a", f"propose “Weather news” as {kind}")
-    open_to_all.says("clerk", "group weather-news approve under “Decision 9”")
-    assert "You represent" in open_to_all.reads("b", "join Weather news")
-    assert open_to_all.do(lambda tx: tx.groups.all())[-1].state is GroupState.ACTIVE
+def test_an_information_sharing_group_needs_a_name_only(delegates: Timely, kind: str) -> None:
+    delegates.says("a", f"propose “Weather news” as {kind}")
+    delegates.says("clerk", "group weather-news approve under “Decision 9”")
+    assert "You represent" in delegates.reads("b", "join Weather news")
+    assert delegates.do(lambda tx: tx.groups.all())[-1].state is GroupState.ACTIVE
 
 
-def test_a_proposal_is_declined_with_a_reason(open_to_all: Timely) -> None:
-    proposed(open_to_all)
-    assert "Say why you do not approve it" in open_to_all.says(
+def test_a_proposal_is_declined_with_a_reason(delegates: Timely) -> None:
+    proposed(delegates)
+    assert "Say why you do not approve it" in delegates.says(
         "clerk", "group cash-and-markets close under “Decision 9”"
     )
-    open_to_all.says("clerk", "group cash-and-markets close under “Decision 9” because “Training does it.”")
+    delegates.says("clerk", "group cash-and-markets close under “Decision 9” because “Training does it.”")
 
-    assert "Training does it." in open_to_all.told("a")
-    assert "is closed" in open_to_all.reads("b", "join cash-and-markets")
+    assert "Training does it." in delegates.told("a")
+    assert "is closed" in delegates.reads("b", "join cash-and-markets")
 
 
-def test_it_lives_on_when_the_file_is_loaded_again(open_to_all: Timely) -> None:
-    approved(open_to_all)
-    before = open_to_all.do(cash)
-    open_to_all.do(founding_again)
-    assert open_to_all.do(cash) == before
+def test_it_lives_on_when_the_file_is_loaded_again(delegates: Timely) -> None:
+    approved(delegates)
+    before = delegates.do(cash)
+    delegates.do(founding_again)
+    assert delegates.do(cash) == before
 
     taken = replace(before.entry, slug="cash", names=(("en", "Cash"), ("fr", "espèces et marches")))
 
@@ -183,15 +173,15 @@ def test_it_lives_on_when_the_file_is_loaded_again(open_to_all: Timely) -> None:
         founding.load_community(tx, file, "with a name taken")
 
     with pytest.raises(FileRefused, match="also another group's name: cash-and-markets"):
-        open_to_all.do(load)
+        delegates.do(load)
 
 
-def test_it_votes_like_any_other(open_to_all: Timely) -> None:
-    approved(open_to_all)
+def test_it_votes_like_any_other(delegates: Timely) -> None:
+    approved(delegates)
     for letter in "abc":
-        open_to_all.says(letter, "join cash-and-markets")
-    open_to_all.says("clerk", "role cash-and-markets a as lead")
-    open_to_all.says("a", "motion “espèces et marchés” “Shall we?”")
-    open_to_all.says("a", "open 1")
+        delegates.says(letter, "join cash-and-markets")
+    delegates.says("clerk", "role cash-and-markets a as lead")
+    delegates.says("a", "motion “espèces et marchés” “Shall we?”")
+    delegates.says("a", "open 1")
     for letter in "ab":
-        assert "ou" in open_to_all.says(letter, "vote 1 yes")
+        assert "ou" in delegates.says(letter, "vote 1 yes")

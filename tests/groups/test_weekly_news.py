@@ -4,25 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.facts.prompts import replan_prompts
-from tests.groups.steps import receive
-from tests.rigs.reading import lines
+from tests.groups.steps import pass_week
 from tests.rigs.timely import Timely
 
-
-def pass_week(timely: Timely) -> list[tuple[str, str]]:
-    """The readers and texts of the news of the next seven days."""
-    news = []
-    for _ in range(14):
-        timely.later(hours=12)
-        news += [(name, lines(card)) for name, card in receive(timely, "news").items()]
-    return news
-
-
-@pytest.fixture(autouse=True)
-def settled(timely: Timely, training: int) -> None:
-    timely.do(replan_prompts)
-    pass_week(timely)
+pytestmark = pytest.mark.usefixtures("quiet_week")
 
 
 def test_news_come_once_and_not_to_their_author_or_in_a_quiet_week(timely: Timely) -> None:

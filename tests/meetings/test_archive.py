@@ -7,22 +7,8 @@ import pytest
 from tests.rigs.room import Room
 
 
-@pytest.fixture
-def filled(room: Room) -> Room:
-    """A decision, updates, an output and a group's vote that all mention customs."""
-    for number in range(4):
-        room.says("ana", f"update training Customs took {number} days.")
-    room.says("lead", "output training “Customs guide” https://x.test/guide")
-    room.begins(room.first)
-    room.says("lead", "motion training “Do we keep the customs guide?”")
-    room.says("lead", "open 1")
-    room.says("lead", "motion training “A draft on customs?”")
-    room.says("clerk", "decide 1 Les règles des Customs restent.")
-    return room
-
-
-def test_the_five_best_come_with_what_they_are_and_a_link_to_all(filled: Room) -> None:
-    lines = filled.says("ana", "find custom").splitlines()
+def test_the_five_best_come_with_what_they_are_and_a_link_to_all(archive: Room) -> None:
+    lines = archive.says("ana", "find custom").splitlines()
 
     assert lines[0] == "7 found for “custom”"
     assert lines[1::2][:5] == [
@@ -37,7 +23,7 @@ def test_the_five_best_come_with_what_they_are_and_a_link_to_all(filled: Room) -
     for line in (lines[6], lines[8]):
         assert line.endswith("Shared, not endorsed.")
     assert lines[11:] == ["See all on one page"]
-    assert "http://x.test/decisions?q=custom" in filled.office.says("ana", "find custom")
+    assert "http://x.test/decisions?q=custom" in archive.office.says("ana", "find custom")
 
 
 @pytest.mark.parametrize(
@@ -50,22 +36,22 @@ def test_the_five_best_come_with_what_they_are_and_a_link_to_all(filled: Room) -
         "find “les regles”",
     ],
 )
-def test_it_is_asked_in_either_language_with_and_without_accents(filled: Room, typed: str) -> None:
-    lines = filled.says("ana", typed).splitlines()
+def test_it_is_asked_in_either_language_with_and_without_accents(archive: Room, typed: str) -> None:
+    lines = archive.says("ana", typed).splitlines()
 
     assert lines[0].startswith("1 found for")
     assert lines[1] == "Les règles des Customs restent."
 
 
 @pytest.mark.parametrize("typed", ["find “customs the guide”", "find ***", "find zebra AND (", "find draft"])
-def test_finding_nothing_says_what_to_try(filled: Room, typed: str) -> None:
-    answer = filled.says("ana", typed)
+def test_finding_nothing_says_what_to_try(archive: Room, typed: str) -> None:
+    answer = archive.says("ana", typed)
 
     assert answer.startswith("Nothing found for “")
     assert "Try fewer words" in answer
 
 
-def test_without_words_there_is_a_form_and_strangers_find_nothing(filled: Room) -> None:
-    assert "The beginning of a word is enough." in filled.says("ana", "find")
-    filled.office.do(lambda tx: tx.people.set(tx.people.find_by_name("bob")[0].id, organisation_id=None))
-    assert "Customs" not in filled.says("bob", "find customs")
+def test_without_words_there_is_a_form_and_strangers_find_nothing(archive: Room) -> None:
+    assert "The beginning of a word is enough." in archive.says("ana", "find")
+    archive.office.do(lambda tx: tx.people.set(tx.people.find_by_name("bob")[0].id, organisation_id=None))
+    assert "Customs" not in archive.says("bob", "find customs")

@@ -3,35 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import closing
 from pathlib import Path
-
-import pytest
 
 from bot.domain.meetings.attendance import Presence, find_presences, list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.votes.votes import Result
 from bot.facts.meetings import list_attendees
 from bot.facts.votes import find_circumstances, read_vote
-from bot.ports import Transaction
 from tests.meetings.planning import DAY, HOUR, now_is
 from tests.rigs.office import HOME, Office
 from tests.rigs.reading import reads
 from tests.rigs.timely import Timely
-
-
-@pytest.fixture
-def others(office: Office, meeting: Meeting) -> Mapping[str, int]:
-    """Organisations by name. Of the first three, Harbour has not registered."""
-
-    def added(tx: Transaction) -> dict[str, int]:
-        for name in ("Harbour, Aid and Co", "Ridge Relief"):
-            tx.organisations.add(name, "ngo", votes=True)
-        known = {o.name: o.id for o in tx.organisations.all()}
-        tx.sign_ups.register(1, known["Ridge Relief"], Attendance.ONLINE, 1)
-        return known
-
-    return office.do(added)
 
 
 def there(office: Office) -> dict[int, Presence]:
@@ -43,11 +25,11 @@ def answered(office: Office) -> dict[int, Attendance]:
 
 
 def test_before_the_session_it_registers_and_asks_who_votes(
-    office: Office, others: Mapping[str, int]
+    office: Office, organisations: Mapping[str, int]
 ) -> None:
     assert "Who votes for you: delegate" in reads(office, "delegate", "attend 1 online")
 
-    assert answered(office)[others[HOME]] is Attendance.ONLINE
+    assert answered(office)[organisations[HOME]] is Attendance.ONLINE
     assert there(office) == {}
 
 
@@ -59,12 +41,12 @@ def attendees(office: Office) -> dict[str, Attendance]:
 
 
 def test_a_colleague_who_cannot_come_does_not_sign_off_the_organisation(
-    office: Office, others: Mapping[str, int]
+    office: Office, organisations: Mapping[str, int]
 ) -> None:
     office.member("colleague")
     reads(office, "delegate", "attend 1 online")
     reads(office, "colleague", "attend 1 in")
-    assert answered(office)[others[HOME]] is Attendance.IN
+    assert answered(office)[organisations[HOME]] is Attendance.IN
 
     assert "stays signed up" in reads(office, "colleague", "attend 1 no")
 
@@ -74,19 +56,19 @@ def test_a_colleague_who_cannot_come_does_not_sign_off_the_organisation(
 
 
 def test_a_delegate_takes_back_the_sign_up_only_after_reading_what_it_costs(
-    office: Office, others: Mapping[str, int]
+    office: Office, organisations: Mapping[str, int]
 ) -> None:
     office.member("colleague")
     reads(office, "colleague", "attend 1 in")
     assert "Take back sign-up" in reads(office, "delegate", "attend 1 no")
     assert "then has no vote" in reads(office, "delegate", f"signoff 1 {HOME}")
-    assert answered(office)[others[HOME]] is Attendance.IN
+    assert answered(office)[organisations[HOME]] is Attendance.IN
 
     office.confirms("delegate", f"signoff 1 {HOME}")
 
-    assert (answered(office)[others[HOME]], attendees(office)) == (Attendance.NO, {})
+    assert (answered(office)[organisations[HOME]], attendees(office)) == (Attendance.NO, {})
     reads(office, "colleague", "attend 1 online")
-    assert answered(office)[others[HOME]] is Attendance.ONLINE
+    assert answered(office)[organisations[HOME]] is Attendance.ONLINE
 
 
 def test_an_organisation_has_not_answered_while_somebody_who_votes_for_it_may_come(
@@ -104,10 +86,10 @@ def test_an_organisation_has_not_answered_while_somebody_who_votes_for_it_may_co
 
 
 def test_a_sign_up_of_an_earlier_version_is_also_the_answer_of_who_made_it(
-    office: Office, others: Mapping[str, int]
+    office: Office, organisations: Mapping[str, int]
 ) -> None:
     colleague = office.member("colleague")
-    office.do(lambda tx: tx.sign_ups.register(1, others[HOME], Attendance.ONLINE, colleague.id))
+    office.do(lambda tx: tx.sign_ups.register(1, organisations[HOME], Attendance.ONLINE, colleague.id))
 
     reads(office, "delegate", "attend 1 in")
 
@@ -115,7 +97,7 @@ def test_a_sign_up_of_an_earlier_version_is_also_the_answer_of_who_made_it(
 
 
 def test_the_form_shows_who_votes_now_and_a_delegate_names_another(
-    office: Office, others: Mapping[str, int]
+    office: Office, organisations: Mapping[str, int]
 ) -> None:
     office.member("colleague")
     form = reads(office, "delegate", "attend 1")
@@ -126,12 +108,12 @@ def test_the_form_shows_who_votes_now_and_a_delegate_names_another(
     assert "Only for: the delegate of Blue Ridge Relief" in reads(
         office, "colleague", "attend 1 online delegate colleague"
     )
-    assert answered(office)[others[HOME]] is Attendance.IN
+    assert answered(office)[organisations[HOME]] is Attendance.IN
     assert "Who votes for you: colleague" in reads(office, "delegate", "attend 1 in delegate colleague")
 
 
 def test_while_a_session_is_on_a_person_checks_in_and_takes_it_back(
-    office: Office, others: Mapping[str, int]
+    office: Office, organisations: Mapping[str, int]
 ) -> None:
     colleague = office.member("colleague")
     office.now = now_is(office).starts_at
@@ -139,27 +121,27 @@ def test_while_a_session_is_on_a_person_checks_in_and_takes_it_back(
 
     assert "You are checked in" in reads(office, "delegate", "attend 1 in")
     reads(office, "colleague", "attend 1 online")
-    assert there(office) == {others[HOME]: Presence.IN}
+    assert there(office) == {organisations[HOME]: Presence.IN}
     assert len(office.do(lambda tx: list_people_present(tx.attendance.of_meeting(1)))) == 2
 
     reads(office, "delegate", "attend 1 no")
-    assert there(office) == {others[HOME]: Presence.ONLINE}
+    assert there(office) == {organisations[HOME]: Presence.ONLINE}
     assert office.do(lambda tx: list_people_present(tx.attendance.of_meeting(1))) == {colleague.id}
-    assert answered(office)[others[HOME]] is Attendance.IN  # the organisation stays on the roll
+    assert answered(office)[organisations[HOME]] is Attendance.IN  # the organisation stays on the roll
 
 
 def test_who_checks_in_registers_an_organisation_that_was_not(
-    office: Office, others: Mapping[str, int]
+    office: Office, organisations: Mapping[str, int]
 ) -> None:
     office.confirms("delegate", f"signoff 1 {HOME}")
     office.now = now_is(office).starts_at
 
     assert "is signed up now" in reads(office, "delegate", "attend 1 online")
 
-    assert answered(office)[others[HOME]] is Attendance.ONLINE
+    assert answered(office)[organisations[HOME]] is Attendance.ONLINE
 
 
-def test_of_two_sessions_at_once_one_is_asked_for(office: Office, others: Mapping[str, int]) -> None:
+def test_of_two_sessions_at_once_one_is_asked_for(office: Office, organisations: Mapping[str, int]) -> None:
     start = now_is(office).starts_at
     reads(office, "clerk", f"session 1 “Second room” date {start:%Y-%m-%d} zone UTC lasts 2h")
     reads(office, "clerk", f"session 1 2 date {start:%Y-%m-%d %H:%M} zone UTC")
@@ -168,10 +150,10 @@ def test_of_two_sessions_at_once_one_is_asked_for(office: Office, others: Mappin
     assert "Which session" in reads(office, "delegate", "attend 1 in")
     assert there(office) == {}
     assert "2. Second room" in reads(office, "delegate", "attend 1 in session 2")
-    assert there(office) == {others[HOME]: Presence.IN}
+    assert there(office) == {organisations[HOME]: Presence.IN}
 
 
-def test_the_roll_is_called_for_several_at_once(office: Office, others: Mapping[str, int]) -> None:
+def test_the_roll_is_called_for_several_at_once(office: Office, organisations: Mapping[str, int]) -> None:
     assert "has not begun" in reads(office, "clerk", "attendance 1 Ridge Relief in")
     office.now = now_is(office).starts_at
     assert "Ridge Relief" in reads(office, "clerk", "attendance 1")
@@ -179,15 +161,15 @@ def test_the_roll_is_called_for_several_at_once(office: Office, others: Mapping[
     marked = reads(office, "clerk", "attendance 1 Harbour, Aid and Co, Ridge Relief in the room")
     assert "cannot vote until" in marked
     assert there(office) == {
-        others["Harbour, Aid and Co"]: Presence.IN, others["Ridge Relief"]: Presence.IN,
+        organisations["Harbour, Aid and Co"]: Presence.IN, organisations["Ridge Relief"]: Presence.IN,
     }  # fmt: skip
 
-    reads(office, "clerk", f"attendance 1 “#{others['Ridge Relief']}” as absent")
-    assert there(office)[others["Ridge Relief"]] is Presence.ABSENT
+    reads(office, "clerk", f"attendance 1 “#{organisations['Ridge Relief']}” as absent")
+    assert there(office)[organisations["Ridge Relief"]] is Presence.ABSENT
     assert "Organisations present" in reads(office, "delegate", "meeting 1")
 
 
-def test_a_name_that_nobody_has_marks_nobody(office: Office, others: Mapping[str, int]) -> None:
+def test_a_name_that_nobody_has_marks_nobody(office: Office, organisations: Mapping[str, int]) -> None:
     office.now = now_is(office).starts_at
 
     assert "Did you mean" in reads(office, "clerk", "attendance 1 Ridge Relief, Harbor Aid and Co in")
@@ -196,7 +178,9 @@ def test_a_name_that_nobody_has_marks_nobody(office: Office, others: Mapping[str
     assert there(office) == {}
 
 
-def test_the_form_offers_first_whoever_has_not_been_marked(office: Office, others: Mapping[str, int]) -> None:
+def test_the_form_offers_first_whoever_has_not_been_marked(
+    office: Office, organisations: Mapping[str, int]
+) -> None:
     office.now = now_is(office).starts_at
     reads(office, "clerk", f"attendance 1 {HOME} online")
 
@@ -206,16 +190,18 @@ def test_the_form_offers_first_whoever_has_not_been_marked(office: Office, other
     assert "Harbour" not in form
 
 
-def test_after_the_meeting_the_roll_may_be_corrected(office: Office, others: Mapping[str, int]) -> None:
+def test_after_the_meeting_the_roll_may_be_corrected(
+    office: Office, organisations: Mapping[str, int]
+) -> None:
     office.now = now_is(office).ends_at + DAY
 
     reads(office, "clerk", "attendance 1 Ridge Relief online")
 
-    assert there(office) == {others["Ridge Relief"]: Presence.ONLINE}
+    assert there(office) == {organisations["Ridge Relief"]: Presence.ONLINE}
 
 
 def test_who_votes_during_a_session_is_present_for_a_rule_that_counts_presence(tmp_path: Path) -> None:
-    with closing(Timely(tmp_path, str(Path(__file__).parents[1] / "fixtures/communities/years.yaml"))) as bot:
+    with Timely(tmp_path, str(Path(__file__).parents[1] / "fixtures/communities/years.yaml")) as bot:
         bot.member("clerk", "secretary")
         bot.member("ana")
         bot.says("clerk", f"delegate “{HOME}” ana")

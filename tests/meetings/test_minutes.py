@@ -3,11 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
-from contextlib import closing
-from copy import copy
 from datetime import timedelta
-from pathlib import Path
 
 import pytest
 
@@ -22,34 +18,19 @@ from bot.meetings.minutes import ask_next_step, draft_minutes
 from bot.ports import Transaction
 from bot.views import Button, Card, Form
 from bot.votes.opening import open_vote
-from tests.meetings.noting import Meeting, read
-from tests.rigs.office import WORDS, Office
+from tests.meetings.noting import HeldMeeting, read
+from tests.rigs.office import WORDS
 
 
-@pytest.fixture(scope="module")
-def held(tmp_path_factory: pytest.TempPathFactory) -> Meeting:
-    with closing(Office(tmp_path_factory.mktemp("held"))) as office:
-        made = Meeting(office)
-        made.takes_place()
-    return made
+def state(held: HeldMeeting) -> MinutesState:
+    note = held.note()
+    return held.office.do(lambda tx: read_minutes_state(tx, note))
 
 
-@pytest.fixture
-def meeting(held: Meeting, tmp_path: Path) -> Iterator[Meeting]:
-    made = copy(held)
-    with closing(held.office.copy_to(tmp_path)) as made.office:
-        yield made
+def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeting) -> None:
+    assert "Drafted from what is recorded: version 1." in held.says("clerk", "note 1 draft")
 
-
-def state(meeting: Meeting) -> MinutesState:
-    note = meeting.note()
-    return meeting.office.do(lambda tx: read_minutes_state(tx, note))
-
-
-def test_it_says_what_was_recorded_and_decided_in_every_language(meeting: Meeting) -> None:
-    assert "Drafted from what is recorded: version 1." in meeting.says("clerk", "note 1 draft")
-
-    english, french = (read(meeting.edition(language=one)) for one in ("en", "fr"))
+    english, french = (read(held.edition(language=one)) for one in ("en", "fr"))
 
     for words in (
         "Minutes: Rome",
@@ -78,13 +59,13 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(meeting: Meetin
     for words in ("Compte rendu\u00a0: Rome", "Alba Aid | ONG | dans la salle", "(66,67\u00a0%)"):
         assert words in french
     assert "Elections" not in english
-    assert meeting.note().latest.hash in english
-    assert meeting.note().latest.hash in french
+    assert held.note().latest.hash in english
+    assert held.note().latest.hash in french
 
 
-def test_only_members_read_names_and_both_editions_have_one_hash(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
-    members, public = (read(meeting.edition(edition)) for edition in Edition)
+def test_only_members_read_names_and_both_editions_have_one_hash(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+    members, public = (read(held.edition(edition)) for edition in Edition)
     names = ("ana", "Beni (", "Alba (")
 
     assert [name in members for name in names] == [True, True, False]
@@ -92,88 +73,88 @@ def test_only_members_read_names_and_both_editions_have_one_hash(meeting: Meetin
     assert "ana (Blue Ridge Relief), " in members
     assert "\nBlue Ridge Relief, " in public
     assert "| Beni Aid |" in public
-    assert meeting.note().latest.hash in public
-    content = meeting.note().latest.content
+    assert held.note().latest.hash in public
+    content = held.note().latest.content
     assert '"ana"' not in content
     assert '"Beni"' not in content
     canonical = json.dumps(json.loads(content), sort_keys=True, separators=(",", ":"), ensure_ascii=False)
     assert content == canonical
 
 
-def test_a_name_that_the_register_has_no_more_is_nowhere_and_the_hash_stays(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
-    before = meeting.note()
+def test_a_name_that_the_register_has_no_more_is_nowhere_and_the_hash_stays(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+    before = held.note()
 
-    meeting.office.do(lambda tx: tx.people.set(tx.people.find_by_name("Beni")[0].id, name=""))
+    held.office.do(lambda tx: tx.people.set(tx.people.find_by_name("Beni")[0].id, name=""))
 
-    assert "| Beni Aid |" in read(meeting.edition())
-    assert "Beni (" not in read(meeting.edition())
-    assert meeting.note() == before
-
-
-def test_it_keeps_its_words_whatever_is_recorded_later(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
-    before = read(meeting.edition())
-
-    meeting.says("chair", "decide 1 “We meet in Dakar as well.”")
-    assert read(meeting.edition()) == before
-    assert "Nothing has changed since" not in meeting.says("clerk", "note 1 draft")
-    assert "1.2. We meet in Dakar as well." in read(meeting.edition())
-    assert "Nothing has changed since version 2." in meeting.says("clerk", "note 1 draft")
-    assert [v.number for v in meeting.note().versions] == [1, 2]
+    assert "| Beni Aid |" in read(held.edition())
+    assert "Beni (" not in read(held.edition())
+    assert held.note() == before
 
 
-def test_it_is_drafted_by_itself_where_nobody_did_and_only_there(meeting: Meeting) -> None:
-    meeting.passes(days=5)
+def test_it_keeps_its_words_whatever_is_recorded_later(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+    before = read(held.edition())
 
-    (version,) = meeting.note().versions
-    assert (version.member_id, version.at) == (None, meeting.office.now)
-    assert meeting.told("note") == {"clerk"}
+    held.says("chair", "decide 1 “We meet in Dakar as well.”")
+    assert read(held.edition()) == before
+    assert "Nothing has changed since" not in held.says("clerk", "note 1 draft")
+    assert "1.2. We meet in Dakar as well." in read(held.edition())
+    assert "Nothing has changed since version 2." in held.says("clerk", "note 1 draft")
+    assert [v.number for v in held.note().versions] == [1, 2]
+
+
+def test_it_is_drafted_by_itself_where_nobody_did_and_only_there(held: HeldMeeting) -> None:
+    held.passes(days=5)
+
+    (version,) = held.note().versions
+    assert (version.member_id, version.at) == (None, held.office.now)
+    assert held.told("note") == {"clerk"}
 
 
 def test_the_secretariat_is_asked_to_read_the_note_then_to_correct_it_and_to_send_it_round(
-    meeting: Meeting,
+    held: HeldMeeting,
 ) -> None:
-    meeting.passes(days=5)
+    held.passes(days=5)
 
-    card = meeting.messages("note")["clerk"]
+    card = held.messages("note")["clerk"]
     assert card.title == "Minutes to correct: Rome"
     assert [button.label for button in card.buttons][:3] == ["Read it", "Correct it", "Send it round"]
-    assert meeting.note().latest.hash not in read(card)
+    assert held.note().latest.hash not in read(card)
 
 
-def test_what_the_secretariat_drafted_before_is_left_to_it(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
-    meeting.says("chair", "decide 1 “We meet in Dakar as well.”")
+def test_what_the_secretariat_drafted_before_is_left_to_it(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+    held.says("chair", "decide 1 “We meet in Dakar as well.”")
 
-    meeting.passes(days=5)
+    held.passes(days=5)
 
-    assert len(meeting.note().versions) == 1
-    assert meeting.told("note") == set()
+    assert len(held.note().versions) == 1
+    assert held.told("note") == set()
 
 
-def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
+def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
 
-    answer = meeting.says("clerk", "correct 1 actions en One action was agreed.")
+    answer = held.says("clerk", "correct 1 actions en One action was agreed.")
     assert "This is version 2." in answer
     assert "It says the same as before in: French, Spanish." in answer
     assert "Correct: French" in answer
-    assert "Actions\nOne action was agreed.\nNo. | Action" in read(meeting.edition())
-    assert "One action was agreed." not in read(meeting.edition(language="fr"))
-    meeting.says("chair", "decide 1 “We meet in Dakar as well.”")
-    meeting.says("clerk", "note 1 draft")
-    assert "One action was agreed." in read(meeting.edition())
-    meeting.says("clerk", "correct 1 actions en -")
-    assert "One action was agreed." not in read(meeting.edition())
-    clerk = meeting.office.do(lambda tx: tx.people.find_by_name("clerk")[0].id)
-    assert [v.member_id for v in meeting.note().versions] == [clerk] * 4
+    assert "Actions\nOne action was agreed.\nNo. | Action" in read(held.edition())
+    assert "One action was agreed." not in read(held.edition(language="fr"))
+    held.says("chair", "decide 1 “We meet in Dakar as well.”")
+    held.says("clerk", "note 1 draft")
+    assert "One action was agreed." in read(held.edition())
+    held.says("clerk", "correct 1 actions en -")
+    assert "One action was agreed." not in read(held.edition())
+    clerk = held.office.do(lambda tx: tx.people.find_by_name("clerk")[0].id)
+    assert [v.member_id for v in held.note().versions] == [clerk] * 4
 
 
-def test_the_form_of_a_correction_offers_the_words_without_names(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
+def test_the_form_of_a_correction_offers_the_words_without_names(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
 
-    form = meeting.says("clerk", "correct 1 updates en")
+    form = held.says("clerk", "correct 1 updates en")
 
     assert "The module is done." in form
     assert "Blue Ridge Relief, " in form
@@ -191,9 +172,9 @@ def test_the_form_of_a_correction_offers_the_words_without_names(meeting: Meetin
         ("correct 1 agenda en Text", "Minutes, Rome: not written yet"),
     ],
 )
-def test_what_cannot_be_noted_is_refused(meeting: Meeting, words: str, refused: str) -> None:
-    assert refused in meeting.says("clerk", words)
-    assert meeting.office.do(lambda tx: tx.minutes.list_latest()) == []
+def test_what_cannot_be_noted_is_refused(held: HeldMeeting, words: str, refused: str) -> None:
+    assert refused in held.says("clerk", words)
+    assert held.office.do(lambda tx: tx.minutes.list_latest()) == []
 
 
 @pytest.mark.parametrize(
@@ -205,237 +186,239 @@ def test_what_cannot_be_noted_is_refused(meeting: Meeting, words: str, refused: 
         ("note 1 publish", "It is not agreed yet, so it cannot be published"),
     ],
 )
-def test_what_cannot_be_corrected_or_published_is_refused(meeting: Meeting, words: str, refused: str) -> None:
-    meeting.says("clerk", "note 1 draft")
+def test_what_cannot_be_corrected_or_published_is_refused(
+    held: HeldMeeting, words: str, refused: str
+) -> None:
+    held.says("clerk", "note 1 draft")
 
-    assert refused in meeting.says("clerk", words)
-    assert len(meeting.note().versions) == 1
+    assert refused in held.says("clerk", words)
+    assert len(held.note().versions) == 1
 
 
-def test_silence_agrees_and_the_published_note_has_a_number_for_good(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
-    assert "agreed 2026-10-23" in meeting.says("clerk", "note 1 circulate")
-    assert state(meeting) is MinutesState.CIRCULATED
-    assert meeting.told("called") == {"Alba", "Beni", "Cora", "Dede"}
-    assert "It has already been sent out" in meeting.says("clerk", "note 1 circulate")
+def test_silence_agrees_and_the_published_note_has_a_number_for_good(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+    assert "agreed 2026-10-23" in held.says("clerk", "note 1 circulate")
+    assert state(held) is MinutesState.CIRCULATED
+    assert held.told("called") == {"Alba", "Beni", "Cora", "Dede"}
+    assert "It has already been sent out" in held.says("clerk", "note 1 circulate")
 
-    meeting.passes(days=10)
+    held.passes(days=10)
 
-    assert state(meeting) is MinutesState.AGREED
-    assert meeting.told("note") == {"clerk"}
-    assert "It is agreed as it is: version 1" in meeting.says("clerk", "correct 1 agenda en No")
-    question = meeting.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
+    assert state(held) is MinutesState.AGREED
+    assert held.told("note") == {"clerk"}
+    assert "It is agreed as it is: version 1" in held.says("clerk", "correct 1 agenda en No")
+    question = held.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
     assert "can no longer change" in str(question)
-    assert state(meeting) is MinutesState.AGREED
-    assert "Published as NFR 2026/1." in meeting.says("clerk", "note 1 publish")
-    assert "Minutes NFR 2026/1: Rome" in read(meeting.edition())
-    assert "It is published as NFR 2026/1 and cannot change" in meeting.says("clerk", "note 1 draft")
-    assert "It is published as NFR 2026/1 and cannot change" in meeting.says("clerk", "note 1 publish")
-    assert "NFR 2026/1" in meeting.says("ana", "note")
+    assert state(held) is MinutesState.AGREED
+    assert "Published as NFR 2026/1." in held.says("clerk", "note 1 publish")
+    assert "Minutes NFR 2026/1: Rome" in read(held.edition())
+    assert "It is published as NFR 2026/1 and cannot change" in held.says("clerk", "note 1 draft")
+    assert "It is published as NFR 2026/1 and cannot change" in held.says("clerk", "note 1 publish")
+    assert "NFR 2026/1" in held.says("ana", "note")
 
 
 def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objected(
-    meeting: Meeting,
+    held: HeldMeeting,
 ) -> None:
-    meeting.says("clerk", "note 1 draft")
-    meeting.says("clerk", "note 1 circulate")
-    call = meeting.note().calls[-1]
-    meeting.passes(days=9)
-    meeting.says("Dede", f"object {call} We were online.")
-    meeting.passes(days=2)
-    assert state(meeting) is MinutesState.CIRCULATED
+    held.says("clerk", "note 1 draft")
+    held.says("clerk", "note 1 circulate")
+    call = held.note().calls[-1]
+    held.passes(days=9)
+    held.says("Dede", f"object {call} We were online.")
+    held.passes(days=2)
+    assert state(held) is MinutesState.CIRCULATED
 
-    meeting.says("clerk", "correct 1 attendance en Dede Aid was online on the second day.")
-    assert meeting.told("note-corrected") == {"Alba", "Beni", "Cora", "Dede"}
-    meeting.says("Dede", f"retract {call}")
-    meeting.passes(days=1)
-    assert state(meeting) is MinutesState.CIRCULATED
-    meeting.passes(days=1)
+    held.says("clerk", "correct 1 attendance en Dede Aid was online on the second day.")
+    assert held.told("note-corrected") == {"Alba", "Beni", "Cora", "Dede"}
+    held.says("Dede", f"retract {call}")
+    held.passes(days=1)
+    assert state(held) is MinutesState.CIRCULATED
+    held.passes(days=1)
 
-    assert state(meeting) is MinutesState.AGREED
-    assert "Published as NFR 2026/1." in meeting.says("clerk", "note 1 publish")
-    assert "Dede Aid was online on the second day." in read(meeting.edition(Edition.PUBLIC))
-
-
-def test_a_late_correction_leaves_two_days_to_object_to_it(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
-    meeting.says("clerk", "note 1 circulate")
-    meeting.passes(days=9, hours=23)
-
-    meeting.says("clerk", "correct 1 agenda en Fuel was discussed.")
-    meeting.passes(hours=47)
-    assert state(meeting) is MinutesState.CIRCULATED
-    meeting.passes(hours=1)
-
-    assert state(meeting) is MinutesState.AGREED
+    assert state(held) is MinutesState.AGREED
+    assert "Published as NFR 2026/1." in held.says("clerk", "note 1 publish")
+    assert "Dede Aid was online on the second day." in read(held.edition(Edition.PUBLIC))
 
 
-def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
-    meeting.says("clerk", "note 1 circulate")
-    meeting.says("Dede", f"object {meeting.note().calls[-1]} We were online.")
-    meeting.passes(days=7)
+def test_a_late_correction_leaves_two_days_to_object_to_it(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+    held.says("clerk", "note 1 circulate")
+    held.passes(days=9, hours=23)
 
-    assert state(meeting) is MinutesState.DRAFT
-    assert meeting.told("note") == {"clerk"}
-    meeting.says("clerk", "correct 1 attendance en Dede Aid was online.")
-    meeting.says("chair", "decide 1 “We meet in Dakar as well.”")
-    meeting.says("clerk", "note 1 draft")
-    assert "Dakar" in read(meeting.edition())
-    assert "Consensus call" not in read(meeting.edition())
-    assert "Sent round" in meeting.says("clerk", "note 1 circulate")
-    assert len(meeting.note().calls) == 2
-    meeting.passes(days=10)
-    assert state(meeting) is MinutesState.AGREED
+    held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+    held.passes(hours=47)
+    assert state(held) is MinutesState.CIRCULATED
+    held.passes(hours=1)
+
+    assert state(held) is MinutesState.AGREED
 
 
-def objected_and_moved(meeting: Meeting) -> int:
+def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+    held.says("clerk", "note 1 circulate")
+    held.says("Dede", f"object {held.note().calls[-1]} We were online.")
+    held.passes(days=7)
+
+    assert state(held) is MinutesState.DRAFT
+    assert held.told("note") == {"clerk"}
+    held.says("clerk", "correct 1 attendance en Dede Aid was online.")
+    held.says("chair", "decide 1 “We meet in Dakar as well.”")
+    held.says("clerk", "note 1 draft")
+    assert "Dakar" in read(held.edition())
+    assert "Consensus call" not in read(held.edition())
+    assert "Sent round" in held.says("clerk", "note 1 circulate")
+    assert len(held.note().calls) == 2
+    held.passes(days=10)
+    assert state(held) is MinutesState.AGREED
+
+
+def objected_and_moved(held: HeldMeeting) -> int:
     """Turns the call on a note into a motion after an objection."""
-    meeting.says("clerk", "note 1 draft")
-    meeting.says("clerk", "note 1 circulate")
-    call = meeting.note().calls[-1]
-    meeting.says("Dede", f"object {call} We were online.")
-    meeting.says("clerk", f"move {call}")
-    return expect(meeting.office.do(lambda tx: tx.vote_history.rerun_as(call)))
+    held.says("clerk", "note 1 draft")
+    held.says("clerk", "note 1 circulate")
+    call = held.note().calls[-1]
+    held.says("Dede", f"object {call} We were online.")
+    held.says("clerk", f"move {call}")
+    return expect(held.office.do(lambda tx: tx.vote_history.rerun_as(call)))
 
 
-def opens(meeting: Meeting, motion: int) -> None:
+def opens(held: HeldMeeting, motion: int) -> None:
     def registered(tx: Transaction) -> None:
         vote = expect(tx.votes.get(motion))
         assert vote.meeting_id is not None
-        tx.sign_ups.register(vote.meeting_id, meeting.office.home(tx).id, Attendance.IN, 1)
+        tx.sign_ups.register(vote.meeting_id, held.office.home(tx).id, Attendance.IN, 1)
 
-    meeting.office.do(registered)
-    assert "is open until" in meeting.says("clerk", f"open {motion}")
-
-
-def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(meeting: Meeting) -> None:
-    motion = objected_and_moved(meeting)
-    assert "This is version 2." in meeting.says("clerk", "correct 1 agenda en Fuel was discussed.")
-    opens(meeting, motion)
-    assert state(meeting) is MinutesState.CIRCULATED
-
-    assert f"vote {motion}" in meeting.says("clerk", "correct 1 agenda en Prices were discussed.")
-    assert f"vote {motion}" in meeting.says("clerk", "note 1 draft")
-    meeting.passes(days=5)
-    assert state(meeting) is MinutesState.DRAFT
-    assert "This is version 3." in meeting.says("clerk", "correct 1 agenda en Prices were discussed.")
+    held.office.do(registered)
+    assert "is open until" in held.says("clerk", f"open {motion}")
 
 
-def test_a_motion_that_passes_agrees_the_note_once_it_is_certified(meeting: Meeting) -> None:
-    motion = objected_and_moved(meeting)
-    opens(meeting, motion)
-    meeting.office.do(lambda tx: tx.votes.close(motion, tx.now, Result.PASSED))
-    assert state(meeting) is MinutesState.CIRCULATED
+def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(held: HeldMeeting) -> None:
+    motion = objected_and_moved(held)
+    assert "This is version 2." in held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+    opens(held, motion)
+    assert state(held) is MinutesState.CIRCULATED
 
-    meeting.office.do(lambda tx: tx.votes.set_state(motion, VoteState.CERTIFIED))
-    meeting.office.do(lambda tx: ask_next_step(tx, tx.votes.get(motion)))  # type: ignore[arg-type]
+    assert f"vote {motion}" in held.says("clerk", "correct 1 agenda en Prices were discussed.")
+    assert f"vote {motion}" in held.says("clerk", "note 1 draft")
+    held.passes(days=5)
+    assert state(held) is MinutesState.DRAFT
+    assert "This is version 3." in held.says("clerk", "correct 1 agenda en Prices were discussed.")
 
-    assert state(meeting) is MinutesState.AGREED
-    assert meeting.told("note") == {"clerk"}
+
+def test_a_motion_that_passes_agrees_the_note_once_it_is_certified(held: HeldMeeting) -> None:
+    motion = objected_and_moved(held)
+    opens(held, motion)
+    held.office.do(lambda tx: tx.votes.close(motion, tx.now, Result.PASSED))
+    assert state(held) is MinutesState.CIRCULATED
+
+    held.office.do(lambda tx: tx.votes.set_state(motion, VoteState.CERTIFIED))
+    held.office.do(lambda tx: ask_next_step(tx, tx.votes.get(motion)))  # type: ignore[arg-type]
+
+    assert state(held) is MinutesState.AGREED
+    assert held.told("note") == {"clerk"}
 
 
-def test_the_conversation_that_follows_the_global_meeting_shows_what_is_published(meeting: Meeting) -> None:
-    meeting.says("clerk", "note 1 draft")
-    meeting.says("clerk", "note 1 circulate")
-    call = meeting.note().calls[-1]
-    assert "http://x.test/notes/1" in repr(meeting.shown(f"vote:{call}"))
-    meeting.passes(days=10)
-    meeting.says("clerk", "note 1 publish")
+def test_the_conversation_that_follows_the_global_meeting_shows_what_is_published(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+    held.says("clerk", "note 1 circulate")
+    call = held.note().calls[-1]
+    assert "http://x.test/notes/1" in repr(held.shown(f"vote:{call}"))
+    held.passes(days=10)
+    held.says("clerk", "note 1 publish")
 
-    shown = meeting.shown("note:1", "fr")
+    shown = held.shown("note:1", "fr")
 
     assert "Compte rendu NFR 2026/1" in shown.title
-    assert meeting.note().latest.hash in read(shown)
+    assert held.note().latest.hash in read(shown)
     assert "http://x.test/notes/1" in repr(shown)
 
 
-def test_the_log_has_number_and_hash(meeting: Meeting) -> None:
+def test_the_log_has_number_and_hash(held: HeldMeeting) -> None:
     logged: list[tuple[str, str, object]] = []
 
     def drafted(tx: Transaction) -> None:
         tx.log.append = lambda *entry, **_: logged.append(entry)  # type: ignore[method-assign]
-        draft_minutes(tx, meeting.first, WORDS, None)
+        draft_minutes(tx, held.first, WORDS, None)
 
-    meeting.office.do(drafted)
+    held.office.do(drafted)
 
-    hash_ = meeting.note().latest.hash
+    hash_ = held.note().latest.hash
     assert [entry[:3] for entry in logged] == [("note-drafted", "note:1", {"version": 1, "hash": hash_})]
 
 
-def opens_a_late_vote(meeting: Meeting) -> int:
+def opens_a_late_vote(held: HeldMeeting) -> int:
     def open_for_meeting(tx: Transaction) -> int:
         first = expect(tx.votes.get(1))
         closes_at = tx.now + timedelta(days=3)
         draft = tx.votes.add_draft(
             first.group_id, first.mover_id, first.rule.for_new_draft(), closes_at, None, 1, chose_close=True
         )
-        return open_vote(tx, draft, meeting.office.seals, first.mover_id).id
+        return open_vote(tx, draft, held.office.seals, first.mover_id).id
 
-    return meeting.office.do(open_for_meeting)
+    return held.office.do(open_for_meeting)
 
 
 def test_minutes_wait_for_an_open_vote_and_then_have_its_result_even_in_a_corrected_part(
-    meeting: Meeting,
+    held: HeldMeeting,
 ) -> None:
-    late = opens_a_late_vote(meeting)
-    meeting.says("clerk", "note 1 draft")
-    drafted = write_part(read_content(meeting.note().latest.content).part(Part.VOTES, "en"))
+    late = opens_a_late_vote(held)
+    held.says("clerk", "note 1 draft")
+    drafted = write_part(read_content(held.note().latest.content).part(Part.VOTES, "en"))
     assert "It is open until" in drafted
-    meeting.says("clerk", f"correct 1 votes en Both votes were held online.\n{drafted}")
+    held.says("clerk", f"correct 1 votes en Both votes were held online.\n{drafted}")
 
-    assert f"Vote {late} of this meeting is still open" in meeting.says("clerk", "note 1 circulate")
+    assert f"Vote {late} of this meeting is still open" in held.says("clerk", "note 1 circulate")
     for name in ("Alba", "Beni", "Cora"):
-        meeting.says(name, f"vote {late} no")
-    meeting.passes(days=3)
-    assert "Sent round" in meeting.says("clerk", "note 1 circulate")
+        held.says(name, f"vote {late} no")
+    held.passes(days=3)
+    assert "Sent round" in held.says("clerk", "note 1 circulate")
 
-    minutes = read(meeting.edition())
+    minutes = read(held.edition())
     assert "It is open until" not in minutes
     assert "Votes\nBoth votes were held online." in minutes
     assert minutes.count("0 for, 3 against, 0 abstained.") == 2  # in the list of decisions, and in the part
 
 
 def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new_round(
-    meeting: Meeting,
+    held: HeldMeeting,
 ) -> None:
-    meeting.says("clerk", "note 1 draft")
-    meeting.says("clerk", "note 1 circulate")
-    meeting.passes(days=10)
-    late = opens_a_late_vote(meeting)
-    assert f"Vote {late} of this meeting is still open" in meeting.says("clerk", "note 1 publish")
-    meeting.passes(days=3)
+    held.says("clerk", "note 1 draft")
+    held.says("clerk", "note 1 circulate")
+    held.passes(days=10)
+    late = opens_a_late_vote(held)
+    assert f"Vote {late} of this meeting is still open" in held.says("clerk", "note 1 publish")
+    held.passes(days=3)
 
-    assert "A result has changed since version 1" in meeting.says("clerk", "note 1 publish")
-    assert "A result has changed" in meeting.says("clerk", "secretariat")
-    assert "version 2" in meeting.says("clerk", "note 1 draft")
-    assert "It is not agreed yet" in meeting.says("clerk", "note 1 publish")
-    meeting.says("clerk", "note 1 circulate")
-    meeting.passes(days=10)
-    assert "Publish the minutes" in meeting.says("clerk", "secretariat")
-    assert "Published as NFR 2026/1." in meeting.says("clerk", "note 1 publish")
-    assert "Minutes: Rome" not in meeting.says("clerk", "secretariat")
+    assert "A result has changed since version 1" in held.says("clerk", "note 1 publish")
+    assert "A result has changed" in held.says("clerk", "secretariat")
+    assert "version 2" in held.says("clerk", "note 1 draft")
+    assert "It is not agreed yet" in held.says("clerk", "note 1 publish")
+    held.says("clerk", "note 1 circulate")
+    held.passes(days=10)
+    assert "Publish the minutes" in held.says("clerk", "secretariat")
+    assert "Published as NFR 2026/1." in held.says("clerk", "note 1 publish")
+    assert "Minutes: Rome" not in held.says("clerk", "secretariat")
 
 
 @pytest.mark.parametrize("is_typed", [False, True])
 def test_the_button_that_makes_a_result_final_asks_first_and_the_typed_command_does_not(
-    meeting: Meeting, *, is_typed: bool
+    held: HeldMeeting, *, is_typed: bool
 ) -> None:
     def is_final() -> bool:
-        return meeting.office.do(lambda tx: expect(tx.votes.get(1)).state) is VoteState.CERTIFIED
+        return held.office.do(lambda tx: expect(tx.votes.get(1)).state) is VoteState.CERTIFIED
 
-    meeting.passes(days=6)
-    meeting.says("clerk", "note 1 draft")
-    card = meeting.office.chats_form("clerk", "note 1")
+    held.passes(days=6)
+    held.says("clerk", "note 1 draft")
+    card = held.office.chats_form("clerk", "note 1")
     assert isinstance(card, Card)
 
-    question = meeting.office.presses("clerk", card, "Make it final")
+    question = held.office.presses("clerk", card, "Make it final")
 
     assert isinstance(question, Form)
     assert "A final result can no longer be challenged or changed." in str(question)
     assert not is_final()
     if is_typed:
-        meeting.office.chats_form("clerk", "certify 1")
+        held.office.chats_form("clerk", "certify 1")
     else:
-        meeting.office.fills("clerk", question.command, dict(question.args))
+        held.office.fills("clerk", question.command, dict(question.args))
     assert is_final()

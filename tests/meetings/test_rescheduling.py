@@ -6,31 +6,17 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.domain.groups.groups import Role
 from bot.domain.instants import write_moment
-from bot.domain.meetings.meetings import Attendance
 from bot.prompts import planning
 from tests.meetings.planning import due
-from tests.rigs.office import NOW, Office
+from tests.rigs.office import Office
+
+pytestmark = pytest.mark.usefixtures("movable_meeting")
 
 DAY = timedelta(days=1)
 FIRST, SECOND = "2027-04-20 14:00", "2027-05-18 14:00"
 
 
-@pytest.fixture
-def meeting(office: Office) -> None:
-    """A future meeting for which the delegate has registered, two secretaries and a chair."""
-    office.member("clerk", "secretary")
-    office.member("other", "secretary")
-    office.member("chair", "chair")
-    delegate = office.member("delegate")
-    office.appoints("delegate")
-    office.joins("delegate", Role.LEAD)
-    office.do(lambda tx: tx.meetings.add("Meeting", NOW + 30 * DAY, NOW + 33 * DAY, "Europe/Rome", "meeting"))
-    office.do(lambda tx: tx.sign_ups.register(1, office.home(tx).id, Attendance.IN, delegate.id))
-
-
-@pytest.mark.usefixtures("meeting")
 def test_chair_and_secretariat_are_told_of_votes_left_open_but_not_who_moved_it(office: Office) -> None:
     office.says("clerk", "motion “global meeting” “Shall we?”")
     assert "is open until" in office.says("clerk", "open 1")
@@ -42,7 +28,6 @@ def test_chair_and_secretariat_are_told_of_votes_left_open_but_not_who_moved_it(
     ]  # fmt: skip
 
 
-@pytest.mark.usefixtures("meeting")
 def test_where_no_vote_is_open_only_those_are_told_who_registered_or_drafted(office: Office) -> None:
     office.says("chair", "motion “global meeting” “Shall we?”")
 
@@ -51,7 +36,6 @@ def test_where_no_vote_is_open_only_those_are_told_who_registered_or_drafted(off
     assert due(office) == [("meeting-moved", "chair"), ("meeting-moved", "delegate")]
 
 
-@pytest.mark.usefixtures("meeting")
 @pytest.mark.parametrize("dates", [(SECOND,), (FIRST, SECOND, FIRST, SECOND)])
 def test_wherever_it_has_been_each_prompt_comes_once_and_for_the_date_it_has(
     office: Office, dates: tuple[str, ...]
@@ -69,7 +53,6 @@ def test_wherever_it_has_been_each_prompt_comes_once_and_for_the_date_it_has(
     assert asked == 4  # 8, 4, 2 and 1 weeks before
 
 
-@pytest.mark.usefixtures("meeting")
 def test_the_meeting_cannot_move_to_where_it_is(office: Office) -> None:
     office.confirms("clerk", f"meeting 1 date {SECOND}")
 
@@ -81,7 +64,6 @@ def _find_start(office: Office) -> datetime:
     return office.do(lambda tx: tx.meetings.upcoming())[0].starts_at
 
 
-@pytest.mark.usefixtures("meeting")
 @pytest.mark.parametrize(
     ("language", "words", "moved_to"),
     [
@@ -115,7 +97,6 @@ def test_an_hour_keeps_the_day_and_a_length_counts_from_the_date(
     assert write_moment(_find_start(office), "Europe/Rome") == moved_to
 
 
-@pytest.mark.usefixtures("meeting")
 @pytest.mark.parametrize(
     ("words", "answer"),
     [

@@ -17,13 +17,6 @@ from bot.views import Button, Form, Several
 from tests.rigs.office import Office
 
 
-@pytest.fixture
-def admitted(office: Office) -> Office:
-    office.member("sol", "secretary")
-    office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
-    return office
-
-
 def test_somebody_without_a_name_is_somebody_on_slack_until_slack_says_more(admitted: Office) -> None:
     first = admitted.writes("U0000001")
     assert "Somebody on Slack" in first

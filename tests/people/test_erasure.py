@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -20,22 +19,18 @@ PRESENT = PEOPLE[:60]
 GONE = PRESENT[2::5]  # without Ana and Leo, whose names are also part of Hana and Cleo
 
 
-@pytest.fixture
-def crowded(tmp_path: Path, database_url: str) -> Iterator[Office]:
+def add_people(office: Office) -> None:
     """The people to erase have written in a group, and others have written about them."""
-    made = Office(tmp_path, url=database_url)
-    made.member(PEOPLE[0], "secretary")
+    office.member(PEOPLE[0], "secretary")
     for name in PRESENT[1:]:
-        made.member(name)
-    made.says(PEOPLE[0], "join training")
+        office.member(name)
+    office.says(PEOPLE[0], "join training")
     for number, name in enumerate(GONE):
-        made.says(name, "join training")
-        made.says(name, f"update training “{name} has counted the tents of {GONE[number - 1]}.”")
-        made.says(PEOPLE[0], f"role training {name} as observer")
-        made.says(PEOPLE[0], f"motion training “Does {name} lead the workshop?” closes in 5d")
-    made.do(lambda tx: tx.log.sequence(10_000))
-    yield made
-    made.close()
+        office.says(name, "join training")
+        office.says(name, f"update training “{name} has counted the tents of {GONE[number - 1]}.”")
+        office.says(PEOPLE[0], f"role training {name} as observer")
+        office.says(PEOPLE[0], f"motion training “Does {name} lead the workshop?” closes in 5d")
+    office.do(lambda tx: tx.log.sequence(10_000))
 
 
 def written(url: str) -> str:
@@ -56,23 +51,25 @@ def written(url: str) -> str:
 @pytest.mark.parametrize(
     "database_url", ["sqlite", pytest.param("postgres", marks=pytest.mark.lab)], indirect=True
 )
-def test_nothing_is_left_of_their_names(crowded: Office, tmp_path: Path) -> None:
-    before = written(crowded.url)
-    assert [name for name in GONE if name not in before] == []
+def test_nothing_is_left_of_their_names(database_url: str, tmp_path: Path) -> None:
+    with Office(tmp_path, url=database_url) as crowded:
+        add_people(crowded)
+        before = written(crowded.url)
+        assert [name for name in GONE if name not in before] == []
 
-    for name in GONE:
-        crowded.says(name, "forget me yes")
-    crowded.now += COOLING
-    crowded.forget()
+        for name in GONE:
+            crowded.says(name, "forget me yes")
+        crowded.now += COOLING
+        crowded.forget()
 
-    after = written(crowded.url)
-    assert [name for name in GONE if name.casefold() in after.casefold()] == []
-    assert [name for name in PRESENT if name not in GONE and name not in after] == []
-    assert crowded.do(lambda tx: len(tx.updates.list_latest(None, 100))) == len(GONE)
+        after = written(crowded.url)
+        assert [name for name in GONE if name.casefold() in after.casefold()] == []
+        assert [name for name in PRESENT if name not in GONE and name not in after] == []
+        assert crowded.do(lambda tx: len(tx.updates.list_latest(None, 100))) == len(GONE)
 
-    back_up(crowded.url, tmp_path / "backup", lambda *_: None)
-    content = (tmp_path / "backup").read_bytes().lower()
-    assert [name for name in GONE if name.lower().encode() in content] == []
+        back_up(crowded.url, tmp_path / "backup", lambda *_: None)
+        content = (tmp_path / "backup").read_bytes().lower()
+        assert [name for name in GONE if name.lower().encode() in content] == []
 
 
 def test_who_changes_their_mind_stays(office: Office) -> None:

@@ -4,27 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.groups.groups import Role
 from bot.requests import Args, Reply, split_command
 from bot.views import Actions, Card, Fields, Text, Typed
 from tests.rigs.office import REGISTRY, Office
 
 LANGUAGES = ("en", "fr", "es")
-
-
-@pytest.fixture
-def people(office: Office) -> Office:
-    """One person of each kind, with that name, and an open vote for the voter."""
-    office.member("secretary", "secretary")
-    for name in ("lead", "voter", "member"):
-        office.member(name)
-    office.joins("lead", Role.LEAD, founder=True)
-    for name in ("voter", "member"):
-        office.joins(name, Role.REPRESENTATIVE, founder=True)
-    office.appoints("voter")
-    office.says("lead", "motion training “Shall we share trucks?” closes in 5d")
-    assert " is open until" in office.says("lead", "open 1")
-    return office
 
 
 def _commands(reply: Reply) -> list[str]:

@@ -24,20 +24,6 @@ from tests.rigs.office import WORDS, Office
 ANA, HARBOUR = "ana@example.org", "Harbour Aid"
 
 
-@pytest.fixture
-def listed(office: Office) -> Office:
-    """Ana is listed as delegate of an organisation, and a workspace is admitted."""
-    office.member("sol", "secretary")
-
-    def loaded(tx: Transaction) -> None:
-        row = OrganisationRow(HARBOUR, "ngo", True, "", "Ana Reyes", "Ben Okoro", ANA, "fr")
-        load_organisations(tx, [row])
-        tx.tenants.admit(Platform.SLACK, "T1", None)
-
-    office.do(loaded)
-    return office
-
-
 def called(office: Office, name: str) -> list[Member]:
     return office.do(lambda tx: list(tx.people.find_by_name(name)))
 

@@ -2,14 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from pathlib import Path
-
-import pytest
 
 from adapters.community import read_community
 from bot.domain.people.delegations import Rank
-from bot.ports import Transaction
 from tests.rigs.timely import Timely
 
 FILE = """
@@ -22,45 +18,35 @@ groups:
 CLASSES = "organisations: {member: {name: Member}, observer: {name: Observer, votes: %s}}"
 
 
-@pytest.fixture
-def town(tmp_path: Path) -> Iterator[Timely]:
-    """The delegates “ana” of a member and “olga” of an observer, from a file in which it has `votes: no`."""
-    (tmp_path / "quay.yaml").write_text(FILE + CLASSES % "no")
-    town = Timely(tmp_path, str(tmp_path / "quay.yaml"))
+def add_delegates(town: Timely) -> None:
+    """“ana” votes for a member, and “olga” for an observer, whose class has `votes: no` in the file."""
     town.member("clerk", "secretary")
-    ana, olga = town.member("ana"), town.member("olga")
-
-    def arrange(tx: Transaction) -> None:
-        watch = tx.organisations.add("Watch", "observer", votes=False)
-        tx.people.set(olga.id, organisation_id=watch.id)
-        tx.delegations.appoint(watch.id, olga.id, Rank.DELEGATE, None)
-        tx.delegations.appoint(town.home(tx).id, ana.id, Rank.DELEGATE, None)
-
-    town.do(arrange)
+    town.member("ana")
+    town.appoints("ana")
+    olga = town.member("olga")
+    watch = town.do(lambda tx: tx.organisations.add("Watch", "observer", votes=False))
+    town.do(lambda tx: tx.people.set(olga.id, organisation_id=watch.id))
+    town.do(lambda tx: tx.delegations.appoint(watch.id, olga.id, Rank.DELEGATE, None))
     town.says("ana", "join docks")
-    yield town
-    town.close()
 
 
-def _open(town: Timely, number: int) -> None:
-    town.says("clerk", f"motion docks “Question {number}?”")
-    assert "is open" in town.says("clerk", f"open {number}")
+def test_the_default_observer_votes_nowhere_but_open_votes_keep_their_voters(tmp_path: Path) -> None:
+    (tmp_path / "quay.yaml").write_text(FILE + CLASSES % "no")
+    with Timely(tmp_path, str(tmp_path / "quay.yaml")) as town:
+        add_delegates(town)
+        assert "Watch, which can vote here" in town.reads("olga", "join docks")
+        assert "votes in groups only" in town.reads("olga", "me")
+        town.open_motion("clerk", "docks “Question 1?”")
 
+        town.do(lambda tx: tx.load_community(read_community(FILE, "quay.yaml"), FILE))
+        town.open_motion("clerk", "docks “Question 2?”")
 
-def test_the_default_observer_votes_nowhere_but_open_votes_keep_their_voters(town: Timely) -> None:
-    assert "Watch, which can vote here" in town.reads("olga", "join docks")
-    assert "votes in groups only" in town.reads("olga", "me")
-    _open(town, 1)
+        assert "You voted" in town.reads("olga", "vote 1 yes")
+        assert "Watch has no vote" in town.reads("olga", "vote 2 yes")
+        assert "Watch has no vote" in town.reads("olga", "why 2")
+        assert "You vote for" not in town.reads("olga", "help") + town.reads("olga", "welcome")
+        assert "has no vote" in town.says("clerk", "load name,class\nLook,observer")
 
-    town.do(lambda tx: tx.load_community(read_community(FILE, "quay.yaml"), FILE))
-    _open(town, 2)
-
-    assert "You voted" in town.reads("olga", "vote 1 yes")
-    assert "Watch has no vote" in town.reads("olga", "vote 2 yes")
-    assert "Watch has no vote" in town.reads("olga", "why 2")
-    assert "You vote for" not in town.reads("olga", "help") + town.reads("olga", "welcome")
-    assert "has no vote" in town.says("clerk", "load name,class\nLook,observer")
-
-    town.says("clerk", "rename Watch as member")
-    _open(town, 3)
-    assert "You voted" in town.reads("olga", "vote 3 yes")
+        town.says("clerk", "rename Watch as member")
+        town.open_motion("clerk", "docks “Question 3?”")
+        assert "You voted" in town.reads("olga", "vote 3 yes")

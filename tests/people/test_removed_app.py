@@ -15,16 +15,15 @@ CHANNEL = ConversationKey(*HERE, "19:customs", personal=False)
 
 
 def test_what_a_channel_without_our_app_would_show_waits_until_somebody_writes_there(tmp_path: Path) -> None:
-    office = Office(tmp_path)
-    office.gets(Request("1", ANN, CHANNEL, "help", Args()))
-    channel = office.do(lambda tx: tx.conversations.get(CHANNEL))
-    assert channel
-    office.do(lambda tx: tx.slots.show("vote:1", channel.id))
+    with Office(tmp_path) as office:
+        office.gets(Request("1", ANN, CHANNEL, "help", Args()))
+        channel = office.do(lambda tx: tx.conversations.get(CHANNEL))
+        assert channel
+        office.do(lambda tx: tx.slots.show("vote:1", channel.id))
 
-    office.do(lambda tx: leave_conversation(tx, ANN, CHANNEL))
+        office.do(lambda tx: leave_conversation(tx, ANN, CHANNEL))
 
-    assert not office.do(lambda tx: tx.slots.has_waiting(HERE))
-    assert [parked.reason for parked in office.do(lambda tx: tx.slots.list_parked())] == [REMOVED]
-    office.gets(Request("2", ANN, CHANNEL, "help", Args()))
-    assert office.do(lambda tx: tx.slots.has_waiting(HERE))
-    office.close()
+        assert not office.do(lambda tx: tx.slots.has_waiting(HERE))
+        assert [parked.reason for parked in office.do(lambda tx: tx.slots.list_parked())] == [REMOVED]
+        office.gets(Request("2", ANN, CHANNEL, "help", Args()))
+        assert office.do(lambda tx: tx.slots.has_waiting(HERE))

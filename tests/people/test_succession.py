@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from bot.domain.community import OrganisationRow
 from bot.domain.people.people import Member
 from bot.people.organisation_import import load_organisations
@@ -19,8 +17,8 @@ def voters(office: Office) -> list[str]:
     """The delegates and alternates of the organisation."""
 
     def named(tx: Transaction) -> list[str]:
-        held = tx.delegations.of_organisation(office.home(tx).id)
-        return [f"{tx.people.member(one.member_id).name}: {one.rank}" for one in held]
+        delegated = tx.delegations.of_organisation(office.home(tx).id)
+        return [f"{tx.people.member(one.member_id).name}: {one.rank}" for one in delegated]
 
     return office.do(named)
 
@@ -34,85 +32,78 @@ def enter(office: Office, code: str) -> None:
     assert office.do(lambda tx: sign_in(tx, code, Hints()))
 
 
-@pytest.fixture
-def held(office: Office) -> Office:
-    """The office of a clerk, with ana as delegate."""
-    office.member("clerk", "secretary")
-    office.member("ana")
-    office.appoints("ana")
-    return office
+def test_the_present_delegate_votes_until_the_new_one_has_come(delegated: Office) -> None:
+    code = invite(delegated, "Ben Okoro ben@example.org")
 
-
-def test_the_present_delegate_votes_until_the_new_one_has_come(held: Office) -> None:
-    code = invite(held, "Ben Okoro ben@example.org")
-
-    answer = held.says("clerk", f"delegate “{HOME}” ben@example.org")
+    answer = delegated.says("clerk", f"delegate “{HOME}” ben@example.org")
 
     assert "takes over when they first sign in" in answer
-    assert voters(held) == ["ana: delegate"]
-    assert "when they first sign in" in held.says("clerk", f"delegates {HOME}")
+    assert voters(delegated) == ["ana: delegate"]
+    assert "when they first sign in" in delegated.says("clerk", f"delegates {HOME}")
 
-    held.says("clerk", f"delegate “{HOME}” ana")
-    assert "when they first sign in" not in held.says("clerk", f"delegates {HOME}"), "it was taken back"
-    held.says("clerk", f"delegate “{HOME}” ben@example.org")
-    enter(held, code)
+    delegated.says("clerk", f"delegate “{HOME}” ana")
+    assert "when they first sign in" not in delegated.says("clerk", f"delegates {HOME}"), "it was taken back"
+    delegated.says("clerk", f"delegate “{HOME}” ben@example.org")
+    enter(delegated, code)
 
-    assert voters(held) == ["Ben Okoro: delegate"]
-    assert "when they first sign in" not in held.says("clerk", f"delegates {HOME}")
+    assert voters(delegated) == ["Ben Okoro: delegate"]
+    assert "when they first sign in" not in delegated.says("clerk", f"delegates {HOME}")
 
-    invite(held, "Cleo Park cleo@example.org")
-    held.says("clerk", f"delegate “{HOME}” cleo@example.org alternate")
-    assert voters(held) == ["Ben Okoro: delegate", "Cleo Park: alternate"], "nobody held it before"
-
-
-def test_a_seat_keeps_its_holder_until_the_new_one_has_come(held: Office) -> None:
-    code = invite(held, "Ben Okoro ben@example.org")
-    held.says("clerk", "seat sag-lead-agency ana")
-
-    assert "ana keeps the seat" in held.says("clerk", "seat sag-lead-agency ben@example.org")
-    enter(held, code)
-    assert "now holds the seat" in held.says("clerk", "seat sag-lead-agency ben@example.org")
+    invite(delegated, "Cleo Park cleo@example.org")
+    delegated.says("clerk", f"delegate “{HOME}” cleo@example.org alternate")
+    assert voters(delegated) == ["Ben Okoro: delegate", "Cleo Park: alternate"], "nobody held it before"
 
 
-def test_whoever_left_and_is_invited_again_is_the_same_person(held: Office) -> None:
+def test_a_seat_keeps_its_holder_until_the_new_one_has_come(delegated: Office) -> None:
+    code = invite(delegated, "Ben Okoro ben@example.org")
+    delegated.says("clerk", "seat sag-lead-agency ana")
+
+    assert "ana keeps the seat" in delegated.says("clerk", "seat sag-lead-agency ben@example.org")
+    enter(delegated, code)
+    assert "now holds the seat" in delegated.says("clerk", "seat sag-lead-agency ben@example.org")
+
+
+def test_whoever_left_and_is_invited_again_is_the_same_person(delegated: Office) -> None:
     def find(tx: Transaction) -> list[Member]:
         return list(tx.people.find_by_address("ben@example.org"))
 
-    enter(held, invite(held, "Ben Okoro ben@example.org"))
-    (before,) = held.do(find)
-    held.says("clerk", "left ben@example.org yes")
+    enter(delegated, invite(delegated, "Ben Okoro ben@example.org"))
+    (before,) = delegated.do(find)
+    delegated.says("clerk", "left ben@example.org yes")
 
-    code = invite(held, "Ben Okoro Ben@Example.org")
-    enter(held, code)
+    code = invite(delegated, "Ben Okoro Ben@Example.org")
+    enter(delegated, code)
 
-    (now,) = held.do(find)
+    (now,) = delegated.do(find)
     assert (now.id, now.organisation_id) == (before.id, before.organisation_id)
 
-    held.do(lambda tx: tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True))
-    refused = held.says("clerk", "invite “Harbour Aid” Ben Okoro ben@example.org")
+    delegated.do(lambda tx: tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True))
+    refused = delegated.says("clerk", "invite “Harbour Aid” Ben Okoro ben@example.org")
     assert "One person, one organisation at a time" in refused
-    assert len(held.do(find)) == 1
+    assert len(delegated.do(find)) == 1
 
 
-def test_the_secretary_is_asked_if_a_corrected_address_belongs_to_somebody_else(held: Office) -> None:
-    invite(held, "Ben Okoro ben@example.org")
+def test_the_secretary_is_asked_if_a_corrected_address_belongs_to_somebody_else(delegated: Office) -> None:
+    invite(delegated, "Ben Okoro ben@example.org")
 
-    assert "Is this one person?" not in held.says("clerk", "person ana mail ana@example.org")
-    answer = held.says("clerk", "person ana mail Ben@example.org")
+    assert "Is this one person?" not in delegated.says("clerk", "person ana mail ana@example.org")
+    answer = delegated.says("clerk", "person ana mail Ben@example.org")
 
     assert "Is this one person?" in answer
     assert "Ben Okoro" in answer
 
 
-def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(held: Office) -> None:
-    enter(held, invite(held, "Ben Okoro ben@example.org"))
-    held.says("clerk", "left ben@example.org yes")
+def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(delegated: Office) -> None:
+    enter(delegated, invite(delegated, "Ben Okoro ben@example.org"))
+    delegated.says("clerk", "left ben@example.org yes")
     row = OrganisationRow("Harbour Aid", "ngo", True, "", "Ben Okoro", "", "ben@example.org", "")
-    held.do(lambda tx: load_organisations(tx, [row]))
+    delegated.do(lambda tx: load_organisations(tx, [row]))
 
-    asked = held.do(lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SAME_PERSON.name])
+    asked = delegated.do(
+        lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SAME_PERSON.name]
+    )
     assert len(asked) == 1
-    held.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].unit} yes")
+    delegated.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].unit} yes")
 
-    (ben,) = held.do(lambda tx: tx.people.find_by_address("ben@example.org"))
-    assert held.do(lambda tx: tx.delegations.of_member(ben.id))
+    (ben,) = delegated.do(lambda tx: tx.people.find_by_address("ben@example.org"))
+    assert delegated.do(lambda tx: tx.delegations.of_member(ben.id))

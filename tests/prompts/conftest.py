@@ -1,15 +1,16 @@
-"""An office with a meeting ahead, and one that sends its prompts."""
+"""Fixtures for the tests of reminders: offices with a meeting ahead, and ones that send their prompts."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import closing
 from pathlib import Path
 
 import pytest
 
 from bot.domain.groups.groups import Role
-from tests.prompts.prompted import DAY, Prompted
+from bot.ports import Transaction
+from tests.prompts.prompted import DAY, Coming, Prompted
+from tests.rigs.office import Office
 from tests.rigs.timely import Timely
 
 
@@ -26,5 +27,42 @@ def desk(timely: Timely) -> Timely:
 
 @pytest.fixture
 def bot(tmp_path: Path) -> Iterator[Prompted]:
-    with closing(Prompted(tmp_path)) as made:
+    with Prompted(tmp_path) as made:
         yield made
+
+
+@pytest.fixture
+def coming(tmp_path: Path) -> Iterator[Coming]:
+    """An office three weeks before a meeting."""
+    with Coming(tmp_path) as made:
+        yield made
+
+
+@pytest.fixture(scope="module")
+def idle_office(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
+    """Ana leads Training, nothing has happened for a year, and a meeting is near."""
+    with Office(tmp_path_factory.mktemp("kinds")) as made:
+        made.add_voting_lead("Ana")
+        made.member("Ben")
+        made.now += 370 * DAY
+        begins = made.now + 3 * DAY
+        made.do(lambda tx: tx.meetings.add("Next Meeting", begins, begins + DAY, "UTC", "next"))
+        yield made
+
+
+@pytest.fixture
+def signed_up(office: Office) -> Office:
+    """A meeting for which Ana and Ben have registered their organisations."""
+    office.member("clerk", "secretary")
+    office.member("ana")
+    ben = office.member("ben")
+
+    def moves(tx: Transaction) -> None:
+        other = tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True)
+        tx.people.set(ben.id, organisation_id=other.id)
+
+    office.do(moves)
+    office.says("clerk", "meeting new Rome date 2026-11-02 09:00")
+    for name in ("ana", "ben"):
+        office.says(name, "attend 1 in")
+    return office

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
-from bot.domain.people.people import Platform
+from bot.domain.people.people import IdentityKey, Platform
+from bot.meetings.agenda import keep_agenda_open
+from bot.meetings.calendar import plan_meeting
 from bot.ports import Transaction
+from bot.requests import ConversationKey, Hints
 from tests.rigs.office import Office, add_person, find_group
 from tests.rigs.recorder import Recorder, Sent
 
@@ -71,3 +74,46 @@ class Prompted(Office):
     def outage(self, **span: float) -> None:
         """Lets time pass without doing anything."""
         self.now += timedelta(**span)
+
+
+BEGINS = datetime(2026, 10, 27, 13, tzinfo=UTC)
+"""14:00 in Rome, two days after the clocks went back."""
+
+
+TITLES = ("Briefing", "cannot vote", "begins", "decided")
+
+
+class Coming(Prompted):
+    """Ana and Ben are delegates. Ana joins online, her colleague Al in the room, and Ben says nothing."""
+
+    wants_fewer = False
+
+    def __init__(self, folder: Path, begins: datetime = BEGINS) -> None:
+        super().__init__(folder)
+        self.now = max(self.now, begins - 22 * DAY)
+        self.person("ana", "A", "delegate", zone="Europe/Rome")
+        self.person("al", "A")
+        self.person("ben", "B", "delegate")
+        self.person("bo", "B")
+
+        def plan(tx: Transaction) -> None:
+            meeting = tx.meetings.add("Meeting", begins, begins + 4 * HOUR, "Europe/Rome", "m")
+            tx.meetings.set_link(meeting.id, "https://call.example.org/1")
+            keep_agenda_open(tx, meeting)
+            plan_meeting(tx, meeting)
+            channel = ConversationKey(Platform.WEB, "web", "general", personal=False)
+            tx.accounts.meet(IdentityKey(Platform.WEB, "web", "clerk"), channel, Hints(reference="there"))
+            known = tx.conversations.get(channel)
+            assert known
+            tx.conversations.follow(known.id, tx.groups.plenary.id, ("en",))
+
+        self.do(plan)
+        self.says("ana", "attend 1 online")
+        self.says("al", "attend 1 in")
+
+    def got(self, user: str, word: str = "") -> list[Sent]:
+        words = [word] if word else TITLES
+        return [one for one in self.platform.sent if one.user == user and any(w in one.text for w in words)]
+
+    def times(self, user: str, word: str) -> list[datetime]:
+        return [one.at.replace(second=0) for one in self.got(user, word)]

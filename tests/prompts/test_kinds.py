@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -351,23 +351,9 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
 """Makes the event for each kind happen and returns its subject, for some with the unit."""
 
 
-@pytest.fixture(scope="module")
-def office(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
-    made = Office(tmp_path_factory.mktemp("kinds"))
-    made.member("Ana")
-    made.member("Ben")
-    made.appoints("Ana")
-    made.joins("Ana", Role.LEAD, Role.REPRESENTATIVE, founder=True)
-    made.now += 370 * DAY
-    begins = made.now + 3 * DAY
-    made.do(lambda tx: tx.meetings.add("Next Meeting", begins, begins + DAY, "UTC", "next"))
-    yield made
-    made.close()
-
-
 # An updated message has the text of its original prompt.
 @pytest.mark.parametrize("name", [name for name in KINDS if name not in WITH_SECRET | {REWRITTEN.name}])
-def test_what_a_kind_says_can_be_read_in_every_language(office: Office, name: str) -> None:
+def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, name: str) -> None:
     def happens(tx: Transaction) -> None:
         (ana,), (ben,), meeting = (
             tx.people.find_by_name("Ana"),
@@ -376,7 +362,7 @@ def test_what_a_kind_says_can_be_read_in_every_language(office: Office, name: st
         )
         assert meeting
         group = find_group(tx)
-        about = HAPPENS[name](World(tx, office.home(tx), ana, ben, group, meeting))
+        about = HAPPENS[name](World(tx, idle_office.home(tx), ana, ben, group, meeting))
         subject, unit = about if isinstance(about, tuple) else (about, "")
         prompt, reader = Prompt("1", name, subject, tx.now, meeting.starts_at, unit), tx.people.member(ana.id)
         kind, said = KINDS[name], [WORDS(language) for language in languages()]
@@ -387,7 +373,7 @@ def test_what_a_kind_says_can_be_read_in_every_language(office: Office, name: st
         raise Shown([render_prompt(tx, prompt, reader, speech, "http://x.test") for speech in said])
 
     with pytest.raises(Shown) as shown:
-        office.do(happens)
+        idle_office.do(happens)
 
     assert [one and one.language for one in shown.value.cards] == [*languages()]
 

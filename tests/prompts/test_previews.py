@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from bot.domain.people.delegations import Rank
 from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
@@ -13,24 +11,6 @@ from tests.rigs.office import Office
 from tests.rigs.outgoing import claimed
 from tests.rigs.reading import lines
 from tests.store import scene
-
-
-@pytest.fixture
-def concerned(office: Office) -> Office:
-    """A meeting for which Ana and Ben have registered their organisations."""
-    office.member("clerk", "secretary")
-    office.member("ana")
-    ben = office.member("ben")
-
-    def moves(tx: Transaction) -> None:
-        other = tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True)
-        tx.people.set(ben.id, organisation_id=other.id)
-
-    office.do(moves)
-    office.says("clerk", "meeting new Rome date 2026-11-02 09:00")
-    for name in ("ana", "ben"):
-        office.says(name, "attend 1 in")
-    return office
 
 
 def _told(office: Office) -> int:
@@ -49,64 +29,64 @@ def _fills(office: Office, field: str, value: str) -> Reply:
     return office.asks("clerk", "meeting", Args.from_form({**carried, field: value}))
 
 
-def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(concerned: Office) -> None:
-    before = now_is(concerned)
-    reply = _fills(concerned, "date", "2026-12-01")
+def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(signed_up: Office) -> None:
+    before = now_is(signed_up)
+    reply = _fills(signed_up, "date", "2026-12-01")
     said = lines(reply.view)
 
     assert "Tell 2 people?" in said
     assert "Nothing is sent yet." in said
     assert "ana (Blue Ridge Relief), ben (Harbour Aid) read:" in said
     assert "now it begins" in said
-    assert now_is(concerned) == before
-    assert not _told(concerned)
+    assert now_is(signed_up) == before
+    assert not _told(signed_up)
 
-    concerned.asks("clerk", "meeting", Args.from_form(_asked(reply)))
+    signed_up.asks("clerk", "meeting", Args.from_form(_asked(reply)))
 
-    assert f"{now_is(concerned).starts_at:%m-%d}" == "12-01"
-    assert _told(concerned) == 2
+    assert f"{now_is(signed_up).starts_at:%m-%d}" == "12-01"
+    assert _told(signed_up) == 2
 
 
-def test_a_button_asks_too(concerned: Office) -> None:
-    reply = concerned.asks("clerk", "meeting", Args.from_button("1", "date", "2026-12-01"))
+def test_a_button_asks_too(signed_up: Office) -> None:
+    reply = signed_up.asks("clerk", "meeting", Args.from_button("1", "date", "2026-12-01"))
 
     assert _asked(reply)["date"] == "2026-12-01"
-    assert not _told(concerned)
+    assert not _told(signed_up)
 
 
-def test_what_cannot_be_undone_asks_even_if_it_is_typed_in_full(concerned: Office) -> None:
+def test_what_cannot_be_undone_asks_even_if_it_is_typed_in_full(signed_up: Office) -> None:
     typed = "meeting 1 drop The hall burnt down."
 
-    assert "Tell 2 people?" in concerned.says("clerk", typed)
-    assert now_is(concerned).dropped_at is None
-    assert "is cancelled" in concerned.confirms("clerk", typed)
-    assert now_is(concerned).dropped_at
+    assert "Tell 2 people?" in signed_up.says("clerk", typed)
+    assert now_is(signed_up).dropped_at is None
+    assert "is cancelled" in signed_up.confirms("clerk", typed)
+    assert now_is(signed_up).dropped_at
 
 
-def test_what_is_typed_in_full_and_can_be_undone_is_done_at_once(concerned: Office) -> None:
-    concerned.says("clerk", "meeting 1 link https://example.org/room")
+def test_what_is_typed_in_full_and_can_be_undone_is_done_at_once(signed_up: Office) -> None:
+    signed_up.says("clerk", "meeting 1 link https://example.org/room")
 
-    assert concerned.do(lambda tx: [d.prompt.kind for d in claimed(tx)]).count("link-changed") == 2
-
-
-def test_a_form_of_an_earlier_version_is_done_at_once(concerned: Office) -> None:
-    concerned.asks("clerk", "meeting", Args.from_form({"meeting": "1", "date": "2026-12-01"}))
-
-    assert _told(concerned) == 2
+    assert signed_up.do(lambda tx: [d.prompt.kind for d in claimed(tx)]).count("link-changed") == 2
 
 
-def test_what_tells_nobody_is_done_at_once(concerned: Office) -> None:
+def test_a_form_of_an_earlier_version_is_done_at_once(signed_up: Office) -> None:
+    signed_up.asks("clerk", "meeting", Args.from_form({"meeting": "1", "date": "2026-12-01"}))
+
+    assert _told(signed_up) == 2
+
+
+def test_what_tells_nobody_is_done_at_once(signed_up: Office) -> None:
     for name in ("ana", "ben"):
-        concerned.says(name, "attend 1 no")
+        signed_up.says(name, "attend 1 no")
 
-    reply = _fills(concerned, "link", "https://example.org/room")
+    reply = _fills(signed_up, "link", "https://example.org/room")
 
     assert not isinstance(reply.view, Form)
-    assert now_is(concerned).link == "https://example.org/room"
+    assert now_is(signed_up).link == "https://example.org/room"
 
 
-def test_a_long_text_stands_in_the_question_once_more(concerned: Office) -> None:
-    reply = _fills(concerned, "drop", "The hall is closed. " * 60)
+def test_a_long_text_stands_in_the_question_once_more(signed_up: Office) -> None:
+    reply = _fills(signed_up, "drop", "The hall is closed. " * 60)
 
     assert isinstance(reply.view, Form)
     assert [field.name for field in reply.view.inputs] == ["drop"]

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from tests.released.opening import DATABASE, Serve
+from tests.released.opening import BACKUP, DATABASE, Opened, Serve, opened
 from tests.released.versions import VERSIONS
+from tests.rigs.databases import PostgresServer
 from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import Server
 from tests.scenarios.town import CLOCKED
+
+RESTORED = [pytest.param(kind, marks=pytest.mark.lab) for kind in ("backup", "postgres")]
 
 
 @pytest.fixture(scope="session")
@@ -27,3 +31,40 @@ def serve(hatchery: Nursery) -> Serve:
 def version(request: pytest.FixtureRequest) -> Path:
     """The folder with the data of a released version."""
     return Path(__file__).with_name(request.param)
+
+
+@pytest.fixture(scope="module")
+def community(version: Path, tmp_path_factory: pytest.TempPathFactory, serve: Serve) -> Iterator[Opened]:
+    """In its last state. Tests that change something come last."""
+    with opened(version, tmp_path_factory.mktemp("released"), serve) as made:
+        yield made
+
+
+@pytest.fixture(scope="module", params=["database", *RESTORED])
+def upgraded(
+    request: pytest.FixtureRequest, version: Path, tmp_path_factory: pytest.TempPathFactory, serve: Serve
+) -> Iterator[Opened]:
+    """The community in its original file, and restored from its backup to SQLite and PostgreSQL."""
+    folder = tmp_path_factory.mktemp("released")
+    if request.param == "database":
+        with opened(version, folder, serve) as community:
+            yield community
+        return
+    databases: PostgresServer | None = None
+    url = f"sqlite:///{folder / 'restored.db'}"
+    if request.param == "postgres":
+        databases = request.getfixturevalue("postgres_server")
+        url = databases.create()
+
+    def restored(folder: Path, settings: dict[str, str]) -> Server:
+        server = serve(folder, settings)
+        server.database_url = url
+        server.cli("restore", BACKUP)
+        return server
+
+    with opened(version, folder, restored) as community:
+        community.people["Maeve"].opens("/chat")  # get this link before the limit for mails is reached
+        community.stage.plays((version / "restored.txt").read_text("utf-8"))
+        yield community
+    if databases:
+        databases.drop(url)

@@ -8,20 +8,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import pytest
 import vobject
 
 from tests.released.acts import again, carried, heading, in_dialog
 from tests.released.mailed import Mailed
 from tests.released.opening import CALENDAR, Opened, Serve, opened
 from tests.released.reworded import replaced, shows
-
-
-@pytest.fixture(scope="module")
-def community(version: Path, tmp_path_factory: pytest.TempPathFactory, serve: Serve) -> Iterator[Opened]:
-    """In its last state. Tests that change something come last."""
-    with opened(version, tmp_path_factory.mktemp("released"), serve) as made:
-        yield made
 
 
 def rows(version: Path, name: str) -> Iterator[dict[str, Any]]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from sqlalchemy import Engine, create_engine, text
+from sqlalchemy import create_engine, text
 
 from tests.rigs.digest import digest, digests
 
@@ -18,14 +18,8 @@ SCHEMA = (
 )
 
 
-@pytest.fixture
-def engine(database_url: str) -> Engine:
-    engine = create_engine(database_url)
-    run(engine, *SCHEMA)
-    return engine
-
-
-def run(engine: Engine, *statements: str) -> None:
+def run(url: str, *statements: str) -> None:
+    engine = create_engine(url)
     with engine.begin() as connection:
         for statement in statements:
             connection.execute(text(statement))
@@ -46,36 +40,40 @@ def run(engine: Engine, *statements: str) -> None:
         "DROP TABLE requests",
     ],
 )
-def test_a_change_changes_the_digest(engine: Engine, database_url: str, change: str) -> None:
+def test_a_change_changes_the_digest(database_url: str, change: str) -> None:
+    run(database_url, *SCHEMA)
     before = digest(database_url)
 
-    run(engine, change)
+    run(database_url, change)
 
     assert digest(database_url) != before
 
 
-def test_the_digests_name_the_table_that_changed(engine: Engine, database_url: str) -> None:
+def test_the_digests_name_the_table_that_changed(database_url: str) -> None:
+    run(database_url, *SCHEMA)
     before = digests(database_url)
 
-    run(engine, "DELETE FROM votes WHERE id = 2")
+    run(database_url, "DELETE FROM votes WHERE id = 2")
 
     after = digests(database_url)
     assert list(before) == list(after) == ["requests", "votes"]
     assert [table for table in before if before[table] != after[table]] == ["votes"]
 
 
-def test_a_table_left_out_may_change(engine: Engine, database_url: str) -> None:
+def test_a_table_left_out_may_change(database_url: str) -> None:
+    run(database_url, *SCHEMA)
     before = digest(database_url, leave_out={"requests"})
 
-    run(engine, "INSERT INTO requests VALUES ('r1')")
+    run(database_url, "INSERT INTO requests VALUES ('r1')")
 
     assert digest(database_url, leave_out={"requests"}) == before
 
 
-def test_the_same_content_in_another_order_is_the_same(engine: Engine, database_url: str) -> None:
+def test_the_same_content_in_another_order_is_the_same(database_url: str) -> None:
+    run(database_url, *SCHEMA)
     before = digest(database_url)
 
-    run(engine, "DELETE FROM votes WHERE id = 1", "INSERT INTO votes VALUES (1, 'Endorse?', 1.5)")
+    run(database_url, "DELETE FROM votes WHERE id = 1", "INSERT INTO votes VALUES (1, 'Endorse?', 1.5)")
 
     assert digest(database_url) == before
 

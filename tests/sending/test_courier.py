@@ -12,16 +12,13 @@ import pytest
 from bot.domain.people.people import Platform
 from bot.ports import Overloaded
 from bot.ports.messenger import Connection
-from bot.sending import Couriers, courier, log_failure
+from bot.sending import Couriers, log_failure
 from bot.sending.courier import CONCURRENT, Job
 from tests.rigs.waiting import comes
 
+pytestmark = pytest.mark.usefixtures("looks_only_when_woken")
+
 ONE, OTHER = (Platform.SLACK, "T1"), (Platform.SLACK, "T2")
-
-
-@pytest.fixture(autouse=True)
-def looks_only_when_woken(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(courier, "LOOKS_EVERY", 3600)
 
 
 class Queue:

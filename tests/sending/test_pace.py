@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator
-from contextlib import closing
 from datetime import timedelta
 from itertools import count
 from pathlib import Path
@@ -93,43 +91,41 @@ class Town(Office):
             asyncio.Runner.run(self._runner, self.duties.couriers.round())
 
 
-@pytest.fixture
-def town(tmp_path: Path) -> Iterator[Town]:
-    with closing(Town(tmp_path)) as made:
-        yield made
+@pytest.mark.lab
+def test_a_vote_is_in_its_channel_within_three_seconds_and_all_are_asked_within_a_minute(
+    tmp_path: Path,
+) -> None:
+    with Town(tmp_path) as town:
+        town.says("clerk", "motion training “Shall we?” closes in 5d")
+        number = town.do(lambda tx: max(v.id for v in tx.votes.list_in_state(states=("draft",))))
+        opened = town.now.timestamp()
+        town.slack.posted.clear()
+        assert "is open until" in town.says("clerk", f"open {number}")
+        town.passes(60)
+
+        first = {to: at - opened for at, to in reversed(town.slack.posted)}
+        assert first["C1"] <= 3
+        asked = [at for to, at in first.items() if to != "C1"]
+        print(f"channel {first['C1']:.1f} s, requests {len(asked)}, last {max(asked):.1f} s")
+        assert len(asked) == VOTERS
+        assert town.slack.refused == 0
 
 
 @pytest.mark.lab
-def test_a_vote_is_in_its_channel_within_three_seconds_and_all_are_asked_within_a_minute(town: Town) -> None:
-    town.says("clerk", "motion training “Shall we?” closes in 5d")
-    number = town.do(lambda tx: max(v.id for v in tx.votes.list_in_state(states=("draft",))))
-    opened = town.now.timestamp()
-    town.slack.posted.clear()
-    assert "is open until" in town.says("clerk", f"open {number}")
-    town.passes(60)
+def test_two_hundred_ballots_become_few_edits_and_hold_up_no_post(tmp_path: Path) -> None:
+    with Town(tmp_path) as town:
+        town.says("clerk", "motion training “Shall we?” closes in 5d")
+        number = town.do(lambda tx: max(v.id for v in tx.votes.list_in_state(states=("draft",))))
+        town.says("clerk", f"open {number}")
+        town.passes(60)
+        for voter in range(VOTERS):
+            assert "You voted Yes" in town.writes(f"U{voter}", f"vote {number} yes")
+        town.slack.posted.clear()
+        town.says("clerk", "motion training “And now?” closes in 5d")
+        voted = town.now.timestamp()
+        town.says("clerk", f"open {number + 1}")
+        town.passes(10)
 
-    first = {to: at - opened for at, to in reversed(town.slack.posted)}
-    assert first["C1"] <= 3
-    asked = [at for to, at in first.items() if to != "C1"]
-    print(f"channel {first['C1']:.1f} s, requests {len(asked)}, last {max(asked):.1f} s")
-    assert len(asked) == VOTERS
-    assert town.slack.refused == 0
-
-
-@pytest.mark.lab
-def test_two_hundred_ballots_become_few_edits_and_hold_up_no_post(town: Town) -> None:
-    town.says("clerk", "motion training “Shall we?” closes in 5d")
-    number = town.do(lambda tx: max(v.id for v in tx.votes.list_in_state(states=("draft",))))
-    town.says("clerk", f"open {number}")
-    town.passes(60)
-    for voter in range(VOTERS):
-        assert "You voted Yes" in town.writes(f"U{voter}", f"vote {number} yes")
-    town.slack.posted.clear()
-    town.says("clerk", "motion training “And now?” closes in 5d")
-    voted = town.now.timestamp()
-    town.says("clerk", f"open {number + 1}")
-    town.passes(10)
-
-    assert min(at for at, to in town.slack.posted if to == "C1") - voted <= 3
-    assert 0 < len(town.slack.edited) < 15
-    assert town.slack.refused == 0
+        assert min(at for at, to in town.slack.posted if to == "C1") - voted <= 3
+        assert 0 < len(town.slack.edited) < 15
+        assert town.slack.refused == 0

@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
-from adapters.encryption.vault import Vault
-from adapters.webhooks import Webhooks
 from bot.domain.tools.tokens import LONGEST_LIFE as LONGEST
 from bot.domain.tools.tokens import SHOWN, SOON, USUAL, TokenScope
 from bot.service.diagnosis import find_problems
@@ -18,39 +15,30 @@ from tests.rigs.office import Office
 from tests.rigs.reading import reads
 
 
-@pytest.fixture
-def clerk(office: Office) -> Office:
-    """An office with a secretary and one allowed host for webhooks."""
-    office.member("clerk", "secretary")
-    caller = Webhooks(["tools.example.org"], Vault(["a key"]))
-    office._dispatch = replace(office._dispatch, caller=caller)
-    return office
-
-
 def secret(said: str) -> str:
     return find_in(said, r"plenary_[\w-]{43}")
 
 
-def test_a_token_is_shown_once_and_opens_what_it_says_until_its_end(clerk: Office) -> None:
-    said = reads(clerk, "clerk", "token “Our website” as members until 2026-12-24")
-    token = clerk.do(lambda tx: tx.tokens.find_by_secret(secret(said)))
+def test_a_token_is_shown_once_and_opens_what_it_says_until_its_end(hooked: Office) -> None:
+    said = reads(hooked, "clerk", "token “Our website” as members until 2026-12-24")
+    token = hooked.do(lambda tx: tx.tokens.find_by_secret(secret(said)))
 
     assert token is not None
     assert (token.name, token.sees) == ("Our website", TokenScope.MEMBERS)
     assert f"{token.ends_at:%Y-%m-%d}" == "2026-12-24"
-    listed = reads(clerk, "clerk", "tools")
+    listed = reads(hooked, "clerk", "tools")
     assert "Token 1: Our website" in listed
     assert "What all members see · Until 2026-12-24" in listed
     assert "Never used" in listed
     assert "plenary_" not in listed
 
 
-def test_who_says_nothing_gets_the_least_for_ninety_days(clerk: Office) -> None:
-    made = secret(reads(clerk, "clerk", "token Dashboard"))
-    token = clerk.do(lambda tx: tx.tokens.find_by_secret(made))
+def test_who_says_nothing_gets_the_least_for_ninety_days(hooked: Office) -> None:
+    made = secret(reads(hooked, "clerk", "token Dashboard"))
+    token = hooked.do(lambda tx: tx.tokens.find_by_secret(made))
 
     assert token is not None
-    assert (token.sees, token.ends_at) == (TokenScope.PUBLIC, clerk.now + USUAL)
+    assert (token.sees, token.ends_at) == (TokenScope.PUBLIC, hooked.now + USUAL)
 
 
 @pytest.mark.parametrize(
@@ -70,67 +58,69 @@ def test_who_says_nothing_gets_the_least_for_ninety_days(clerk: Office) -> None:
         ("tools keep webhook 1", "I do not understand this here"),
     ],
 )
-def test_what_cannot_be_is_refused_with_the_reason(clerk: Office, words: str, why: str) -> None:
-    said = reads(clerk, "clerk", words)
+def test_what_cannot_be_is_refused_with_the_reason(hooked: Office, words: str, why: str) -> None:
+    said = reads(hooked, "clerk", words)
 
     assert why in said
-    assert clerk.do(lambda tx: [*tx.tokens.list_since(tx.now), *tx.webhooks.all()]) == []
+    assert hooked.do(lambda tx: [*tx.tokens.list_since(tx.now), *tx.webhooks.all()]) == []
 
 
-def test_the_longest_token_lasts_a_year(clerk: Office) -> None:
-    until = clerk.now + LONGEST
-    said = reads(clerk, "clerk", f"token Site until {until:%Y-%m-%d %H:%M}")
+def test_the_longest_token_lasts_a_year(hooked: Office) -> None:
+    until = hooked.now + LONGEST
+    said = reads(hooked, "clerk", f"token Site until {until:%Y-%m-%d %H:%M}")
 
-    assert clerk.do(lambda tx: tx.tokens.find_by_secret(secret(said)))
-
-
-def test_one_press_ends_a_token(clerk: Office) -> None:
-    made = secret(reads(clerk, "clerk", "token Site"))
-
-    assert "Site reads nothing here any more" in reads(clerk, "clerk", "tools stop token 1")
-    assert clerk.do(lambda tx: tx.tokens.find_by_secret(made)) is None
-    assert "No other tool reads data" in reads(clerk, "clerk", "tools")
+    assert hooked.do(lambda tx: tx.tokens.find_by_secret(secret(said)))
 
 
-def test_a_token_whose_maker_has_left_waits_on_the_desk_for_somebody_to_keep_it(clerk: Office) -> None:
-    clerk.member("other", "secretary")
-    reads(clerk, "other", "token Site until 2027-06-01")
-    assert "The person who created a token" not in reads(clerk, "clerk", "desk")
+def test_one_press_ends_a_token(hooked: Office) -> None:
+    made = secret(reads(hooked, "clerk", "token Site"))
 
-    reads(clerk, "clerk", "office other as none")
-    assert "The person who created a token has left the secretariat: Site" in reads(clerk, "clerk", "desk")
-    assert "other created it and has left the secretariat." in reads(clerk, "clerk", "tools")
-    assert "has left" not in reads(clerk, "clerk", "tools keep token 1")
-    assert "The person who created a token" not in reads(clerk, "clerk", "desk")
+    assert "Site reads nothing here any more" in reads(hooked, "clerk", "tools stop token 1")
+    assert hooked.do(lambda tx: tx.tokens.find_by_secret(made)) is None
+    assert "No other tool reads data" in reads(hooked, "clerk", "tools")
 
 
-def test_the_end_of_a_token_is_told_of_before_and_for_a_while_after_it(clerk: Office) -> None:
-    reads(clerk, "clerk", "token Site")
+def test_a_token_whose_maker_has_left_waits_on_the_desk_for_somebody_to_keep_it(hooked: Office) -> None:
+    hooked.member("other", "secretary")
+    reads(hooked, "other", "token Site until 2027-06-01")
+    assert "The person who created a token" not in reads(hooked, "clerk", "desk")
+
+    reads(hooked, "clerk", "office other as none")
+    assert "The person who created a token has left the secretariat: Site" in reads(hooked, "clerk", "desk")
+    assert "other created it and has left the secretariat." in reads(hooked, "clerk", "tools")
+    assert "has left" not in reads(hooked, "clerk", "tools keep token 1")
+    assert "The person who created a token" not in reads(hooked, "clerk", "desk")
+
+
+def test_the_end_of_a_token_is_told_of_before_and_for_a_while_after_it(hooked: Office) -> None:
+    reads(hooked, "clerk", "token Site")
 
     def told() -> tuple[bool, bool]:
-        found = clerk.do(lambda tx: find_problems(tx, None))
-        return "token ends soon: Site" in reads(clerk, "clerk", "desk"), any(p.code == "token" for p in found)
+        found = hooked.do(lambda tx: find_problems(tx, None))
+        return "token ends soon: Site" in reads(hooked, "clerk", "desk"), any(
+            p.code == "token" for p in found
+        )
 
     assert told() == (False, False)
-    clerk.now += USUAL - SOON
+    hooked.now += USUAL - SOON
     assert told() == (True, True)
-    clerk.now += SOON
+    hooked.now += SOON
     assert told() == (True, True)
-    clerk.now += SHOWN
+    hooked.now += SHOWN
     assert told() == (False, False)
 
 
-def test_a_webhook_is_told_of_what_was_chosen_or_of_everything(clerk: Office) -> None:
-    said = reads(clerk, "clerk", "webhook https://tools.example.org/a opened, closed")
+def test_a_webhook_is_told_of_what_was_chosen_or_of_everything(hooked: Office) -> None:
+    said = reads(hooked, "clerk", "webhook https://tools.example.org/a opened, closed")
     assert re.search(r"whsec_[\w+/]{43}=", said)
-    reads(clerk, "clerk", "webhook https://tools.example.org/b")
-    assert "already gets the news" in reads(clerk, "clerk", "webhook https://tools.example.org/a")
+    reads(hooked, "clerk", "webhook https://tools.example.org/b")
+    assert "already gets the news" in reads(hooked, "clerk", "webhook https://tools.example.org/a")
 
-    listed = reads(clerk, "clerk", "tools")
+    listed = reads(hooked, "clerk", "tools")
     assert "opened, closed · No news so far" in listed or "closed, opened · No news so far" in listed
     assert "whsec_" not in listed
-    assert "gets no more news" in reads(clerk, "clerk", "tools stop webhook 1")
-    assert len(clerk.do(lambda tx: tx.webhooks.all())) == 1
+    assert "gets no more news" in reads(hooked, "clerk", "tools stop webhook 1")
+    assert len(hooked.do(lambda tx: tx.webhooks.all())) == 1
 
 
 def test_where_the_operator_named_no_host_the_answer_says_whom_to_ask(office: Office) -> None:
@@ -141,13 +131,13 @@ def test_where_the_operator_named_no_host_the_answer_says_whom_to_ask(office: Of
     assert re.search(r"The operator, [^,]+, can allow it", said)
 
 
-def test_after_a_restored_backup_no_token_opens_for_it_may_have_been_ended_since(clerk: Office) -> None:
-    made = secret(reads(clerk, "clerk", "token Site"))
+def test_after_a_restored_backup_no_token_opens_for_it_may_have_been_ended_since(hooked: Office) -> None:
+    made = secret(reads(hooked, "clerk", "token Site"))
 
     def restored(tx: object) -> None:
-        tx.epochs.mark_as_backup(clerk.now - timedelta(days=1))  # type: ignore[attr-defined]
+        tx.epochs.mark_as_backup(hooked.now - timedelta(days=1))  # type: ignore[attr-defined]
         tx.epochs.begin()  # type: ignore[attr-defined]
 
-    clerk.do(restored)
-    assert clerk.do(lambda tx: tx.tokens.find_by_secret(made)) is None
-    assert "token ends soon: Site" in reads(clerk, "clerk", "desk")
+    hooked.do(restored)
+    assert hooked.do(lambda tx: tx.tokens.find_by_secret(made)) is None
+    assert "token ends soon: Site" in reads(hooked, "clerk", "desk")

@@ -1,10 +1,12 @@
 """One community for all lines of a module. Typing there changes nothing."""
 
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
-from tests.typed.stage import Stage
+from tests.rigs.office import Office
+from tests.typed.stage import Stage, prepare_office, show_first_vote
 
 
 @pytest.fixture(scope="module")
@@ -12,3 +14,15 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
     made = Stage(tmp_path_factory.mktemp("typed"))
     yield made
     made.office.close()
+
+
+@pytest.fixture
+def prepared(tmp_path: Path) -> Iterator[Office]:
+    """The office of the stage, in which lines have their effect."""
+    with prepare_office(tmp_path) as office:
+        yield office
+
+
+@pytest.fixture(scope="module")
+def vote_in_channel(stage: Stage) -> None:
+    stage.office.do(show_first_vote)

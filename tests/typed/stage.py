@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, fields, replace
+from datetime import timedelta
 from pathlib import Path
 from typing import TypeVar
 from unittest.mock import patch
@@ -13,7 +14,7 @@ from bot.commands.context import Command
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Store, Transaction
-from bot.requests import Hints, Reply, Request, encode_reply, split_command
+from bot.requests import ConversationKey, Hints, Reply, Request, encode_reply, split_command
 from bot.service.dispatch import Dispatcher
 from store.log import Log
 from store.people import People
@@ -155,3 +156,19 @@ def _noted() -> Iterator[list[str]]:
         patch.object(People, "set_hours", noting(People.set_hours)),
     ):
         yield changes
+
+
+CHANNEL = ConversationKey(Platform.TEAMS, "T1", "19:channel", personal=False)
+
+
+NOTICE = "message 1"
+"""Shows the first vote, “Adopt the new charter?”, in the channel."""
+
+
+def show_first_vote(tx: Transaction) -> None:
+    tx.accounts.meet(IdentityKey(Platform.WEB, "web", "delegate"), CHANNEL, Hints())
+    here = tx.conversations.get(CHANNEL)
+    assert here
+    tx.slots.show("vote:1", here.id)
+    (slot,) = tx.slots.claim((Platform.TEAMS, "T1"), 1, timedelta(minutes=1))
+    tx.slots.mark_sent(slot, NOTICE, tx.now)

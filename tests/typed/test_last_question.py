@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -13,88 +11,81 @@ from bot.facts.questions import Question, find_question, load_question
 from bot.requests import Reply
 from bot.views import Actions, Asks, Button, Card, Divider, Style, TextAnswer
 from tests.rigs.office import Office
-from tests.typed.stage import prepare_office
 
 
-@pytest.fixture
-def office(tmp_path: Path) -> Iterator[Office]:
-    made = prepare_office(tmp_path)
-    yield made
-    made.close()
-
-
-def says(office: Office, *lines: str) -> Card:
+def says(prepared: Office, *lines: str) -> Card:
     """The answer to the last of these lines."""
-    return [office.chats("delegate", line) for line in lines][-1]
+    return [prepared.chats("delegate", line) for line in lines][-1]
 
 
-def shows(office: Office, card: Card) -> None:
+def shows(prepared: Office, card: Card) -> None:
     """Makes the card the latest message."""
-    says(office, "me")
+    says(prepared, "me")
     key = IdentityKey(Platform.SLACK, "T1", "delegate")
-    office.do(lambda tx: tx.last_questions.put(tx.accounts.get(key), find_question(Reply(card)).dump()))
+    prepared.do(lambda tx: tx.last_questions.put(tx.accounts.get(key), find_question(Reply(card)).dump()))
 
 
-def list_choices(office: Office) -> list[str]:
-    unit = office.do(lambda tx: next(iter(tx.votes.get(1).rule.units)))
-    return office.do(lambda tx: [b.choice for vote in (1, 2) for b in tx.ballots.of_unit(vote, unit)])
+def list_choices(prepared: Office) -> list[str]:
+    unit = prepared.do(lambda tx: next(iter(tx.votes.get(1).rule.units)))
+    return prepared.do(lambda tx: [b.choice for vote in (1, 2) for b in tx.ballots.of_unit(vote, unit)])
 
 
 @pytest.mark.parametrize(
     ("number", "word", "choice"), [(1, "yes", "yes"), (1, "Non", "no"), (2, "B", "b"), (2, "Hanoi", "c")]
 )
 def test_a_choice_counts_in_the_vote_that_was_just_shown(
-    office: Office, number: int, word: str, choice: str
+    prepared: Office, number: int, word: str, choice: str
 ) -> None:
-    says(office, f"vote {number}", word)
+    says(prepared, f"vote {number}", word)
 
-    assert list_choices(office) == [choice]
-
-
-def test_acknowledging_never_votes_and_leaves_the_question_open(office: Office) -> None:
-    says(office, "vote 1", "ok", "d’accord", "vale", "thanks", "ok thanks", "de acuerdo")
-    assert list_choices(office) == []
-
-    says(office, "no")
-    assert list_choices(office) == ["no"]
+    assert list_choices(prepared) == [choice]
 
 
-def test_yes_after_another_answer_only_asks(office: Office) -> None:
-    assert says(office, "vote 1", "agenda", "yes").title == "Is this your vote?"
-    says(office, "no", "yes")
+def test_acknowledging_never_votes_and_leaves_the_question_open(prepared: Office) -> None:
+    says(prepared, "vote 1", "ok", "d’accord", "vale", "thanks", "ok thanks", "de acuerdo")
+    assert list_choices(prepared) == []
 
-    assert list_choices(office) == []
+    says(prepared, "no")
+    assert list_choices(prepared) == ["no"]
+
+
+def test_yes_after_another_answer_only_asks(prepared: Office) -> None:
+    assert says(prepared, "vote 1", "agenda", "yes").title == "Is this your vote?"
+    says(prepared, "no", "yes")
+
+    assert list_choices(prepared) == []
 
 
 @pytest.mark.parametrize("lines", [("yes",), ("agenda", "I vote yes"), ("agenda", "yes"), ("yes", "yes")])
 def test_words_without_the_number_ask_before_they_change_a_vote(
-    office: Office, lines: tuple[str, ...]
+    prepared: Office, lines: tuple[str, ...]
 ) -> None:
-    asked = says(office, "vote 1 no", *lines)
+    asked = says(prepared, "vote 1 no", *lines)
 
     assert asked.title == "Change your vote from No to Yes?"
     assert [button.label for button in asked.buttons] == ["Change it to Yes", "Keep No"]
-    assert list_choices(office) == ["no"]
-    office.chats("delegate", asked.buttons[0])
-    assert list_choices(office) == ["yes"]
+    assert list_choices(prepared) == ["no"]
+    prepared.chats("delegate", asked.buttons[0])
+    assert list_choices(prepared) == ["yes"]
 
 
-def test_yes_to_coming_asks_how(office: Office) -> None:
-    assert says(office, "meeting", "yes").title == "In the room or online?"
-    assert "online" in repr(says(office, "remote"))
-    assert list_choices(office) == []
+def test_yes_to_coming_asks_how(prepared: Office) -> None:
+    assert says(prepared, "meeting", "yes").title == "In the room or online?"
+    assert "online" in repr(says(prepared, "remote"))
+    assert list_choices(prepared) == []
 
 
 @pytest.mark.parametrize(
     ("line", "title"),
     [("yes please", "Training"), ("show it", "Training"), ("no", "All right"), ("no thanks", "All right")],
 )
-def test_yes_and_no_answer_a_card_with_one_main_button(office: Office, line: str, title: str) -> None:
+def test_yes_and_no_answer_a_card_with_one_main_button(prepared: Office, line: str, title: str) -> None:
     shows(
-        office, Card("Show it?", (Actions((Button("Show it", "show", ("training",), Style.PRIMARY),)),), "en")
+        prepared,
+        Card("Show it?", (Actions((Button("Show it", "show", ("training",), Style.PRIMARY),)),), "en"),
     )
 
-    assert title in says(office, line).title
+    assert title in says(prepared, line).title
 
 
 @pytest.mark.parametrize(
@@ -106,14 +97,14 @@ def test_yes_and_no_answer_a_card_with_one_main_button(office: Office, line: str
         ("when is the next meeting?", "Global meeting"),
     ],
 )
-def test_a_card_can_take_any_text(office: Office, line: str, shown: str) -> None:
+def test_a_card_can_take_any_text(prepared: Office, line: str, shown: str) -> None:
     asks = Asks(
         no=Button("No news", "show", ("procurement",)),
         text=TextAnswer("update", "text", (("group", "training"),)),
     )
-    shows(office, Card("Any news?", (), "en", asks=asks))
+    shows(prepared, Card("Any news?", (), "en", asks=asks))
 
-    assert shown in repr(says(office, line)) + repr(says(office, "updates training"))
+    assert shown in repr(says(prepared, line)) + repr(says(prepared, "updates training"))
 
 
 def test_a_word_does_not_answer_a_message_with_two_questions() -> None:

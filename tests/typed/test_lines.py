@@ -74,8 +74,8 @@ class Judge:
             yield _told(encode_reply(pressed))
 
 
-@pytest.fixture(scope="module")
-def judge(stage: Stage) -> Judge:
+@cache
+def find_judge(stage: Stage) -> Judge:
     return Judge(stage)
 
 
@@ -85,7 +85,8 @@ def _told(text: str) -> str:
 
 
 @pytest.mark.parametrize("file", LINES, ids=lambda file: file.stem)
-def test_plain_words_are_understood_and_none_is_misread(judge: Judge, file: Path) -> None:
+def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path) -> None:
+    judge = find_judge(stage)
     found = {line: judge.verdict(line) for line in lines(file)}
 
     assert [line for line, what in found.items() if what == "misread"] == []
@@ -96,8 +97,9 @@ def test_plain_words_are_understood_and_none_is_misread(judge: Judge, file: Path
 
 
 @pytest.mark.parametrize("file", RELEASED, ids=lambda file: f"{file.parent.name}-{file.stem}")
-def test_a_released_line_does_what_it_did_or_has_that_as_its_first_button(judge: Judge, file: Path) -> None:
+def test_a_released_line_does_what_it_did_or_has_that_as_its_first_button(stage: Stage, file: Path) -> None:
     """The words of answers to doubtful lines may change."""
+    judge = find_judge(stage)
     assert [line for line in lines(file) if judge.verdict(replace(line, names=())) != "understood"] == []
 
 

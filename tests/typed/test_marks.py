@@ -10,12 +10,6 @@ from tests.rigs.office import HOME, Office
 from tests.rigs.reading import reads
 
 
-@pytest.fixture
-def clerk(office: Office) -> Office:
-    office.member("clerk", "secretary")
-    return office
-
-
 def drafted(office: Office, line: str) -> tuple[str, ...]:
     """The options of the draft that a line creates; none if it is refused."""
     office.says("clerk", line)
@@ -34,30 +28,30 @@ def drafted(office: Office, line: str) -> tuple[str, ...]:
         "‹Which way?› ‹North› ‹Far south›",
     ],
 )
-def test_a_passage_ends_at_any_mark(clerk: Office, passages: str) -> None:
-    assert drafted(clerk, f"motion training {passages} as group-choice") == ("North", "Far south")
+def test_a_passage_ends_at_any_mark(staffed: Office, passages: str) -> None:
+    assert drafted(staffed, f"motion training {passages} as group-choice") == ("North", "Far south")
 
 
-def test_an_apostrophe_is_no_mark(clerk: Office) -> None:
-    options = drafted(clerk, "motion training “Whose?” “The trainers' van” “Ana's car” as group-choice")
+def test_an_apostrophe_is_no_mark(staffed: Office) -> None:
+    options = drafted(staffed, "motion training “Whose?” “The trainers' van” “Ana's car” as group-choice")
 
     assert options == ("The trainers' van", "Ana's car")
 
 
 @pytest.mark.parametrize("question", ["Team game?", "On site or online?", "People: for whom?", "All of us?"])
-def test_a_question_in_quotation_marks_keeps_its_first_words(clerk: Office, question: str) -> None:
+def test_a_question_in_quotation_marks_keeps_its_first_words(staffed: Office, question: str) -> None:
     for start in ("poll", "poll training", "ask the training group"):
-        answer = clerk.says("clerk", f"{start} “{question}” “Chess” “Cards” closes in 2d")
+        answer = staffed.says("clerk", f"{start} “{question}” “Chess” “Cards” closes in 2d")
         assert f'"{question}"' in answer
 
 
 @pytest.mark.parametrize("words", ["“On” “Off”", "“As” “Closes”", "“Until” “Seats”"])
-def test_a_keyword_in_quotation_marks_is_an_option(clerk: Office, words: str) -> None:
-    assert len(drafted(clerk, f"motion training “Lights?” {words} as group-choice")) == 2
+def test_a_keyword_in_quotation_marks_is_an_option(staffed: Office, words: str) -> None:
+    assert len(drafted(staffed, f"motion training “Lights?” {words} as group-choice")) == 2
 
 
-def test_who_names_options_under_other_rules_is_offered_those_that_choose(clerk: Office) -> None:
-    answer = clerk.says("clerk", "motion training “Which way?” “North” “South”")
+def test_who_names_options_under_other_rules_is_offered_those_that_choose(staffed: Office) -> None:
+    answer = staffed.says("clerk", "motion training “Which way?” “North” “South”")
 
     assert '"motion","args":["training","Which way?","North","South","as","group-choice"]' in answer
     assert "seat-election" not in answer
@@ -73,31 +67,33 @@ def test_who_names_options_under_other_rules_is_offered_those_that_choose(clerk:
         ("“Yes” “later” “Yes, later”", "straw-poll"),
     ],
 )
-def test_an_option_that_could_mean_another_answer_is_refused(clerk: Office, options: str, rules: str) -> None:
-    assert drafted(clerk, f"motion training “Shall we merge?” {options} as {rules}") == ()
+def test_an_option_that_could_mean_another_answer_is_refused(
+    staffed: Office, options: str, rules: str
+) -> None:
+    assert drafted(staffed, f"motion training “Shall we merge?” {options} as {rules}") == ()
 
 
-def test_an_option_may_hold_a_comma(clerk: Office) -> None:
-    assert drafted(clerk, "motion training “When?” “Yes, later” “No” as straw-poll") == ("Yes, later", "No")
+def test_an_option_may_hold_a_comma(staffed: Office) -> None:
+    assert drafted(staffed, "motion training “When?” “Yes, later” “No” as straw-poll") == ("Yes, later", "No")
 
 
 @pytest.mark.parametrize("line", ["votes\u200b", "\u2060votes", "\ufeffvotes", "votes\u200e"])
-def test_marks_that_nobody_sees_change_nothing(clerk: Office, line: str) -> None:
-    assert clerk.says("clerk", line) == clerk.says("clerk", "votes")
+def test_marks_that_nobody_sees_change_nothing(staffed: Office, line: str) -> None:
+    assert staffed.says("clerk", line) == staffed.says("clerk", "votes")
 
 
-def test_a_free_text_keeps_what_it_holds(clerk: Office) -> None:
+def test_a_free_text_keeps_what_it_holds(staffed: Office) -> None:
     text = "Merci ! 👩‍💻 a\u200eb  “c” - please"
-    clerk.says("clerk", "join training")
-    clerk.says("clerk", f"update training {text}")
-    assert clerk.do(lambda tx: expect(tx.updates.get(1)).text) == text
+    staffed.says("clerk", "join training")
+    staffed.says("clerk", f"update training {text}")
+    assert staffed.do(lambda tx: expect(tx.updates.get(1)).text) == text
 
 
-def test_a_name_may_have_a_sign_or_marks_around_it(clerk: Office) -> None:
-    clerk.member("Nia Okoro")
+def test_a_name_may_have_a_sign_or_marks_around_it(staffed: Office) -> None:
+    staffed.member("Nia Okoro")
 
-    assert "I know nobody called" not in clerk.says("clerk", "role training @Nia Okoro as lead")
-    assert "“Ada Obi”" not in clerk.says("clerk", "invite “Blue Ridge Relief” “Ada Obi” ada@example.org")
+    assert "I know nobody called" not in staffed.says("clerk", "role training @Nia Okoro as lead")
+    assert "“Ada Obi”" not in staffed.says("clerk", "invite “Blue Ridge Relief” “Ada Obi” ada@example.org")
 
 
 @pytest.mark.parametrize(
@@ -109,10 +105,10 @@ def test_a_name_may_have_a_sign_or_marks_around_it(clerk: Office) -> None:
         "invita a Nadia Khoury nadia@example.org de Blue Ridge Relief",
     ],
 )
-def test_an_invitation_may_name_the_person_first(clerk: Office, line: str) -> None:
-    clerk.says("clerk", line)
+def test_an_invitation_may_name_the_person_first(staffed: Office, line: str) -> None:
+    staffed.says("clerk", line)
 
-    (nadia,) = clerk.do(lambda tx: tx.people.find_by_name("Nadia"))
+    (nadia,) = staffed.do(lambda tx: tx.people.find_by_name("Nadia"))
     assert (nadia.name, nadia.mail) == ("Nadia Khoury", "nadia@example.org")
 
 
@@ -128,6 +124,6 @@ def test_an_invitation_may_name_the_person_first(clerk: Office, line: str) -> No
     ],
 )
 def test_the_answer_names_the_unknown_word_and_not_the_one_after_it(
-    clerk: Office, typed: str, unknown: str
+    staffed: Office, typed: str, unknown: str
 ) -> None:
-    assert f"I find no {unknown} called “Xyzzy”" in reads(clerk, "clerk", typed)
+    assert f"I find no {unknown} called “Xyzzy”" in reads(staffed, "clerk", typed)

@@ -2,37 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from datetime import timedelta
-
 import pytest
 
 from bot.domain.people.people import IdentityKey, Platform
-from bot.ports import Transaction
-from bot.requests import ConversationKey, Hints, Request, split_command
+from bot.requests import Request, split_command
 from bot.service.dispatch import NotForUs
-from tests.typed.stage import Stage
+from tests.typed.stage import CHANNEL, NOTICE, Stage
 
-CHANNEL = ConversationKey(Platform.TEAMS, "T1", "19:channel", personal=False)
-NOTICE = "message 1"
-"""Shows the first vote, “Adopt the new charter?”, in the channel."""
-
-
-@pytest.fixture(scope="module")
-def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
-    made = Stage(tmp_path_factory.mktemp("overheard"))
-    made.office.do(_shown)
-    yield made
-    made.office.close()
-
-
-def _shown(tx: Transaction) -> None:
-    tx.accounts.meet(IdentityKey(Platform.WEB, "web", "delegate"), CHANNEL, Hints())
-    here = tx.conversations.get(CHANNEL)
-    assert here
-    tx.slots.show("vote:1", here.id)
-    (slot,) = tx.slots.claim((Platform.TEAMS, "T1"), 1, timedelta(minutes=1))
-    tx.slots.mark_sent(slot, NOTICE, tx.now)
+pytestmark = pytest.mark.usefixtures("vote_in_channel")
 
 
 def hears(stage: Stage, who: str, line: str, answers: str = "") -> str | None:

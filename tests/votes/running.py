@@ -5,18 +5,14 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import Role
 from bot.views import Moment, plain
 from tests.rigs.timely import Timely
 
 
 def begin(timely: Timely) -> None:
     """Lets Ana draft and open vote 1."""
-    timely.member("ana")
-    timely.appoints("ana")
-    timely.joins("ana", Role.LEAD, Role.REPRESENTATIVE, founder=True)
-    timely.says("ana", 'motion training "Shall we?" closes in 5d')
-    timely.says("ana", "open 1")
+    timely.add_voting_lead("ana")
+    timely.open_motion("ana", 'training "Shall we?" closes in 5d')
 
 
 def close(timely: Timely) -> datetime:

@@ -7,7 +7,6 @@ from dataclasses import replace
 import pytest
 
 from adapters.text.catalogues import load_speeches
-from bot.domain.groups.groups import Role
 from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option
 from bot.domain.votes.stamps import stamp_number
@@ -20,36 +19,25 @@ from tests.rigs.office import Office
 from tests.votes.voters import list_choices
 
 
-@pytest.fixture
-def ranked(office: Office) -> int:
-    """An open ranking in which the organisation's delegate can vote."""
-    lead = office.member("lead", "secretary")
-    office.joins("lead", Role.LEAD, Role.REPRESENTATIVE, founder=True)
-    office.says("lead", f"delegate #{lead.id}")
-    office.says("lead", "motion training “Where?” “Dakar” “Nairobi” “Panama” as group-ranking")
-    office.says("lead", "open 1")
-    return 1
-
-
 @pytest.mark.parametrize(("word", "meant"), [("1", "a"), ("2", "b"), ("a", "a"), ("b", "b"), ("c", "c")])
 def test_a_pressed_number_or_letter_is_that_of_the_option_whatever_another_is_called(
-    office: Office, ranked: int, word: str, meant: str
+    office: Office, ranking: int, word: str, meant: str
 ) -> None:
     office.says("lead", "motion training “Where?” “Dakar” “Nairobi” “Panama” as group-choice")
     options = tuple(Option(key, (("en", name),)) for key, name in (("a", "2"), ("b", "C"), ("c", "1")))
 
     def called_so(tx: Transaction) -> None:
-        draft = tx.votes.get(ranked + 1)
+        draft = tx.votes.get(ranking + 1)
         assert draft is not None
         tx.votes.redraft(draft.id, replace(draft.rule, options=options))
 
     office.do(called_so)
-    office.says("lead", f"open {ranked + 1}")
-    vote = office.do(lambda tx: tx.votes.get(ranked + 1))
+    office.says("lead", f"open {ranking + 1}")
+    vote = office.do(lambda tx: tx.votes.get(ranking + 1))
     assert vote is not None
     office.asks("lead", "vote", Args.from_button(stamp_number(vote), word))
 
-    assert list_choices(office, ranked + 1) == [meant]
+    assert list_choices(office, ranking + 1) == [meant]
 
 
 @pytest.mark.parametrize("names", ["“2” “1”", "“B” “A”", "“Two” “1”", "“1” “a”"])
@@ -72,27 +60,27 @@ def test_an_option_may_be_called_by_its_own_number(office: Office) -> None:
 
 @pytest.mark.parametrize("place", ["first", "0", "1.5", "-1", "1,5", "1e3", "²"])
 def test_a_place_that_is_no_number_is_refused_with_the_option_it_was_given_to(
-    office: Office, ranked: int, place: str
+    office: Office, ranking: int, place: str
 ) -> None:
-    answer = office.fills("lead", "cast", {f"vote{ranked}#a": "1", f"vote{ranked}#b": place})
+    answer = office.fills("lead", "cast", {f"vote{ranking}#a": "1", f"vote{ranking}#b": place})
 
     assert "Give Nairobi a whole number" in answer
     assert "1 for your favourite" in answer
-    assert not list_choices(office, ranked)
+    assert not list_choices(office, ranking)
 
 
-def test_equal_places_and_gaps_are_an_order(office: Office, ranked: int) -> None:
-    fields = {f"vote{ranked}#a": "4", f"vote{ranked}#b": "2", f"vote{ranked}#c": "04"}
+def test_equal_places_and_gaps_are_an_order(office: Office, ranking: int) -> None:
+    fields = {f"vote{ranking}#a": "4", f"vote{ranking}#b": "2", f"vote{ranking}#c": "04"}
 
     office.fills("lead", "cast", fields)
 
-    assert list_choices(office, ranked) == ["b>a=c"]
+    assert list_choices(office, ranking) == ["b>a=c"]
 
 
 def test_a_ranking_can_be_looked_at_in_words_and_is_cast_by_the_form_that_shows_it(
-    office: Office, ranked: int
+    office: Office, ranking: int
 ) -> None:
-    fields = {f"vote{ranked}#a": "", f"vote{ranked}#b": "3", f"vote{ranked}#c": "1", LOOK: "1"}
+    fields = {f"vote{ranking}#a": "", f"vote{ranking}#b": "3", f"vote{ranking}#c": "1", LOOK: "1"}
 
     office.fills("lead", "cast", fields)
     shown = office.asks("lead", "cast", office.last.args).view
@@ -100,14 +88,14 @@ def test_a_ranking_can_be_looked_at_in_words_and_is_cast_by_the_form_that_shows_
     assert [part.pairs for part in shown.intro if isinstance(part, Fields)] == [
         (("1", ("Panama",)), ("2", ("Nairobi",)), ("No rank", ("Dakar",)))
     ]
-    assert not list_choices(office, ranked)
+    assert not list_choices(office, ranking)
 
     office.asks("lead", shown.command, Args.from_form(dict(shown.args)))
-    assert list_choices(office, ranked) == ["c>b"]
+    assert list_choices(office, ranking) == ["c>b"]
 
 
-def test_a_shared_rank_is_pointed_out_where_it_ends_the_ranking(office: Office, ranked: int) -> None:
-    vote = office.do(lambda tx: tx.votes.get(ranked))
+def test_a_shared_rank_is_pointed_out_where_it_ends_the_ranking(office: Office, ranking: int) -> None:
+    vote = office.do(lambda tx: tx.votes.get(ranking))
     assert vote is not None
 
     for kind, warns in ((Kind.IRV, False), (Kind.STV_SCOTTISH, True)):
@@ -119,48 +107,48 @@ def test_a_shared_rank_is_pointed_out_where_it_ends_the_ranking(office: Office, 
         assert ("Nairobi, Panama share a rank." in said) is warns
 
 
-def test_a_look_at_no_ranking_is_refused(office: Office, ranked: int) -> None:
-    assert "You have not chosen anything" in office.fills("lead", "cast", {f"vote{ranked}#a": "", LOOK: "1"})
-    assert not list_choices(office, ranked)
+def test_a_look_at_no_ranking_is_refused(office: Office, ranking: int) -> None:
+    assert "You have not chosen anything" in office.fills("lead", "cast", {f"vote{ranking}#a": "", LOOK: "1"})
+    assert not list_choices(office, ranking)
 
 
 @pytest.mark.parametrize("typed", [True, False])
 def test_a_ballot_that_comes_again_after_another_changes_nothing_and_shows_what_stands(
-    office: Office, ranked: int, typed: bool
+    office: Office, ranking: int, typed: bool
 ) -> None:
     if typed:
-        office.says("lead", f"vote {ranked} a > b")
+        office.says("lead", f"vote {ranking} a > b")
     else:
-        office.fills("lead", "cast", {f"vote{ranked}#a": "1", f"vote{ranked}#b": "2"})
+        office.fills("lead", "cast", {f"vote{ranking}#a": "1", f"vote{ranking}#b": "2"})
     first = office.last
     assert "You voted" in office.gets(first)
-    office.says("lead", f"vote {ranked} c")
+    office.says("lead", f"vote {ranking} c")
 
     answer = office.gets(first)
 
     assert "I already have this vote. Nothing changed." in answer
     assert "Panama" in answer
-    assert list_choices(office, ranked) == ["c"]
-    assert "You voted Dakar > Nairobi" in office.says("lead", f"vote {ranked} a > b")
+    assert list_choices(office, ranking) == ["c"]
+    assert "You voted Dakar > Nairobi" in office.says("lead", f"vote {ranking} a > b")
 
 
-def test_of_two_ballots_in_one_form_each_counts_once(office: Office, ranked: int) -> None:
+def test_of_two_ballots_in_one_form_each_counts_once(office: Office, ranking: int) -> None:
     office.says("lead", "motion training “When?” “May” “June” as group-choice")
-    office.says("lead", f"open {ranked + 1}")
-    office.fills("lead", "cast", {f"vote{ranked}": "a", f"vote{ranked + 1}": "b"})
+    office.says("lead", f"open {ranking + 1}")
+    office.fills("lead", "cast", {f"vote{ranking}": "a", f"vote{ranking + 1}": "b"})
     form = office.last
-    office.says("lead", f"vote {ranked + 1} a")
+    office.says("lead", f"vote {ranking + 1} a")
 
     answer = office.gets(form)
 
     assert "Your vote is in." in answer
     assert "I already have this vote" in answer
-    assert list_choices(office, ranked) == ["a"]
-    assert list_choices(office, ranked + 1) == ["a"]
+    assert list_choices(office, ranking) == ["a"]
+    assert list_choices(office, ranking + 1) == ["a"]
 
 
-def test_a_reason_too_long_to_keep_is_refused_rather_than_cut(office: Office, ranked: int) -> None:
-    answer = office.says("lead", f"recuse {ranked} {'x' * 1001}")
+def test_a_reason_too_long_to_keep_is_refused_rather_than_cut(office: Office, ranking: int) -> None:
+    answer = office.says("lead", f"recuse {ranking} {'x' * 1001}")
 
     assert "Your reason is too long: 1001 characters of 1000" in answer
-    assert not office.do(lambda tx: tx.ballots.recused_units(ranked))
+    assert not office.do(lambda tx: tx.ballots.recused_units(ranking))

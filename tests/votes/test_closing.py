@@ -15,16 +15,9 @@ from bot.ports import Transaction
 from bot.votes.opening import schedule_vote
 from tests.rigs.timely import Timely
 from tests.store import scene
-from tests.votes.voters import PLACES, WINDOW, add_voters, draft_vote, get_vote, read_entry, start_vote
+from tests.votes.voters import PLACES, WINDOW, draft_vote, get_vote, read_entry, start_vote
 
-
-@pytest.fixture
-def timely(timely: Timely) -> Timely:
-    """The training group has five voters. The community has a chair and a secretary."""
-    add_voters(timely)
-    timely.member("chair", "chair")
-    timely.member("clerk", "secretary")
-    return timely
+pytestmark = pytest.mark.usefixtures("five_voters")
 
 
 def test_a_scheduled_vote_opens_at_its_time_and_gets_its_key(timely: Timely) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import timedelta
 
 import pytest
@@ -18,12 +17,7 @@ from tests.rigs.finding import find_in
 from tests.rigs.office import Office
 from tests.votes.voters import get_vote
 
-
-@pytest.fixture
-def office(office: Office) -> Iterator[Office]:
-    office.member("lead", "secretary")
-    office.member("other")
-    return office
+pytestmark = pytest.mark.usefixtures("two_members")
 
 
 def drafted(office: Office, words: str) -> int:

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import closing
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 from time import monotonic
 
 import pytest
 
 from adapters.clock import list_occurrences
-from adapters.encryption.key_folder import KeyFolder
 from adapters.text.catalogues import load_speeches
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import GroupState, GroupStep
@@ -26,31 +22,11 @@ from bot.requests import Reply
 from bot.sending import PatientStore, Sender
 from bot.service.duties import Duties
 from bot.views import Actions, Card, Choice, Form
-from tests.rigs.migrated import migrated
 from tests.rigs.office import find_group
 from tests.rigs.reading import read_words
 from tests.votes.endorsing import Endorsing
 
 MOTION = "motion plenary “Endorse it?” as endorsement"
-
-
-def founded(folder: Path) -> Endorsing:
-    made = Endorsing(migrated(folder), KeyFolder(folder / "keys"))
-    assert not made.says("lead", "output training “The first 72 hours” https://example.org/72").refused
-    return made
-
-
-@pytest.fixture
-def world(tmp_path: Path) -> Iterator[Endorsing]:
-    with closing(founded(tmp_path)) as made:
-        yield made
-
-
-@pytest.fixture(scope="module")
-def calm(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endorsing]:
-    """A world without open votes, which several tests can share."""
-    with closing(founded(tmp_path_factory.mktemp("calm"))) as made:
-        yield made
 
 
 def buttons(reply: Reply) -> dict[str, tuple[str, ...]]:
@@ -91,8 +67,10 @@ def state(world: Endorsing, subject: str) -> EndorsementState:
         ("sur formation", "mandate:training:1"),
     ],
 )
-def test_a_motion_is_on_an_output_or_on_a_groups_mandate(calm: Endorsing, said: str, subject: str) -> None:
-    drafted = rule(calm, calm.drafted(said))
+def test_a_motion_is_on_an_output_or_on_a_groups_mandate(
+    calm_world: Endorsing, said: str, subject: str
+) -> None:
+    drafted = rule(calm_world, calm_world.drafted(said))
 
     assert (drafted.subject, drafted.withdraws, drafted.expires) == (subject, False, "")
     assert subject in drafted.canonical()
@@ -155,12 +133,12 @@ def test_the_form_offers_outputs_and_mandates(world: Endorsing) -> None:
 
 
 @pytest.mark.parametrize("words_after", ["on 1", "until 2028-12-31", "withdrawing"])
-def test_rules_that_endorse_nothing_are_about_nothing(calm: Endorsing, words_after: str) -> None:
-    reply = refused(calm, f"motion training Shall we agree {words_after}")
+def test_rules_that_endorse_nothing_are_about_nothing(calm_world: Endorsing, words_after: str) -> None:
+    reply = refused(calm_world, f"motion training Shall we agree {words_after}")
 
     assert "These rules endorse nothing" in read_words(reply)
     assert "put the question in quotation marks" in read_words(reply)
-    assert not calm.says("lead", f"motion training “Shall we agree {words_after}?”").refused
+    assert not calm_world.says("lead", f"motion training “Shall we agree {words_after}?”").refused
 
 
 # Expiry
@@ -192,8 +170,8 @@ def test_an_endorsement_may_have_a_last_day(world: Endorsing) -> None:
         ("2026-11-04", "would end before the vote closes"),
     ],
 )
-def test_a_last_day_that_is_none_or_too_soon_is_refused(calm: Endorsing, day: str, said: str) -> None:
-    assert said in read_words(refused(calm, f"{MOTION} on 1 until {day}"))
+def test_a_last_day_that_is_none_or_too_soon_is_refused(calm_world: Endorsing, day: str, said: str) -> None:
+    assert said in read_words(refused(calm_world, f"{MOTION} on 1 until {day}"))
 
 
 def test_an_endorsement_with_a_last_day_may_be_renewed_before_it(world: Endorsing) -> None:

@@ -22,12 +22,6 @@ EXTENSION = "extend 1 by 2 days because Two delegates are travelling."
 DAY = timedelta(days=1)
 
 
-@pytest.fixture
-def closes(timely: Timely) -> datetime:
-    running.begin(timely)
-    return running.close(timely)
-
-
 def test_an_extended_vote_takes_ballots_until_its_later_close_and_is_counted_then(
     timely: Timely, closes: datetime
 ) -> None:

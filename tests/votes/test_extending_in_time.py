@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import threading
 import time
-from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -64,58 +63,54 @@ class Racing(Timely):
         return vote.state, vote.closes_at
 
 
-@pytest.fixture
-def racing(tmp_path: Path, database_url: str) -> Iterator[Racing]:
-    made = Racing(tmp_path, url=database_url)
-    running.begin(made)
-    yield made
-    made.close()
+def test_an_extension_that_races_the_close_holds_or_is_refused(tmp_path: Path, database_url: str) -> None:
+    with Racing(tmp_path, url=database_url) as racing:
+        running.begin(racing)
+        outcomes = set()
+        for number, delay in enumerate(DELAYS, 1):
+            if number > 1:
+                racing.says("ana", 'motion training "Shall we?" closes in 5d')
+                racing.says("ana", f"open {number}")
+            _, closes = racing.vote(number)
+            begins = closes - timedelta(seconds=BEFORE)
+            if delay:
+                racing.starts(begins)
+            else:
+                racing.stops(begins)  # so that one extension is certainly in time
+            extended = racing.race(number, delay)
+            racing.stops(closes + timedelta(days=1))
+            outcomes.add(extended)
 
-
-def test_an_extension_that_races_the_close_holds_or_is_refused(racing: Racing) -> None:
-    outcomes = set()
-    for number, delay in enumerate(DELAYS, 1):
-        if number > 1:
-            racing.says("ana", 'motion training "Shall we?" closes in 5d')
-            racing.says("ana", f"open {number}")
-        _, closes = racing.vote(number)
-        begins = closes - timedelta(seconds=BEFORE)
-        if delay:
-            racing.starts(begins)
-        else:
-            racing.stops(begins)  # so that one extension is certainly in time
-        extended = racing.race(number, delay)
-        racing.stops(closes + timedelta(days=1))
-        outcomes.add(extended)
-
-        if extended:
-            assert racing.vote(number) == (VoteState.OPEN, closes + timedelta(days=2))
-        racing.later(days=int(extended), minutes=1)
-        assert racing.vote(number)[0] is VoteState.CLOSED
-    assert outcomes == {True, False}
+            if extended:
+                assert racing.vote(number) == (VoteState.OPEN, closes + timedelta(days=2))
+            racing.later(days=int(extended), minutes=1)
+            assert racing.vote(number)[0] is VoteState.CLOSED
+        assert outcomes == {True, False}
 
 
 @pytest.mark.parametrize("database_url", ["postgres"], indirect=True)
 def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
-    racing: Racing, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, database_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The timer has locked its own row and wants the vote's. The extension does the opposite."""
-    _, closes = racing.vote(1)
-    refuse, waited = extending._refuse_close, threading.Event()
+    with Racing(tmp_path, url=database_url) as racing:
+        running.begin(racing)
+        _, closes = racing.vote(1)
+        refuse, waited = extending._refuse_close, threading.Event()
 
-    def slowly(*arguments: object) -> None:
-        refuse(*arguments)  # type: ignore[arg-type]
-        racing.now = closes
-        while not waited.is_set() and not waiting(racing):
-            time.sleep(0.01)
-        waited.set()
+        def slowly(*arguments: object) -> None:
+            refuse(*arguments)  # type: ignore[arg-type]
+            racing.now = closes
+            while not waited.is_set() and not waiting(racing):
+                time.sleep(0.01)
+            waited.set()
 
-    monkeypatch.setattr(extending, "_refuse_close", slowly)
-    racing.now = closes - timedelta(seconds=1)
+        monkeypatch.setattr(extending, "_refuse_close", slowly)
+        racing.now = closes - timedelta(seconds=1)
 
-    assert racing.race(1, 0)
+        assert racing.race(1, 0)
 
-    assert waited.is_set()
-    assert racing.vote(1) == (VoteState.OPEN, closes + timedelta(days=2))
-    racing.later(days=2, minutes=1)
-    assert racing.vote(1)[0] is VoteState.CLOSED
+        assert waited.is_set()
+        assert racing.vote(1) == (VoteState.OPEN, closes + timedelta(days=2))
+        racing.later(days=2, minutes=1)
+        assert racing.vote(1)[0] is VoteState.CLOSED

@@ -64,8 +64,7 @@ class Held:
         return {name for name, member in self.people.items() if member.id in found}
 
 
-@pytest.fixture
-def held(office: Office) -> Held:
+def hold_call(office: Office) -> Held:
     def founded(tx: Transaction) -> tuple[int, dict[str, Member]]:
         home, training = scene.organisation(tx, "Harbour Relief"), scene.group_id(tx)
         people = {rank.value: scene.delegate(tx, rank.value, home.name, rank) for rank in Rank}
@@ -79,8 +78,9 @@ def held(office: Office) -> Held:
 
 @pytest.mark.parametrize("objected", [False, True])
 def test_a_consensus_call_is_open_until_its_close_or_what_stands_against_it_has_stood_too_long(
-    held: Held, objected: bool
+    office: Office, objected: bool
 ) -> None:
+    held = hold_call(office)
     if objected:
         held.objects("representative")
     held.office.now += (SETTLING if objected else scene.DAY) - INSTANT
@@ -92,13 +92,15 @@ def test_a_consensus_call_is_open_until_its_close_or_what_stands_against_it_has_
     assert held.office.do(facts.list_open_votes) == []
 
 
-def test_a_vote_that_is_suspended_is_not_open(held: Held) -> None:
+def test_a_vote_that_is_suspended_is_not_open(office: Office) -> None:
+    held = hold_call(office)
     held.asks(lambda tx, vote: tx.votes.set_state(vote.id, VoteState.SUSPENDED))
 
     assert held.office.do(lambda tx: facts.find_open_vote(tx, held.number)) is None
 
 
-def test_voters_and_representatives_of_the_roll_may_object_and_nobody_else(held: Held) -> None:
+def test_voters_and_representatives_of_the_roll_may_object_and_nobody_else(office: Office) -> None:
+    held = hold_call(office)
     able = {m.name for m in held.asks(facts.list_people_on_roll)}
 
     assert able == {"delegate", "alternate", "representative"}
@@ -109,8 +111,9 @@ def test_voters_and_representatives_of_the_roll_may_object_and_nobody_else(held:
 
 
 def test_whoever_objected_withdraws_it_while_they_speak_for_the_organisation_and_its_delegate_always(
-    held: Held,
+    office: Office,
 ) -> None:
+    held = hold_call(office)
     held.objects("representative")
 
     assert held.who_may_withdraw() == {"representative", "delegate"}
@@ -118,7 +121,8 @@ def test_whoever_objected_withdraws_it_while_they_speak_for_the_organisation_and
     assert held.who_may_withdraw() == {"delegate"}
 
 
-def test_whoever_opened_a_call_and_the_groups_leads_are_asked_to_put_it_to_a_vote(held: Held) -> None:
+def test_whoever_opened_a_call_and_the_groups_leads_are_asked_to_put_it_to_a_vote(office: Office) -> None:
+    held = hold_call(office)
     lead, chair = held.people["lead"].id, held.people["observer"].id
 
     assert held.asks(lambda tx, vote: facts.list_possible_movers(tx, vote) == [vote.mover_id, lead])
@@ -126,7 +130,9 @@ def test_whoever_opened_a_call_and_the_groups_leads_are_asked_to_put_it_to_a_vot
     assert held.asks(facts.list_possible_movers) == [chair, lead]
 
 
-def test_the_alternate_is_asked_for_a_ballot_on_the_last_day_only(held: Held) -> None:
+def test_the_alternate_is_asked_for_a_ballot_on_the_last_day_only(office: Office) -> None:
+    held = hold_call(office)
+
     def asked(tx: Transaction, vote: Vote) -> set[str]:
         (unit,) = tx.rolls.of_vote(vote.id)
         return {name for name, one in held.people.items() if facts.is_asked(tx, vote, unit, one)}

@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from datetime import timedelta
-
 import pytest
 
 from adapters import community
-from bot.domain.groups.groups import Role
 from bot.requests import decode_reply
 from bot.views import Actions, Card, Choice, Form, Text, plain
 from manifest import list_communities
@@ -21,17 +17,9 @@ OF_THE_MEETING = [
 ]  # fmt: skip
 
 
-@pytest.fixture(scope="module")
-def office(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
-    made = Office(tmp_path_factory.mktemp("office"))
-    made.member("Clerk", "secretary")
-    yield made
-    made.close()
-
-
-def offered(office: Office, words: str) -> list[str]:
+def offered(shared: Office, words: str) -> list[str]:
     """The rules to choose from in a command's form."""
-    form = decode_reply(office.says("Clerk", words)).view
+    form = decode_reply(shared.says("Clerk", words)).view
     assert isinstance(form, Form)
     (rules,) = (field for field in form.inputs if isinstance(field, Choice) and field.name == "profile")
     return [value for value, _ in rules.options]
@@ -47,12 +35,12 @@ def offered(office: Office, words: str) -> list[str]:
     ],
 )
 def test_the_form_offers_the_rules_that_the_group_may_use(
-    office: Office, words: str, expected: list[str]
+    shared: Office, words: str, expected: list[str]
 ) -> None:
-    assert offered(office, words) == expected
+    assert offered(shared, words) == expected
 
 
-def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(office: Office) -> None:
+def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(shared: Office) -> None:
     others = {
         profile.slug
         for name in list_communities()
@@ -60,112 +48,105 @@ def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(o
         for profile in community.read_community(*community.find(name)).profiles
     }
 
-    found = offered(office, "motion")
+    found = offered(shared, "motion")
 
     assert found[:5] == OF_A_GROUP
     assert not (others - {"group-decision"}) & set(found)
-
-
-@pytest.fixture(scope="module")
-def group(office: Office) -> Office:
-    """Ana leads Training, where Ben is a representative."""
-    office.member("Ana")
-    office.member("Ben")
-    office.joins("Ana", Role.LEAD, Role.REPRESENTATIVE)
-    office.joins("Ben", Role.REPRESENTATIVE)
-    office.now += timedelta(days=20)
-    return office
 
 
 def read(card: Card) -> str:
     return " ".join(plain(part.spans) for part in card.body if isinstance(part, Text))
 
 
-def test_the_preview_in_a_chat_begins_with_the_question_and_says_who_decides(group: Office) -> None:
-    preview = group.chats("Ana", "motion training Adopt the map?")
+def test_the_preview_in_a_chat_begins_with_the_question_and_says_who_decides(shared_group: Office) -> None:
+    preview = shared_group.chats("Ana", "motion training Adopt the map?")
 
     assert preview.title == "Adopt the map?"
     assert "within 5 days" in read(preview)
     assert [button.label for button in preview.buttons[:3]] == ["Open the vote", "Edit", "Keep as a draft"]
-    assert "Adopt the map?" in str(group.presses("Ana", preview, "Keep as a draft"))
-    assert "only you see it" in group.presses("Ana", preview, "Details").title
-    assert "is open until" in read(group.presses("Ana", preview, "Open the vote"))
+    assert "Adopt the map?" in str(shared_group.presses("Ana", preview, "Keep as a draft"))
+    assert "only you see it" in shared_group.presses("Ana", preview, "Details").title
+    assert "is open until" in read(shared_group.presses("Ana", preview, "Open the vote"))
 
 
-def test_a_question_that_is_sent_twice_is_one_draft(group: Office) -> None:
-    first, second = (group.chats("Ana", "motion training Adopt the route?") for _ in range(2))
+def test_a_question_that_is_sent_twice_is_one_draft(shared_group: Office) -> None:
+    first, second = (shared_group.chats("Ana", "motion training Adopt the route?") for _ in range(2))
     assert first == second
 
-    later = group.chats("Ana", "motion training Adopt the route? closes in 9d")
+    later = shared_group.chats("Ana", "motion training Adopt the route? closes in 9d")
     assert later.buttons[0].args != first.buttons[0].args
 
 
-def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(group: Office) -> None:
-    refusal = group.chats("Ben", "motion Adopt the list?")
+def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(shared_group: Office) -> None:
+    refusal = shared_group.chats("Ben", "motion Adopt the list?")
     assert refusal.title == "Ana leads Training and can start formal votes"
 
     for _ in range(2):  # people press twice
-        assert "sent it to Ana" in read(group.presses("Ben", refusal, "Send the question"))
+        assert "sent it to Ana" in read(shared_group.presses("Ben", refusal, "Send the question"))
 
-    (task,) = (button for button in group.chats("Ana", "to do").buttons if button.label == "Prepare the vote")
-    preview = group.chats("Ana", task)
+    (task,) = (
+        button for button in shared_group.chats("Ana", "to do").buttons if button.label == "Prepare the vote"
+    )
+    preview = shared_group.chats("Ana", task)
     assert preview.title == "Adopt the list?"
-    group.presses("Ana", preview, "Open the vote")
-    assert "Prepare the vote" not in str(group.chats("Ana", "to do"))
-    assert "asks this already" in group.presses("Ben", refusal, "Send the question").title
+    shared_group.presses("Ana", preview, "Open the vote")
+    assert "Prepare the vote" not in str(shared_group.chats("Ana", "to do"))
+    assert "asks this already" in shared_group.presses("Ben", refusal, "Send the question").title
 
 
-def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(group: Office) -> None:
+def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(shared_group: Office) -> None:
     for question in ("Adopt one?", "adopt one", "Adopt two?", "Adopt three?"):
-        assert "sent it to Ana" in read(group.chats("Ben", f"suggest training {question}"))
-    assert "your last 3 questions" in group.chats("Ben", "suggest training Adopt four?").title
+        assert "sent it to Ana" in read(shared_group.chats("Ben", f"suggest training {question}"))
+    assert "your last 3 questions" in shared_group.chats("Ben", "suggest training Adopt four?").title
 
-    drafts = group.chats("Ana", "drafts")
+    drafts = shared_group.chats("Ana", "drafts")
     assert "three" in str(drafts)
-    group.presses("Ana", drafts, "Discard")
-    assert "sent it to Ana" in read(group.chats("Ben", "suggest training Adopt four?"))
+    shared_group.presses("Ana", drafts, "Discard")
+    assert "sent it to Ana" in read(shared_group.chats("Ben", "suggest training Adopt four?"))
 
 
-def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(group: Office) -> None:
-    refusal = group.chats("Ben", "motion training Adopt the plan?", "C1")
+def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(shared_group: Office) -> None:
+    refusal = shared_group.chats("Ben", "motion training Adopt the plan?", "C1")
 
-    assert group.presses("Ben", refusal, "Ask as a quick poll", "C1").title == "Adopt the plan?"
+    assert shared_group.presses("Ben", refusal, "Ask as a quick poll", "C1").title == "Adopt the plan?"
 
 
-def test_the_form_in_a_chat_asks_only_what_most_votes_need(group: Office) -> None:
-    form = group.chats_form("Ana", "motion")
+def test_the_form_in_a_chat_asks_only_what_most_votes_need(shared_group: Office) -> None:
+    form = shared_group.chats_form("Ana", "motion")
     assert isinstance(form, Form)
     assert [field.name for field in form.inputs] == ["group", "question", "options", "profile", "closes"]
 
-    group.chats("Ana", "motion training Adopt the timetable?")
-    drafts = group.chats_form("Ana", "open")
+    shared_group.chats("Ana", "motion training Adopt the timetable?")
+    drafts = shared_group.chats_form("Ana", "open")
     assert isinstance(drafts, Form)
     (choice,) = drafts.inputs
     assert isinstance(choice, Choice)
     assert "Adopt the timetable?" in [label for _, label in choice.options]
 
 
-def test_a_chat_lists_the_open_votes_and_has_all_in_one_menu(group: Office) -> None:
-    group.presses("Ana", group.chats("Ana", "motion training Adopt the harbour?"), "Open the vote")
+def test_a_chat_lists_the_open_votes_and_has_all_in_one_menu(shared_group: Office) -> None:
+    shared_group.presses(
+        "Ana", shared_group.chats("Ana", "motion training Adopt the harbour?"), "Open the vote"
+    )
 
-    shown = group.chats("Ana", "votes").body
+    shown = shared_group.chats("Ana", "votes").body
     menu, others = (part for part in shown if isinstance(part, Actions))
 
     assert any("Adopt the harbour?" in plain(part.spans) for part in shown if isinstance(part, Text))
     assert "My to-do list" in [button.label for button in others.buttons]
     harbour = next(button for button in menu.buttons if button.label.endswith("Adopt the harbour?"))
-    assert "Adopt the harbour?" in str(group.chats("Ana", harbour))
+    assert "Adopt the harbour?" in str(shared_group.chats("Ana", harbour))
 
 
-def test_options_after_the_question_are_no_part_of_a_yes_or_no_vote(group: Office) -> None:
-    answer = group.says("Ana", "motion training Which city? Rome, Italy; Lima, Peru")
+def test_options_after_the_question_are_no_part_of_a_yes_or_no_vote(shared_group: Office) -> None:
+    answer = shared_group.says("Ana", "motion training Which city? Rome, Italy; Lima, Peru")
 
     assert "there are no options to name" in answer
     assert "group-choice" in answer
-    assert "Draft" in group.says("Ana", "motion training Adopt the list? It is short, and we need it.")
+    assert "Draft" in shared_group.says("Ana", "motion training Adopt the list? It is short, and we need it.")
 
 
-def test_a_close_with_a_minus_is_not_read_without_it(office: Office) -> None:
+def test_a_close_with_a_minus_is_not_read_without_it(shared: Office) -> None:
     for closes in ("in -3 days", "-3 days"):
-        answer = office.says("Clerk", f"motion training “Adopt it?” closes {closes}")
+        answer = shared.says("Clerk", f"motion training “Adopt it?” closes {closes}")
         assert "as a time" in answer

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 
@@ -38,32 +39,21 @@ class Filled:
     fields: Mapping[str, str]
 
 
-Ask = Callable[[str, str | Button | Heard | Filled], Reply]
-
-
-@pytest.fixture
-def asks(office: Office) -> Ask:
+def asks(office: Office, user: str, said: str | Button | Heard | Filled) -> Reply:
     """The answer to typed text or a button in the channel."""
     office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
-    numbers = iter(range(1, 1000))
-
-    def ask(user: str, said: str | Button | Heard | Filled) -> Reply:
-        heard = said if isinstance(said, Heard) else Heard("", "")
-        match heard.words or said:
-            case str() as words:
-                command, args = split_command(words)
-            case Button(command=command, args=tokens):
-                args = Args.from_button(*tokens)
-            case Filled(command=command, fields=fields):
-                args = Args.from_form(fields)
-        key = IdentityKey(Platform.SLACK, "T1", user)
-        request = Request(
-            f"poll-{next(numbers)}", key, CHANNEL, command, args, hints=Hints(name=user.title())
-        )
-        request = replace(request, answers=heard.under, message=heard.under, unasked=bool(heard.under))
-        return office._runner.run(office._dispatch(request))
-
-    return ask
+    heard = said if isinstance(said, Heard) else Heard("", "")
+    match heard.words or said:
+        case str() as words:
+            command, args = split_command(words)
+        case Button(command=command, args=tokens):
+            args = Args.from_button(*tokens)
+        case Filled(command=command, fields=fields):
+            args = Args.from_form(fields)
+    key = IdentityKey(Platform.SLACK, "T1", user)
+    request = Request(str(uuid4()), key, CHANNEL, command, args, hints=Hints(name=user.title()))
+    request = replace(request, answers=heard.under, message=heard.under, unasked=bool(heard.under))
+    return office._runner.run(office._dispatch(request))
 
 
 def post(tx: Transaction, key: str, reference: str) -> None:
@@ -88,75 +78,78 @@ def counts(reply: Reply) -> Sequence[tuple[str, int]]:
     return next((part.bars for part in card_of(reply).body if isinstance(part, Chart)), ())
 
 
-def test_anybody_asks_a_channel_and_each_press_counts_once(asks: Ask) -> None:
-    asked = asks("UANA", "poll Where do we meet? Monday, Tuesday, Friday")
+def test_anybody_asks_a_channel_and_each_press_counts_once(office: Office) -> None:
+    asked = asks(office, "UANA", "poll Where do we meet? Monday, Tuesday, Friday")
 
     assert card_of(asked).title == "Where do we meet?"
     assert asked.posted
-    asks("UBEN", button(asked, "Monday"))
-    again = asks("UBEN", button(asked, "Monday"))
+    asks(office, "UBEN", button(asked, "Monday"))
+    again = asks(office, "UBEN", button(asked, "Monday"))
     assert counts(again) == (("Monday", 1), ("Tuesday", 0), ("Friday", 0))
     assert again.replaces
-    changed = asks("UBEN", button(asked, "Friday"))
+    changed = asks(office, "UBEN", button(asked, "Friday"))
     assert counts(changed) == (("Monday", 0), ("Tuesday", 0), ("Friday", 1))
-    assert counts(asks("UBEN", button(asked, "Take back my answer"))) == ()
+    assert counts(asks(office, "UBEN", button(asked, "Take back my answer"))) == ()
 
 
-def test_a_question_without_options_is_yes_or_no(asks: Ask) -> None:
-    assert [b.label for b in card_of(asks("UANA", "poll Is Monday fine?")).buttons][:2] == ["Yes", "No"]
+def test_a_question_without_options_is_yes_or_no(office: Office) -> None:
+    assert [b.label for b in card_of(asks(office, "UANA", "poll Is Monday fine?")).buttons][:2] == [
+        "Yes",
+        "No",
+    ]
 
 
-def test_a_poll_appears_in_the_channel_and_closes_by_itself(office: Office, asks: Ask) -> None:
-    asked = asks("UANA", "poll Lunch? Soup, Rice")
+def test_a_poll_appears_in_the_channel_and_closes_by_itself(office: Office) -> None:
+    asked = asks(office, "UANA", "poll Lunch? Soup, Rice")
     number = int(button(asked, "Soup").args[0])
     assert len(office.do(lambda tx: tx.slots.conversations_showing(f"poll:{number}"))) == 1
-    asks("UBEN", button(asked, "Rice"))
+    asks(office, "UBEN", button(asked, "Rice"))
     office.now += timedelta(days=3)
-    late = asks("UANA", button(asked, "Soup"))
+    late = asks(office, "UANA", button(asked, "Soup"))
     assert late.refused
     office.do(lambda tx: close_poll(tx, number))
-    assert "Rice" in str(card_of(asks("UANA", button(asked, "Who answered"))).body)
+    assert "Rice" in str(card_of(asks(office, "UANA", button(asked, "Who answered"))).body)
 
 
-def test_only_who_asked_closes_a_poll_early(asks: Ask) -> None:
-    asked = asks("UANA", "poll Lunch? Soup, Rice")
+def test_only_who_asked_closes_a_poll_early(office: Office) -> None:
+    asked = asks(office, "UANA", "poll Lunch? Soup, Rice")
 
-    assert asks("UBEN", button(asked, "Close the poll")).refused
-    closed = card_of(asks("UANA", button(asked, "Close the poll")))
+    assert asks(office, "UBEN", button(asked, "Close the poll")).refused
+    closed = card_of(asks(office, "UANA", button(asked, "Close the poll")))
     assert closed.buttons == []
 
 
-def test_dates_with_hours_are_shown_in_each_readers_own_zone(asks: Ask) -> None:
-    asked = asks("UANA", "poll When do we call? tomorrow 10:00, tomorrow 15:00")
+def test_dates_with_hours_are_shown_in_each_readers_own_zone(office: Office) -> None:
+    asked = asks(office, "UANA", "poll When do we call? tomorrow 10:00, tomorrow 15:00")
 
     assert [b.label for b in card_of(asked).buttons][:2] == ["A", "B"]
     assert "Moment" in str(card_of(asked).body[0])
 
 
 @pytest.mark.parametrize("line", ["poll Lunch? Soup, soup", f"poll Lunch? Soup, {'R' * 80}"])
-def test_options_that_cannot_be_told_apart_or_shown_are_refused(asks: Ask, line: str) -> None:
-    assert asks("UANA", line).refused
+def test_options_that_cannot_be_told_apart_or_shown_are_refused(office: Office, line: str) -> None:
+    assert asks(office, "UANA", line).refused
 
 
-def test_an_option_typed_in_the_thread_of_a_poll_is_an_answer(office: Office, asks: Ask) -> None:
-    number = int(button(asks("UANA", "poll Lunch? Soup, Rice"), "Soup").args[0])
+def test_an_option_typed_in_the_thread_of_a_poll_is_an_answer(office: Office) -> None:
+    number = int(button(asks(office, "UANA", "poll Lunch? Soup, Rice"), "Soup").args[0])
     office.do(lambda tx: post(tx, f"poll:{number}", "C1:7"))
-    asks("UBEN", "poll Dinner? Fish, Bread")  # afterwards the bot knows Ben
+    asks(office, "UBEN", "poll Dinner? Fish, Bread")  # afterwards the bot knows Ben
 
     for said in ("rice", "B. Rice", "2"):
-        asks("UBEN", Heard(said, "C1:7"))
+        asks(office, "UBEN", Heard(said, "C1:7"))
         assert list(office.do(lambda tx: tx.quick_polls.answers(number)).values()) == [(2,)], said
-        asks("UBEN", Heard("Soup", "C1:7"))
+        asks(office, "UBEN", Heard("Soup", "C1:7"))
     with pytest.raises(NotForUs):
-        asks("UBEN", Heard("I had soup yesterday", "C1:7"))
+        asks(office, "UBEN", Heard("I had soup yesterday", "C1:7"))
 
 
 LINK = "https://acme.slack.com/archives/C1/p1700000000000100"
 MESSAGE = Filled("putvote", {"question": "Should we share\nthe warehouse?", "link": LINK})
 
 
-def test_a_message_becomes_the_question_of_a_poll_with_a_link_back_to_it(asks: Ask) -> None:
-    form = asks("UANA", MESSAGE).view
+def test_a_message_becomes_the_question_of_a_poll_with_a_link_back_to_it(office: Office) -> None:
+    form = asks(office, "UANA", MESSAGE).view
     assert isinstance(form, Form)
     question, ways, options = form.inputs
     assert isinstance(question, Paragraph)
@@ -165,68 +158,68 @@ def test_a_message_becomes_the_question_of_a_poll_with_a_link_back_to_it(asks: A
 
     assert isinstance(options, Paragraph)
     sent = {**dict(form.args), "question": question.value, "asked": "here", "options": options.value}
-    asked = asks("UANA", Filled(form.command, sent))
+    asked = asks(office, "UANA", Filled(form.command, sent))
     assert asked.posted
     assert card_of(asked).title == "Should we share the warehouse?"
     assert Link("acme.slack.com", LINK) in card_of(asked).body[0].spans
     assert [b.label for b in card_of(asked).buttons][:2] == ["Yes", "No"]
 
 
-def test_a_lead_can_put_a_message_to_a_vote_of_the_group(office: Office, asks: Ask) -> None:
-    asks("UANA", MESSAGE)
+def test_a_lead_can_put_a_message_to_a_vote_of_the_group(office: Office) -> None:
+    asks(office, "UANA", MESSAGE)
     ana = office.do(lambda tx: tx.people.find_by_name("Uana")[0])
     group = office.do(lambda tx: next(g for g in tx.groups.all() if g.kind is GroupKind.WORKING))
     home = office.do(office.home).id
     office.do(lambda tx: tx.people.set(ana.id, organisation_id=home))
     office.do(lambda tx: tx.memberships.join(group.id, ana.id, home, Role.LEAD))
 
-    form = asks("UANA", MESSAGE).view
+    form = asks(office, "UANA", MESSAGE).view
     assert isinstance(form, Form)
     ways = form.inputs[1]
     assert isinstance(ways, Choice)
     assert group.slug in dict(ways.options)
     draft = card_of(
-        asks("UANA", Filled("putvote", {**MESSAGE.fields, "asked": group.slug, "options": "Yes\nNo"}))
+        asks(office, "UANA", Filled("putvote", {**MESSAGE.fields, "asked": group.slug, "options": "Yes\nNo"}))
     )
     assert "Open the vote" in [b.label for b in draft.buttons]
     assert office.do(lambda tx: tx.votes.drafts_of(ana.id)[0].rule.kind) is Kind.MOTION
 
 
-def test_more_than_five_options_are_one_menu(asks: Ask) -> None:
-    five, six = (asks("UANA", f"poll Which day? {', '.join('abcdef'[:count])}") for count in (5, 6))
+def test_more_than_five_options_are_one_menu(office: Office) -> None:
+    five, six = (asks(office, "UANA", f"poll Which day? {', '.join('abcdef'[:count])}") for count in (5, 6))
 
     menus = [[part.menu for part in card_of(one).body if isinstance(part, Actions)] for one in (five, six)]
     assert menus == [[""], ["Choose", ""]]
 
 
-def test_a_group_is_asked_again_only_by_people_who_may_ask_it(office: Office, asks: Ask) -> None:
-    asks("UANA", "help")
+def test_a_group_is_asked_again_only_by_people_who_may_ask_it(office: Office) -> None:
+    asks(office, "UANA", "help")
     ana = office.do(lambda tx: tx.people.find_by_name("Uana")[0])
     group = office.do(lambda tx: next(g for g in tx.groups.all() if g.kind is GroupKind.WORKING))
     home = office.do(office.home).id
     office.do(lambda tx: tx.people.set(ana.id, organisation_id=home))
     office.do(lambda tx: tx.memberships.join(group.id, ana.id, home, Role.REPRESENTATIVE))
-    asked = asks("UANA", f"askgroup {group.slug} Tea or coffee?")
+    asked = asks(office, "UANA", f"askgroup {group.slug} Tea or coffee?")
     number = button(asked, "Tea").args[0]
 
-    refused = asks("UBEN", Button("Ask again", "repoll", (number,)))
+    refused = asks(office, "UBEN", Button("Ask again", "repoll", (number,)))
 
     assert "You are not in" in str(refused.view)
-    assert card_of(asks("UANA", f"repoll {number}")).title == card_of(asked).title
+    assert card_of(asks(office, "UANA", f"repoll {number}")).title == card_of(asked).title
 
 
 def test_a_number_typed_in_another_channel_shows_nobodys_answers(
-    asks: Ask, monkeypatch: pytest.MonkeyPatch
+    office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked = asks("UANA", "poll Lunch? Soup, Rice")
+    asked = asks(office, "UANA", "poll Lunch? Soup, Rice")
     number = button(asked, "Soup").args[0]
     monkeypatch.setitem(globals(), "CHANNEL", replace(CHANNEL, id="C2"))
 
-    assert asks("UBEN", f"answers {number}").refused
+    assert asks(office, "UBEN", f"answers {number}").refused
 
 
-def test_a_poll_that_is_sent_twice_is_asked_once(asks: Ask) -> None:
-    first, second = (card_of(asks("ana", "poll Lunch? Pizza, salad")) for _ in range(2))
+def test_a_poll_that_is_sent_twice_is_asked_once(office: Office) -> None:
+    first, second = (card_of(asks(office, "ana", "poll Lunch? Pizza, salad")) for _ in range(2))
     assert first == second
 
-    assert card_of(asks("ben", "poll Lunch? Pizza, salad")).buttons != first.buttons
+    assert card_of(asks(office, "ben", "poll Lunch? Pizza, salad")).buttons != first.buttons

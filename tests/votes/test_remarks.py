@@ -7,8 +7,6 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.groups.groups import Role
-from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Platform
 from bot.domain.profiles import Secrecy
 from bot.ports import Transaction
@@ -18,20 +16,6 @@ from bot.sending import Parcel
 from bot.service.message_builder import MessageBuilder
 from tests.rigs.office import WORDS
 from tests.rigs.timely import Timely
-from tests.votes import running
-
-
-@pytest.fixture
-def opened(timely: Timely) -> Timely:
-    """Ana leads the group and votes in vote 1. Ben is her alternate, Cleo is in the group, and Dan is not
-    involved.
-    """
-    running.begin(timely)
-    for name in ("ben", "cleo", "dan"):
-        timely.member(name)
-    timely.appoints("ben", Rank.ALTERNATE)
-    timely.joins("cleo", Role.OBSERVER)
-    return timely
 
 
 def _secret(tx: Transaction) -> None:
@@ -43,43 +27,43 @@ def _secret(tx: Transaction) -> None:
     tx.votes.open(other.id, rule, tx.rolls.of_vote(1), tx.now, vote.closes_at)
 
 
-def test_a_reason_stands_beside_its_ballot_until_another_replaces_it(opened: Timely) -> None:
-    answer = opened.reads("ana", "vote 1 yes because we have the trucks")
+def test_a_reason_stands_beside_its_ballot_until_another_replaces_it(debate: Timely) -> None:
+    answer = debate.reads("ana", "vote 1 yes because we have the trucks")
     assert "Reason: we have the trucks" in answer
-    assert "ana, Blue Ridge Relief" in opened.reads("cleo", "comments 1")
+    assert "ana, Blue Ridge Relief" in debate.reads("cleo", "comments 1")
 
-    opened.says("ana", "vote 1 no")
-    assert "Reason: we have the trucks" in opened.reads("cleo", "comments 1")
-    opened.says("ana", "vote 1 no because the trucks are gone")
+    debate.says("ana", "vote 1 no")
+    assert "Reason: we have the trucks" in debate.reads("cleo", "comments 1")
+    debate.says("ana", "vote 1 no because the trucks are gone")
 
-    said = opened.reads("cleo", "comments 1")
+    said = debate.reads("cleo", "comments 1")
     assert "the trucks are gone" in said
     assert "we have the trucks" not in said
 
 
 def test_who_stands_in_gives_the_reason_of_the_organisation_which_the_delegate_s_ballot_replaces(
-    opened: Timely,
+    debate: Timely,
 ) -> None:
-    opened.says("ben", "vote 1 yes because it helps")
-    said = opened.reads("cleo", "comments 1")
+    debate.says("ben", "vote 1 yes because it helps")
+    said = debate.reads("cleo", "comments 1")
     assert "Blue Ridge Relief · " in said
     assert "ben" not in said
 
-    opened.says("ana", "vote 1 no")
+    debate.says("ana", "vote 1 no")
 
-    assert "it helps" not in opened.reads("cleo", "comments 1")
-
-
-def test_who_changes_a_vote_sees_what_it_is_now(opened: Timely) -> None:
-    opened.says("ana", "vote 1 yes")
-
-    assert "You voted Yes for Blue Ridge Relief." in opened.reads("ana", "change 1")
+    assert "it helps" not in debate.reads("cleo", "comments 1")
 
 
-def test_an_alternate_reads_in_a_few_lines_whether_their_vote_counts(opened: Timely) -> None:
-    first = opened.chats("ben", "vote 1 no")
-    opened.says("ana", "vote 1 yes")
-    second = opened.chats("ben", "vote 1 no")
+def test_who_changes_a_vote_sees_what_it_is_now(debate: Timely) -> None:
+    debate.says("ana", "vote 1 yes")
+
+    assert "You voted Yes for Blue Ridge Relief." in debate.reads("ana", "change 1")
+
+
+def test_an_alternate_reads_in_a_few_lines_whether_their_vote_counts(debate: Timely) -> None:
+    first = debate.chats("ben", "vote 1 no")
+    debate.says("ana", "vote 1 yes")
+    second = debate.chats("ben", "vote 1 no")
 
     assert first.title == second.title == "You voted No for Blue Ridge Relief."
     assert "only if the delegate does not vote" in str(first.body)
@@ -87,109 +71,109 @@ def test_an_alternate_reads_in_a_few_lines_whether_their_vote_counts(opened: Tim
     assert len(first.body) == len(second.body) == 4
 
 
-def test_a_reason_can_be_added_changed_and_taken_back_by_who_voted(opened: Timely) -> None:
-    assert "You have not voted yet" in opened.reads("ana", "reason 1 It helps")
-    assert "[reason 1~" in opened.reads("ana", "vote 1 yes")
-    assert "It helps" in opened.reads("ana", "reason 1 It helps")
-    assert "value='It helps'" in opened.reads("ana", "reason 1")
-    assert "Only for: the delegate or alternate" in opened.reads("cleo", "reason 1 Me too")
+def test_a_reason_can_be_added_changed_and_taken_back_by_who_voted(debate: Timely) -> None:
+    assert "You have not voted yet" in debate.reads("ana", "reason 1 It helps")
+    assert "[reason 1~" in debate.reads("ana", "vote 1 yes")
+    assert "It helps" in debate.reads("ana", "reason 1 It helps")
+    assert "value='It helps'" in debate.reads("ana", "reason 1")
+    assert "Only for: the delegate or alternate" in debate.reads("cleo", "reason 1 Me too")
 
-    assert "[reword 1] [unsay 1]" in opened.reads("ana", "comments 1")
-    assert "[reword" not in opened.reads("cleo", "comments 1")
-    assert "Only for: the person who posted it" in opened.reads("cleo", "unsay 1")
-    opened.says("ana", "unsay 1")
-    assert "It helps" not in opened.reads("cleo", "comments 1")
-    opened.says("ana", "reason 1 It helps a lot")
-    assert "It helps a lot" in opened.reads("cleo", "comments 1")
+    assert "[reword 1] [unsay 1]" in debate.reads("ana", "comments 1")
+    assert "[reword" not in debate.reads("cleo", "comments 1")
+    assert "Only for: the person who posted it" in debate.reads("cleo", "unsay 1")
+    debate.says("ana", "unsay 1")
+    assert "It helps" not in debate.reads("cleo", "comments 1")
+    debate.says("ana", "reason 1 It helps a lot")
+    assert "It helps a lot" in debate.reads("cleo", "comments 1")
 
 
-def test_a_secret_vote_takes_no_reason_and_counts_nothing_that_comes_with_one(opened: Timely) -> None:
-    opened.do(_secret)
+def test_a_secret_vote_takes_no_reason_and_counts_nothing_that_comes_with_one(debate: Timely) -> None:
+    debate.do(_secret)
 
-    assert "[reason" not in opened.reads("ana", "vote 2 yes")
-    refused = opened.reads("ana", "vote 2 no because I know better")
+    assert "[reason" not in debate.reads("ana", "vote 2 yes")
+    refused = debate.reads("ana", "vote 2 no because I know better")
 
     assert "is secret, so you cannot give a reason" in refused
-    assert "is secret, so you cannot give a reason" in opened.reads("ana", "reason 2 I know better")
-    assert "I know better" not in opened.reads("ana", "comments 2")
-    assert "posted" in opened.reads("cleo", "comment 2 Who stands?")
+    assert "is secret, so you cannot give a reason" in debate.reads("ana", "reason 2 I know better")
+    assert "I know better" not in debate.reads("ana", "comments 2")
+    assert "posted" in debate.reads("cleo", "comment 2 Who stands?")
 
 
-def test_choices_stand_with_the_reasons_only_once_the_vote_is_over(opened: Timely) -> None:
-    opened.says("ana", "vote 1 yes because we have the trucks")
-    assert " · Yes · " not in opened.reads("cleo", "comments 1")
-    opened.says("ana", "vote 1 no")
+def test_choices_stand_with_the_reasons_only_once_the_vote_is_over(debate: Timely) -> None:
+    debate.says("ana", "vote 1 yes because we have the trucks")
+    assert " · Yes · " not in debate.reads("cleo", "comments 1")
+    debate.says("ana", "vote 1 no")
 
-    opened.later(days=6)
+    debate.later(days=6)
 
-    assert "first Yes, then No" in opened.reads("cleo", "comments 1")
-    assert "its discussion" in opened.reads("cleo", "comment 1 Too late")
+    assert "first Yes, then No" in debate.reads("cleo", "comments 1")
+    assert "its discussion" in debate.reads("cleo", "comment 1 Too late")
 
 
-def test_a_comment_that_is_sent_twice_is_shown_once(opened: Timely) -> None:
+def test_a_comment_that_is_sent_twice_is_shown_once(debate: Timely) -> None:
     for _ in range(2):
-        assert "Your comment is posted" in opened.reads("ana", "comment 1 Who pays for the fuel?")
+        assert "Your comment is posted" in debate.reads("ana", "comment 1 Who pays for the fuel?")
 
-    assert opened.reads("cleo", "comments 1").count("Who pays for the fuel?") == 1
-
-
-def test_who_has_nothing_to_do_with_a_vote_reads_and_does_not_comment(opened: Timely) -> None:
-    assert "posted" in opened.reads("cleo", "comment 1 Who drives?")
-
-    assert "Only for: its voters" in opened.reads("dan", "comment 1 I would like to")
-    assert "Who drives?" in opened.reads("dan", "comments 1")
+    assert debate.reads("cleo", "comments 1").count("Who pays for the fuel?") == 1
 
 
-def test_an_unclear_question_is_told_to_who_asks_it_and_shown_beside_it(opened: Timely) -> None:
-    opened.says("cleo", "unclear 1 Which trucks?")
-    opened.says("ben", "unclear 1 Whose trucks?")
+def test_who_has_nothing_to_do_with_a_vote_reads_and_does_not_comment(debate: Timely) -> None:
+    assert "posted" in debate.reads("cleo", "comment 1 Who drives?")
 
-    told = opened.told("ana")
+    assert "Only for: its voters" in debate.reads("dan", "comment 1 I would like to")
+    assert "Who drives?" in debate.reads("dan", "comments 1")
+
+
+def test_an_unclear_question_is_told_to_who_asks_it_and_shown_beside_it(debate: Timely) -> None:
+    debate.says("cleo", "unclear 1 Which trucks?")
+    debate.says("ben", "unclear 1 Whose trucks?")
+
+    told = debate.told("ana")
     assert "cleo, Blue Ridge Relief: “Which trucks?”" in told
     assert "[void 1]" in told
-    assert "2 people find the question unclear: “Whose trucks?”" in opened.reads("dan", "vote 1")
-    assert not opened.told("cleo")
+    assert "2 people find the question unclear: “Whose trucks?”" in debate.reads("dan", "vote 1")
+    assert not debate.told("cleo")
 
 
-def test_a_hidden_remark_shows_the_reason_until_its_author_has_reworded_it(opened: Timely) -> None:
-    opened.member("sue", "secretary")
-    opened.says("cleo", "comment 1 Call Tom at home")
-    assert "Only for: the secretariat" in opened.reads("ana", "hide 1 It names a private person.")
+def test_a_hidden_remark_shows_the_reason_until_its_author_has_reworded_it(debate: Timely) -> None:
+    debate.member("sue", "secretary")
+    debate.says("cleo", "comment 1 Call Tom at home")
+    assert "Only for: the secretariat" in debate.reads("ana", "hide 1 It names a private person.")
 
-    opened.says("sue", "hide 1 It names a private person.")
-    said = opened.reads("dan", "comments 1")
+    debate.says("sue", "hide 1 It names a private person.")
+    said = debate.reads("dan", "comments 1")
     assert "Hidden by the secretariat: It names a private person." in said
     assert "Tom" not in said
-    assert "It names a private person." in opened.told("cleo")
+    assert "It names a private person." in debate.told("cleo")
 
-    opened.says("cleo", "reword 1 Call the office")
-    assert "Call the office" in opened.reads("dan", "comments 1")
+    debate.says("cleo", "reword 1 Call the office")
+    assert "Call the office" in debate.reads("dan", "comments 1")
 
 
 @pytest.mark.parametrize(
     ("typed", "limit"),
     [("vote 1 yes because {}", 500), ("comment 1 {}", 1500), ("unclear 1 {}", 500)],
 )
-def test_what_is_too_long_is_refused_with_the_limit(opened: Timely, typed: str, limit: int) -> None:
-    refused = opened.reads("ana", typed.format("x" * (limit + 1)))
+def test_what_is_too_long_is_refused_with_the_limit(debate: Timely, typed: str, limit: int) -> None:
+    refused = debate.reads("ana", typed.format("x" * (limit + 1)))
 
     assert f"Too long: {limit + 1} characters of {limit}" in refused
-    assert "posted" in opened.reads("ana", f"comment 1 {'y' * 1500}")
-    assert "x" * 20 not in opened.reads("ana", "comments 1")
+    assert "posted" in debate.reads("ana", f"comment 1 {'y' * 1500}")
+    assert "x" * 20 not in debate.reads("ana", "comments 1")
 
 
 @pytest.mark.parametrize("typed", ["vote 1 yes", "vote 1 no"])
 def test_a_plain_ballot_asks_nothing_about_reasons(
-    opened: Timely, typed: str, monkeypatch: pytest.MonkeyPatch
+    debate: Timely, typed: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    opened.says("ana", "vote 1 yes because it helps")
+    debate.says("ana", "vote 1 yes because it helps")
     monkeypatch.setattr("store.transaction.Transaction.remarks", None)
 
-    assert "vote" in opened.reads("ana", typed)
-    assert "could not do this" not in opened.reads("ana", typed)
+    assert "vote" in debate.reads("ana", typed)
+    assert "could not do this" not in debate.reads("ana", typed)
 
 
-def test_a_veto_has_its_reason_once(opened: Timely) -> None:
+def test_a_veto_has_its_reason_once(debate: Timely) -> None:
     def vetoed(tx: Transaction) -> None:
         vote = tx.votes.get(1)
         assert vote
@@ -197,14 +181,14 @@ def test_a_veto_has_its_reason_once(opened: Timely) -> None:
         other = tx.votes.add_draft(vote.group_id, vote.mover_id, rule, vote.closes_at, None, None)
         tx.votes.open(other.id, rule, tx.rolls.of_vote(1), tx.now, vote.closes_at)
 
-    opened.do(vetoed)
-    opened.says("ana", "vote 2 no because it harms")
+    debate.do(vetoed)
+    debate.says("ana", "vote 2 no because it harms")
 
-    assert "it harms" not in opened.reads("cleo", "comments 2")
-    assert not opened.do(lambda tx: tx.remarks.of_vote(2))
+    assert "it harms" not in debate.reads("cleo", "comments 2")
+    assert not debate.do(lambda tx: tx.remarks.of_vote(2))
 
 
-def test_a_reply_waits_for_the_message_that_it_answers(opened: Timely) -> None:
+def test_a_reply_waits_for_the_message_that_it_answers(debate: Timely) -> None:
     preparing = MessageBuilder(WORDS, "http://x.test", ())
 
     def shown(tx: Transaction) -> None:
@@ -216,12 +200,12 @@ def test_a_reply_waits_for_the_message_that_it_answers(opened: Timely) -> None:
         notice, reply = tx.slots.claim((Platform.WEB, "web"), 2, timedelta(minutes=1))
         return notice, reply, preparing.notice(tx, reply)
 
-    opened.do(shown)
-    opened.says("cleo", "comment 1 Who drives?")
-    notice, reply, parcel = opened.do(prepared)
+    debate.do(shown)
+    debate.says("cleo", "comment 1 Who drives?")
+    notice, reply, parcel = debate.do(prepared)
     assert (notice.key, reply.key, parcel) == ("vote:1", "remark:1", None)
 
-    opened.do(lambda tx: tx.slots.mark_sent(notice, "there", tx.now))
-    parcel = opened.do(lambda tx: preparing.notice(tx, reply))
+    debate.do(lambda tx: tx.slots.mark_sent(notice, "there", tx.now))
+    parcel = debate.do(lambda tx: preparing.notice(tx, reply))
     assert parcel
     assert (parcel.address.under, parcel.card.title) == ("there", "cleo, Blue Ridge Relief")

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from collections.abc import Callable
 from datetime import timedelta
+from functools import cache
 from typing import Any
 
 import pytest
@@ -65,33 +64,11 @@ def on_web(form: Form) -> Sent:
 everywhere = pytest.mark.parametrize("unchanged", [on_slack, on_teams, on_web])
 
 
-@dataclass
-class Booth:
-    """Somebody with their own vote in Schulze votes of every size."""
-
-    office: Office
-    votes: dict[int, int] = field(default_factory=dict)
-    """by the number of options"""
-
-    def __post_init__(self) -> None:
-        self.office.member("clerk", "secretary")
-        self.office.member("voter")
-        self.office.says("voter", "join maintainers")
-
-    def vote(self, options: int) -> int:
-        if options not in self.votes:
-            listed = " ".join(f"“Name {number}”" for number in range(1, options + 1))
-            motion = f"maintainers “Who, of {options}?” {listed} as steering-seats seats 1"
-            self.votes[options] = opened(self.office, motion)
-        return self.votes[options]
-
-
-def opened(office: Office, motion: str) -> int:
-    """Lets the clerk draft and open a vote; returns its number."""
-    number = re.search(r"Draft (\d+)", office.says("clerk", f"motion {motion}"))
-    assert number
-    assert "is open until" in office.says("clerk", f"open {number[1]}")
-    return int(number[1])
+@cache
+def open_schulze_vote(office: Office, options: int) -> int:
+    """Opens one vote for each number of options, however many examples are tried."""
+    listed = " ".join(f"“Name {number}”" for number in range(1, options + 1))
+    return office.open_motion("clerk", f"maintainers “Who, of {options}?” {listed} as steering-seats seats 1")
 
 
 def stands(office: Office, vote: int, rank: Rank = Rank.DELEGATE) -> list[str]:
@@ -102,13 +79,6 @@ def stands(office: Office, vote: int, rank: Rank = Rank.DELEGATE) -> list[str]:
 def form_of(reply: Reply) -> Form:
     assert isinstance(reply.view, Form), reply
     return reply.view
-
-
-@pytest.fixture(scope="module")
-def booth(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Booth]:
-    office = Office(tmp_path_factory.mktemp("booth"), "steering")
-    yield Booth(office)
-    office.close()
 
 
 def ranked(data: st.DataObject, options: int) -> str:
@@ -125,10 +95,10 @@ def ranked(data: st.DataObject, options: int) -> str:
 @pytest.mark.parametrize("options", [4, 15, 25])
 @given(data=st.data())
 def test_a_ranking_opened_and_sent_unchanged_is_the_same_ballot(
-    booth: Booth, unchanged: Callable[[Form], Sent], options: int, data: st.DataObject
+    steering: Office, unchanged: Callable[[Form], Sent], options: int, data: st.DataObject
 ) -> None:
     """With lists of places and with number fields, which replace them if there are many options."""
-    office, vote = booth.office, booth.vote(options)
+    office, vote = steering, open_schulze_vote(steering, options)
     assert "ou" in office.says("voter", f"vote {vote} {ranked(data, options)}")
     (before,) = stands(office, vote)
     form = form_of(office.asks("voter", "fill", Args.from_button(str(vote))))
@@ -177,7 +147,7 @@ def _training(office: Office) -> tuple[int, int]:
     office.now += timedelta(days=1)
     options = "“Dakar” “Nairobi” “Panama” “Amman”"
     ranking, choice = (
-        opened(office, f"training “Where, by {profile}?” {options} as {profile}")
+        office.open_motion("clerk", f"training “Where, by {profile}?” {options} as {profile}")
         for profile in ("group-ranking", "group-choice")
     )
     return ranking, choice

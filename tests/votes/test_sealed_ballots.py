@@ -5,8 +5,6 @@ from __future__ import annotations
 import random
 import secrets
 from collections import Counter
-from collections.abc import Iterator
-from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 
@@ -73,12 +71,6 @@ class Scene(Office):
         return seized(self.url, since).also(answers="\n".join(self.answers).encode())
 
 
-@pytest.fixture
-def scene(database_url: str, tmp_path: Path) -> Iterator[Scene]:
-    with closing(Scene(tmp_path, database_url)) as made:
-        yield made
-
-
 def opened(scene: Scene, number: int = 1) -> None:
     """Opens another vote, which gets this number."""
     listed = " ".join(f"“{option}”" for option in OPTIONS)
@@ -104,64 +96,69 @@ def cast(scene: Scene) -> Secret:
 
 @pytest.mark.lab
 @pytest.mark.parametrize("database_url", ["sqlite", "postgres"], indirect=True)
-def test_no_ballot_can_be_told_before_or_after_the_close_by_who_holds_all_but_the_key(scene: Scene) -> None:
-    since = wal_file(scene.url)
-    secret = cast(scene)
-    scene.ticks()
-    before = scene.evidence(since)
-    assert set(mentions(before, secret).values()) == {0}
-    assert links(before, secret) == []
-    sealed = [row["choice"] for table in ("ballots", "superseded") for row in before.tables[table]]
-    assert len(sealed) > UNITS
-    assert len({len(str(text)) for text in sealed}) == 1
-    assert scene.seals.list_votes() == {1}
+def test_no_ballot_can_be_told_before_or_after_the_close_by_who_holds_all_but_the_key(
+    tmp_path: Path, database_url: str
+) -> None:
+    with Scene(tmp_path, database_url) as scene:
+        since = wal_file(scene.url)
+        secret = cast(scene)
+        scene.ticks()
+        before = scene.evidence(since)
+        assert set(mentions(before, secret).values()) == {0}
+        assert links(before, secret) == []
+        sealed = [row["choice"] for table in ("ballots", "superseded") for row in before.tables[table]]
+        assert len(sealed) > UNITS
+        assert len({len(str(text)) for text in sealed}) == 1
+        assert scene.seals.list_votes() == {1}
 
-    scene.now += timedelta(days=6)
-    scene.ticks()
-    after = scene.evidence(since)
-    assert scene.seals.list_votes() == frozenset()
-    counted = {row["choice"]: row["number"] for row in after.tables["counted"]}
-    assert counted == Counter(secret.truth.values())
-    assert list(counted) == sorted(counted), "stored in the order in which the ballots were opened"
-    assert {row["choice"] for row in after.tables["ballots"]} == {""}
-    assert after.tables["superseded"] == []
-    assert links(after, secret) == []
-    named = mentions(after, secret)
-    assert all(named[choice] == 0 for choice in NEVER)
+        scene.now += timedelta(days=6)
+        scene.ticks()
+        after = scene.evidence(since)
+        assert scene.seals.list_votes() == frozenset()
+        counted = {row["choice"]: row["number"] for row in after.tables["counted"]}
+        assert counted == Counter(secret.truth.values())
+        assert list(counted) == sorted(counted), "stored in the order in which the ballots were opened"
+        assert {row["choice"] for row in after.tables["ballots"]} == {""}
+        assert after.tables["superseded"] == []
+        assert links(after, secret) == []
+        named = mentions(after, secret)
+        assert all(named[choice] == 0 for choice in NEVER)
 
 
-def test_the_doctor_says_that_the_key_of_an_open_vote_is_gone(scene: Scene) -> None:
-    opened(scene)
-    assert scene.troubles() == []
-    scene.seals.destroy(1)
-    (trouble,) = scene.troubles()
-    assert trouble.what.startswith("The key of sealed vote 1 is missing")
-    assert "before 2026-09-06" in trouble.remedy
+def test_the_doctor_says_that_the_key_of_an_open_vote_is_gone(tmp_path: Path, database_url: str) -> None:
+    with Scene(tmp_path, database_url) as scene:
+        opened(scene)
+        assert scene.troubles() == []
+        scene.seals.destroy(1)
+        (trouble,) = scene.troubles()
+        assert trouble.what.startswith("The key of sealed vote 1 is missing")
+        assert "before 2026-09-06" in trouble.remedy
 
-    scene.now += timedelta(days=6)
-    scene.ticks()
-    assert "key-lost" not in {trouble.code for trouble in scene.troubles()}
+        scene.now += timedelta(days=6)
+        scene.ticks()
+        assert "key-lost" not in {trouble.code for trouble in scene.troubles()}
 
 
 def test_a_close_that_cannot_read_its_key_waits_for_it_and_keeps_no_other_waiting(
-    scene: Scene, tmp_path: Path
+    database_url: str, tmp_path: Path
 ) -> None:
-    key = tmp_path / "keys" / "vote-1.key"
-    for number in (1, 2):
-        opened(scene, number)
-        for voter in range(1, 6):
-            scene.sends(f"delegate-{voter}", "vote", str(number), RANKINGS[0])
-    key.rename(tmp_path / "away")
-    key.mkdir()
-    scene.now += timedelta(days=6)
-    scene.ticks()
-    assert [get_vote(scene, number).state for number in (1, 2)] == [VoteState.OPEN, VoteState.CLOSED]
+    with Scene(tmp_path, database_url) as scene:
+        key = tmp_path / "keys" / "vote-1.key"
+        for number in (1, 2):
+            opened(scene, number)
+            for voter in range(1, 6):
+                scene.sends(f"delegate-{voter}", "vote", str(number), RANKINGS[0])
+        key.rename(tmp_path / "away")
+        key.mkdir()
+        scene.now += timedelta(days=6)
+        scene.ticks()
+        assert [get_vote(scene, number).state for number in (1, 2)] == [VoteState.OPEN, VoteState.CLOSED]
 
-    key.rmdir()
-    (tmp_path / "away").rename(key)
-    scene.ticks()
-    assert get_vote(scene, 1).state is VoteState.OPEN
-    scene.now += timedelta(minutes=1)
-    scene.ticks()
-    assert get_vote(scene, 1).state is VoteState.CLOSED
-    assert scene.seals.list_votes() == frozenset()
+        key.rmdir()
+        (tmp_path / "away").rename(key)
+        scene.ticks()
+        assert get_vote(scene, 1).state is VoteState.OPEN
+        scene.now += timedelta(minutes=1)
+        scene.ticks()
+        assert get_vote(scene, 1).state is VoteState.CLOSED
+        assert scene.seals.list_votes() == frozenset()

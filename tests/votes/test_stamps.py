@@ -9,7 +9,6 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.domain.groups.groups import Role
 from bot.domain.votes.rule import Option
 from bot.domain.votes.stamps import FIELD
 from bot.ports import Transaction
@@ -23,26 +22,6 @@ OTHER = "00000000"
 """A stamp of no current vote."""
 
 
-@pytest.fixture
-def booth(office: Office) -> Office:
-    """“voter” leads the training group and votes for its only organisation."""
-    return furnished(office, "training")
-
-
-def furnished(office: Office, group: str) -> Office:
-    office.member("voter", "secretary")
-    office.joins("voter", Role.LEAD, Role.REPRESENTATIVE, group=group, founder=True)
-    office.appoints("voter")
-    return office
-
-
-def opened(office: Office, motion: str) -> int:
-    office.says("voter", f"motion {motion}")
-    number = office.do(lambda tx: max(vote.id for vote in tx.votes.list_in_state(states=("draft",))))
-    office.says("voter", f"open {number}")
-    return number
-
-
 def shown(reply: Reply) -> tuple[str, dict[str, Button]]:
     """The text of a card, and its buttons by label."""
     assert isinstance(reply.view, Card), reply
@@ -54,7 +33,7 @@ def pressed(office: Office, button: Button) -> Reply:
 
 
 def test_a_vote_s_own_buttons_cast_in_it(booth: Office) -> None:
-    vote = opened(booth, "training “Shall we?”")
+    vote = booth.open_motion("voter", "training “Shall we?”")
     _, offered = shown(booth.asks("voter", "vote", Args.from_button(str(vote))))
 
     assert not pressed(booth, offered["No"]).refused
@@ -63,7 +42,7 @@ def test_a_vote_s_own_buttons_cast_in_it(booth: Office) -> None:
 
 
 def test_a_button_of_an_earlier_vote_changes_nothing_and_shows_what_is_open(booth: Office) -> None:
-    vote = opened(booth, "training “Shall we?”")
+    vote = booth.open_motion("voter", "training “Shall we?”")
 
     for command, args in (("vote", ("1",)), ("vote", ()), ("fill", ()), ("object", ("Because",))):
         reply = booth.asks("voter", command, Args.from_button(f"{vote}~{OTHER}", *args))
@@ -82,7 +61,7 @@ def test_a_vote_that_is_gone_is_named_by_its_number_alone(booth: Office) -> None
 
 
 def test_a_button_without_a_stamp_asks_which_vote_was_meant(booth: Office) -> None:
-    vote = opened(booth, "training “Shall we?”")
+    vote = booth.open_motion("voter", "training “Shall we?”")
 
     reply = booth.asks("voter", "vote", Args.from_button(str(vote), "2"))
 
@@ -97,7 +76,7 @@ def test_a_button_without_a_stamp_asks_which_vote_was_meant(booth: Office) -> No
 
 
 def test_whoever_types_a_number_means_the_vote_that_has_it(booth: Office) -> None:
-    vote = opened(booth, "training “Shall we?”")
+    vote = booth.open_motion("voter", "training “Shall we?”")
 
     assert "You voted" in booth.says("voter", f"vote {vote} no")
     assert not booth.asks("voter", "vote", Args.from_form({"vote": str(vote), "choice": "yes"})).refused
@@ -128,7 +107,7 @@ def test_a_vote_that_opened_before_ballots_had_stamps_takes_them_as_it_did(
     booth: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("store.votes.secrets", SimpleNamespace(token_hex=lambda _: None))
-    vote = opened(booth, "training “Shall we?”")
+    vote = booth.open_motion("voter", "training “Shall we?”")
 
     booth.asks("voter", "vote", Args.from_button(str(vote), "1"))
 
@@ -145,8 +124,8 @@ def filled(form: Form, fields: Mapping[str, str], **changed: str) -> Args:
 
 
 def test_a_form_counts_in_the_votes_that_it_was_for(booth: Office) -> None:
-    first = opened(booth, "training “Where?” “Dakar” “Nairobi” as group-ranking")
-    second = opened(booth, "training “Shall we?”")
+    first = booth.open_motion("voter", "training “Where?” “Dakar” “Nairobi” as group-ranking")
+    second = booth.open_motion("voter", "training “Shall we?”")
     form = booth.asks("voter", "fill", Args()).view
     assert isinstance(form, Form)
     said = {f"vote{first}#a": "2", f"vote{first}#b": "1", f"vote{second}": "yes"}
@@ -164,7 +143,7 @@ def test_a_form_counts_in_the_votes_that_it_was_for(booth: Office) -> None:
 
 
 def test_a_form_without_stamps_is_asked_about_with_what_was_filled_in(booth: Office) -> None:
-    vote = opened(booth, "training “Where?” “Dakar” “Nairobi” as group-ranking")
+    vote = booth.open_motion("voter", "training “Where?” “Dakar” “Nairobi” as group-ranking")
 
     said, offered = shown(
         booth.asks("voter", "cast", Args.from_form({f"vote{vote}#a": "2", f"vote{vote}#b": "1"}))
@@ -177,9 +156,10 @@ def test_a_form_without_stamps_is_asked_about_with_what_was_filled_in(booth: Off
 
 
 def test_of_a_secret_ballot_in_a_form_no_choice_is_repeated(tmp_path: Path) -> None:
-    office = furnished(Office(tmp_path, "tests/fixtures/communities/sealed.yaml"), "training")
+    office = Office(tmp_path, "tests/fixtures/communities/sealed.yaml")
+    office.add_voting_lead("voter", "secretary")
     try:
-        vote = opened(office, "training “Where?” “Dakar” “Nairobi” as ranking")
+        vote = office.open_motion("voter", "training “Where?” “Dakar” “Nairobi” as ranking")
 
         _, offered = shown(office.asks("voter", "cast", Args.from_form({f"vote{vote}": "b > a"})))
 
@@ -189,9 +169,10 @@ def test_of_a_secret_ballot_in_a_form_no_choice_is_repeated(tmp_path: Path) -> N
 
 
 def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -> None:
-    office = furnished(Office(tmp_path, "steering"), "maintainers")
+    office = Office(tmp_path, "steering")
+    office.add_voting_lead("voter", "secretary", group="maintainers")
     try:
-        vote = opened(office, "maintainers “Shall we?” as change")
+        vote = office.open_motion("voter", "maintainers “Shall we?” as change")
         form = office.asks("voter", "vote", Args.from_button(str(vote), "2")).view
         assert isinstance(form, Form), "what a vote is about stands in the form, so nobody is asked before"
         reason = {"reason": "It is too late."}
@@ -210,7 +191,7 @@ def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -
 
 
 def test_an_objection_is_to_the_call_whose_button_was_pressed(booth: Office) -> None:
-    call = opened(booth, "training “Agreed?” as consensus-call")
+    call = booth.open_motion("voter", "training “Agreed?” as consensus-call")
     _, offered = shown(booth.asks("voter", "vote", Args.from_button(str(call))))
     form = pressed(booth, offered["Object"]).view
     assert isinstance(form, Form)

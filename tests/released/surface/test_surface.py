@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Iterator
 from contextlib import chdir
@@ -15,7 +14,6 @@ import yaml
 from bot.domain.spelling import fold_text
 from tests.released.surface import freeze, surface
 from tests.released.surface.surface import Tree
-from tests.released.versions import VERSIONS
 
 HERE = Path(__file__).parent
 SUBJECTS = (
@@ -32,32 +30,8 @@ SUBJECTS = (
 )
 
 
-@pytest.fixture(scope="module", params=VERSIONS)
-def version(request: pytest.FixtureRequest) -> str:
-    return str(request.param)
-
-
-@pytest.fixture(scope="module")
-def released(version: str) -> Tree:
-    """The answers of the released version by subject."""
-    answers = {file.stem: json.loads(file.read_text("utf-8")) for file in (HERE / version).glob("*.json")}
-    for key in ZONE_KEYS:
-        answers["exports"]["/calendar/meetings.ics"].pop(key, None)
-    return answers
-
-
-@pytest.fixture(scope="module")
-def today(version: str, released: Tree, tmp_path_factory: pytest.TempPathFactory) -> Tree:
-    """The current answers to the same questions."""
-    with chdir(HERE):
-        community = f"{version}/communities/logistics.yaml"
-        return surface.answers(released, surface.settled(community, tmp_path_factory.mktemp(version)))
-
-
 _DAYS = re.compile(r"\b(\d+)j\b|^(?:by|de|por) (\d+)(?:d| days| jours| días)$")
 """Numbers of days. Each version has passed them to its commands in another spelling."""
-ZONE_KEYS = ("TZID", "TZNAME", "TZOFFSETFROM", "TZOFFSETTO")
-"""Calendars now have their times in UTC. test_old_messages.py checks that the instants are the same."""
 
 
 def expect(version: str, before: Any, now: Any) -> None:
