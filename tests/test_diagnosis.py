@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
@@ -31,8 +32,7 @@ def test_what_cannot_be_delivered_is_told_with_its_reason(office: Office) -> Non
     def parked(tx: Transaction) -> None:
         key = ConversationKey(Platform.WEB, "web", "Ann", personal=True)
         tx.accounts.meet(IdentityKey(Platform.WEB, "web", "Ann"), key, Hints(zone="UTC", reference="there"))
-        home = tx.conversations.get(key)
-        assert home is not None
+        home = expect(tx.conversations.get(key))
         tx.slots.show("vote:1", home.id)
         (slot,) = tx.slots.claim((Platform.WEB, "web"), 9, timedelta(minutes=1))
         tx.slots.park(slot, "account_inactive")

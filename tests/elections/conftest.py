@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -12,12 +13,5 @@ from tests.elections.electing import Founded, Harbour
 
 @pytest.fixture
 def founded(tmp_path: Path) -> Iterator[Founded]:
-    made: list[Harbour] = []
-
-    def one(letters: str) -> Harbour:
-        made.append(Harbour(tmp_path, letters))
-        return made[0]
-
-    yield one
-    for harbour in made:
-        harbour.close()
+    with ExitStack() as offices:
+        yield lambda letters: offices.enter_context(Harbour(tmp_path, letters))

@@ -36,8 +36,7 @@ def renamed(harbour: Harbour) -> None:
 def test_a_count_is_kept_whole_and_without_a_name(founded: Founded) -> None:
     harbour = founded("abcde")
     renamed(harbour)
-    election = harbour.call("pilot until “in 2d” as plain")
-    harbour.stand(election, "a", "b", "c")
+    election = harbour.call("pilot until “in 2d” as plain", "a", "b", "c")
     vote = harbour.opens(election)
     keys = {name: c.key for name, c in harbour.candidates(election).items()}
     for voter, order in {
@@ -66,8 +65,7 @@ def test_a_count_is_kept_whole_and_without_a_name(founded: Founded) -> None:
 def test_candidates_who_are_elected_without_a_vote_are_there_too(founded: Founded) -> None:
     harbour = founded("abcde")
     renamed(harbour)
-    election = harbour.call("crew until “in 2d” as plain")
-    harbour.stand(election, "b", "a")
+    harbour.call("crew until “in 2d” as plain", "b", "a")
     harbour.later(days=2)
 
     kept = part(harbour)
@@ -81,8 +79,7 @@ def test_candidates_who_are_elected_without_a_vote_are_there_too(founded: Founde
 def test_whoever_is_confirmed_by_a_vote_is_no_name_in_its_question(founded: Founded) -> None:
     harbour = founded("abcde")
     renamed(harbour)
-    election = harbour.call("keeper until “in 2d” as confirmed")
-    harbour.stand(election, "a")
+    election = harbour.call("keeper until “in 2d” as confirmed", "a")
     harbour.later(days=2)
     (vote,) = harbour.votes(election)
     harbour.says("clerk", f"open {vote.id}")

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState
+from bot.domain.expecting import expect
 from tests.elections.electing import Founded
 
 
@@ -13,8 +14,7 @@ def test_the_cap_counts_seats_that_are_kept(founded: Founded) -> None:
     harbour = founded("abcde")
     harbour.says("clerk", "seat keeper-1 a")
     other = harbour.second_person("a")
-    election = harbour.call("warden-1 until “in 2d” as ranked")
-    harbour.stand(election, other, "b", "c")
+    election = harbour.call("warden-1 until “in 2d” as ranked", other, "b", "c")
     for seconder, candidate in (("b", other), ("a", "b"), ("a", "c")):
         assert "Seconded" in harbour.says(seconder, f"second {election} {candidate}")
     vote = harbour.opens(election)
@@ -65,8 +65,7 @@ def test_the_secretariat_is_told_before_a_term_ends(founded: Founded) -> None:
 
 def test_a_seat_offered_and_declined_goes_to_the_next(founded: Founded) -> None:
     harbour = founded("abcde")
-    election = harbour.call("pilot until “in 2d” as plain")
-    harbour.stand(election, "a", "b", "c", "d")
+    election = harbour.call("pilot until “in 2d” as plain", "a", "b", "c", "d")
     vote = harbour.opens(election)
     harbour.rank(vote, a="a", b="a", c="a", d="b>c", e="b>c")
     harbour.later(days=5)
@@ -91,8 +90,7 @@ def test_a_seat_offered_and_declined_goes_to_the_next(founded: Founded) -> None:
 
 def test_after_six_months_a_vacancy_is_for_an_election(founded: Founded) -> None:
     harbour = founded("abcde")
-    election = harbour.call("pilot until “in 2d” as plain")
-    harbour.stand(election, "a", "b")
+    election = harbour.call("pilot until “in 2d” as plain", "a", "b")
     harbour.rank(harbour.opens(election), a="a", b="a", c="a", d="b", e="b")
     harbour.later(days=5)
     harbour.later(days=184)
@@ -109,8 +107,7 @@ def test_whoever_is_elected_first_has_the_longest_term(founded: Founded) -> None
         harbour.says("clerk", f"seat {slug} g until “in {days}d”")
         harbour.says("clerk", f"seat {slug} vacant left")
     kept = harbour.ends()
-    election = harbour.call("crew until “in 2d” as plain")
-    harbour.stand(election, "a", "b", "c", "d")
+    election = harbour.call("crew until “in 2d” as plain", "a", "b", "c", "d")
     harbour.rank(
         harbour.opens(election), a="a", b="a", c="a", d="b", e="b", f="c", g="a>b",
     )  # fmt: skip
@@ -122,14 +119,12 @@ def test_whoever_is_elected_first_has_the_longest_term(founded: Founded) -> None
 
 def test_terms_begin_with_the_meeting_and_end_with_another_wherever_it_moves(founded: Founded) -> None:
     harbour = founded("ab")
-    election = harbour.call("pilot until “in 2d” as timely")
-    harbour.stand(election, "a")
+    election = harbour.call("pilot until “in 2d” as timely", "a")
     harbour.later(days=2)
     assert harbour.election(election).state is ElectionState.SETTLED
     assert "elected, " in harbour.says("b", f"election {election}")
     assert harbour.seats() == {}
-    meeting = harbour.do(lambda tx: tx.meetings.next())
-    assert meeting is not None
+    meeting = expect(harbour.do(lambda tx: tx.meetings.next()))
     moved = (meeting.starts_at + timedelta(days=7)).strftime("%Y-%m-%d %H:%M")
     assert "moved" in harbour.confirms("clerk", f"meeting {meeting.id} date {moved} UTC").casefold()
 
@@ -143,8 +138,7 @@ def test_terms_begin_with_the_meeting_and_end_with_another_wherever_it_moves(fou
 
 def test_whoever_leaves_before_the_term_begins_does_not_take_the_seat(founded: Founded) -> None:
     harbour = founded("abc")
-    election = harbour.call("keeper until “in 2d” as timely")
-    harbour.stand(election, "a", "b")
+    harbour.call("keeper until “in 2d” as timely", "a", "b")
     harbour.later(days=2)
     harbour.told("clerk")
     harbour.says("clerk", "left a yes")
@@ -157,8 +151,7 @@ def test_whoever_leaves_before_the_term_begins_does_not_take_the_seat(founded: F
 def test_a_constituency_votes_for_its_own_seats(founded: Founded) -> None:
     harbour = founded("abc")
     ministries = [harbour.ministry(letter) for letter in "xyz"]
-    election = harbour.call("consul until “in 2d” as own")
-    harbour.stand(election, "x", "y")
+    election = harbour.call("consul until “in 2d” as own", "x", "y")
     assert "Only its organisations vote" in harbour.says("a", f"election {election}")
     vote = harbour.opens(election)
 

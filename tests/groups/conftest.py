@@ -17,8 +17,7 @@ from tests.rigs.timely import Timely
 @pytest.fixture
 def training(timely: Timely) -> int:
     """Ana leads Training, Ben is in it, and Eva is not."""
-    for name in ("ana", "ben", "eva"):
-        timely.member(name)
+    timely.members("ana", "ben", "eva")
     timely.joins("ana", Role.LEAD, Role.REPRESENTATIVE)
     timely.joins("ben", Role.REPRESENTATIVE)
     return timely.do(find_group).id
@@ -39,8 +38,7 @@ def started(timely: Timely) -> Timely:
 def joinable(timely: Timely) -> Timely:
     """“ana” is the delegate, and “lead” leads Training."""
     timely.member("clerk", "secretary")
-    timely.member("ana")
-    timely.member("lead")
+    timely.members("ana", "lead")
     timely.appoints("ana")
     timely.says("clerk", "role training lead as lead")
     key = IdentityKey(Platform.WEB, "web", "nadia")
@@ -52,8 +50,7 @@ def joinable(timely: Timely) -> Timely:
 def led(timely: Timely) -> Timely:
     """Training with a lead and a member, and a secretary."""
     timely.member("clerk", "secretary")
-    for name in ("lead", "member"):
-        timely.member(name)
+    timely.members("lead", "member")
     timely.joins("lead", Role.LEAD, founder=True)
     timely.joins("member", Role.REPRESENTATIVE, founder=True)
     return timely

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
@@ -41,7 +41,10 @@ class Group:
 
     def over(self) -> None:
         self.warned()
-        self.office.now = ENDS
+        self.settle()
+
+    def settle(self, at: datetime = ENDS) -> None:
+        self.office.now = at
         self.office.do(lambda tx: settle_standings(tx, self.meeting))
 
     def told(self) -> list[tuple[str, str, str]]:

@@ -6,18 +6,17 @@ from datetime import timedelta
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.groups.calls import Call
 from bot.domain.groups.standing import Deed
-from bot.domain.people.delegations import Rank
 from bot.domain.tools.webhooks import News
 from bot.meetings.cards import calendar_feeds
 from bot.ports import Transaction
 from bot.prompts.mail_envelopes import build_envelope
 from bot.service.live_cards import render_notice
 from bot.tools.webhook_calls import describe_event
-from bot.views import Form
 from tests.groups.steps import receive
-from tests.rigs.office import WORDS
+from tests.rigs.office import WORDS, as_form
 from tests.rigs.outgoing import claimed
 from tests.rigs.reading import lines, reads
 from tests.rigs.timely import Timely
@@ -55,8 +54,7 @@ def test_a_lead_plans_a_call_with_one_line_and_only_once(
     for _ in range(2):
         assert "Planned: Training call" in timely.says("ana", line)
 
-    call = get_call(timely)
-    assert call
+    call = expect(get_call(timely))
     assert (f"{call.starts_at:%F %R}", call.link, call.topic) == ("2026-09-17 15:00", LINK, topic)
     assert (call.length, call.revision, get_call(timely, 2)) == (timedelta(minutes=minutes), 0, None)
 
@@ -83,8 +81,7 @@ def test_a_wrong_or_incomplete_line_plans_nothing(timely: Timely, name: str, lin
 
 def test_a_call_from_its_announcement_to_the_next_one(timely: Timely, training: int) -> None:
     timely.says("ana", PLAN)
-    call = get_call(timely)
-    assert call
+    call = expect(get_call(timely))
     assert receive(timely, "call-news", "call").keys() == {"ben"}  # no channel reaches him
     assert "not under way" in timely.says("ben", "in call 1")
 
@@ -107,8 +104,7 @@ def test_a_call_from_its_announcement_to_the_next_one(timely: Timely, training: 
     assert question.asks
     assert question.asks.text
     timely.presses("ana", question, "Again in 4 weeks")
-    following = get_call(timely, 2)
-    assert following
+    following = expect(get_call(timely, 2))
     assert (following.starts_at, following.link) == (call.starts_at + 28 * DAY, LINK)
 
 
@@ -152,16 +148,14 @@ def test_a_closed_poll_for_a_date_offers_the_call(timely: Timely) -> None:
     poll = timely.chats("ana", "poll When? 2026-09-17 15:00, 2026-09-18 10:00", "C1")
     timely.chats("ben", poll.buttons[1], "C1")
 
-    form = timely.presses("ana", timely.chats("ana", "endpoll 1", "C1"), "Plan the call")
+    form = as_form(timely.presses("ana", timely.chats("ana", "endpoll 1", "C1"), "Plan the call"))
 
-    assert isinstance(form, Form)
     fields = {field.name: getattr(field, "value", "") for field in form.inputs}
     assert "2026-09-18T10:00" in timely.fills("ana", form.command, {**fields, "link": LINK})
 
 
 def test_a_straw_poll_of_the_organisations_offers_it_too(timely: Timely) -> None:
-    ana = timely.do(lambda tx: tx.people.find_by_name("ana")[0])
-    timely.do(lambda tx: tx.delegations.appoint(timely.home(tx).id, ana.id, Rank.DELEGATE, None))
+    timely.appoints("ana")
     timely.later(days=15)
     for line in ("poll training When? 1 October 15:00, 2 October 10:00", "open 1", "vote 1 2"):
         timely.says("ana", line)

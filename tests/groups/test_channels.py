@@ -11,8 +11,7 @@ from tests.rigs.office import Office
 HALL = ConversationKey(Platform.WEB, "web", "hall", personal=False)
 
 
-def test_languages_are_known_by_codes_and_names_and_kept_once(office: Office) -> None:
-    office.member("clerk", "secretary")
+def test_languages_are_known_by_codes_and_names_and_kept_once(staffed: Office) -> None:
     typed = {
         "in FR": ("fr",),
         "in fr,fr": ("fr",),
@@ -23,17 +22,16 @@ def test_languages_are_known_by_codes_and_names_and_kept_once(office: Office) ->
     found = {}
     for number, words in enumerate(typed):
         key = IdentityKey(Platform.WEB, "web", "clerk")
-        office.gets(Request(f"f{number}", key, HALL, *split_command(f"follow training {words}")))
-        shown = office.do(lambda tx: tx.conversations.get(HALL))
+        staffed.gets(Request(f"f{number}", key, HALL, *split_command(f"follow training {words}")))
+        shown = staffed.do(lambda tx: tx.conversations.get(HALL))
         found[words] = shown.languages if shown else ()
 
     assert found == typed
 
 
-def test_an_extension_is_compared_with_the_day_of_the_community(office: Office) -> None:
-    office.member("clerk", "secretary")
-    office.now = datetime(2027, 1, 4, 23, 30, tzinfo=UTC)  # half past midnight in Rome
+def test_an_extension_is_compared_with_the_day_of_the_community(staffed: Office) -> None:
+    staffed.now = datetime(2027, 1, 4, 23, 30, tzinfo=UTC)  # half past midnight in Rome
 
-    answer = office.says("clerk", "group training extend until 2027-01-05 under “Decision 4”")
+    answer = staffed.says("clerk", "group training extend until 2027-01-05 under “Decision 4”")
 
     assert "adds nothing" in answer

@@ -10,8 +10,8 @@ import pytest
 from bot.domain.community import GroupEntry, GroupKind
 from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.ports import Transaction
-from bot.views import Actions, Form, Paragraph
-from tests.rigs.office import HOME, find_group
+from bot.views import Actions, Paragraph
+from tests.rigs.office import HOME, as_form, find_group
 from tests.rigs.timely import Timely
 
 
@@ -125,8 +125,7 @@ def test_leads_keep_up_to_five_links_which_only_members_see(joinable: Timely) ->
     assert address in joinable.says("ana", "show training")
     assert address not in joinable.says("nadia", "show training")
 
-    form = joinable.chats_form("lead", joinable.chats("lead", "links training").buttons[0])
-    assert isinstance(form, Form)
+    form = as_form(joinable.chats_form("lead", joinable.chats("lead", "links training").buttons[0]))
     assert isinstance(form.inputs[0], Paragraph)
     assert form.inputs[0].value == f"Shared folder {address}"
 

@@ -12,9 +12,8 @@ from bot.groups.lifecycle import advance_all_groups
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.service.diagnosis import find_problems
-from bot.views import Card
 from tests.groups.steps import founding_again
-from tests.rigs.office import find_group
+from tests.rigs.office import as_card, find_group
 from tests.rigs.timely import Timely
 
 TO_THE_END = {"days": 122}
@@ -147,8 +146,7 @@ def test_an_extension_is_a_version_of_the_mandate_with_a_later_end(started: Time
 
 
 def test_a_group_completes_with_a_final_report_after_its_last_open_vote(started: Timely) -> None:
-    started.says("lead", "motion training “The last one?”")
-    started.says("lead", "open 1")
+    started.open_motion("lead", "training “The last one?”")
     assert "final report" in started.says("clerk", "group training complete under “Decision 4”")
     started.confirms("clerk", "group training complete under “Decision 4” report “All is on the site.”")
     assert state(started) is GroupState.COMPLETING
@@ -273,8 +271,7 @@ def test_a_mandate_that_had_ended_when_it_was_loaded_hinders_nobody_and_one_pres
 
         assert late.do(lambda tx: {group.state for group in tx.groups.all()}) == {GroupState.ACTIVE}
         assert [note.code for note in late.do(lambda tx: find_problems(tx, None))] == ["mandates"]
-        desk = late.asks("clerk", "desk", Args()).view
-        assert isinstance(desk, Card)
+        desk = as_card(late.asks("clerk", "desk", Args()).view)
         (extend,) = (button for button in desk.buttons if button.command == "prolong")
         late.asks("clerk", extend.command, Args.from_button(*extend.args))
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.groups.cards import overview
-from bot.views import Choice, Form, Table
+from bot.views import Choice, Table
+from tests.rigs.office import as_form
 from tests.rigs.reading import lines
 from tests.rigs.timely import Timely
 
@@ -27,9 +28,8 @@ def test_a_lead_is_listed_once_and_people_without_room_are_counted(
 def test_a_lead_finds_a_button_to_publish_an_output_and_need_not_choose_their_only_group(
     timely: Timely,
 ) -> None:
-    form = timely.chats_form("ana", "output")
+    form = as_form(timely.chats_form("ana", "output"))
 
-    assert isinstance(form, Form)
     assert [field.value for field in form.inputs if isinstance(field, Choice)] == ["training"]
     assert "Publish an output" in timely.says("ana", "outputs training")
     assert "Publish an output" not in timely.says("ben", "outputs training")

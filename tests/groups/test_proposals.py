@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.community import FileRefused
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState
 from bot.people import founding
 from bot.ports import Transaction
@@ -75,8 +76,7 @@ def test_approval_founds_it_with_the_mandate_that_was_proposed(delegates: Timely
 
     found = delegates.do(cash)
     assert (found.state, found.founded_at) == (GroupState.APPROVED, delegates.now)
-    mandate = delegates.do(lambda tx: tx.mandates.get_current(found.id))
-    assert mandate is not None
+    mandate = expect(delegates.do(lambda tx: tx.mandates.get_current(found.id)))
     assert (mandate.version, mandate.decision) == (1, "Decision 9")
     assert mandate.charter.start.isoformat() == "2026-09-01"
     assert delegates.do(lambda tx: tx.mandates.get_draft(found.id)) is None
@@ -181,7 +181,6 @@ def test_it_votes_like_any_other(delegates: Timely) -> None:
     for letter in "abc":
         delegates.says(letter, "join cash-and-markets")
     delegates.says("clerk", "role cash-and-markets a as lead")
-    delegates.says("a", "motion “espèces et marchés” “Shall we?”")
-    delegates.says("a", "open 1")
+    delegates.open_motion("a", "“espèces et marchés” “Shall we?”")
     for letter in "ab":
         assert "ou" in delegates.says(letter, "vote 1 yes")

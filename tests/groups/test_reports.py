@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.facts.agenda import list_agenda_items
@@ -14,14 +15,12 @@ from bot.facts.reports import list_reports
 from bot.ports import Transaction
 from bot.prompts.forecast import forecast_prompts
 from bot.views import Card, Form, Paragraph
-from tests.rigs.office import find_group
+from tests.rigs.office import as_form, find_group
 from tests.rigs.room import DAY, Room, words
 
 
 def open_form(room: Room, name: str = "lead", typed: str = "report training") -> Form:
-    form = room.office.chats_form(name, typed)
-    assert isinstance(form, Form), form
-    return form
+    return as_form(room.office.chats_form(name, typed))
 
 
 def read_draft(form: Form) -> str:
@@ -80,8 +79,7 @@ def test_the_draft_has_the_updates_with_their_organisations_and_needs_only_a_sta
     room.says("eve", "update This one is wrong.")
     room.says("eve", "withdraw 2 yes")
     room.says("eve", "update We can host a course.")
-    request = show_request(room, "update")
-    assert request
+    request = expect(show_request(room, "update"))
     assert request.title.startswith("Training’s report is due on")
     assert words(request.body)[0].startswith("I have a draft for you: 2 updates since")
     assert "training" not in list_presenting(room)
@@ -194,9 +192,8 @@ def test_an_old_button_for_nothing_does_not_replace_a_report(room: Room) -> None
 
 def test_a_lead_who_posts_an_update_after_being_asked_is_offered_it_as_the_report(room: Room) -> None:
     offer = room.office.chats("lead", "update We met twice.").buttons[0]
-    form = room.office.chats_form("lead", offer)
+    form = as_form(room.office.chats_form("lead", offer))
 
-    assert isinstance(form, Form)
     assert read_draft(form) == "We met twice."
     assert list_sent(room) == []
     assert "Use as the report" not in room.says("ana", "update We met too.")
@@ -222,8 +219,7 @@ def test_a_lead_asks_those_who_have_not_written_at_most_once_a_week(room: Room) 
 
     room.says("lead", "ask for news training")
     assert list_readers(room, "news-asked") == ["eve"]
-    request = show_request(room, "news-asked", "eve")
-    assert request
+    request = expect(show_request(room, "news-asked", "eve"))
     assert request.title == "Any news from Blue River for Training?"
     room.office.chats("eve", request.buttons[1])
     assert show_request(room, "news-asked", "eve") is None

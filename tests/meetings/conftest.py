@@ -11,7 +11,6 @@ import pytest
 from adapters.clock import list_occurrences
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.people.delegations import Rank
 from bot.meetings.calendar import plan_calendar
 from bot.ports import Transaction
 from tests.meetings.noting import HeldMeeting
@@ -21,19 +20,13 @@ from tests.rigs.room import Room
 
 
 @pytest.fixture
-def meeting(office: Office) -> Meeting:
+def meeting(staffed: Office) -> Meeting:
     """A meeting in a month, for which the delegate has registered."""
-    office.member("clerk", "secretary")
-    delegate = office.member("delegate")
-
-    def planned(tx: Transaction) -> Meeting:
-        home = office.home(tx)
-        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
-        made = tx.meetings.add("Spring meeting", NOW + 30 * DAY, NOW + 30 * DAY + 4 * HOUR, ROME, "key")
-        tx.sign_ups.register(made.id, home.id, Attendance.IN, delegate.id)
-        return made
-
-    return office.do(planned)
+    staffed.delegate("delegate")
+    begins = NOW + 30 * DAY
+    spring = staffed.do(lambda tx: tx.meetings.add("Spring meeting", begins, begins + 4 * HOUR, ROME, "key"))
+    staffed.signs_up("delegate")
+    return spring
 
 
 @pytest.fixture
@@ -43,8 +36,7 @@ def archive(room: Room) -> Room:
         room.says("ana", f"update training Customs took {number} days.")
     room.says("lead", "output training “Customs guide” https://x.test/guide")
     room.begins(room.first)
-    room.says("lead", "motion training “Do we keep the customs guide?”")
-    room.says("lead", "open 1")
+    room.office.open_motion("lead", "training “Do we keep the customs guide?”")
     room.says("lead", "motion training “A draft on customs?”")
     room.says("clerk", "decide 1 Les règles des Customs restent.")
     return room
@@ -76,11 +68,10 @@ def movable_meeting(office: Office) -> None:
     office.member("clerk", "secretary")
     office.member("other", "secretary")
     office.member("chair", "chair")
-    delegate = office.member("delegate")
-    office.appoints("delegate")
+    office.delegate("delegate")
     office.joins("delegate", Role.LEAD)
     office.do(lambda tx: tx.meetings.add("Meeting", NOW + 30 * DAY, NOW + 33 * DAY, "Europe/Rome", "meeting"))
-    office.do(lambda tx: tx.sign_ups.register(1, office.home(tx).id, Attendance.IN, delegate.id))
+    office.signs_up("delegate")
 
 
 @pytest.fixture(scope="module")
@@ -97,3 +88,10 @@ def held(held_original: HeldMeeting, tmp_path: Path) -> Iterator[HeldMeeting]:
     own = copy(held_original)
     with held_original.office.copy_to(tmp_path) as own.office:
         yield own
+
+
+@pytest.fixture
+def minuted(held: HeldMeeting) -> HeldMeeting:
+    """The same meeting with a first draft of its minutes."""
+    held.says("clerk", "note 1 draft")
+    return held

@@ -208,8 +208,7 @@ def test_who_votes_during_a_session_is_present_for_a_rule_that_counts_presence(t
         bot.says("clerk", "meeting new “Rome” date 2026-09-02 09:00 zone UTC")
         bot.says("ana", "attend 1 in")
         bot.later(days=1)
-        bot.says("clerk", "motion assembly “Adopt the list?” as here closes in 7d")
-        bot.says("clerk", "open 1")
+        bot.open_motion("clerk", "assembly “Adopt the list?” as here closes in 7d")
         bot.says("ana", "vote 1 yes")
         bot.later(days=8)
 

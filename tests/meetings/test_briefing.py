@@ -9,9 +9,7 @@ import pytest
 from bot.domain.backgrounds import About, Background, Paper, read_papers
 from bot.domain.groups.updates import ReportState, Statement, UpdateKind
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
-from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.sessions import Session, Sitting
-from bot.domain.people.delegations import Rank
 from bot.domain.refusal import Refusal
 from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.meetings.cards.briefing import Briefing, collect_briefing
@@ -64,12 +62,8 @@ def test_a_draft_is_in_the_briefing_only_once_it_is_handed_in(room: Room) -> Non
 def test_the_background_of_a_vote_is_fixed_when_it_opens_and_goes_with_it_if_it_runs_again(
     room: Room,
 ) -> None:
-    def sign_up(tx: Transaction) -> None:
-        (ana,), home = tx.people.find_by_name("ana"), room.office.home(tx)
-        tx.delegations.appoint(home.id, ana.id, Rank.DELEGATE, None)
-        tx.sign_ups.register(room.first.id, home.id, Attendance.IN, ana.id)
-
-    room.office.do(sign_up)
+    room.office.appoints("ana")
+    room.office.signs_up("ana")
     room.says("chair", "motion plenary “Adopt the plan?”")
     form = {
         "about": "vote",

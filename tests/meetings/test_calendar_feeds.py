@@ -50,8 +50,7 @@ def events(office: Office, name: str, *, sees: bool = True) -> list[Event]:
 
 def test_it_shows_sessions_the_closes_of_own_votes_and_own_actions(office: Office, meeting: object) -> None:
     office.says("clerk", "meeting 1 link https://meet.test/1")
-    office.says("clerk", "motion “global meeting” “Shall we?”")
-    office.says("clerk", "open 1")
+    office.open_motion("clerk", "“global meeting” “Shall we?”")
 
     def acted(tx: Transaction) -> None:
         (delegate,) = tx.people.find_by_name("delegate")

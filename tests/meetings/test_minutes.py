@@ -16,10 +16,10 @@ from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_versions import read_content
 from bot.meetings.minutes import ask_next_step, draft_minutes
 from bot.ports import Transaction
-from bot.views import Button, Card, Form
+from bot.views import Button
 from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, read
-from tests.rigs.office import WORDS
+from tests.rigs.office import WORDS, as_card, as_form
 
 
 def state(held: HeldMeeting) -> MinutesState:
@@ -63,9 +63,8 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
     assert held.note().latest.hash in french
 
 
-def test_only_members_read_names_and_both_editions_have_one_hash(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-    members, public = (read(held.edition(edition)) for edition in Edition)
+def test_only_members_read_names_and_both_editions_have_one_hash(minuted: HeldMeeting) -> None:
+    members, public = (read(minuted.edition(edition)) for edition in Edition)
     names = ("ana", "Beni (", "Alba (")
 
     assert [name in members for name in names] == [True, True, False]
@@ -73,35 +72,33 @@ def test_only_members_read_names_and_both_editions_have_one_hash(held: HeldMeeti
     assert "ana (Blue Ridge Relief), " in members
     assert "\nBlue Ridge Relief, " in public
     assert "| Beni Aid |" in public
-    assert held.note().latest.hash in public
-    content = held.note().latest.content
+    assert minuted.note().latest.hash in public
+    content = minuted.note().latest.content
     assert '"ana"' not in content
     assert '"Beni"' not in content
     canonical = json.dumps(json.loads(content), sort_keys=True, separators=(",", ":"), ensure_ascii=False)
     assert content == canonical
 
 
-def test_a_name_that_the_register_has_no_more_is_nowhere_and_the_hash_stays(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-    before = held.note()
+def test_a_name_that_the_register_has_no_more_is_nowhere_and_the_hash_stays(minuted: HeldMeeting) -> None:
+    before = minuted.note()
 
-    held.office.do(lambda tx: tx.people.set(tx.people.find_by_name("Beni")[0].id, name=""))
+    minuted.office.do(lambda tx: tx.people.set(tx.people.find_by_name("Beni")[0].id, name=""))
 
-    assert "| Beni Aid |" in read(held.edition())
-    assert "Beni (" not in read(held.edition())
-    assert held.note() == before
+    assert "| Beni Aid |" in read(minuted.edition())
+    assert "Beni (" not in read(minuted.edition())
+    assert minuted.note() == before
 
 
-def test_it_keeps_its_words_whatever_is_recorded_later(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-    before = read(held.edition())
+def test_it_keeps_its_words_whatever_is_recorded_later(minuted: HeldMeeting) -> None:
+    before = read(minuted.edition())
 
-    held.says("chair", "decide 1 “We meet in Dakar as well.”")
-    assert read(held.edition()) == before
-    assert "Nothing has changed since" not in held.says("clerk", "note 1 draft")
-    assert "1.2. We meet in Dakar as well." in read(held.edition())
-    assert "Nothing has changed since version 2." in held.says("clerk", "note 1 draft")
-    assert [v.number for v in held.note().versions] == [1, 2]
+    minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
+    assert read(minuted.edition()) == before
+    assert "Nothing has changed since" not in minuted.says("clerk", "note 1 draft")
+    assert "1.2. We meet in Dakar as well." in read(minuted.edition())
+    assert "Nothing has changed since version 2." in minuted.says("clerk", "note 1 draft")
+    assert [v.number for v in minuted.note().versions] == [1, 2]
 
 
 def test_it_is_drafted_by_itself_where_nobody_did_and_only_there(held: HeldMeeting) -> None:
@@ -123,38 +120,33 @@ def test_the_secretariat_is_asked_to_read_the_note_then_to_correct_it_and_to_sen
     assert held.note().latest.hash not in read(card)
 
 
-def test_what_the_secretariat_drafted_before_is_left_to_it(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-    held.says("chair", "decide 1 “We meet in Dakar as well.”")
+def test_what_the_secretariat_drafted_before_is_left_to_it(minuted: HeldMeeting) -> None:
+    minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
 
-    held.passes(days=5)
+    minuted.passes(days=5)
 
-    assert len(held.note().versions) == 1
-    assert held.told("note") == set()
+    assert len(minuted.note().versions) == 1
+    assert minuted.told("note") == set()
 
 
-def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-
-    answer = held.says("clerk", "correct 1 actions en One action was agreed.")
+def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(minuted: HeldMeeting) -> None:
+    answer = minuted.says("clerk", "correct 1 actions en One action was agreed.")
     assert "This is version 2." in answer
     assert "It says the same as before in: French, Spanish." in answer
     assert "Correct: French" in answer
-    assert "Actions\nOne action was agreed.\nNo. | Action" in read(held.edition())
-    assert "One action was agreed." not in read(held.edition(language="fr"))
-    held.says("chair", "decide 1 “We meet in Dakar as well.”")
-    held.says("clerk", "note 1 draft")
-    assert "One action was agreed." in read(held.edition())
-    held.says("clerk", "correct 1 actions en -")
-    assert "One action was agreed." not in read(held.edition())
-    clerk = held.office.do(lambda tx: tx.people.find_by_name("clerk")[0].id)
-    assert [v.member_id for v in held.note().versions] == [clerk] * 4
+    assert "Actions\nOne action was agreed.\nNo. | Action" in read(minuted.edition())
+    assert "One action was agreed." not in read(minuted.edition(language="fr"))
+    minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
+    minuted.says("clerk", "note 1 draft")
+    assert "One action was agreed." in read(minuted.edition())
+    minuted.says("clerk", "correct 1 actions en -")
+    assert "One action was agreed." not in read(minuted.edition())
+    clerk = minuted.office.do(lambda tx: tx.people.find_by_name("clerk")[0].id)
+    assert [v.member_id for v in minuted.note().versions] == [clerk] * 4
 
 
-def test_the_form_of_a_correction_offers_the_words_without_names(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-
-    form = held.says("clerk", "correct 1 updates en")
+def test_the_form_of_a_correction_offers_the_words_without_names(minuted: HeldMeeting) -> None:
+    form = minuted.says("clerk", "correct 1 updates en")
 
     assert "The module is done." in form
     assert "Blue Ridge Relief, " in form
@@ -187,42 +179,37 @@ def test_what_cannot_be_noted_is_refused(held: HeldMeeting, words: str, refused:
     ],
 )
 def test_what_cannot_be_corrected_or_published_is_refused(
-    held: HeldMeeting, words: str, refused: str
+    minuted: HeldMeeting, words: str, refused: str
 ) -> None:
-    held.says("clerk", "note 1 draft")
-
-    assert refused in held.says("clerk", words)
-    assert len(held.note().versions) == 1
+    assert refused in minuted.says("clerk", words)
+    assert len(minuted.note().versions) == 1
 
 
-def test_silence_agrees_and_the_published_note_has_a_number_for_good(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-    assert "agreed 2026-10-23" in held.says("clerk", "note 1 circulate")
-    assert state(held) is MinutesState.CIRCULATED
-    assert held.told("called") == {"Alba", "Beni", "Cora", "Dede"}
-    assert "It has already been sent out" in held.says("clerk", "note 1 circulate")
+def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: HeldMeeting) -> None:
+    assert "agreed 2026-10-23" in minuted.says("clerk", "note 1 circulate")
+    assert state(minuted) is MinutesState.CIRCULATED
+    assert minuted.told("called") == {"Alba", "Beni", "Cora", "Dede"}
+    assert "It has already been sent out" in minuted.says("clerk", "note 1 circulate")
 
-    held.passes(days=10)
+    minuted.passes(days=10)
 
-    assert state(held) is MinutesState.AGREED
-    assert held.told("note") == {"clerk"}
-    assert "It is agreed as it is: version 1" in held.says("clerk", "correct 1 agenda en No")
-    question = held.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
+    assert state(minuted) is MinutesState.AGREED
+    assert minuted.told("note") == {"clerk"}
+    assert "It is agreed as it is: version 1" in minuted.says("clerk", "correct 1 agenda en No")
+    question = minuted.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
     assert "can no longer change" in str(question)
-    assert state(held) is MinutesState.AGREED
-    assert "Published as NFR 2026/1." in held.says("clerk", "note 1 publish")
-    assert "Minutes NFR 2026/1: Rome" in read(held.edition())
-    assert "It is published as NFR 2026/1 and cannot change" in held.says("clerk", "note 1 draft")
-    assert "It is published as NFR 2026/1 and cannot change" in held.says("clerk", "note 1 publish")
-    assert "NFR 2026/1" in held.says("ana", "note")
+    assert state(minuted) is MinutesState.AGREED
+    assert "Published as NFR 2026/1." in minuted.says("clerk", "note 1 publish")
+    assert "Minutes NFR 2026/1: Rome" in read(minuted.edition())
+    assert "It is published as NFR 2026/1 and cannot change" in minuted.says("clerk", "note 1 draft")
+    assert "It is published as NFR 2026/1 and cannot change" in minuted.says("clerk", "note 1 publish")
+    assert "NFR 2026/1" in minuted.says("ana", "note")
 
 
 def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objected(
     held: HeldMeeting,
 ) -> None:
-    held.says("clerk", "note 1 draft")
-    held.says("clerk", "note 1 circulate")
-    call = held.note().calls[-1]
+    call = held.circulate()
     held.passes(days=9)
     held.says("Dede", f"object {call} We were online.")
     held.passes(days=2)
@@ -241,8 +228,7 @@ def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objec
 
 
 def test_a_late_correction_leaves_two_days_to_object_to_it(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-    held.says("clerk", "note 1 circulate")
+    held.circulate()
     held.passes(days=9, hours=23)
 
     held.says("clerk", "correct 1 agenda en Fuel was discussed.")
@@ -254,8 +240,7 @@ def test_a_late_correction_leaves_two_days_to_object_to_it(held: HeldMeeting) ->
 
 
 def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-    held.says("clerk", "note 1 circulate")
+    held.circulate()
     held.says("Dede", f"object {held.note().calls[-1]} We were online.")
     held.passes(days=7)
 
@@ -274,9 +259,7 @@ def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(hel
 
 def objected_and_moved(held: HeldMeeting) -> int:
     """Turns the call on a note into a motion after an objection."""
-    held.says("clerk", "note 1 draft")
-    held.says("clerk", "note 1 circulate")
-    call = held.note().calls[-1]
+    call = held.circulate()
     held.says("Dede", f"object {call} We were online.")
     held.says("clerk", f"move {call}")
     return expect(held.office.do(lambda tx: tx.vote_history.rerun_as(call)))
@@ -319,9 +302,7 @@ def test_a_motion_that_passes_agrees_the_note_once_it_is_certified(held: HeldMee
 
 
 def test_the_conversation_that_follows_the_global_meeting_shows_what_is_published(held: HeldMeeting) -> None:
-    held.says("clerk", "note 1 draft")
-    held.says("clerk", "note 1 circulate")
-    call = held.note().calls[-1]
+    call = held.circulate()
     assert "http://x.test/notes/1" in repr(held.shown(f"vote:{call}"))
     held.passes(days=10)
     held.says("clerk", "note 1 publish")
@@ -382,8 +363,7 @@ def test_minutes_wait_for_an_open_vote_and_then_have_its_result_even_in_a_correc
 def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new_round(
     held: HeldMeeting,
 ) -> None:
-    held.says("clerk", "note 1 draft")
-    held.says("clerk", "note 1 circulate")
+    held.circulate()
     held.passes(days=10)
     late = opens_a_late_vote(held)
     assert f"Vote {late} of this meeting is still open" in held.says("clerk", "note 1 publish")
@@ -409,12 +389,10 @@ def test_the_button_that_makes_a_result_final_asks_first_and_the_typed_command_d
 
     held.passes(days=6)
     held.says("clerk", "note 1 draft")
-    card = held.office.chats_form("clerk", "note 1")
-    assert isinstance(card, Card)
+    card = as_card(held.office.chats_form("clerk", "note 1"))
 
-    question = held.office.presses("clerk", card, "Make it final")
+    question = as_form(held.office.presses("clerk", card, "Make it final"))
 
-    assert isinstance(question, Form)
     assert "A final result can no longer be challenged or changed." in str(question)
     assert not is_final()
     if is_typed:

@@ -18,8 +18,7 @@ FIRST, SECOND = "2027-04-20 14:00", "2027-05-18 14:00"
 
 
 def test_chair_and_secretariat_are_told_of_votes_left_open_but_not_who_moved_it(office: Office) -> None:
-    office.says("clerk", "motion “global meeting” “Shall we?”")
-    assert "is open until" in office.says("clerk", "open 1")
+    office.open_motion("clerk", "“global meeting” “Shall we?”")
 
     assert "still closes" in office.confirms("clerk", f"meeting 1 date {SECOND}")
 

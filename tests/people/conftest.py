@@ -47,22 +47,19 @@ def directory(timely: Timely) -> Timely:
 def people(office: Office) -> Office:
     """One person of each kind, with that name, and an open vote for the voter."""
     office.member("secretary", "secretary")
-    for name in ("lead", "voter", "member"):
-        office.member(name)
+    office.members("lead", "voter", "member")
     office.joins("lead", Role.LEAD, founder=True)
     for name in ("voter", "member"):
         office.joins(name, Role.REPRESENTATIVE, founder=True)
     office.appoints("voter")
-    office.says("lead", "motion training “Shall we share trucks?” closes in 5d")
-    assert " is open until" in office.says("lead", "open 1")
+    office.open_motion("lead", "training “Shall we share trucks?” closes in 5d")
     return office
 
 
 @pytest.fixture
 def delegated(staffed: Office) -> Office:
     """“ana” is the delegate."""
-    staffed.member("ana")
-    staffed.appoints("ana")
+    staffed.delegate("ana")
     return staffed
 
 

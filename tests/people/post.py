@@ -56,6 +56,12 @@ class Post:
         words = plain(card.body[0].spans)  # type: ignore[union-attr]
         return words.partition("mail ")[2].partition(" ")[0]
 
+    def prove(self, address: str) -> None:
+        """Ana gives this address and enters the code that she gets there."""
+        self.says(f"mail {address}")
+        self.sent()
+        self.says(f"mail {self.code()}")
+
     def tell(self) -> None:
         """Sends something to Ana."""
         key = f"confirmed:{self.office.now}"

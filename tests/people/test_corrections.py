@@ -6,15 +6,14 @@ from datetime import timedelta
 
 import pytest
 
-from adapters.text.catalogues import load_speeches
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people.founding import name_secretaries
 from bot.people.identities import rename_ids
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.requests import Hints
-from bot.views import Button, Form, Several
-from tests.rigs.office import Office
+from bot.views import Button, Several
+from tests.rigs.office import WORDS, Office, as_form
 
 
 def test_somebody_without_a_name_is_somebody_on_slack_until_slack_says_more(admitted: Office) -> None:
@@ -58,7 +57,7 @@ def test_whoever_an_earlier_version_called_by_an_id_is_called_so_no_more(admitte
 
     admitted.do(as_it_was)
     assert "Ana Reyes" in admitted.writes("U0OLD", name="Ana Reyes")
-    admitted.do(lambda tx: rename_ids(tx, load_speeches()))
+    admitted.do(lambda tx: rename_ids(tx, WORDS))
 
     assert admitted.do(lambda tx: tx.people.find_by_name("U0OLD")) == []
     assert "Quelqu’un sur Slack" in admitted.writes("U0OLD2")
@@ -68,7 +67,7 @@ def test_whoever_an_earlier_version_called_by_an_id_is_called_so_no_more(admitte
 def test_a_first_secretary_has_no_id_for_a_name(office: Office) -> None:
     keys = [IdentityKey(Platform.SLACK, "T1", "U0SOL"), IdentityKey(Platform.TEAMS, "t", "0a1b-guid")]
 
-    named = office.do(lambda tx: name_secretaries(tx, keys, load_speeches()))
+    named = office.do(lambda tx: name_secretaries(tx, keys, WORDS))
 
     assert [member.name for member in named] == ["Somebody on Slack", "Somebody on Teams"]
     assert "Sol Secretary" in office.writes("U0SOL", name="Sol Secretary")
@@ -76,7 +75,7 @@ def test_a_first_secretary_has_no_id_for_a_name(office: Office) -> None:
 
 def test_a_first_secretary_reads_the_language_of_their_browser(office: Office) -> None:
     key = IdentityKey(Platform.WEB, "web", "sol@example.org")
-    (sol,) = office.do(lambda tx: name_secretaries(tx, [key], load_speeches()))
+    (sol,) = office.do(lambda tx: name_secretaries(tx, [key], WORDS))
 
     def follow_link(tx: Transaction) -> None:
         tx.codes.issue("LINK", "sign-in", {"member": sol.id}, tx.now + timedelta(hours=1))
@@ -120,9 +119,8 @@ def test_a_form_begins_with_what_is_stored(
     command = change.partition(" ")[0]
     admitted.says("sol", change)
 
-    form = admitted.chats_form("sol", Button("", command, args))
+    form = as_form(admitted.chats_form("sol", Button("", command, args)))
 
-    assert isinstance(form, Form)
     assert value in [
         known
         for field in form.inputs

@@ -9,7 +9,7 @@ import pytest
 
 from bot.requests import Args, split_command
 from bot.views import Card, Form
-from tests.rigs.office import HOME
+from tests.rigs.office import HOME, as_card
 from tests.rigs.timely import Timely
 
 
@@ -18,16 +18,12 @@ def _listed(directory: Timely) -> list[str]:
 
 
 def _names_unlisted(directory: Timely, user: str, name: str) -> Card:
-    refusal = directory.asks(user, *split_command(f"organisation {name}")).view
-    assert isinstance(refusal, Card)
-    waiting = directory.asks(user, "organisation", Args.from_button(*refusal.buttons[-1].args)).view
-    assert isinstance(waiting, Card)
-    return waiting
+    refusal = as_card(directory.asks(user, *split_command(f"organisation {name}")).view)
+    return as_card(directory.asks(user, "organisation", Args.from_button(*refusal.buttons[-1].args)).view)
 
 
 def _open_vote(directory: Timely) -> None:
-    directory.says("clerk", "motion training “Adopt it?” closes in 5d")
-    assert "is open" in directory.says("clerk", "open 1")
+    directory.open_motion("clerk", "training “Adopt it?” closes in 5d")
     assert "You voted" in directory.says("ana", "vote 1 yes")
 
 

@@ -7,7 +7,7 @@ from bot.facts.questions import find_question
 from bot.prompts.kinds import render_prompt
 from bot.requests import Args, Reply
 from bot.views import Card
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import WORDS, Office, as_card
 
 
 def list_messages(office: Office, kind: str, reader: Member) -> list[Card]:
@@ -28,8 +28,7 @@ def test_the_secretariat_gets_the_words_once_and_its_reply_comes_back(office: Of
     typed = find_question(Reply(message)).text
     assert typed
     fields = Args.from_form({**dict(typed.args), typed.field: "Yes, behind the hall."})
-    preview = office.asks("Clerk", typed.command, fields).view
-    assert isinstance(preview, Card)
+    preview = as_card(office.asks("Clerk", typed.command, fields).view)
     assert list_messages(office, "enquiry-reply", ana) == []
     office.chats("Clerk", preview.buttons[0])
 

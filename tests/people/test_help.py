@@ -6,14 +6,13 @@ import pytest
 
 from bot.requests import Args, Reply, split_command
 from bot.views import Actions, Card, Fields, Text, Typed
-from tests.rigs.office import REGISTRY, Office
+from tests.rigs.office import REGISTRY, Office, as_card
 
 LANGUAGES = ("en", "fr", "es")
 
 
 def _commands(reply: Reply) -> list[str]:
-    assert isinstance(reply.view, Card)
-    texts = (element for element in reply.view.body if isinstance(element, Text))
+    texts = (element for element in as_card(reply.view).body if isinstance(element, Text))
     return [span.text for text in texts for span in text.spans if isinstance(span, Typed)]
 
 
@@ -42,8 +41,7 @@ def test_a_command_lists_its_other_names_if_it_has_any(people: Office) -> None:
 
 
 def test_every_command_is_explained_under_one_subject(people: Office) -> None:
-    overview = people.asks("member", "help", Args.from_button("all")).view
-    assert isinstance(overview, Card)
+    overview = as_card(people.asks("member", "help", Args.from_button("all")).view)
     menus = [element for element in overview.body if isinstance(element, Actions) and element.menu]
 
     lists = [people.asks("member", b.command, Args.from_button(*b.args)) for b in menus[0].buttons]

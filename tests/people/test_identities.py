@@ -22,6 +22,7 @@ from tests.rigs.finding import code_in
 from tests.rigs.office import WORDS, Office
 
 ANA, HARBOUR = "ana@example.org", "Harbour Aid"
+ROW = OrganisationRow(HARBOUR, "ngo", True, "", "Ana Reyes", "", ANA, "")
 
 
 def called(office: Office, name: str) -> list[Member]:
@@ -70,8 +71,7 @@ def test_a_workspace_of_another_organisation_gives_nobody_a_mandate_and_the_secr
 
 def test_a_workspace_of_the_same_organisation_speaks_for_its_delegate(listed: Office) -> None:
     def owned(tx: Transaction) -> None:
-        organisation = tx.organisations.find_by_name(HARBOUR)
-        assert organisation
+        organisation = expect(tx.organisations.find_by_name(HARBOUR))
         tx.tenants.admit(Platform.SLACK, "T1", organisation.id)
 
     listed.do(owned)
@@ -83,8 +83,7 @@ def test_where_the_list_comes_later_the_secretariat_is_asked_then(office: Office
     office.member("sol", "secretary")
     office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", office.home(tx).id))
     office.writes("U1", name="Ana Reyes", mail=ANA)
-    row = OrganisationRow(HARBOUR, "ngo", True, "", "Ana Reyes", "", ANA, "")
-    office.do(lambda tx: load_organisations(tx, [row]))
+    office.do(lambda tx: load_organisations(tx, [ROW]))
     assert not _asked_whether_same(office)
 
     office.writes("U1", "home", name="Ana Reyes", mail=ANA)
@@ -105,8 +104,7 @@ def _card(tx: Transaction, prompt: Prompt) -> Card:
 def test_a_list_loaded_after_somebody_wrote_finds_them(office: Office) -> None:
     office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
     office.writes("U1", name="Ana Reyes", mail=ANA)
-    row = OrganisationRow(HARBOUR, "ngo", True, "", "Ana Reyes", "", ANA, "")
-    office.do(lambda tx: load_organisations(tx, [row]))
+    office.do(lambda tx: load_organisations(tx, [ROW]))
 
     assert HARBOUR in office.writes("U1", "me", name="Ana Reyes", mail=ANA)
     assert len(called(office, "Ana")) == 1

@@ -21,8 +21,7 @@ CLASSES = "organisations: {member: {name: Member}, observer: {name: Observer, vo
 def add_delegates(town: Timely) -> None:
     """“ana” votes for a member, and “olga” for an observer, whose class has `votes: no` in the file."""
     town.member("clerk", "secretary")
-    town.member("ana")
-    town.appoints("ana")
+    town.delegate("ana")
     olga = town.member("olga")
     watch = town.do(lambda tx: tx.organisations.add("Watch", "observer", votes=False))
     town.do(lambda tx: tx.people.set(olga.id, organisation_id=watch.id))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people.workspaces import REMOVED, leave_conversation
 from bot.requests import Args, ConversationKey, Request
@@ -17,8 +18,7 @@ CHANNEL = ConversationKey(*HERE, "19:customs", personal=False)
 def test_what_a_channel_without_our_app_would_show_waits_until_somebody_writes_there(tmp_path: Path) -> None:
     with Office(tmp_path) as office:
         office.gets(Request("1", ANN, CHANNEL, "help", Args()))
-        channel = office.do(lambda tx: tx.conversations.get(CHANNEL))
-        assert channel
+        channel = expect(office.do(lambda tx: tx.conversations.get(CHANNEL)))
         office.do(lambda tx: tx.slots.show("vote:1", channel.id))
 
         office.do(lambda tx: leave_conversation(tx, ANN, CHANNEL))

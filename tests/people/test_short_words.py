@@ -25,8 +25,7 @@ def test_leave_alone_asks_what_somebody_wants_to_leave(office: Office) -> None:
 
 
 def test_a_poll_of_a_group_is_for_its_people(office: Office) -> None:
-    for name in ("ana", "ben", "eve"):
-        office.member(name)
+    office.members("ana", "ben", "eve")
     for name in ("ana", "ben"):
         office.says(name, "join training")
     assert "Tea?" in office.says("ana", "askgroup training Tea? Green, Black")

@@ -15,8 +15,8 @@ from bot.home.cards.to_do import LINES, WIDTH
 from bot.home.commands.why import REASONS
 from bot.ports import Transaction
 from bot.requests import split_command
-from bot.views import Actions, Card, Form, Text, plain
-from tests.rigs.office import Office, find_group
+from bot.views import Actions, Text, plain
+from tests.rigs.office import Office, as_card, as_form, find_group
 
 
 def test_the_first_words_of_somebody_new_are_answered_with_the_start_and_later_ones_are_not(
@@ -28,13 +28,11 @@ def test_the_first_words_of_somebody_new_are_answered_with_the_start_and_later_o
 
 def test_somebody_new_can_enter_a_code_or_choose_another_language(office: Office) -> None:
     start = office.asks("newcomer", *split_command("home"))
-    assert isinstance(start.view, Card)
-    assert start.view.title == "Which organisation do you work for?"
+    assert as_card(start.view).title == "Which organisation do you work for?"
     first = next(part for part in start.view.body if isinstance(part, Actions))
     assert [button.label for button in first.buttons][:3] == ["My organisation", "I have a code", "Français"]
 
-    form = office.asks("newcomer", *split_command("link enter")).view
-    assert isinstance(form, Form)
+    form = as_form(office.asks("newcomer", *split_command("link enter")).view)
     assert [field.name for field in form.inputs] == ["code"]
     assert "This code does not work" in office.says("newcomer", "link AAAAA-AAAAA")
     assert "Pour quelle organisation" in office.says("newcomer", "language fr") + office.says(
@@ -106,12 +104,11 @@ def test_a_channel_is_greeted_in_one_language_and_a_button_changes_it(office: Of
     assert office.chats("ana", "welcome", "C1").title == "Plenary est là."
 
 
-def test_the_secretariat_reads_its_most_urgent_task_and_how_many_more_there_are(office: Office) -> None:
-    office.member("clerk", "secretary")
-    office.says("newcomer", "organisation Blue Ridge Relief")
-    office.says("newcomer", "organisation Blue Ridge Relief")
+def test_the_secretariat_reads_its_most_urgent_task_and_how_many_more_there_are(staffed: Office) -> None:
+    staffed.says("newcomer", "organisation Blue Ridge Relief")
+    staffed.says("newcomer", "organisation Blue Ridge Relief")
 
-    tasks = office.chats("clerk", "home")
+    tasks = staffed.chats("clerk", "home")
 
     assert tasks.title.endswith("things for the secretariat")
     labels = [button.label for button in tasks.buttons]

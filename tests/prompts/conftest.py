@@ -8,9 +8,8 @@ from pathlib import Path
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.ports import Transaction
 from tests.prompts.prompted import DAY, Coming, Prompted
-from tests.rigs.office import Office
+from tests.rigs.office import Office, add_person
 from tests.rigs.timely import Timely
 
 
@@ -29,6 +28,13 @@ def desk(timely: Timely) -> Timely:
 def bot(tmp_path: Path) -> Iterator[Prompted]:
     with Prompted(tmp_path) as made:
         yield made
+
+
+@pytest.fixture
+def with_ana(bot: Prompted) -> Prompted:
+    """Ana is the delegate of the organisation “A”."""
+    bot.person("ana", "A", "delegate")
+    return bot
 
 
 @pytest.fixture
@@ -51,18 +57,11 @@ def idle_office(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
 
 
 @pytest.fixture
-def signed_up(office: Office) -> Office:
+def signed_up(staffed: Office) -> Office:
     """A meeting for which Ana and Ben have registered their organisations."""
-    office.member("clerk", "secretary")
-    office.member("ana")
-    ben = office.member("ben")
-
-    def moves(tx: Transaction) -> None:
-        other = tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True)
-        tx.people.set(ben.id, organisation_id=other.id)
-
-    office.do(moves)
-    office.says("clerk", "meeting new Rome date 2026-11-02 09:00")
+    staffed.member("ana")
+    staffed.do(lambda tx: add_person(tx, "ben", tx.organisations.add("Harbour Aid", "ngo", votes=True).id))
+    staffed.says("clerk", "meeting new Rome date 2026-11-02 09:00")
     for name in ("ana", "ben"):
-        office.says(name, "attend 1 in")
-    return office
+        staffed.says(name, "attend 1 in")
+    return staffed

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform
@@ -54,9 +55,7 @@ class Prompted(Office):
         return self.do(added)
 
     def opens(self, question: str, closes: str = "in 5d") -> None:
-        self.says("clerk", f"motion training “{question}” closes {closes}")
-        number = self.do(lambda tx: max(v.id for v in tx.votes.list_in_state(states=("draft",))))
-        assert "is open until" in self.says("clerk", f"open {number}")
+        self.open_motion("clerk", f"training “{question}” closes {closes}")
 
     def until(self, at: datetime) -> list[Sent]:
         """Returns everything that is sent until this time."""
@@ -103,8 +102,7 @@ class Coming(Prompted):
             plan_meeting(tx, meeting)
             channel = ConversationKey(Platform.WEB, "web", "general", personal=False)
             tx.accounts.meet(IdentityKey(Platform.WEB, "web", "clerk"), channel, Hints(reference="there"))
-            known = tx.conversations.get(channel)
-            assert known
+            known = expect(tx.conversations.get(channel))
             tx.conversations.follow(known.id, tx.groups.plenary.id, ("en",))
 
         self.do(plan)

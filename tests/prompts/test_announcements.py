@@ -37,8 +37,7 @@ def test_everybody_gets_their_messages_once_at_the_right_hour_across_a_clock_cha
 
 def test_the_outcome_waits_for_the_last_vote(coming: Coming) -> None:
     coming.until(BEGINS + HOUR)
-    coming.says("clerk", "motion GLM “Adopt the list?” closes in 3d")
-    coming.says("clerk", "open 1")
+    coming.open_motion("clerk", "GLM “Adopt the list?” closes in 3d")
     coming.says("ana", "vote 1 yes")
     coming.until(BEGINS + 3 * DAY + HOUR / 2)
     coming.confirms("clerk", "extend 1 by 1 day because Of the holiday")

@@ -63,25 +63,24 @@ def test_a_prompt_is_prepared_and_sent_while_the_writer_is_busy(tmp_path: Path) 
 
 
 def test_a_vote_that_comes_in_while_the_request_is_sent_is_shown_in_it(
-    bot: Prompted, monkeypatch: pytest.MonkeyPatch
+    with_ana: Prompted, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.opens("Shall we?")
-    post = bot.platform.post
+    with_ana.opens("Shall we?")
+    post = with_ana.platform.post
 
     async def post_slowly(address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         reference = await post(address, card, mark, repeat=repeat)
         if "Shall we?" in card.title:
-            await bot.answer("ana", "vote", Args.from_text("1 yes"))
-            await bot.duties.fire()
-            bot.now += timedelta(seconds=5)
-            await bot.duties.fire()
+            await with_ana.answer("ana", "vote", Args.from_text("1 yes"))
+            await with_ana.duties.fire()
+            with_ana.now += timedelta(seconds=5)
+            await with_ana.duties.fire()
         return reference
 
-    monkeypatch.setattr(bot.platform, "post", post_slowly)
-    (asked,) = bot.later(minutes=1)
+    monkeypatch.setattr(with_ana.platform, "post", post_slowly)
+    (asked,) = with_ana.later(minutes=1)
 
-    assert "You voted Yes" in bot.platform.edited[asked.mark].text
+    assert "You voted Yes" in with_ana.platform.edited[asked.mark].text
 
 
 def test_a_clock_set_forward_sends_nothing_twice_that_is_under_way(bot: Prompted) -> None:
@@ -112,14 +111,15 @@ def test_a_clock_set_forward_sends_nothing_twice_that_is_under_way(bot: Prompted
     assert sorted(sent.repeat for sent in bot.platform.sent) == [False, False]
 
 
-def test_who_has_not_voted_is_asked_at_the_opening_half_way_and_twice_before_the_close(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.person("ben", "B", "delegate")
-    opened = bot.now  # 09:00
-    bot.opens("Shall we?")
-    sent = bot.later(days=2)
-    bot.says("ben", "vote 1 yes")
-    sent += bot.later(days=4)
+def test_who_has_not_voted_is_asked_at_the_opening_half_way_and_twice_before_the_close(
+    with_ana: Prompted,
+) -> None:
+    with_ana.person("ben", "B", "delegate")
+    opened = with_ana.now  # 09:00
+    with_ana.opens("Shall we?")
+    sent = with_ana.later(days=2)
+    with_ana.says("ben", "vote 1 yes")
+    sent += with_ana.later(days=4)
 
     # Half of the time is over at 21:00, and the last prompt is due at 06:00. Both are sent the evening
     # before, at the last decent minute.
@@ -148,12 +148,11 @@ def test_in_one_message_each_question_keeps_its_words_and_buttons_and_news_repea
     assert [button.args for button in gathered.buttons][:3] == [("Shall we?",), ("Review",), ("News",)]
 
 
-def test_questions_that_do_not_fit_one_message_get_another_one(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
+def test_questions_that_do_not_fit_one_message_get_another_one(with_ana: Prompted) -> None:
     for number in range(8):
-        bot.opens(f"Question {number}?")
+        with_ana.opens(f"Question {number}?")
 
-    sent = [one for one in bot.later(minutes=1) if one.user == "ana"]
+    sent = [one for one in with_ana.later(minutes=1) if one.user == "ana"]
 
     assert [ballots(one) for one in sent] == [{1, 2, 3, 4, 5, 6}, {7, 8}]
     assert len({one.mark for one in sent}) == 2
@@ -176,15 +175,14 @@ def test_reminders_of_one_day_come_together_in_each_readers_zone(bot: Prompted) 
 
 
 def test_what_is_due_within_the_hour_is_one_message_in_which_each_question_has_its_buttons(
-    bot: Prompted,
+    with_ana: Prompted,
 ) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.opens("First?", "2026-09-06 12:00 UTC")
-    bot.opens("Second?", "2026-09-06 12:40 UTC")
-    bot.opens("Third?", "2026-09-06 15:00 UTC")
-    bot.until(datetime(2026, 9, 5, 8, tzinfo=UTC))
+    with_ana.opens("First?", "2026-09-06 12:00 UTC")
+    with_ana.opens("Second?", "2026-09-06 12:40 UTC")
+    with_ana.opens("Third?", "2026-09-06 15:00 UTC")
+    with_ana.until(datetime(2026, 9, 5, 8, tzinfo=UTC))
 
-    first, second, *_ = bot.until(datetime(2026, 9, 5, 18, tzinfo=UTC))
+    first, second, *_ = with_ana.until(datetime(2026, 9, 5, 18, tzinfo=UTC))
 
     assert first.at == datetime(2026, 9, 5, 12, tzinfo=UTC)
     assert first.card.title == "First?"
@@ -193,96 +191,92 @@ def test_what_is_due_within_the_hour_is_one_message_in_which_each_question_has_i
     assert second.at == datetime(2026, 9, 5, 15, tzinfo=UTC)
     assert ballots(second) == {3}
 
-    bot.says("ana", "vote 1 yes")
-    bot.later(minutes=1)
-    again = bot.platform.edited[first.mark]
+    with_ana.says("ana", "vote 1 yes")
+    with_ana.later(minutes=1)
+    again = with_ana.platform.edited[first.mark]
     assert again.card.title == "Second?"
     assert ballots(again) == {2}
     assert "You voted Yes" in again.text
-    bot.says("ana", "vote 2 no")
-    bot.later(minutes=1)
-    done = bot.platform.edited[first.mark]
+    with_ana.says("ana", "vote 2 no")
+    with_ana.later(minutes=1)
+    done = with_ana.platform.edited[first.mark]
     assert ballots(done) == set()
     assert "You voted Yes" in done.text
     assert "You voted No" in done.text
 
 
-def test_a_snooze_mutes_all_but_the_opening_and_ends_a_day_before_the_close(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    assert "No reminders until" in bot.says("ana", "snooze 30d")
-    opened = bot.now
-    bot.opens("Shall we?")
+def test_a_snooze_mutes_all_but_the_opening_and_ends_a_day_before_the_close(with_ana: Prompted) -> None:
+    assert "No reminders until" in with_ana.says("ana", "snooze 30d")
+    opened = with_ana.now
+    with_ana.opens("Shall we?")
 
-    assert hours(bot.later(days=5), "ana", opened) == [0, 96, 106]
+    assert hours(with_ana.later(days=5), "ana", opened) == [0, 96, 106]
 
-    assert "Reminders are on again" in bot.says("ana", "snooze back")
-    bot.opens("Again?")
-    again = bot.now
-    assert hours(bot.later(days=3), "ana", again) == [0, 58]
+    assert "Reminders are on again" in with_ana.says("ana", "snooze back")
+    with_ana.opens("Again?")
+    again = with_ana.now
+    assert hours(with_ana.later(days=3), "ana", again) == [0, 58]
 
 
-def test_what_a_snooze_held_back_comes_in_one_message_when_it_ends(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.opens("First?", "in 6d")
-    bot.opens("Second?", "in 7d")
-    bot.later(hours=1)
-    bot.says("ana", "snooze 2026-09-05 10:00 UTC")
+def test_what_a_snooze_held_back_comes_in_one_message_when_it_ends(with_ana: Prompted) -> None:
+    with_ana.opens("First?", "in 6d")
+    with_ana.opens("Second?", "in 7d")
+    with_ana.later(hours=1)
+    with_ana.says("ana", "snooze 2026-09-05 10:00 UTC")
 
-    sent = bot.until(datetime(2026, 9, 5, 12, tzinfo=UTC))
+    sent = with_ana.until(datetime(2026, 9, 5, 12, tzinfo=UTC))
 
     assert [(one.at.day, one.at.hour, one.card.title) for one in sent if one.user == "ana"] == [
         (5, 10, "First?")
     ]
 
 
-def test_alternates_are_asked_in_the_last_day_only(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.person("alt", "A", "alternate")
-    opened = bot.now
-    bot.opens("Shall we?", "2026-09-06 15:00 UTC")
+def test_alternates_are_asked_in_the_last_day_only(with_ana: Prompted) -> None:
+    with_ana.person("alt", "A", "alternate")
+    opened = with_ana.now
+    with_ana.opens("Shall we?", "2026-09-06 15:00 UTC")
 
-    sent = bot.later(days=6)
+    sent = with_ana.later(days=6)
 
     assert hours(sent, "alt", opened) == [102, 123]
     assert hours(sent, "ana", opened) == [0, 58, 102, 123]
 
 
-def test_while_the_delegate_is_away_the_alternate_is_asked_in_their_place(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.person("alt", "A", "alternate")
-    bot.opens("Shall we?", "2026-09-06 15:00 UTC")
-    bot.later(hours=1)
-    bot.says("ana", "away until 2026-12-01")
+def test_while_the_delegate_is_away_the_alternate_is_asked_in_their_place(with_ana: Prompted) -> None:
+    with_ana.person("alt", "A", "alternate")
+    with_ana.opens("Shall we?", "2026-09-06 15:00 UTC")
+    with_ana.later(hours=1)
+    with_ana.says("ana", "away until 2026-12-01")
 
-    sent = bot.later(days=6)
+    sent = with_ana.later(days=6)
 
     asked = [one.user for one in sent if "has not voted" in one.text]
     assert asked == ["alt"] * 4
 
 
-def test_whoever_takes_the_app_away_is_on_the_desk_and_the_alternate_is_asked_at_once(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.person("alt", "A", "alternate")
-    bot.opens("Shall we?", "2026-09-06 15:00 UTC")
-    bot.later(hours=1)
+def test_whoever_takes_the_app_away_is_on_the_desk_and_the_alternate_is_asked_at_once(
+    with_ana: Prompted,
+) -> None:
+    with_ana.person("alt", "A", "alternate")
+    with_ana.opens("Shall we?", "2026-09-06 15:00 UTC")
+    with_ana.later(hours=1)
     home = ConversationKey(Platform.WEB, "web", "ana", personal=True)
-    bot.do(lambda tx: leave_conversation(tx, IdentityKey(Platform.WEB, "web", "ana"), home))
+    with_ana.do(lambda tx: leave_conversation(tx, IdentityKey(Platform.WEB, "web", "ana"), home))
 
-    asked = [one.user for one in bot.later(minutes=1) if "has not voted" in one.text]
+    asked = [one.user for one in with_ana.later(minutes=1) if "has not voted" in one.text]
 
     assert asked == ["alt"]
-    assert "has removed or blocked the app" in bot.says("clerk", "desk")
-    bot.says("ana", "votes")
-    assert "has removed or blocked the app" not in bot.says("clerk", "desk")
+    assert "has removed or blocked the app" in with_ana.says("clerk", "desk")
+    with_ana.says("ana", "votes")
+    assert "has removed or blocked the app" not in with_ana.says("clerk", "desk")
 
 
-def test_at_weekends_nobody_is_asked_who_said_so(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.person("ben", "B", "delegate")
-    assert "Not on Saturdays" in bot.says("ana", "quiet 19:00-08:00 weekends")
-    bot.opens("Shall we?", "2026-09-07 12:00 UTC")  # a Monday
+def test_at_weekends_nobody_is_asked_who_said_so(with_ana: Prompted) -> None:
+    with_ana.person("ben", "B", "delegate")
+    assert "Not on Saturdays" in with_ana.says("ana", "quiet 19:00-08:00 weekends")
+    with_ana.opens("Shall we?", "2026-09-07 12:00 UTC")  # a Monday
 
-    sent = bot.until(datetime(2026, 9, 8, tzinfo=UTC))
+    sent = with_ana.until(datetime(2026, 9, 8, tzinfo=UTC))
 
     days = [f"{one.at:%a %H:%M}" for one in sent if one.user == "ana"]
     assert days == [
@@ -293,25 +287,23 @@ def test_at_weekends_nobody_is_asked_who_said_so(bot: Prompted) -> None:
     assert any(one.at.strftime("%a") == "Sun" for one in sent if one.user == "ben")
 
 
-def test_after_three_days_out_of_order_one_message_asks_for_all(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.opens("First?", "in 5d")
-    bot.opens("Second?", "in 6d")
-    bot.later(hours=2)
+def test_after_three_days_out_of_order_one_message_asks_for_all(with_ana: Prompted) -> None:
+    with_ana.opens("First?", "in 5d")
+    with_ana.opens("Second?", "in 6d")
+    with_ana.later(hours=2)
 
-    bot.outage(days=4, hours=2)
+    with_ana.outage(days=4, hours=2)
 
-    (asked,) = [one for one in bot.later(minutes=30) if one.user == "ana"]
+    (asked,) = [one for one in with_ana.later(minutes=30) if one.user == "ana"]
     assert ballots(asked) == {1, 2}
 
 
-def test_an_outage_over_night_ends_in_the_morning(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.opens("Shall we?", "2026-09-10 12:00 UTC")
-    bot.later(hours=1)
-    bot.outage(days=5, hours=13)  # after half of the time, at 23:00
+def test_an_outage_over_night_ends_in_the_morning(with_ana: Prompted) -> None:
+    with_ana.opens("Shall we?", "2026-09-10 12:00 UTC")
+    with_ana.later(hours=1)
+    with_ana.outage(days=5, hours=13)  # after half of the time, at 23:00
 
-    assert [f"{one.at:%d %H:%M}" for one in bot.later(hours=12) if one.user == "ana"] == ["07 08:00"]
+    assert [f"{one.at:%d %H:%M}" for one in with_ana.later(hours=12) if one.user == "ana"] == ["07 08:00"]
 
 
 def test_after_two_unanswered_prompts_others_are_asked_too_one_more_each_time(bot: Prompted) -> None:
@@ -372,19 +364,18 @@ def test_all_of_an_organisation_are_asked_to_register_until_one_has(bot: Prompte
 
 @pytest.mark.parametrize("finds", [True, False])
 def test_after_a_lost_answer_the_same_message_is_looked_up_or_marked_as_a_repeat(
-    bot: Prompted, finds: bool
+    with_ana: Prompted, finds: bool
 ) -> None:
-    bot.person("ana", "A", "delegate")
-    bot.opens("First?", "2026-09-06 12:00 UTC")
-    bot.opens("Second?", "2026-09-06 12:40 UTC")
-    bot.later(hours=2)
-    bot.platform.finds = finds
-    bot.until(datetime(2026, 9, 5, 11, 59, tzinfo=UTC))
-    bot.platform.failures.append(Uncertain("no answer"))
-    (lost,) = [one for one in bot.later(minutes=1) if one.user == "ana"]
-    bot.says("ana", "vote 1 yes")
+    with_ana.opens("First?", "2026-09-06 12:00 UTC")
+    with_ana.opens("Second?", "2026-09-06 12:40 UTC")
+    with_ana.later(hours=2)
+    with_ana.platform.finds = finds
+    with_ana.until(datetime(2026, 9, 5, 11, 59, tzinfo=UTC))
+    with_ana.platform.failures.append(Uncertain("no answer"))
+    (lost,) = [one for one in with_ana.later(minutes=1) if one.user == "ana"]
+    with_ana.says("ana", "vote 1 yes")
 
-    again = [one for one in bot.later(minutes=10) if one.user == "ana"]
+    again = [one for one in with_ana.later(minutes=10) if one.user == "ana"]
 
     assert [(one.repeat, one.mark) for one in again] == ([] if finds else [(True, lost.mark)])
 
@@ -412,13 +403,12 @@ def test_a_moment_in_which_the_store_is_busy_holds_no_prompt_back_until_a_lease_
     assert hours(bot.platform.sent, "ana", opened) == [0]
 
 
-def test_why_a_message_came_is_said_with_the_rule_that_it_follows(bot: Prompted) -> None:
-    bot.person("ana", "A", "delegate")
-    assert "I have not written to you" in bot.says("ana", "why message")
-    bot.opens("Shall we?")
-    bot.later(hours=1)
+def test_why_a_message_came_is_said_with_the_rule_that_it_follows(with_ana: Prompted) -> None:
+    assert "I have not written to you" in with_ana.says("ana", "why message")
+    with_ana.opens("Shall we?")
+    with_ana.later(hours=1)
 
-    said = bot.says("ana", "why message")
+    said = with_ana.says("ana", "why message")
 
     assert "You are in vote" in said
     assert "at the opening, half-way, 24 hours before the end, 3 hours before the end" in said

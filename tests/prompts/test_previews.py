@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from bot.domain.people.delegations import Rank
-from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Form
 from tests.meetings.planning import now_is
-from tests.rigs.office import Office
+from tests.rigs.office import Office, as_form
 from tests.rigs.outgoing import claimed
 from tests.rigs.reading import lines
-from tests.store import scene
+from tests.votes.voters import open_home_vote
 
 
 def _told(office: Office) -> int:
@@ -19,8 +17,7 @@ def _told(office: Office) -> int:
 
 def _asked(reply: Reply) -> dict[str, str]:
     """The hidden values of the question."""
-    assert isinstance(reply.view, Form)
-    return dict(reply.view.args)
+    return dict(as_form(reply.view).args)
 
 
 def _fills(office: Office, field: str, value: str) -> Reply:
@@ -88,20 +85,14 @@ def test_what_tells_nobody_is_done_at_once(signed_up: Office) -> None:
 def test_a_long_text_stands_in_the_question_once_more(signed_up: Office) -> None:
     reply = _fills(signed_up, "drop", "The hall is closed. " * 60)
 
-    assert isinstance(reply.view, Form)
-    assert [field.name for field in reply.view.inputs] == ["drop"]
+    assert [field.name for field in as_form(reply.view).inputs] == ["drop"]
     assert "drop" not in _asked(reply)
 
 
 def test_a_vote_in_which_somebody_has_voted_asks_before_it_is_cancelled(office: Office) -> None:
-    clerk = office.member("clerk", "secretary")
-
-    def opened(tx: Transaction) -> int:
-        home = office.home(tx)
-        tx.delegations.appoint(home.id, clerk.id, Rank.DELEGATE, None)
-        return scene.open_vote(tx, scene.unit_of(home)).id
-
-    number = office.do(opened)
+    office.member("clerk", "secretary")
+    office.appoints("clerk")
+    number = open_home_vote(office)
     office.says("clerk", f"vote {number} yes")
     typed = f"void {number} The question is wrong."
 

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform
@@ -79,8 +80,7 @@ class Town(Office):
             tx.memberships.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
         channel = ConversationKey(*HERE, "C1", personal=False)
         tx.accounts.meet(IdentityKey(*HERE, "U0"), channel, Hints())
-        known = tx.conversations.get(channel)
-        assert known is not None
+        known = expect(tx.conversations.get(channel))
         tx.conversations.follow(known.id, training.id, ("en",))
 
     def passes(self, seconds: float) -> None:
@@ -114,9 +114,7 @@ def test_a_vote_is_in_its_channel_within_three_seconds_and_all_are_asked_within_
 @pytest.mark.lab
 def test_two_hundred_ballots_become_few_edits_and_hold_up_no_post(tmp_path: Path) -> None:
     with Town(tmp_path) as town:
-        town.says("clerk", "motion training “Shall we?” closes in 5d")
-        number = town.do(lambda tx: max(v.id for v in tx.votes.list_in_state(states=("draft",))))
-        town.says("clerk", f"open {number}")
+        number = town.open_motion("clerk", "training “Shall we?” closes in 5d")
         town.passes(60)
         for voter in range(VOTERS):
             assert "You voted Yes" in town.writes(f"U{voter}", f"vote {number} yes")

@@ -123,9 +123,8 @@ def test_a_webhook_is_told_of_what_was_chosen_or_of_everything(hooked: Office) -
     assert len(hooked.do(lambda tx: tx.webhooks.all())) == 1
 
 
-def test_where_the_operator_named_no_host_the_answer_says_whom_to_ask(office: Office) -> None:
-    office.member("clerk", "secretary")
-    said = reads(office, "clerk", "webhook https://tools.example.org/a")
+def test_where_the_operator_named_no_host_the_answer_says_whom_to_ask(staffed: Office) -> None:
+    said = reads(staffed, "clerk", "webhook https://tools.example.org/a")
 
     assert "I may not write to tools.example.org" in said
     assert re.search(r"The operator, [^,]+, can allow it", said)

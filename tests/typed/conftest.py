@@ -11,9 +11,9 @@ from tests.typed.stage import Stage, prepare_office, show_first_vote
 
 @pytest.fixture(scope="module")
 def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
-    made = Stage(tmp_path_factory.mktemp("typed"))
-    yield made
-    made.office.close()
+    stage = Stage(tmp_path_factory.mktemp("typed"))
+    with stage.office:
+        yield stage
 
 
 @pytest.fixture

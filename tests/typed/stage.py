@@ -11,6 +11,7 @@ from typing import TypeVar
 from unittest.mock import patch
 
 from bot.commands.context import Command
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Store, Transaction
@@ -167,8 +168,7 @@ NOTICE = "message 1"
 
 def show_first_vote(tx: Transaction) -> None:
     tx.accounts.meet(IdentityKey(Platform.WEB, "web", "delegate"), CHANNEL, Hints())
-    here = tx.conversations.get(CHANNEL)
-    assert here
+    here = expect(tx.conversations.get(CHANNEL))
     tx.slots.show("vote:1", here.id)
     (slot,) = tx.slots.claim((Platform.TEAMS, "T1"), 1, timedelta(minutes=1))
     tx.slots.mark_sent(slot, NOTICE, tx.now)

@@ -6,7 +6,7 @@ import pytest
 
 from bot.home.cards.guesses import ENDING, OFFERS, TELLING
 from bot.views import Card
-from tests.rigs.office import REGISTRY, WORDS, Office
+from tests.rigs.office import REGISTRY, WORDS, Office, as_card
 from tests.typed.stage import Stage
 
 SECRETARIAT = "Write to the secretariat"
@@ -162,8 +162,14 @@ def test_a_statement_is_shown_as_an_update(stage: Stage) -> None:
     ],
 )
 def test_these_short_forms_are_understood(stage: Stage, who: str, line: str, first: str) -> None:
-    card = stage.types(who, line).reply.view
+    card = as_card(stage.types(who, line).reply.view)
 
-    assert isinstance(card, Card)
     assert card.title != "What would you like to do?"
     assert card.buttons[0].label.startswith(first)
+
+
+def test_a_mistyped_command_gets_the_offer_of_a_similar_one(stage: Stage) -> None:
+    card = ask(stage, "delgte")
+
+    assert card.title == "I do not know “delgte”"
+    assert [button.command for button in card.buttons] == ["delegate", "delegates", "help", "contact"]

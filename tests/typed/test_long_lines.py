@@ -28,12 +28,10 @@ SIGNS = (
 
 
 @pytest.mark.parametrize("before", ["", "vote 1 ", "remind everybody at "])
-def test_ten_thousand_characters_of_anything_are_answered(office: Office, before: str) -> None:
+def test_ten_thousand_characters_of_anything_are_answered(staffed: Office, before: str) -> None:
     """An answer that takes ten seconds fails."""
-    office.member("clerk", "secretary")
-
     for sign in SIGNS:
-        assert office.says("clerk", f"{before}{sign * (10_000 // len(sign))}")
+        assert staffed.says("clerk", f"{before}{sign * (10_000 // len(sign))}")
 
 
 def test_a_long_update_in_plain_words_keeps_its_end(office: Office) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.domain.expecting import expect
 from tests.rigs.office import Office
 
 
@@ -30,7 +31,6 @@ def test_the_question_ends_at_its_mark(office: Office, typed: str, question: str
 
     office.chats("Lea", typed)
 
-    draft = office.do(lambda tx: tx.votes.get(1))
-    assert draft
+    draft = expect(office.do(lambda tx: tx.votes.get(1)))
     assert [text for _, text in draft.rule.question] == [question]
     assert [option.names[0][1] for option in draft.rule.options] == options

@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.delegations import Rank
 from tests.rigs.office import Office
 from tests.rigs.timely import Timely
@@ -76,8 +75,7 @@ def debate(timely: Timely) -> Timely:
     involved.
     """
     running.begin(timely)
-    for name in ("ben", "cleo", "dan"):
-        timely.member(name)
+    timely.members("ben", "cleo", "dan")
     timely.appoints("ben", Rank.ALTERNATE)
     timely.joins("cleo", Role.OBSERVER)
     return timely
@@ -89,11 +87,11 @@ def assembly(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Timely]
     file = tmp_path / "assembly.yaml"
     file.write_text(PLAIN)
     with Timely(tmp_path, "logistics" if request.param == "logistics" else str(file)) as office:
-        ana = office.member("ana", "secretary")
+        office.member("ana", "secretary")
         office.appoints("ana")
         times = office.now + timedelta(hours=1), office.now + timedelta(days=1)
-        meeting = office.do(lambda tx: tx.meetings.add("Meeting", *times, "UTC", "key"))
-        office.do(lambda tx: tx.sign_ups.register(meeting.id, office.home(tx).id, Attendance.IN, ana.id))
+        office.do(lambda tx: tx.meetings.add("Meeting", *times, "UTC", "key"))
+        office.signs_up("ana")
         yield office
 
 
@@ -108,8 +106,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
 @pytest.fixture(scope="module")
 def shared_group(shared: Office) -> Office:
     """Ana leads Training, where Ben is a representative."""
-    shared.member("Ana")
-    shared.member("Ben")
+    shared.members("Ana", "Ben")
     shared.joins("Ana", Role.LEAD, Role.REPRESENTATIVE)
     shared.joins("Ben", Role.REPRESENTATIVE)
     shared.now += timedelta(days=20)

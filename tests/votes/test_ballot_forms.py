@@ -6,16 +6,16 @@ from dataclasses import replace
 
 import pytest
 
-from adapters.text.catalogues import load_speeches
+from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Unit
 from bot.ports import Transaction
 from bot.requests import Args
-from bot.views import Fields, Form, Text, plain
+from bot.views import Fields, Text, plain
 from bot.votes.cards.ballot_forms import LOOK, Filled, build_confirmation_form
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office, as_form
 from tests.votes.voters import list_choices
 
 
@@ -27,14 +27,12 @@ def test_a_pressed_number_or_letter_is_that_of_the_option_whatever_another_is_ca
     options = tuple(Option(key, (("en", name),)) for key, name in (("a", "2"), ("b", "C"), ("c", "1")))
 
     def called_so(tx: Transaction) -> None:
-        draft = tx.votes.get(ranking + 1)
-        assert draft is not None
+        draft = expect(tx.votes.get(ranking + 1))
         tx.votes.redraft(draft.id, replace(draft.rule, options=options))
 
     office.do(called_so)
     office.says("lead", f"open {ranking + 1}")
-    vote = office.do(lambda tx: tx.votes.get(ranking + 1))
-    assert vote is not None
+    vote = expect(office.do(lambda tx: tx.votes.get(ranking + 1)))
     office.asks("lead", "vote", Args.from_button(stamp_number(vote), word))
 
     assert list_choices(office, ranking + 1) == [meant]
@@ -83,8 +81,7 @@ def test_a_ranking_can_be_looked_at_in_words_and_is_cast_by_the_form_that_shows_
     fields = {f"vote{ranking}#a": "", f"vote{ranking}#b": "3", f"vote{ranking}#c": "1", LOOK: "1"}
 
     office.fills("lead", "cast", fields)
-    shown = office.asks("lead", "cast", office.last.args).view
-    assert isinstance(shown, Form)
+    shown = as_form(office.asks("lead", "cast", office.last.args).view)
     assert [part.pairs for part in shown.intro if isinstance(part, Fields)] == [
         (("1", ("Panama",)), ("2", ("Nairobi",)), ("No rank", ("Dakar",)))
     ]
@@ -95,13 +92,12 @@ def test_a_ranking_can_be_looked_at_in_words_and_is_cast_by_the_form_that_shows_
 
 
 def test_a_shared_rank_is_pointed_out_where_it_ends_the_ranking(office: Office, ranking: int) -> None:
-    vote = office.do(lambda tx: tx.votes.get(ranking))
-    assert vote is not None
+    vote = expect(office.do(lambda tx: tx.votes.get(ranking)))
 
     for kind, warns in ((Kind.IRV, False), (Kind.STV_SCOTTISH, True)):
         counted = replace(vote, rule=replace(vote.rule, kind=kind))
         form = build_confirmation_form(
-            [Filled(counted, Unit("o1", "Nile Aid"), "a>b=c", "")], {}, load_speeches()("en")
+            [Filled(counted, Unit("o1", "Nile Aid"), "a>b=c", "")], {}, WORDS("en")
         )
         said = " ".join(plain(part.spans) for part in form.intro if isinstance(part, Text))
         assert ("Nairobi, Panama share a rank." in said) is warns
@@ -133,8 +129,7 @@ def test_a_ballot_that_comes_again_after_another_changes_nothing_and_shows_what_
 
 
 def test_of_two_ballots_in_one_form_each_counts_once(office: Office, ranking: int) -> None:
-    office.says("lead", "motion training “When?” “May” “June” as group-choice")
-    office.says("lead", f"open {ranking + 1}")
+    office.open_motion("lead", "training “When?” “May” “June” as group-choice")
     office.fills("lead", "cast", {f"vote{ranking}": "a", f"vote{ranking + 1}": "b"})
     form = office.last
     office.says("lead", f"vote {ranking + 1} a")

@@ -16,10 +16,9 @@ from bot.domain.votes.rule import Option
 from bot.domain.votes.stamps import stamp_number
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Reply, Request
-from bot.views import Card
-from tests.rigs.office import Office
+from tests.rigs.office import Office, as_card
 from tests.store import scene
-from tests.votes.voters import PLACES, add_voters, list_choices, start_vote
+from tests.votes.voters import PLACES, add_voters, list_choices, open_home_vote, start_vote
 
 INSTANT = timedelta(microseconds=1)
 
@@ -27,14 +26,8 @@ INSTANT = timedelta(microseconds=1)
 @pytest.mark.parametrize("late", [timedelta(0), INSTANT, scene.DAY])
 def test_a_late_ballot_is_refused(office: Office, late: timedelta) -> None:
     """A ballot just before the close counts, but not one at that moment."""
-    delegate = office.member("delegate")
-
-    def opened(tx: Transaction) -> int:
-        home = office.home(tx)
-        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
-        return scene.open_vote(tx, scene.unit_of(home)).id
-
-    number = office.do(opened)
+    office.delegate("delegate")
+    number = open_home_vote(office)
     closes_at = office.now + scene.DAY
     office.now = closes_at - INSTANT
     assert "You voted Yes" in office.says("delegate", f"vote {number} yes")
@@ -46,14 +39,8 @@ def test_a_late_ballot_is_refused(office: Office, late: timedelta) -> None:
 
 
 def test_the_same_vote_again_keeps_its_receipt(office: Office) -> None:
-    delegate = office.member("delegate")
-
-    def opened(tx: Transaction) -> int:
-        home = office.home(tx)
-        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
-        return scene.open_vote(tx, scene.unit_of(home)).id
-
-    number = office.do(opened)
+    office.delegate("delegate")
+    number = open_home_vote(office)
 
     first, again, other = (
         office.says("delegate", f"vote {number} {choice}") for choice in ("yes", "yes", "no")
@@ -67,15 +54,8 @@ def test_the_same_vote_again_keeps_its_receipt(office: Office) -> None:
 
 def test_secret_ballots_never_share_a_receipt(office: Office) -> None:
     """The record shows all receipts of a secret vote. Two equal ones would be from one voter."""
-    delegate = office.member("delegate")
-
-    def opened(tx: Transaction) -> int:
-        home = office.home(tx)
-        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
-        rule = replace(scene.RULE, secrecy=Secrecy.CONFIDENTIAL)
-        return scene.open_vote(tx, scene.unit_of(home), rule=rule).id
-
-    number = office.do(opened)
+    office.delegate("delegate")
+    number = open_home_vote(office, secrecy=Secrecy.CONFIDENTIAL)
     nonces = set()
     for _ in range(2):
         office.says("delegate", f"vote {number} yes")
@@ -85,14 +65,8 @@ def test_secret_ballots_never_share_a_receipt(office: Office) -> None:
 
 
 def test_the_next_vote_is_offered_while_one_waits(office: Office) -> None:
-    delegate = office.member("delegate")
-
-    def opened(tx: Transaction) -> list[int]:
-        home = office.home(tx)
-        tx.delegations.appoint(home.id, delegate.id, Rank.DELEGATE, None)
-        return [scene.open_vote(tx, scene.unit_of(home)).id for _ in range(2)]
-
-    first, second = office.do(opened)
+    office.delegate("delegate")
+    first, second = open_home_vote(office), open_home_vote(office)
 
     assert "Next vote" in office.says("delegate", f"vote {first} yes")
     assert "Next vote" not in office.says("delegate", f"vote {second} yes")
@@ -194,8 +168,7 @@ def test_a_question_is_no_ballot_but_its_answer_offers_the_choices(office: Offic
     add_voters(office)
     start_vote(office)
 
-    asked = type_ballot(office, "yes?").view
-    assert isinstance(asked, Card)
+    asked = as_card(type_ballot(office, "yes?").view)
     assert list_choices(office) == []
 
     office.chats("ana", next(button for button in asked.buttons if button.label == "No"))

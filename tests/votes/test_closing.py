@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.counting.lots import hash_commitment
+from bot.domain.expecting import expect
 from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.spelling import hash_json
 from bot.domain.votes.votes import Result, VoteState
@@ -108,8 +109,7 @@ def test_a_lot_waits_72_hours_for_the_number_of_the_chair(timely: Timely, entere
 
     assert get_vote(timely).result is Result.DECIDED
     assert read_entry(timely, "vote-lot-drawn") == {"result": "decided", **entered}
-    lot = timely.do(lambda tx: tx.vote_history.lot(1))
-    assert lot
+    lot = expect(timely.do(lambda tx: tx.vote_history.lot(1)))
     assert lot.entered == (42 if entered else None)
     assert read_entry(timely, "vote-opened")["lot"] == hash_commitment(vote.rule.code(), lot.committed)
 

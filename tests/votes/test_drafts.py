@@ -11,10 +11,9 @@ from bot.domain.community import choose_name
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import VoteState
 from bot.requests import Args, decode_reply
-from bot.views import Form
 from tests.rigs.communities import described
 from tests.rigs.finding import find_in
-from tests.rigs.office import Office
+from tests.rigs.office import Office, as_form
 from tests.votes.voters import get_vote
 
 pytestmark = pytest.mark.usefixtures("two_members")
@@ -26,8 +25,7 @@ def drafted(office: Office, words: str) -> int:
 
 def filled(answer: str) -> dict[str, str]:
     """The values in the form of an answer."""
-    form = decode_reply(answer).view
-    assert isinstance(form, Form), answer
+    form = as_form(decode_reply(answer).view)
     return {field.name: getattr(field, "value", "") for field in form.inputs}
 
 
@@ -142,19 +140,18 @@ def test_a_draft_is_no_vote_to_anybody_else(office: Office) -> None:
         assert "cannot find vote" in office.says("other", f"{command} {number}")
 
 
-def test_a_private_draft_is_no_vote_to_others_who_may_open_votes(office: Office) -> None:
-    office.member("clerk", "secretary")
-    number = drafted(office, "motion training “Adopt the list?”")
+def test_a_private_draft_is_no_vote_to_others_who_may_open_votes(staffed: Office) -> None:
+    number = drafted(staffed, "motion training “Adopt the list?”")
 
     for words in (
         f"drafts {number}", f"open {number}", f"redraft {number} “Burn the list?”", f"discard {number}",
         f"void {number} Wrong.", f"vote {number}", f"translate {number} fr “Non ?”", f"reuse {number}",
     ):  # fmt: skip
-        assert f"I cannot find vote {number}" in office.says("clerk", words), words
-    assert get_vote(office, number).state is VoteState.DRAFT
+        assert f"I cannot find vote {number}" in staffed.says("clerk", words), words
+    assert get_vote(staffed, number).state is VoteState.DRAFT
 
-    office.do(lambda tx: tx.people.remove_roles(tx.people.find_by_name("lead")[0].id))
-    assert "Adopt the list?" in office.says("clerk", f"drafts {number}")
+    staffed.do(lambda tx: tx.people.remove_roles(tx.people.find_by_name("lead")[0].id))
+    assert "Adopt the list?" in staffed.says("clerk", f"drafts {number}")
 
 
 def test_a_discarded_draft_is_gone_and_can_be_written_again(office: Office) -> None:

@@ -8,7 +8,6 @@ from time import monotonic
 import pytest
 
 from adapters.clock import list_occurrences
-from adapters.text.catalogues import load_speeches
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import GroupState, GroupStep
 from bot.domain.people.people import Platform
@@ -21,8 +20,8 @@ from bot.ports import Transaction
 from bot.requests import Reply
 from bot.sending import PatientStore, Sender
 from bot.service.duties import Duties
-from bot.views import Actions, Card, Choice, Form
-from tests.rigs.office import find_group
+from bot.views import Actions, Card, Choice
+from tests.rigs.office import WORDS, as_form, find_group
 from tests.rigs.reading import read_words
 from tests.votes.endorsing import Endorsing
 
@@ -119,9 +118,8 @@ def test_a_name_that_fits_nothing_gets_the_nearest_and_one_that_fits_two_gets_bo
 
 def test_the_form_offers_outputs_and_mandates(world: Endorsing) -> None:
     seek = buttons(world.says("lead", "outputs"))["Ask for endorsement"]
-    form = world.presses("lead", *seek).view
+    form = as_form(world.presses("lead", *seek).view)
 
-    assert isinstance(form, Form)
     fields = {field.name: field for field in form.inputs}
     on = fields["on"]
     assert isinstance(on, Choice)
@@ -319,7 +317,7 @@ def test_the_same_title_in_another_group_is_another_output(world: Endorsing) -> 
 
 def test_what_was_sent_is_renewed_when_an_endorsement_is_given_and_when_it_ends(world: Endorsing) -> None:
     duties = Duties(
-        world.store, world.seals, Sender(PatientStore(world.store), {}, monotonic), load_speeches(),
+        world.store, world.seals, Sender(PatientStore(world.store), {}, monotonic), WORDS,
         list_occurrences, "http://x.test", set,
     )  # fmt: skip
 

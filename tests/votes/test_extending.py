@@ -10,10 +10,8 @@ from bot.domain.groups.groups import Role
 from bot.domain.instants import put_off
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import VoteState
-from bot.ports import Transaction
 from bot.requests import Args, split_command
-from bot.views import Form
-from tests.rigs.office import find_group
+from tests.rigs.office import add_delegate, as_form, find_group
 from tests.rigs.timely import Timely
 from tests.votes import running
 from tests.votes.voters import get_vote
@@ -40,16 +38,14 @@ def test_an_extended_vote_takes_ballots_until_its_later_close_and_is_counted_the
 
 
 def test_without_a_number_the_only_open_vote_is_chosen_in_the_form(timely: Timely, closes: datetime) -> None:
-    form = timely.asks("ana", *split_command("extend the vote by 2 days")).view
+    form = as_form(timely.asks("ana", *split_command("extend the vote by 2 days")).view)
 
-    assert isinstance(form, Form)
     assert [getattr(one, "value", "") for one in form.inputs] == ["1", "by 2 days", ""]
     assert running.close(timely) == closes
 
 
 def test_everybody_else_on_the_roll_is_told_once_with_the_reason(timely: Timely, closes: datetime) -> None:
-    ben = timely.member("ben")
-    timely.do(lambda tx: tx.delegations.appoint(timely.home(tx).id, ben.id, Rank.ALTERNATE, None))
+    timely.delegate("ben", Rank.ALTERNATE)
     timely.told("ben")
 
     assert "Nothing is sent yet" in timely.says("ana", EXTENSION)
@@ -116,26 +112,18 @@ def test_a_length_counts_from_the_close_unless_it_says_from_now(words: str, days
 
 
 def test_a_form_shows_first_who_is_told_of_the_later_close(timely: Timely) -> None:
-    ben, cara = timely.member("ben"), timely.member("cara")
-
-    def others(tx: Transaction) -> None:
-        other = tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True)
-        tx.people.set(cara.id, organisation_id=other.id)
-        tx.delegations.appoint(other.id, cara.id, Rank.DELEGATE, None)
-        tx.delegations.appoint(timely.home(tx).id, ben.id, Rank.ALTERNATE, None)
-        training = find_group(tx)
-        tx.memberships.join(training.id, cara.id, other.id, Role.REPRESENTATIVE, founder=True)
-
-    timely.do(others)
+    timely.delegate("ben", Rank.ALTERNATE)
+    other, cara = timely.do(lambda tx: add_delegate(tx, "cara", "Harbour Aid"))
+    timely.do(
+        lambda tx: tx.memberships.join(find_group(tx).id, cara, other, Role.REPRESENTATIVE, founder=True)
+    )
     running.begin(timely)
     closes = running.close(timely)
-    form = timely.asks("ana", "extend", Args.from_button("1")).view
-    assert isinstance(form, Form)
+    form = as_form(timely.asks("ana", "extend", Args.from_button("1")).view)
     filled = {**dict(form.args), "vote": "1", "until": "2 days", "reason": "Two delegates are travelling."}
 
-    question = timely.asks("ana", "extend", Args.from_form(filled)).view
+    question = as_form(timely.asks("ana", "extend", Args.from_form(filled)).view)
 
-    assert isinstance(question, Form)
     assert question.title == "Tell 2 people?"
     assert running.close(timely) == closes
 

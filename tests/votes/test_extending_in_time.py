@@ -69,8 +69,7 @@ def test_an_extension_that_races_the_close_holds_or_is_refused(tmp_path: Path, d
         outcomes = set()
         for number, delay in enumerate(DELAYS, 1):
             if number > 1:
-                racing.says("ana", 'motion training "Shall we?" closes in 5d')
-                racing.says("ana", f"open {number}")
+                racing.open_motion("ana", 'training "Shall we?" closes in 5d')
             _, closes = racing.vote(number)
             begins = closes - timedelta(seconds=BEFORE)
             if delay:

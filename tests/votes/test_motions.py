@@ -6,9 +6,9 @@ import pytest
 
 from adapters import community
 from bot.requests import decode_reply
-from bot.views import Actions, Card, Choice, Form, Text, plain
+from bot.views import Actions, Card, Choice, Text, plain
 from manifest import list_communities
-from tests.rigs.office import Office
+from tests.rigs.office import Office, as_form
 
 OF_A_GROUP = ["group-decision", "group-choice", "group-ranking", "straw-poll", "consensus-call"]
 OF_THE_MEETING = [
@@ -19,8 +19,7 @@ OF_THE_MEETING = [
 
 def offered(shared: Office, words: str) -> list[str]:
     """The rules to choose from in a command's form."""
-    form = decode_reply(shared.says("Clerk", words)).view
-    assert isinstance(form, Form)
+    form = as_form(decode_reply(shared.says("Clerk", words)).view)
     (rules,) = (field for field in form.inputs if isinstance(field, Choice) and field.name == "profile")
     return [value for value, _ in rules.options]
 
@@ -112,13 +111,11 @@ def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(shared_group: Of
 
 
 def test_the_form_in_a_chat_asks_only_what_most_votes_need(shared_group: Office) -> None:
-    form = shared_group.chats_form("Ana", "motion")
-    assert isinstance(form, Form)
+    form = as_form(shared_group.chats_form("Ana", "motion"))
     assert [field.name for field in form.inputs] == ["group", "question", "options", "profile", "closes"]
 
     shared_group.chats("Ana", "motion training Adopt the timetable?")
-    drafts = shared_group.chats_form("Ana", "open")
-    assert isinstance(drafts, Form)
+    drafts = as_form(shared_group.chats_form("Ana", "open"))
     (choice,) = drafts.inputs
     assert isinstance(choice, Choice)
     assert "Adopt the timetable?" in [label for _, label in choice.options]

@@ -16,9 +16,9 @@ from bot.domain.profiles import Kind
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Reply, Request, split_command
 from bot.service.dispatch import NotForUs
-from bot.views import Actions, Button, Card, Chart, Choice, Form, Link, Paragraph
+from bot.views import Actions, Button, Card, Chart, Choice, Link, Paragraph
 from bot.votes.closing import close_poll
-from tests.rigs.office import Office
+from tests.rigs.office import Office, as_card, as_form
 
 CHANNEL = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
 
@@ -65,9 +65,8 @@ def post(tx: Transaction, key: str, reference: str) -> None:
 
 
 def card_of(reply: Reply) -> Card:
-    assert isinstance(reply.view, Card)
     assert not reply.refused, reply.view
-    return reply.view
+    return as_card(reply.view)
 
 
 def button(reply: Reply, label: str) -> Button:
@@ -149,8 +148,7 @@ MESSAGE = Filled("putvote", {"question": "Should we share\nthe warehouse?", "lin
 
 
 def test_a_message_becomes_the_question_of_a_poll_with_a_link_back_to_it(office: Office) -> None:
-    form = asks(office, "UANA", MESSAGE).view
-    assert isinstance(form, Form)
+    form = as_form(asks(office, "UANA", MESSAGE).view)
     question, ways, options = form.inputs
     assert isinstance(question, Paragraph)
     assert isinstance(ways, Choice)
@@ -173,8 +171,7 @@ def test_a_lead_can_put_a_message_to_a_vote_of_the_group(office: Office) -> None
     office.do(lambda tx: tx.people.set(ana.id, organisation_id=home))
     office.do(lambda tx: tx.memberships.join(group.id, ana.id, home, Role.LEAD))
 
-    form = asks(office, "UANA", MESSAGE).view
-    assert isinstance(form, Form)
+    form = as_form(asks(office, "UANA", MESSAGE).view)
     ways = form.inputs[1]
     assert isinstance(ways, Choice)
     assert group.slug in dict(ways.options)

@@ -24,8 +24,7 @@ from tests.votes.voters import get_vote
 def test_they_decide_in_their_time(
     assembly: Timely, motion: str, ballot: str, lasts: timedelta, result: Result
 ) -> None:
-    assembly.says("ana", f"motion plenary {motion}")
-    assembly.says("ana", "open 1")
+    assembly.open_motion("ana", f"plenary {motion}")
     opened = get_vote(assembly)
     assert (opened.state, opened.closes_at - assembly.now) == (VoteState.OPEN, lasts)
     assembly.says("ana", f"vote 1 {ballot}")
@@ -43,8 +42,7 @@ def test_they_decide_in_their_time(
 def test_an_answer_on_paper_counts_by_mail_and_not_in_the_hall(
     assembly: Timely, rules: str, counts: bool
 ) -> None:
-    assembly.says("ana", f"motion plenary “A new logo?” as {rules}")
-    assembly.says("ana", "open 1")
+    assembly.open_motion("ana", f"plenary “A new logo?” as {rules}")
 
     assembly.says("ana", f"ballot 1 “{HOME}” yes letter “mail of 3 May”")
 

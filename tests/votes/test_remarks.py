@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.domain.profiles import Secrecy
 from bot.ports import Transaction
@@ -20,8 +21,7 @@ from tests.rigs.timely import Timely
 
 def _secret(tx: Transaction) -> None:
     """Vote 2 is the same with secret ballots."""
-    vote = tx.votes.get(1)
-    assert vote
+    vote = expect(tx.votes.get(1))
     rule = replace(vote.rule, secrecy=Secrecy.CONFIDENTIAL)
     other = tx.votes.add_draft(vote.group_id, vote.mover_id, rule, vote.closes_at, None, None)
     tx.votes.open(other.id, rule, tx.rolls.of_vote(1), tx.now, vote.closes_at)
@@ -175,8 +175,7 @@ def test_a_plain_ballot_asks_nothing_about_reasons(
 
 def test_a_veto_has_its_reason_once(debate: Timely) -> None:
     def vetoed(tx: Transaction) -> None:
-        vote = tx.votes.get(1)
-        assert vote
+        vote = expect(tx.votes.get(1))
         rule = replace(vote.rule, threshold=replace(vote.rule.threshold, veto=True))
         other = tx.votes.add_draft(vote.group_id, vote.mover_id, rule, vote.closes_at, None, None)
         tx.votes.open(other.id, rule, tx.rolls.of_vote(1), tx.now, vote.closes_at)
@@ -192,8 +191,7 @@ def test_a_reply_waits_for_the_message_that_it_answers(debate: Timely) -> None:
     preparing = MessageBuilder(WORDS, "http://x.test", ())
 
     def shown(tx: Transaction) -> None:
-        here = tx.conversations.get(ConversationKey(Platform.WEB, "web", "ana", personal=True))
-        assert here
+        here = expect(tx.conversations.get(ConversationKey(Platform.WEB, "web", "ana", personal=True)))
         tx.slots.show("vote:1", here.id)
 
     def prepared(tx: Transaction) -> tuple[Slot, Slot, Parcel | None]:

@@ -23,9 +23,9 @@ from adapters.web.render import Reader as WebReader
 from adapters.web.templating import make_environment
 from bot.domain.counting.choices import write_option_key
 from bot.domain.people.delegations import Rank
-from bot.requests import Args, Reply
+from bot.requests import Args
 from bot.views import Form
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import WORDS, Office, as_form
 from tests.scenarios.pages import Page
 from tests.standins.slack.filling import must_be_complete, state_of
 from tests.standins.teams.reading import filled, pressable
@@ -76,11 +76,6 @@ def stands(office: Office, vote: int, rank: Rank = Rank.DELEGATE) -> list[str]:
     return office.do(lambda tx: [b.choice for b in tx.ballots.current_ballots(vote) if b.rank is rank])
 
 
-def form_of(reply: Reply) -> Form:
-    assert isinstance(reply.view, Form), reply
-    return reply.view
-
-
 def ranked(data: st.DataObject, options: int) -> str:
     """A random ranking of some options, with “no opinion” on some others."""
     keys = data.draw(st.permutations([write_option_key(at) for at in range(options)]))
@@ -101,7 +96,7 @@ def test_a_ranking_opened_and_sent_unchanged_is_the_same_ballot(
     office, vote = steering, open_schulze_vote(steering, options)
     assert "ou" in office.says("voter", f"vote {vote} {ranked(data, options)}")
     (before,) = stands(office, vote)
-    form = form_of(office.asks("voter", "fill", Args.from_button(str(vote))))
+    form = as_form(office.asks("voter", "fill", Args.from_button(str(vote))).view)
 
     answer = office.asks("voter", *unchanged(form))
 
@@ -116,7 +111,9 @@ def test_no_opinion_stays_where_the_count_reads_it_as_no_place(
     vote, _ = _training(office)
     office.says("delegate", f"vote {vote} B > A ? D")
 
-    office.asks("delegate", *unchanged(form_of(office.asks("delegate", "fill", Args.from_button(str(vote))))))
+    office.asks(
+        "delegate", *unchanged(as_form(office.asks("delegate", "fill", Args.from_button(str(vote))).view))
+    )
 
     assert stands(office, vote) == ["b>a?d"]
 
@@ -129,7 +126,7 @@ def test_an_alternates_form_holds_their_own_ballot_and_not_the_delegates(
     office.says("delegate", f"vote {vote} A > B > C > D")
     office.says("delegate", f"vote {choice} A")
     office.says("alternate", f"vote {vote} D > C")
-    form = form_of(office.asks("alternate", "fill", Args()))
+    form = as_form(office.asks("alternate", "fill", Args()).view)
     assert [one.value for one in form.inputs if one.name == f"vote{choice}"] == [""]  # type: ignore[union-attr]
 
     office.asks("alternate", *unchanged(form))
@@ -143,7 +140,8 @@ def _training(office: Office) -> tuple[int, int]:
     """A ranking and a choice, for an organisation with a delegate and an alternate."""
     office.member("clerk", "secretary")
     for rank in Rank:
-        _names(office, rank)
+        office.delegate(rank.value, rank)
+        office.says(rank.value, "join training")
     office.now += timedelta(days=1)
     options = "“Dakar” “Nairobi” “Panama” “Amman”"
     ranking, choice = (
@@ -151,9 +149,3 @@ def _training(office: Office) -> tuple[int, int]:
         for profile in ("group-ranking", "group-choice")
     )
     return ranking, choice
-
-
-def _names(office: Office, rank: Rank) -> None:
-    member = office.member(rank.value)
-    office.do(lambda tx: tx.delegations.appoint(office.home(tx).id, member.id, rank, None))
-    office.says(rank.value, "join training")

@@ -16,18 +16,17 @@ from adapters.slack.shortening import MOST_COLUMNS
 from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
-from adapters.text.catalogues import load_speeches
 from bot.domain.counting.choices import write_option_key
 from bot.domain.counting.figures import Circumstances, Contest, count_figures
 from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option, Rule
 from bot.views import Card, Table, Text, plain
 from bot.votes.cards.count_stages import render_count
+from tests.rigs.office import WORDS
 from tests.standins import slack, teams
 from tests.standins.slack.blocks import block_problems, too_much_text
 from tests.votes.voters import ruled
 
-WORDS = load_speeches()
 SPEECH = WORDS("en")
 MANY = 50
 """More options than any vote has."""

@@ -9,12 +9,13 @@ from types import SimpleNamespace
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.votes.rule import Option
 from bot.domain.votes.stamps import FIELD
 from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Button, Card, Form
-from tests.rigs.office import Office
+from tests.rigs.office import Office, as_form
 from tests.rigs.room import words
 from tests.votes.voters import list_choices
 
@@ -89,8 +90,7 @@ def test_who_is_asked_which_choice_they_mean_is_not_asked_which_vote(booth: Offi
     options = (Option("a", (("en", "2"),)), Option("b", (("en", "1"),)))
 
     def called_so(tx: Transaction) -> None:
-        draft = tx.votes.get(1)
-        assert draft is not None
+        draft = expect(tx.votes.get(1))
         tx.votes.redraft(1, replace(draft.rule, options=options))
 
     booth.do(called_so)
@@ -126,8 +126,7 @@ def filled(form: Form, fields: Mapping[str, str], **changed: str) -> Args:
 def test_a_form_counts_in_the_votes_that_it_was_for(booth: Office) -> None:
     first = booth.open_motion("voter", "training “Where?” “Dakar” “Nairobi” as group-ranking")
     second = booth.open_motion("voter", "training “Shall we?”")
-    form = booth.asks("voter", "fill", Args()).view
-    assert isinstance(form, Form)
+    form = as_form(booth.asks("voter", "fill", Args()).view)
     said = {f"vote{first}#a": "2", f"vote{first}#b": "1", f"vote{second}": "yes"}
 
     carried = dict(form.args)[FIELD].split()
@@ -156,22 +155,18 @@ def test_a_form_without_stamps_is_asked_about_with_what_was_filled_in(booth: Off
 
 
 def test_of_a_secret_ballot_in_a_form_no_choice_is_repeated(tmp_path: Path) -> None:
-    office = Office(tmp_path, "tests/fixtures/communities/sealed.yaml")
-    office.add_voting_lead("voter", "secretary")
-    try:
+    with Office(tmp_path, "tests/fixtures/communities/sealed.yaml") as office:
+        office.add_voting_lead("voter", "secretary")
         vote = office.open_motion("voter", "training “Where?” “Dakar” “Nairobi” as ranking")
 
         _, offered = shown(office.asks("voter", "cast", Args.from_form({f"vote{vote}": "b > a"})))
 
         assert list(offered) == ["See the vote"]
-    finally:
-        office.close()
 
 
 def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -> None:
-    office = Office(tmp_path, "steering")
-    office.add_voting_lead("voter", "secretary", group="maintainers")
-    try:
+    with Office(tmp_path, "steering") as office:
+        office.add_voting_lead("voter", "secretary", group="maintainers")
         vote = office.open_motion("voter", "maintainers “Shall we?” as change")
         form = office.asks("voter", "vote", Args.from_button(str(vote), "2")).view
         assert isinstance(form, Form), "what a vote is about stands in the form, so nobody is asked before"
@@ -186,15 +181,12 @@ def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -
         assert "It is too late." in office.do(
             lambda tx: [step.reason for step in tx.vote_history.steps(vote)]
         )
-    finally:
-        office.close()
 
 
 def test_an_objection_is_to_the_call_whose_button_was_pressed(booth: Office) -> None:
     call = booth.open_motion("voter", "training “Agreed?” as consensus-call")
     _, offered = shown(booth.asks("voter", "vote", Args.from_button(str(call))))
-    form = pressed(booth, offered["Object"]).view
-    assert isinstance(form, Form)
+    form = as_form(pressed(booth, offered["Object"]).view)
     assert [one.value for one in form.inputs if one.name == "vote"] == [str(call)]  # type: ignore[union-attr]
     reason = {"vote": str(call), "reason": "No."}
 

@@ -8,6 +8,7 @@ from datetime import timedelta
 from fractions import Fraction
 from typing import Any
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
 from bot.domain.votes.rule import Option, Rule, draft_rule
@@ -36,8 +37,7 @@ def add_voters(office: Office) -> None:
 
 def draft_vote(tx: Transaction, **changes: Any) -> Vote:
     """A decision of the group, with these changes to its rule."""
-    profile = tx.community.profile("group-decision")
-    assert profile
+    profile = expect(tx.community.profile("group-decision"))
     rule = replace(draft_rule(profile, (("en", "Shall we?"),), scene.OPTIONS), **changes)
     (mover,) = tx.people.find_by_name(VOTERS[0])
     return tx.votes.add_draft(scene.group_id(tx), mover.id, rule, tx.now + WINDOW, None, None)
@@ -49,6 +49,12 @@ def start_vote(office: Office, *choices: str, **changes: Any) -> Vote:
     for name, choice in zip(VOTERS, choices, strict=False):
         office.says(name, f"vote 1 {choice}")
     return vote
+
+
+def open_home_vote(office: Office, **changes: Any) -> int:
+    """Opens a vote with only the office's organisation on its roll, and returns its number."""
+    rule = replace(scene.RULE, **changes)
+    return office.do(lambda tx: scene.open_vote(tx, scene.unit_of(office.home(tx)), rule=rule).id)
 
 
 def get_vote(office: Office, number: int = 1) -> Vote:

@@ -10,8 +10,9 @@ from fractions import Fraction
 from hypothesis import strategies as st
 
 from bot.domain.counting.choices import write_option_key
-from bot.domain.counting.count import Ballots, Ranking, gather_ballots
+from bot.domain.counting.count import Ballots, Count, Ranking, gather_ballots
 from bot.domain.counting.lots import Lot
+from bot.domain.counting.methods import Method, count_ballots
 from bot.domain.profiles import (
     Body,
     Kind,
@@ -85,3 +86,7 @@ PROFILE = Profile(
 RULE: Rule = draft_rule(
     PROFILE, (("en", "Which?"),), tuple(Option(key, (("en", f"Option {key}"),)) for key in KEYS)
 )
+
+
+def counted(profile: Ballots, seats: int, method: Method) -> Count:
+    return count_ballots(profile, 1 if method is Method.IRV else seats, method, LOT)

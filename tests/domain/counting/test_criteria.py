@@ -10,13 +10,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.counting.count import Ballots, Count, Ranking, SettledBy, gather_ballots
-from bot.domain.counting.methods import Method, compare_pairs, count_ballots, count_schulze
-from tests.domain.counting.profiles import LOT, names, profiles, random_ballots
-
-
-def counted(profile: Ballots, seats: int, method: Method) -> Count:
-    return count_ballots(profile, 1 if method is Method.IRV else seats, method, LOT)
+from bot.domain.counting.count import Ballots, Ranking, SettledBy, gather_ballots
+from bot.domain.counting.methods import Method, compare_pairs, count_schulze
+from tests.domain.counting.profiles import counted, names, profiles, random_ballots
 
 
 @given(profiles(equals=True), st.integers(1, 4), st.sampled_from(Method), st.randoms(use_true_random=False))

@@ -12,23 +12,18 @@ from hypothesis import strategies as st
 
 from bot.domain.counting.count import (
     Ballots,
-    Count,
     Ranking,
     SettledBy,
     TieOver,
     build_ranking,
     gather_ballots,
 )
-from bot.domain.counting.methods import Method, count_ballots
-from tests.domain.counting.profiles import LOT, profiles, reordered
+from bot.domain.counting.methods import Method
+from tests.domain.counting.profiles import LOT, counted, profiles, reordered
 
 SEATS = st.integers(1, 4)
 MOVING = (Method.STV_SCOTTISH, Method.STV, Method.IRV)
 COMPARING = (Method.SCHULZE, Method.APPROVAL, Method.PLURALITY)
-
-
-def counted(profile: Ballots, seats: int, method: Method) -> Count:
-    return count_ballots(profile, 1 if method is Method.IRV else seats, method, LOT)
 
 
 @given(profiles(equals=True), SEATS, st.sampled_from(Method), st.randoms(use_true_random=False))

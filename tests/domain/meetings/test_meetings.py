@@ -11,19 +11,13 @@ from hypothesis import strategies as st
 
 from bot.domain.instants import wall
 from bot.domain.meetings.meetings import Meeting, Move
-from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy, Threshold
 from bot.domain.votes.meetings import ends_too_early, move_with_meeting
-from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
-from tests.domain.counting.profiles import HALF
+from tests.domain.votes.examples import RULE
 
 START = datetime(2026, 10, 20, 12, tzinfo=UTC)
 DAY = timedelta(days=1)
 MEETING = Meeting(1, "Global Meeting 2026-10", START, START + 2 * DAY, "Europe/Rome")
-RULE = Rule(
-    (), (), Kind.MOTION, "plenary", Quorum(QuorumOf.NONE), Threshold(HALF), Secrecy.OPEN, "p",
-    tie_break=False, endorses=False,
-)  # fmt: skip
 INSTANTS = st.timedeltas(-999 * DAY, 999 * DAY).map(lambda shift: START + shift)
 MOVES = st.builds(lambda at: Move(1, MEETING.id, START, at), INSTANTS)
 STATES = st.sampled_from(VoteState)

@@ -14,8 +14,8 @@ from hypothesis import strategies as st
 
 from bot.domain.people.hours import Hours
 from bot.domain.prompts.daytime import choose_send_time, find_latest_decent, find_next_decent, is_decent
+from tests.domain.clocks import offset, transitions
 
-FROM, UNTIL = datetime(2026, 1, 1, tzinfo=UTC), datetime(2027, 12, 31, tzinfo=UTC)
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
 HOURS = (
     Hours(),
@@ -35,23 +35,11 @@ JUMPED_OVER = (Hours(time(2), time(3)), Hours(time(1), time(3)))
 @cache
 def changes() -> tuple[tuple[str, datetime], ...]:
     """(zone, first minute after it) of each clock change in two years, one zone for every set of rules."""
-    kinds: dict[tuple[tuple[datetime, timedelta | None, timedelta | None], ...], str] = {}
+    kinds: dict[tuple[tuple[datetime, timedelta, timedelta], ...], str] = {}
     for zone in sorted(available_timezones()):
-        kinds.setdefault(tuple(_changes_of(ZoneInfo(zone))), zone)
+        instants = sorted({at for year in (2026, 2027) for at in transitions(zone, year)})
+        kinds.setdefault(tuple((at, offset(zone, at - MINUTE), offset(zone, at)) for at in instants), zone)
     return tuple((zone, at) for kind, zone in kinds.items() for at, _, _ in kind)
-
-
-def _changes_of(zone: ZoneInfo) -> Iterator[tuple[datetime, timedelta | None, timedelta | None]]:
-    day = FROM
-    while day < UNTIL:
-        before, after = day.astimezone(zone).utcoffset(), (day + DAY).astimezone(zone).utcoffset()
-        if before != after:
-            low, high = day, day + DAY
-            while high - low > MINUTE:
-                middle = low + (high - low) // 2
-                low, high = (middle, high) if middle.astimezone(zone).utcoffset() == before else (low, middle)
-            yield high.replace(second=0, microsecond=0), before, after
-        day += DAY
 
 
 def around(at: datetime) -> Iterator[datetime]:

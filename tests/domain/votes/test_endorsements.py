@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from fractions import Fraction
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.instants import end_of
-from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
+from bot.domain.profiles import Body, Kind
 from bot.domain.votes.endorsements import (
     Endorsement,
     EndorsementState,
@@ -23,16 +22,13 @@ from bot.domain.votes.endorsements import (
 )
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, Vote, VoteState
+from tests.domain.votes import examples
 
 ZONE = "Europe/Rome"
 NOW = datetime(2027, 6, 1, 12, tzinfo=UTC)
 DAY = timedelta(days=1)
 SUBJECT = Subject(SubjectKind.OUTPUT, "3", 2)
-RULE = Rule(
-    (("en", "Endorse it?"),), (), Kind.MOTION, Body.PLENARY.value, Quorum(QuorumOf.NONE),
-    Threshold(Share(Fraction(1, 2), at_least=False)), Secrecy.OPEN, "endorsement",
-    tie_break=False, endorses=True, subject=str(SUBJECT),
-)  # fmt: skip
+RULE = replace(examples.RULE, endorses=True, subject=str(SUBJECT), certified=False)
 WITHDRAWAL = replace(RULE, withdraws=True)
 
 NONE, SOUGHT, ENDORSED = EndorsementState.NONE, EndorsementState.SOUGHT, EndorsementState.ENDORSED

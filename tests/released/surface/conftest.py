@@ -10,30 +10,26 @@ import pytest
 
 from tests.released.surface import surface
 from tests.released.surface.surface import Tree
-from tests.released.versions import VERSIONS
 
 HERE = Path(__file__).parent
 ZONE_KEYS = ("TZID", "TZNAME", "TZOFFSETFROM", "TZOFFSETTO")
 """Calendars now have their times in UTC. test_old_messages.py checks that the instants are the same."""
 
 
-@pytest.fixture(scope="module", params=VERSIONS)
-def version(request: pytest.FixtureRequest) -> str:
-    return str(request.param)
-
-
 @pytest.fixture(scope="module")
-def released(version: str) -> Tree:
+def released(version: Path) -> Tree:
     """The answers of the released version by subject."""
-    answers = {file.stem: json.loads(file.read_text("utf-8")) for file in (HERE / version).glob("*.json")}
+    answers = {
+        file.stem: json.loads(file.read_text("utf-8")) for file in (HERE / version.name).glob("*.json")
+    }
     for key in ZONE_KEYS:
         answers["exports"]["/calendar/meetings.ics"].pop(key, None)
     return answers
 
 
 @pytest.fixture(scope="module")
-def today(version: str, released: Tree, tmp_path_factory: pytest.TempPathFactory) -> Tree:
+def today(version: Path, released: Tree, tmp_path_factory: pytest.TempPathFactory) -> Tree:
     """The current answers to the same questions."""
     with chdir(HERE):
-        community = f"{version}/communities/logistics.yaml"
-        return surface.answers(released, surface.settled(community, tmp_path_factory.mktemp(version)))
+        community = f"{version.name}/communities/logistics.yaml"
+        return surface.answers(released, surface.settled(community, tmp_path_factory.mktemp(version.name)))

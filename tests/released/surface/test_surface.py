@@ -54,8 +54,8 @@ def lost(before: Any, now: Any, where: str = "") -> Iterator[str]:
         yield f"{where}{before} (today {now})"
 
 
-def test_a_typed_word_means_what_it_meant(version: str, released: Tree, today: Tree) -> None:
-    expect(version, spelt(released["words"]), spelt(today["words"]))
+def test_a_typed_word_means_what_it_meant(version: Path, released: Tree, today: Tree) -> None:
+    expect(version.name, spelt(released["words"]), spelt(today["words"]))
 
 
 def spelt(words: Tree) -> Tree:
@@ -68,11 +68,11 @@ def spelt(words: Tree) -> Tree:
 
 
 @pytest.mark.parametrize("subject", SUBJECTS)
-def test_nothing_that_was_released_is_lost(subject: str, version: str, released: Tree, today: Tree) -> None:
-    expect(version, released[subject], today[subject])
+def test_nothing_that_was_released_is_lost(subject: str, version: Path, released: Tree, today: Tree) -> None:
+    expect(version.name, released[subject], today[subject])
 
 
-def test_a_program_asks_for_nothing_that_it_did_without(version: str, released: Tree, today: Tree) -> None:
+def test_a_program_asks_for_nothing_that_it_did_without(version: Path, released: Tree, today: Tree) -> None:
     needed = [
         f"{program} {name}"
         for program, taken in released["programs"].items()
@@ -80,16 +80,16 @@ def test_a_program_asks_for_nothing_that_it_did_without(version: str, released: 
         if name not in taken and "left out" not in said
     ]
 
-    assert not needed, f"{version} did without"
+    assert not needed, f"{version.name} did without"
 
 
-def test_a_community_means_what_it_meant(version: str) -> None:
+def test_a_community_means_what_it_meant(version: Path) -> None:
     """For the shipped file, and as that version exported it."""
     with chdir(HERE):
-        for exported in Path(version, "communities").glob("*.exported.yaml"):
+        for exported in Path(version.name, "communities").glob("*.exported.yaml"):
             meant = yaml.load(exported.read_text("utf-8"), yaml.BaseLoader)
             for file in (exported.with_name(exported.name.replace(".exported", "")), exported):
-                expect(f"{version}, {file.name}", meant, surface.community(str(file)))
+                expect(f"{version.name}, {file.name}", meant, surface.community(str(file)))
 
 
 @pytest.mark.lab
