@@ -139,7 +139,7 @@ def test_the_key_of_a_quicker_replica_stays(keys_folder: Path, monkeypatch: pyte
 CREATING = """
 import sys, time
 from pathlib import Path
-from adapters.encryption import KeyFolder
+from adapters.encryption.key_folder import KeyFolder
 keys = KeyFolder(Path(sys.argv[1]))
 print("ready", flush=True)
 start = float(sys.stdin.readline())
