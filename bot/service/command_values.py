@@ -86,8 +86,8 @@ def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> 
         raw,
         (ctx.speech.paragraph(*ctx.speech.phrase(too_long.phrase), style=Style.NOTICE),),
     )
-    shown = {field.name for field in form.inputs}
-    return Reply(replace(form, args=tuple(pair for pair in fields.items() if pair[0] not in shown)))
+    asked_for = {field.name for field in form.inputs}
+    return Reply(replace(form, args=tuple(pair for pair in fields.items() if pair[0] not in asked_for)))
 
 
 def _describe_vote(ctx: Context, named: str) -> tuple[Element, ...]:

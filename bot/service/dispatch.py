@@ -1,4 +1,8 @@
-"""Answers requests in three steps: what is meant, an answer from a snapshot, and otherwise a transaction."""
+"""Answers every request: from a button, a form or a typed line, on any platform.
+
+`Dispatcher.__call__` shows the steps, and the methods below it follow in that order. `handling.py` runs the
+command itself.
+"""
 
 from __future__ import annotations
 
@@ -13,9 +17,6 @@ from typing import TypeVar
 from bot.commands.access import Asker, find_actor
 from bot.commands.context import Command, Context
 from bot.commands.registry import Registry
-from bot.domain.refusal import Refusal, phrase
-from bot.domain.spelling import replace_ids
-from bot.people.cards.enquiries import offer_secretariat
 from bot.people.identities import identify_sender
 from bot.phrases import Speech, Speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
@@ -26,9 +27,14 @@ from bot.reading.messages import read_edit, read_overheard
 from bot.reading.reader import read_line
 from bot.requests import LONGEST_LINE, Args, Reply, Request, decode_reply, split_command
 from bot.service.after_vote import AFTER_VOTE
-from bot.service.handling import MustWrite, Unchanged, answer_refusals, run_reading, run_writing
+from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
-from bot.service.refusals import answer_failure, answer_too_long, answer_unsure, refusal_reply
+from bot.service.refusals import (
+    answer_failure,
+    answer_too_long,
+    answer_unknown,
+    answer_unsure,
+)
 from bot.views import Form
 
 STORE_SECONDS = 20.0
@@ -71,18 +77,15 @@ class Dispatcher:
 
     async def __call__(self, request: Request) -> Reply:
         """The answer; raises `Overloaded`, and `NotForUs` if nobody asked. A refusal changes nothing."""
-        if request.command == TYPED and request.args.pressed:
-            word, args = split_command(request.args.source)
-            request = replace(request, command=word, args=args)
+        request = _unpack_typed_line(request)
         line = request.args.line
         try:
-            meant = await self._understand(request)
-            if isinstance(meant, Reply):
-                reply = meant
-            else:
-                command, args = self.registry.choose(meant.command or "home", meant.args)
-                request = meant if args is meant.args else replace(meant, args=args)
-                reply = _adapt_to_typing(await self._answer(request, command), request, line)
+            request = await self._understand(request)
+            request, command = self._choose_command(request)
+            reply = await self._answer(request, command)
+            reply = _adapt_to_typing(reply, request, line)
+        except Unchanged as unchanged:  # the words were not understood
+            reply = unchanged.reply
         except (Overloaded, NotForUs):
             raise
         except CommitUnknown as error:
@@ -96,24 +99,21 @@ class Dispatcher:
             raise NotForUs
         return reply
 
-    # What is meant
+    # Step 1: which command the words mean
 
-    async def _understand(self, request: Request) -> Request | Reply:
-        """The request with the command that its words mean, or a reply that asks what they mean."""
+    async def _understand(self, request: Request) -> Request:
+        """Returns the request with the command that its words mean; raises `Unchanged` to ask instead."""
         if len(request.args.line) > LONGEST_LINE:
-            return answer_too_long(request.args.line, self._guess_speech(request))
+            raise Unchanged(answer_too_long(request.args.line, self._guess_speech(request)))
         if self._is_plain(request):
             return request
         if request.unasked:
             return await self._read(lambda tx: self._overhear(tx, request))
         try:
-            try:
-                return await self._read(lambda tx: self._interpret(tx, request))
-            except NotIntroduced:
-                return await self._write(lambda tx: self._interpret(tx, request))
+            return await self._read_or_introduce(lambda tx: self._interpret(tx, request))
         except Unchanged as unchanged:
             await self._questions.note(request, unchanged.reply)
-            return unchanged.reply
+            raise
 
     def _is_plain(self, request: Request) -> bool:
         """Whether it comes from a button or a form, or is a line that can mean only one thing.
@@ -145,7 +145,7 @@ class Dispatcher:
         ctx.question = self._questions.recall(ctx)
         line = request.args.line or " ".join((request.command, *request.args.tokens))
         try:
-            with answer_refusals(ctx):
+            with catch_refusals(ctx):
                 command, args = (read_edit if request.is_edit else read_line)(line, ctx, self.registry)
             if not is_new or self.registry.resolve(command, args)[0]:
                 return replace(request, command=command, args=args)
@@ -154,7 +154,12 @@ class Dispatcher:
                 raise
         return replace(request, command="home", args=Args())
 
-    # The answer
+    def _choose_command(self, request: Request) -> tuple[Request, Command | None]:
+        """Returns the request with the arguments for its command, and the command if we know it."""
+        command, args = self.registry.choose(request.command or "home", request.args)
+        return request if args is request.args else replace(request, args=args), command
+
+    # Step 2: the answer, from a snapshot if the command only reads, otherwise in a transaction
 
     async def _answer(self, request: Request, command: Command | None) -> Reply:
         try:
@@ -174,17 +179,16 @@ class Dispatcher:
 
         def work(tx: Transaction) -> Reply | MustWrite:
             ctx = self._build_context(tx, request, command)
-            return run_reading(ctx, self.registry.keywords) if command else self._refuse_unknown(ctx)
+            if command is None:
+                return answer_unknown(request, self.registry.find_nearest(request.command), ctx.speech)
+            return run_reading(ctx, self.registry.keywords)
 
         try:
             return await self._read(work)
         except NotIntroduced:
             await self._write(lambda tx: identify_sender(tx, request, self.speeches))
             self.wake()
-        try:
-            return await self._read(work)
-        except NotIntroduced:  # two accounts of one person cannot be merged yet
-            return await self._write(work)
+        return await self._read_or_introduce(work)  # two accounts of one person may not be merged yet
 
     async def _answer_in_transaction(
         self, request: Request, command: Command, prepared: object = None
@@ -199,14 +203,7 @@ class Dispatcher:
         self.wake()
         return reply
 
-    def _refuse_unknown(self, ctx: Context) -> Reply:
-        request, speech = ctx.request, ctx.speech
-        refusal = Refusal("I do not know “{word}”.", word=replace_ids(request.command)[:60])
-        for command in self.registry.find_nearest(request.command):
-            refusal.offer(phrase("{name}", name=speech.name("verb", command.name)), command.name)
-        return refusal_reply(offer_secretariat(refusal.offer("Help", "help"), request.args.line), speech)
-
-    # The store, and who asks
+    # What both steps use
 
     async def _read(self, work: Callable[[Transaction], T]) -> T:
         try:
@@ -214,6 +211,13 @@ class Dispatcher:
                 return await self.store.read(work)
         except TimeoutError as error:
             raise Overloaded("the database took too long") from error
+
+    async def _read_or_introduce(self, work: Callable[[Transaction], T]) -> T:
+        """Runs `work` on a snapshot, or in a transaction if the sender has to be stored first."""
+        try:
+            return await self._read(work)
+        except NotIntroduced:
+            return await self._write(work)
 
     async def _write(self, work: Callable[[Transaction], T], *, batched: bool = False) -> T:
         try:
@@ -236,6 +240,14 @@ class Dispatcher:
     def _guess_speech(self, request: Request) -> Speech:
         """The language to use without asking the store."""
         return self.speeches(request.hints.locale[:2])
+
+
+def _unpack_typed_line(request: Request) -> Request:
+    """Turns the press on a button that stands for a typed line into that line."""
+    if request.command != TYPED or not request.args.pressed:
+        return request
+    word, args = split_command(request.args.source)
+    return replace(request, command=word, args=args)
 
 
 def _find_speaker(tx: Transaction, request: Request) -> KnownPerson:

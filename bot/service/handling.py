@@ -17,7 +17,7 @@ from bot.prompts.previews import ask_before_telling
 from bot.requests import Reply, decode_reply, encode_reply
 from bot.service.command_values import ask_about_unused, fill_values
 from bot.service.last_questions import is_private_message
-from bot.service.refusals import refusal_reply
+from bot.service.refusals import answer_refusal
 
 
 class Unchanged(Exception):
@@ -37,17 +37,17 @@ class MustWrite:
 
 
 @contextmanager
-def answer_refusals(ctx: Context) -> Iterator[None]:
+def catch_refusals(ctx: Context) -> Iterator[None]:
     """Turns a refusal in this block into a reply in the reader's language."""
     try:
         yield
     except Refusal as refusal:
-        raise Unchanged(add_introduction(ctx, refusal_reply(refusal, ctx.speech))) from None
+        raise Unchanged(add_introduction(ctx, answer_refusal(refusal, ctx.speech))) from None
 
 
 def run_reading(ctx: Context, keywords: Mapping[str, str]) -> Reply | MustWrite:
     """Answers a command from a snapshot, unless it has to write."""
-    with answer_refusals(ctx):
+    with catch_refusals(ctx):
         if form := fill_values(ctx, keywords):
             return form
         ctx.authorise_command()
@@ -63,7 +63,7 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
     runs_once = ctx.command.effect is Effect.WRITES and not ctx.request.is_edit
     if runs_once and (answer := ctx.tx.requests.get_answer(key)):
         return decode_reply(answer)
-    with answer_refusals(ctx):
+    with catch_refusals(ctx):
         reply = fill_values(ctx, keywords)
         if reply is None:
             ctx.authorise_command()

@@ -5,7 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bot.domain.refusal import Refusal
+from bot.commands.context import Command
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import replace_ids
+from bot.people.cards.enquiries import offer_secretariat
 from bot.phrases import Speech
 from bot.requests import LONGEST_LINE, Reply, Request
 from bot.views import Actions, Button, Card, Element, Style, Text
@@ -13,7 +16,7 @@ from bot.views import Actions, Button, Card, Element, Style, Text
 LONGEST_TITLE = 90
 
 
-def refusal_reply(refusal: Refusal, speech: Speech) -> Reply:
+def answer_refusal(refusal: Refusal, speech: Speech) -> Reply:
     """The title is the reason, unless it contains something that a title cannot show, such as an instant."""
     cause, more = speech.split_phrase(refusal.phrase)
     title = "".join(span for span in cause if isinstance(span, str))
@@ -31,11 +34,18 @@ def refusal_reply(refusal: Refusal, speech: Speech) -> Reply:
     return Reply(speech.card(title, *body), refused=True, about=refusal.about)
 
 
+def answer_unknown(request: Request, similar: Iterable[Command], speech: Speech) -> Reply:
+    refusal = Refusal("I do not know “{word}”.", word=replace_ids(request.command)[:60])
+    for command in similar:
+        refusal.offer(phrase("{name}", name=speech.name("verb", command.name)), command.name)
+    return answer_refusal(offer_secretariat(refusal.offer("Help", "help"), request.args.line), speech)
+
+
 def answer_too_long(line: str, speech: Speech) -> Reply:
     refusal = Refusal(
         "Too long: {length} characters of {limit}. Make it shorter.", length=len(line), limit=LONGEST_LINE
     )
-    return refusal_reply(refusal, speech)
+    return answer_refusal(refusal, speech)
 
 
 def answer_unsure(request: Request, speech: Speech) -> Reply:
