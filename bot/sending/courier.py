@@ -32,7 +32,7 @@ class Claims(Protocol):
     async def release(self) -> None:
         """Called when the sender stops."""
 
-    def wait(self, connection: Connection) -> float:
+    def find_wait(self, connection: Connection) -> float:
         """Seconds until the connection's budget allows a message."""
 
 
@@ -72,7 +72,7 @@ class Courier:
         try:
             # Other prompts for the same reader come along, so that more than `room` may be under way.
             jobs = await self._claims.claim(self._connection, room) if room > 0 else ()
-        except Exception as error:  # noqa: BLE001 - whatever it is, it is looked again
+        except Exception as error:  # noqa: BLE001 - the courier looks again in a moment
             log_failure(log, "claiming failed", error, connection=":".join(self._connection))
             return False
         self._under_way |= {asyncio.create_task(self._run_job(job)) for job in jobs}
@@ -81,7 +81,7 @@ class Courier:
     async def _pause(self) -> None:
         """Waits for a finished task, a wake-up or a short timeout."""
         woken = asyncio.create_task(self._woken.wait())
-        pause = min(self._claims.wait(self._connection) or LOOKS_EVERY, LOOKS_EVERY)
+        pause = min(self._claims.find_wait(self._connection) or LOOKS_EVERY, LOOKS_EVERY)
         await asyncio.wait({woken, *self._under_way}, timeout=pause, return_when=asyncio.FIRST_COMPLETED)
         woken.cancel()
         self._woken.clear()
@@ -89,7 +89,7 @@ class Courier:
     async def _run_job(self, job: Job) -> None:
         try:
             await job()
-        except Exception as error:  # noqa: BLE001 - whatever it is, it is sent again once its lease ends
+        except Exception as error:  # noqa: BLE001 - the message is sent again when its lease ends
             log_failure(log, "delivering failed", error, connection=":".join(self._connection))
 
 

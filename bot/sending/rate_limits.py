@@ -60,15 +60,14 @@ class Budgets:
         The first message in a conversation is let through anyway: it does no harm, and a reader may be
         waiting.
         """
-        tenant = _build_tenant_key(connection)
-        self._empty_at[tenant] = now - idle
-        for key in [key for key in self._buckets if key[:2] == tenant]:
+        self._empty_at[connection] = now - idle
+        for key in [key for key in self._buckets if key[:2] == connection]:
             del self._buckets[key]
 
     def count_free(self, connection: Connection, now: float, call: Call = "post") -> tuple[int, float]:
         """How many calls of this kind the tenant allows now, and the seconds until there is one."""
-        bucket = self._find_bucket((*_build_tenant_key(connection), call), _find_rates(connection, call)[0])
-        wait = max(self._wait(connection, call, now), bucket.find_wait(now))
+        bucket = self._find_bucket((*connection, call), _find_rates(connection, call)[0])
+        wait = max(self._find_pause(connection, call, now), bucket.find_wait(now))
         return (0 if wait else int(bucket.count_tokens(now))), wait
 
     def take(self, address: Address, now: float, call: Call = "post", *, awaited: bool = False) -> float:
@@ -76,13 +75,13 @@ class Budgets:
 
         An `awaited` message does not wait for its conversation, which then has a longer pause afterwards.
         """
-        tenant = _build_tenant_key(address.connection)
+        tenant = address.connection
         place = address.conversation.id or (address.person.user if address.person else "")
-        whole, each = _find_rates(address.connection, call)
-        buckets = [self._find_bucket((*tenant, call), whole)]
-        wait = max(self._wait(address.connection, call, now), buckets[0].find_wait(now))
-        if each:
-            buckets.append(self._find_bucket((*tenant, "", place), each, tokens=1))
+        tenant_rate, conversation_rate = _find_rates(tenant, call)
+        buckets = [self._find_bucket((*tenant, call), tenant_rate)]
+        wait = max(self._find_pause(tenant, call, now), buckets[0].find_wait(now))
+        if conversation_rate:
+            buckets.append(self._find_bucket((*tenant, "", place), conversation_rate, tokens=1))
             if not awaited:
                 wait = max(wait, buckets[1].find_wait(now, 1 + (KEPT_FOR_POSTS if call == "edit" else 0)))
         if not wait:
@@ -92,24 +91,20 @@ class Budgets:
 
     def pause(self, connection: Connection, seconds: float, now: float, call: Call | None = None) -> None:
         """Waits because the platform asked for it, with this kind of call or with all."""
-        paused = (*_build_tenant_key(connection), *((call,) if call else ()))
+        paused = (*connection, *((call,) if call else ()))
         self._paused[paused] = max(self._paused.get(paused, 0.0), now + seconds)
 
-    def _wait(self, connection: Connection, call: Call, now: float) -> float:
+    def _find_pause(self, connection: Connection, call: Call, now: float) -> float:
         """Seconds until the platform accepts this kind of call again."""
-        tenant = _build_tenant_key(connection)
-        return max(*(self._paused.get(paused, 0.0) - now for paused in (tenant, (*tenant, call))), 0.0)
+        return max(
+            *(self._paused.get(paused, 0.0) - now for paused in (connection, (*connection, call))), 0.0
+        )
 
     def _find_bucket(self, key: tuple[str, ...], rate: Rate, tokens: int = 0) -> Bucket:
         """A new bucket had `tokens` when its connection was last used by another sender."""
         since = self._empty_at.get(key[:2], float("-inf"))
         bucket = self._buckets[key] = self._buckets.get(key) or Bucket(rate, tokens, since)
         return bucket
-
-
-def _build_tenant_key(connection: Connection) -> tuple[str, str]:
-    platform, key = connection
-    return platform.value, key
 
 
 def _find_rates(connection: Connection, call: Call) -> tuple[Rate, Rate | None]:

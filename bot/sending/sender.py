@@ -87,13 +87,13 @@ class Sender:
         messenger = self.messengers.get(parcel.address.connection)
         if messenger is None:
             await self._postpone(parcel, LONGEST_RETRY.total_seconds())
-        elif wait := self._wait(parcel):
+        elif wait := self._take_budget(parcel):
             await self._postpone(parcel, wait)
         else:
             await self._send(messenger, parcel, claimed)
 
-    def _wait(self, parcel: Parcel) -> float:
-        """Seconds until the budget allows it. If that is now, the call is counted."""
+    def _take_budget(self, parcel: Parcel) -> float:
+        """Counts the call and returns 0, or returns the seconds until the budget allows it."""
         call: Call = "edit" if parcel.reference else "post"
         return self.budgets.take(parcel.address, self.monotonic(), call, awaited=parcel.awaited)
 
@@ -116,14 +116,12 @@ class Sender:
             await self._handle_barred(parcel, barred)
         except (ports.Gone, ports.Spoilt) as refused:
             await self._park(parcel, refused)
+        except ports.Uncertain as uncertain:
+            log.warning("no clear answer; tried again later", extra={"reason": str(uncertain)[:200]})
+            await self._handle_failure(parcel, str(uncertain))
         except Exception as error:
-            if isinstance(error, ports.Uncertain):
-                log.warning("no clear answer; tried again later", extra={"reason": str(error)[:200]})
-            else:
-                log.exception("sending failed")
-            await self._handle_failure(
-                parcel, str(error) if isinstance(error, ports.Uncertain) else type(error).__name__
-            )
+            log.exception("sending failed")
+            await self._handle_failure(parcel, type(error).__name__)
         else:
             self._reached[parcel.address.connection] = self.monotonic()
             self._barred.pop(_find_reader_key(parcel), None)
@@ -133,20 +131,20 @@ class Sender:
         """Edits or posts a message. If an earlier attempt may have worked, it looks for its message."""
         address, card, mark = parcel.address, parcel.card, parcel.mark
         if parcel.reference:
-            await self._in_time(until, lambda: messenger.edit(address, parcel.reference, card))
+            await self._call_in_time(until, lambda: messenger.edit(address, parcel.reference, card))
             return parcel.reference
         message_id: str | None = ""
         if parcel.attempts > 1:
-            message_id = await self._in_time(until, lambda: messenger.find(address, mark))
+            message_id = await self._call_in_time(until, lambda: messenger.find(address, mark))
         if message_id:
             if parcel.live:
-                await self._in_time(until, lambda: messenger.edit(address, message_id, card))
+                await self._call_in_time(until, lambda: messenger.edit(address, message_id, card))
             return message_id
-        return await self._in_time(
+        return await self._call_in_time(
             until, lambda: messenger.post(address, card, mark, repeat=message_id is None)
         )
 
-    async def _in_time(self, until: float, call: Callable[[], Awaitable[T]]) -> T:
+    async def _call_in_time(self, until: float, call: Callable[[], Awaitable[T]]) -> T:
         """Makes a call only if the lease is certain to last until its end."""
         if self.monotonic() > until:
             raise Late
@@ -211,7 +209,7 @@ class Sender:
     async def _handle_failure(self, parcel: Parcel, reason: str) -> None:
         """Tries again at longer intervals, with a random part so that not all messages return at once."""
         wait = min(RETRY * 2 ** min(parcel.attempts - 1, 10), LONGEST_RETRY)
-        wait *= random.uniform(0.75, 1.25)  # noqa: S311 - only to part them
+        wait *= random.uniform(0.75, 1.25)  # noqa: S311 - no secret depends on it
 
         def note(tx: ports.Transaction) -> None:
             tx.senders.mark_failed(parcel.address.connection, reason)

@@ -51,7 +51,7 @@ class Deliverer:
     store: Store
     patient: PatientStore
     sender: Sender
-    preparing: MessageBuilder
+    builder: MessageBuilder
     name: str = field(default_factory=lambda: uuid4().hex)
     """identifies this sender among the replicas"""
     _edits_under_way: dict[Connection, set[int]] = field(default_factory=lambda: defaultdict(set))
@@ -114,7 +114,7 @@ class Deliverer:
             tx.senders.mark_taken(connection, self.name)
         return Claimed(slots, messages, turn.idle)
 
-    def wait(self, connection: Connection) -> float:
+    def find_wait(self, connection: Connection) -> float:
         """Seconds until the connection's budget allows another message, if one has to wait now."""
         now = self.sender.monotonic()
         waits = [self.sender.budgets.count_free(connection, now, call)[1] for call in ("post", "edit")]
@@ -146,18 +146,18 @@ class Deliverer:
 
     def _find_routes(self, tx: Transaction) -> Sequence[Route]:
         return [
-            (number, self.preparing.find_connection(tx, prompt), find_urgency(prompt))
+            (number, self.builder.find_connection(tx, prompt), find_urgency(prompt))
             for number, prompt in tx.deliveries.list_unrouted(ROUTED)
         ]
 
     async def _send_notice(self, slot: Slot, claimed: float) -> None:
         """Posts a notice, or edits it to show the current state."""
         try:
-            parcel = await self.patient.read(lambda tx: self.preparing.notice(tx, slot))
+            parcel = await self.patient.read(lambda tx: self.builder.build_notice(tx, slot))
         except TooLate:
             await self.patient.run(lambda tx: tx.slots.discard(slot))
-        except Refusal as nothing:
-            reason = nothing.phrase.message
+        except Refusal as refusal:
+            reason = refusal.phrase.message
             await self.patient.run(lambda tx: tx.slots.park(slot, reason))
         else:
             if parcel:
@@ -168,17 +168,15 @@ class Deliverer:
     async def _send_message(
         self, message: Sequence[Delivery], connection: Connection, claimed: float
     ) -> None:
-        """Sends one reader everything that is still to be asked. It is put together on a snapshot, because
-        that takes time.
-        """
+        """Sends one reader their open prompts. The message is built on a snapshot, because that is slow."""
         if message[0].prompt.kind in WITH_SECRET:
-            made = await self.patient.run(lambda tx: self.preparing.build_letter(tx, message))
+            prepared = await self.patient.run(lambda tx: self.builder.build_code_mail(tx, message))
         else:
-            made = await self.patient.read(lambda tx: self.preparing.build_message(tx, message, connection))
-        if made.notes:
-            await self.patient.run(lambda tx: [note(tx) for note in made.notes])
-        if made.parcel:
-            await self.sender.send(made.parcel, claimed)
+            prepared = await self.patient.read(lambda tx: self.builder.build_message(tx, message, connection))
+        if prepared.writes:
+            await self.patient.run(lambda tx: [write(tx) for write in prepared.writes])
+        if prepared.parcel:
+            await self.sender.send(prepared.parcel, claimed)
 
 
 def _track_until_done(under_way: set[int], numbers: Collection[int], job: Job) -> Job:
@@ -195,8 +193,8 @@ def _track_until_done(under_way: set[int], numbers: Collection[int], job: Job) -
 
 
 def _write_routes(tx: Transaction, routes: Sequence[Route]) -> None:
-    for number, connection, urgent in routes:
-        tx.deliveries.route(number, connection, urgent)
+    for number, connection, urgency in routes:
+        tx.deliveries.route(number, connection, urgency)
 
 
 def _is_waiting(tx: Transaction, connection: Connection) -> bool:

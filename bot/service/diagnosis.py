@@ -25,7 +25,7 @@ LATE = timedelta(minutes=15)
 """When everything works, nothing waits for so long."""
 RECENT = timedelta(days=7)
 """How long to report a failure that cannot be repeated."""
-EVERY = 1000
+MOST_VOTES = 1000
 
 
 @dataclass(frozen=True, slots=True)
@@ -173,7 +173,7 @@ def _find_copies(tx: Transaction) -> Iterator[Problem]:
 
 
 def _find_suspended_votes(tx: Transaction) -> Iterator[Problem]:
-    for vote in tx.votes.list_in_state(states=(VoteState.SUSPENDED,), limit=EVERY):
+    for vote in tx.votes.list_in_state(states=(VoteState.SUSPENDED,), limit=MOST_VOTES):
         yield Problem(
             "suspended",
             Key.VOTE.of(vote.id),
@@ -215,7 +215,7 @@ def _find_outdated_mandates(tx: Transaction) -> Iterator[Problem]:
 
 def _find_lost_keys(tx: Transaction, seals: Seals) -> Iterator[Problem]:
     held = seals.list_votes()
-    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=EVERY):
+    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=MOST_VOTES):
         if vote.rule.secrecy is Secrecy.SEALED and vote.id not in held:
             yield Problem(
                 "key-lost",

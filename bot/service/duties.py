@@ -37,6 +37,20 @@ CHUNK = 500
 """Prompts to store in one transaction. A meeting has ten thousand, and ballots must not wait for all."""
 
 
+STEPS: Steps = {
+    **ELECTION_TIMERS,
+    **GROUP_TIMERS,
+    **MEETING_TIMERS,
+    **PEOPLE_TIMERS,
+    **VOTE_TIMERS,
+    # `Duties.plan` does the work once nothing else is due. This tries again if it could not finish.
+    TimerKind.PROMPTS: lambda due: due.tx.timers.set(
+        TimerKind.PROMPTS, TimerKind.PROMPTS, 0, due.tx.now + RETRY
+    ),
+}
+"""What each kind of timer does."""
+
+
 @dataclass(slots=True)
 class Duties:
     """Does everything that nobody asks for. All state is in the database."""
@@ -57,8 +71,8 @@ class Duties:
 
     def __post_init__(self) -> None:
         self.patient = PatientStore(self.store)
-        preparing = MessageBuilder(self.speeches, self.url, self.sender.messengers)
-        self.deliverer = Deliverer(self.store, self.patient, self.sender, preparing)
+        builder = MessageBuilder(self.speeches, self.url, self.sender.messengers)
+        self.deliverer = Deliverer(self.store, self.patient, self.sender, builder)
         self.couriers = Couriers(self.deliverer, self.sender.messengers)
 
     async def tick(self) -> None:
@@ -74,7 +88,7 @@ class Duties:
         for duty in (self.fire, self.destroy_keys, self.sequence, self.deliverer.route, *calling):
             try:
                 await duty()
-            except Exception as error:  # noqa: BLE001 - whatever it is, the others go on
+            except Exception as error:  # noqa: BLE001 - the other duties go on
                 log_failure(log, "duty failed", error, duty=duty.__name__)
         self.couriers.wake()
 
@@ -110,18 +124,11 @@ class Duties:
         self._notice_clock(tx)
         for timer in tx.timers.claim_due(1):
             tried.append(timer)
+            due = DueTimer(
+                tx, timer.subject_id, timer.due_at, self.seals, AFTER_VOTE, self.speeches, self.occurrences
+            )
             try:
-                STEPS[timer.kind](
-                    DueTimer(
-                        tx,
-                        timer.subject_id,
-                        timer.due_at,
-                        self.seals,
-                        AFTER_VOTE,
-                        self.speeches,
-                        self.occurrences,
-                    )
-                )
+                STEPS[timer.kind](due)
             except Refusal as refusal:
                 reason = refusal.phrase.message
                 log.warning("timer refused", extra={"timer": timer.key, "reason": reason})
@@ -160,19 +167,6 @@ class Duties:
         """Numbers new entries of the record and marks the messages that have to be edited."""
         if await self.store.run(_number_record):
             self.changed()
-
-
-STEPS: Steps = {
-    **ELECTION_TIMERS,
-    **GROUP_TIMERS,
-    **MEETING_TIMERS,
-    **PEOPLE_TIMERS,
-    **VOTE_TIMERS,
-    # `Duties.plan` does the work once nothing else is due. This tries again if it could not finish.
-    TimerKind.PROMPTS: lambda due: due.tx.timers.set(
-        TimerKind.PROMPTS, TimerKind.PROMPTS, 0, due.tx.now + RETRY
-    ),
-}
 
 
 def _list_finished(tx: Transaction, vote_ids: Iterable[int]) -> list[int]:

@@ -1,4 +1,4 @@
-"""Erases people who are due, in short steps, so that ballots and closing votes do not have to wait."""
+"""Erases people member_id are due, in short steps, so that ballots and closing votes do not have to wait."""
 
 from __future__ import annotations
 
@@ -19,22 +19,22 @@ from bot.requests import Reply, encode_reply
 from bot.service.live_cards import render_notice
 from bot.views import Card
 
-Shown = str | Message
+SentMessage = str | Message
 """The key of a notice in channels, or a private message."""
 
 
 def find_messages_naming(
-    tx: Transaction, among: Iterable[Shown], member_id: int, words: Speeches, url: str
-) -> list[Shown]:
+    tx: Transaction, among: Iterable[SentMessage], member_id: int, speeches: Speeches, url: str
+) -> list[SentMessage]:
     """The messages in which other people read a member's name."""
     name = tx.people.member(member_id).name
     return [
         message
         for message in among
         if (
-            _is_in_notice(tx, message, name, words, url)
+            _is_in_notice(tx, message, name, speeches, url)
             if isinstance(message, str)
-            else message.reader_id != member_id and _is_in_message(tx, message, name, words, url)
+            else message.reader_id != member_id and _is_in_message(tx, message, name, speeches, url)
         )
     ]
 
@@ -61,9 +61,9 @@ def _is_in_card(card: Card, name: str) -> bool:
     return json.dumps(name, ensure_ascii=False)[1:-1] in encode_reply(Reply(card))
 
 
-def renew_messages(tx: Transaction, shown: Iterable[Shown]) -> None:
-    """Has messages rewritten, after everything that is more urgent."""
-    for message in shown:
+def _renew_messages(tx: Transaction, naming: Iterable[SentMessage]) -> None:
+    """Queues edits of these messages, behind everything that is more urgent."""
+    for message in naming:
         if isinstance(message, str):
             tx.slots.touch(message, urgency=2)
         else:
@@ -74,32 +74,34 @@ AT_ONCE = 100
 """How many messages to search in one snapshot."""
 
 
-async def erase_due_people(store: Store, words: Speeches, url: str) -> None:
-    """First their name goes from texts of others, because afterwards nobody knows it."""
-    for who in await store.read(erasure.list_due):
-        if await store.run(partial(erasure.spare_if_needed, member_id=who)):
+async def erase_due_people(store: Store, speeches: Speeches, url: str) -> None:
+    """Removes each name from other people's texts first, because nobody knows it after the erasure."""
+    for member_id in await store.read(erasure.list_due):
+        if await store.run(partial(erasure.spare_if_needed, member_id=member_id)):
             continue
         messages = await store.read(_list_messages)
-        shown: list[Shown] = []
+        naming: list[SentMessage] = []
         for start in range(0, len(messages), AT_ONCE):
-            some = messages[start : start + AT_ONCE]
-            shown += await store.read(
-                partial(find_messages_naming, among=some, member_id=who, words=words, url=url)
+            batch = messages[start : start + AT_ONCE]
+            naming += await store.read(
+                partial(find_messages_naming, among=batch, member_id=member_id, speeches=speeches, url=url)
             )
         before: Sequence[Mention] = ()
-        while mentions := await store.read(partial(erasure.list_mentions, member_id=who)):
+        while mentions := await store.read(partial(erasure.list_mentions, member_id=member_id)):
             if mentions == before:
                 break
             before = mentions
-            await store.run(partial(erasure.remove_name, member_id=who, mentions=mentions, speeches=words))
-        await store.run(partial(_forget_member, who=who, shown=shown, words=words))
+            await store.run(
+                partial(erasure.remove_name, member_id=member_id, mentions=mentions, speeches=speeches)
+            )
+        await store.run(partial(_erase_member, member_id=member_id, naming=naming, speeches=speeches))
 
 
-def _list_messages(tx: Transaction) -> list[Shown]:
+def _list_messages(tx: Transaction) -> list[SentMessage]:
     """The messages in channels, and the private ones that are still kept."""
     return [*tx.slots.list_keys(), *tx.messages.list_since(tx.now - tx.community.keep[Kept.MESSAGES])]
 
 
-def _forget_member(tx: Transaction, who: int, shown: Sequence[Shown], words: Speeches) -> None:
-    erasure.erase_member(tx, who, words)
-    renew_messages(tx, shown)
+def _erase_member(tx: Transaction, member_id: int, naming: Sequence[SentMessage], speeches: Speeches) -> None:
+    erasure.erase_member(tx, member_id, speeches)
+    _renew_messages(tx, naming)

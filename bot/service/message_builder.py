@@ -36,7 +36,7 @@ BETWEEN_EDITS = timedelta(seconds=1)
 LATEST_HOUR = 1_000_000
 """since 1970: the year 2084"""
 
-Note = Callable[[Transaction], None]
+Write = Callable[[Transaction], None]
 """Something to store, in a transaction that writes."""
 
 
@@ -47,7 +47,7 @@ class TooLate(Exception):
 @dataclass(frozen=True, slots=True)
 class PreparedMessage:
     parcel: Parcel | None = None
-    notes: Sequence[Note] = ()
+    writes: Sequence[Write] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,7 @@ class MessageBuilder:
             connection = address.connection if address else None
         return connection if connection and connection in self.connections else next(iter(self.connections))
 
-    def notice(self, tx: Transaction, slot: Slot) -> Parcel | None:
+    def build_notice(self, tx: Transaction, slot: Slot) -> Parcel | None:
         """None until the message that it answers is posted. Raises Refusal if there is nothing to show."""
         if not slot.reference and is_too_late(tx, slot.key):
             raise TooLate
@@ -93,39 +93,37 @@ class MessageBuilder:
     def build_message(
         self, tx: Transaction, claimed: Sequence[Delivery], connection: Connection
     ) -> PreparedMessage:
-        """What to ask now, and where. Prompts for later are postponed, and those without a question are
-        settled.
-        """
+        """Builds a private message. Prompts for later are postponed, and answered ones are settled."""
         try:
             member = _find_reader(tx, claimed[0].prompt)
         except LookupError:  # merged with another member since the claim; the row now names that one
-            return PreparedMessage(notes=(_give_back(claimed),))
+            return PreparedMessage(writes=(_give_back(claimed),))
         if member is None:
-            return PreparedMessage(notes=(_skip(claimed, "nobody to ask"),))
+            return PreparedMessage(writes=(_skip(claimed, "nobody to ask"),))
         if claimed[0].prompt.kind == REWRITTEN.name:
             return self._build_edit(tx, claimed, member, connection)
-        asking, notes = self._sort_questions(tx, claimed, member)
+        asking, writes = self._sort_questions(tx, claimed, member)
         if not asking:
-            return PreparedMessage(notes=notes)
+            return PreparedMessage(writes=writes)
         sent = [delivery for delivery, _ in asking]
         tried = connection if any(delivery.attempts > 1 for delivery in sent) else None
         address = find_private_address(tx, member, mails=self._mails, first=tried)
         if address is None:
-            return PreparedMessage(notes=(*notes, _park(sent, "no account to reach")))
+            return PreparedMessage(writes=(*writes, _park(sent, "no account to reach")))
         if address.connection != connection and address.connection in self.connections:
-            # They have written from another account since the prompt became due.
-            return PreparedMessage(notes=(*notes, _reroute(sent, address.connection), _give_back(sent)))
+            # They have mail from another account since the prompt became due.
+            return PreparedMessage(writes=(*writes, _reroute(sent, address.connection), _give_back(sent)))
         if tried is None and (rest := sent[reminder_cards.MOST_PARTS :]):
             asking, sent = asking[: reminder_cards.MOST_PARTS], sent[: reminder_cards.MOST_PARTS]
-            notes = (*notes, _give_back(rest))
-        speech, cards = self.speeches(member.language), [(prompt.prompt, card) for prompt, card in asking]
+            writes = (*writes, _give_back(rest))
+        speech, cards = self.speeches(member.language), [(delivery.prompt, card) for delivery, card in asking]
         if address.connection == BY_MAIL:
             cards = [
                 (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech)) for prompt, card in cards
             ]
             address = self._add_envelope(tx, address, sent, member)
         return PreparedMessage(
-            _build_parcel(sent, address, kinds.join_cards(cards, speech), member.id), notes
+            _build_parcel(sent, address, kinds.join_cards(cards, speech), member.id), writes
         )
 
     def _add_envelope(
@@ -136,19 +134,19 @@ class MessageBuilder:
 
     def _sort_questions(
         self, tx: Transaction, claimed: Sequence[Delivery], member: Member
-    ) -> tuple[list[tuple[Delivery, Card]], tuple[Note, ...]]:
+    ) -> tuple[list[tuple[Delivery, Card]], tuple[Write, ...]]:
         """The questions that are still open and may be sent now, and what to store about the others."""
         asking: list[tuple[Delivery, Card]] = []
-        notes: list[Note] = []
+        writes: list[Write] = []
         for delivery in claimed:
             card = kinds.render_prompt(tx, delivery.prompt, member, self.speeches(member.language), self.url)
             if card is None or (member.wants_fewer and kinds.KINDS[delivery.prompt.kind].optional):
-                notes.append(_settle(delivery, tx.now))
+                writes.append(_settle(delivery, tx.now))
             elif at := _find_later_time(delivery, member, tx.now):
-                notes.append(_put_off(delivery, at))
+                writes.append(_put_off(delivery, at))
             else:
                 asking.append((delivery, card))
-        return asking, tuple(notes)
+        return asking, tuple(writes)
 
     def _build_edit(
         self, tx: Transaction, claimed: Sequence[Delivery], member: Member, connection: Connection
@@ -156,32 +154,32 @@ class MessageBuilder:
         """Edits an earlier message in its place."""
         message = tx.messages.get(claimed[0].prompt.subject_id, member.id)
         if message is None:
-            return PreparedMessage(notes=(_skip(claimed, "the message is not kept any more"),))
+            return PreparedMessage(writes=(_skip(claimed, "the message is not kept any more"),))
         if message.connection != connection and message.connection in self.connections:
-            return PreparedMessage(notes=(_reroute(claimed, message.connection), _give_back(claimed)))
+            return PreparedMessage(writes=(_reroute(claimed, message.connection), _give_back(claimed)))
         address = find_private_address(tx, member, first=message.connection)
         if address is None or address.connection != message.connection:
-            return PreparedMessage(notes=(_skip(claimed, "its reader is not there any more"),))
-        card = rewrite_message(tx, message, member, self.speeches(member.language), self.url)
+            return PreparedMessage(writes=(_skip(claimed, "its reader is not there any more"),))
+        card = _rewrite_message(tx, message, member, self.speeches(member.language), self.url)
         parcel = _build_parcel(claimed, address, card, member.id)
         missing = _skip(claimed, "the message was deleted")
         return PreparedMessage(replace(parcel, reference=message.reference, missing=missing))
 
-    def build_letter(self, tx: Transaction, message: Sequence[Delivery]) -> PreparedMessage:
-        """A letter with a new code. It goes to the address that it proves, not to an account."""
+    def build_code_mail(self, tx: Transaction, message: Sequence[Delivery]) -> PreparedMessage:
+        """A mail with a new code. It goes to the address that it proves, not to an account."""
         (delivery,) = message
         try:
             member = _find_reader(tx, delivery.prompt)
         except LookupError:
-            return PreparedMessage(notes=(_give_back(message),))
-        written = None
+            return PreparedMessage(writes=(_give_back(message),))
+        mail = None
         if member and self._mails:
-            written = code_mails.write_code_mail(
+            mail = code_mails.write_code_mail(
                 tx, delivery.prompt, member, self.speeches(member.language), self.url
             )
-        if member is None or written is None:
-            return PreparedMessage(notes=(_skip(message, "nothing left to ask"),))
-        to, card = written
+        if member is None or mail is None:
+            return PreparedMessage(writes=(_skip(message, "nothing left to ask"),))
+        to, card = mail
         address = self._add_envelope(tx, build_mail_address(to, member), message, member)
         return PreparedMessage(_build_parcel(message, address, card, member.id))
 
@@ -208,7 +206,7 @@ def _find_reader(tx: Transaction, prompt: Prompt) -> Member | None:
     return None if prompt.member_id is None else tx.people.member(prompt.member_id)
 
 
-def _settle(delivery: Delivery, now: datetime) -> Note:
+def _settle(delivery: Delivery, now: datetime) -> Write:
     """Settles a delivery without a question. One that is not due yet came along early and is postponed."""
     due = delivery.prompt.due_at
     return _put_off(delivery, due) if due > now else _skip([delivery], "nothing left to ask")
@@ -222,39 +220,39 @@ def _find_later_time(delivery: Delivery, member: Member, now: datetime) -> datet
     return at if at > now else None
 
 
-def _put_off(delivery: Delivery, at: datetime) -> Note:
+def _put_off(delivery: Delivery, at: datetime) -> Write:
     return lambda tx: tx.deliveries.postpone(delivery, at)
 
 
-def _each(message: Sequence[Delivery], do: Callable[[Transaction, Delivery], None]) -> Note:
-    def note(tx: Transaction) -> None:
+def _write_each(message: Sequence[Delivery], do: Callable[[Transaction, Delivery], None]) -> Write:
+    def write(tx: Transaction) -> None:
         for delivery in message:
             do(tx, delivery)
 
-    return note
+    return write
 
 
-def _give_back(message: Sequence[Delivery]) -> Note:
-    return _each(message, lambda tx, delivery: tx.deliveries.retry(delivery, tx.now, tried=False))
+def _give_back(message: Sequence[Delivery]) -> Write:
+    return _write_each(message, lambda tx, delivery: tx.deliveries.retry(delivery, tx.now, tried=False))
 
 
-def _reroute(message: Sequence[Delivery], connection: Connection) -> Note:
-    return _each(
+def _reroute(message: Sequence[Delivery], connection: Connection) -> Write:
+    return _write_each(
         message,
         lambda tx, delivery: tx.deliveries.route(delivery.id, connection, find_urgency(delivery.prompt)),
     )
 
 
-def _park(message: Sequence[Delivery], reason: str) -> Note:
-    return _each(message, lambda tx, delivery: tx.deliveries.park(delivery, reason))
+def _park(message: Sequence[Delivery], reason: str) -> Write:
+    return _write_each(message, lambda tx, delivery: tx.deliveries.park(delivery, reason))
 
 
-def _skip(message: Sequence[Delivery], reason: str) -> Note:
-    return _each(message, lambda tx, delivery: tx.deliveries.skip(delivery, reason))
+def _skip(message: Sequence[Delivery], reason: str) -> Write:
+    return _write_each(message, lambda tx, delivery: tx.deliveries.skip(delivery, reason))
 
 
 def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member_id: int) -> Parcel:
-    def note_delivery(tx: Transaction, reference: str) -> None:
+    def mark_sent(tx: Transaction, reference: str) -> None:
         for delivery in sent:
             tx.deliveries.mark_sent(delivery, member_id, reference, address.connection)
             if delivery.prompt.kind in REQUESTS:
@@ -279,10 +277,10 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
     attempts = max(delivery.attempts for delivery in sent)
     awaited = any(delivery.prompt.kind in kinds.AWAITED for delivery in sent)
     mark = join_key("delivery", sent[0].message)
-    return Parcel(address, card, mark, attempts, note_delivery, again, park, awaited=awaited)
+    return Parcel(address, card, mark, attempts, mark_sent, again, park, awaited=awaited)
 
 
-def rewrite_message(tx: Transaction, message: Message, reader: Member, speech: Speech, url: str) -> Card:
+def _rewrite_message(tx: Transaction, message: Message, reader: Member, speech: Speech, url: str) -> Card:
     """A private message with its current text. If nothing is left to say, it shows only the topic."""
     current: list[tuple[Prompt, Card]] = []
     answered: list[Card] = []

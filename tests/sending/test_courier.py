@@ -51,7 +51,7 @@ class Queue:
             raise ValueError
         self.done.append(name)
 
-    def wait(self, connection: Connection) -> float:
+    def find_wait(self, connection: Connection) -> float:
         return 0.0
 
     async def begin(self) -> None:
