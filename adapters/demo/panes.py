@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from adapters.demo.cast import CAST, CHANNELS
 from adapters.demo.chats import FORM, MOST_MESSAGES, Chat, Chats, Message, Payload
 from adapters.demo.tour import Task
-from adapters.slack.acts import parse_button
+from adapters.slack.button_data import parse_button
 from adapters.web.visits import own_path
 from bot.views import Button
 

@@ -14,7 +14,7 @@ from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
 from adapters.slack import SlackClient, SlackConnection
 from adapters.slack.api import make_client
-from adapters.slack.gate import Gate, Payload, Teams
+from adapters.slack.gate import Gate, Payload, SlackConnections
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
 from adapters.slack.messenger import SlackMessenger
@@ -56,7 +56,9 @@ class SlackApp:
         self._listeners = Listeners(self.handlers, limits)
         self.asgi = Gate((), now, self.route)
         if client:
-            self.asgi.teams(client.signing_secret)  # its signature is valid before anybody has installed it
+            self.asgi.get_connections(
+                client.signing_secret
+            )  # its signature is valid before anybody has installed it
         self._workspaces: dict[str, Workspace] = {}
         self.messengers = {connection.team: self.connect(connection) for connection in connections}
         self.installer: Installer | None = None
@@ -73,14 +75,16 @@ class SlackApp:
         """Serves another workspace, or a known one with a new token."""
         workspace = Workspace(connection, self.session, self._speeches, self._clock)
         self._workspaces[connection.team] = workspace
-        self.asgi.teams(connection.signing_secret)[connection.team] = connection
+        self.asgi.get_connections(connection.signing_secret)[connection.team] = connection
         return workspace.messenger
 
     async def warm(self) -> None:
         """Opens the sockets of Socket Mode, which need not delay the start."""
         for app_token, api_url, signing_secret in self._socket_apps:
             client = make_client(self.session, api_url)
-            self._sockets.append(SocketMode(app_token, client, self.asgi.teams(signing_secret), self.route))
+            self._sockets.append(
+                SocketMode(app_token, client, self.asgi.get_connections(signing_secret), self.route)
+            )
 
     async def close(self) -> None:
         """Closes the sockets and finishes current work."""
@@ -88,7 +92,7 @@ class SlackApp:
             await socket.close()
         await self.handlers.close(DRAIN_SECONDS)
 
-    async def route(self, teams: Teams, payload: Payload) -> Answer:
+    async def route(self, teams: SlackConnections, payload: Payload) -> Answer:
         """Passes a verified payload for one of `teams` to the listeners."""
         if ours := find_connection(payload, teams):
             return await self._listeners.answer(self._workspaces[ours.team], payload)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 from collections.abc import Iterable
 
-from adapters.slack.acts import write_button
+from adapters.slack.button_data import write_button
 from adapters.slack.shortening import BUTTONS_A_BLOCK, LONGEST_LABEL
 from adapters.slack.spans import Json, Place, plain_text, render_lines
 from bot.views import Actions, Button, Style

@@ -1,4 +1,4 @@
-"""Reads and checks fields of payloads. They are signed by Slack, but may still be invalid."""
+"""Reads the fields that a payload must have. Slack has signed them, but they may still be invalid."""
 
 from __future__ import annotations
 

@@ -33,9 +33,9 @@ MOST_CHALLENGE = 1024
 FRESH_SECONDS = 300
 
 Payload = dict[str, Any]
-Teams = Mapping[str, SlackConnection]
+SlackConnections = Mapping[str, SlackConnection]
 """The connections of one app by team. Its signature is valid for all of them."""
-Route = Callable[[Teams, Payload], Awaitable[Answer]]
+Route = Callable[[SlackConnections, Payload], Awaitable[Answer]]
 
 
 class Gate:
@@ -49,11 +49,11 @@ class Gate:
     ) -> None:
         self._apps: dict[bytes, dict[str, SlackConnection]] = {}
         for connection in connections:
-            self.teams(connection.signing_secret)[connection.team] = connection
+            self.get_connections(connection.signing_secret)[connection.team] = connection
         self._now = now
         self._route = route
 
-    def teams(self, signing_secret: str) -> dict[str, SlackConnection]:
+    def get_connections(self, signing_secret: str) -> dict[str, SlackConnection]:
         """The workspaces of the app with this signing secret. More can be added at any time."""
         return self._apps.setdefault(signing_secret.encode(), {})
 
@@ -73,7 +73,7 @@ class Gate:
             return _repeat_challenge(payload)
         return await self._route(teams, payload)
 
-    def _verify(self, headers: Mapping[bytes, bytes], body: bytes) -> Teams:
+    def _verify(self, headers: Mapping[bytes, bytes], body: bytes) -> SlackConnections:
         """Returns the connections of the app that signed `body`. Headers may be any bytes, not only text."""
         stamp = headers.get(b"x-slack-request-timestamp", b"")
         if not stamp.isdigit() or len(stamp) > 12:

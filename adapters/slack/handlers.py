@@ -12,7 +12,7 @@ from datetime import datetime
 from adapters.chat.background import Errands, is_late, retry_while_busy
 from adapters.chat.changes import Changes
 from adapters.slack.acts import Command, Mention, Press, Submission
-from adapters.slack.payloads import EVERYTHING
+from adapters.slack.events import EVERYTHING
 from adapters.slack.people import MOST_EXCHANGED
 from adapters.slack.rich_text import add_names
 from adapters.slack.spans import Json

@@ -14,9 +14,10 @@ from slack_sdk.web.async_client import AsyncWebClient
 from adapters.chat.asgi import JSON_HEADERS, Answer, Refused, is_deeper_than
 from adapters.chat.fields import value_at
 from adapters.chat.rate_limits import Limits
-from adapters.slack import SlackConnection, payloads
-from adapters.slack.acts import ACTION, Act
+from adapters.slack import SlackConnection, events, payloads
+from adapters.slack.acts import Act
 from adapters.slack.api import get_quiet_logger
+from adapters.slack.button_data import ACTION
 from adapters.slack.fields import DEEPEST, epoch_at, identifier_at
 from adapters.slack.gate import Payload
 from adapters.slack.handlers import Handlers
@@ -96,19 +97,19 @@ class Listeners:
     # Bolt acknowledges an event when its listener returns. After an error, Slack sends the event again.
 
     async def _on_message(self, call: Call) -> None:
-        if mention := await call.read(payloads.read_message):
+        if mention := await call.read(events.read_message):
             await self._handlers.answer_mention(call.workspace, mention)
 
     async def _on_mention(self, call: Call) -> None:
-        if mention := await call.read(payloads.read_mention):
+        if mention := await call.read(events.read_mention):
             await self._handlers.answer_mention(call.workspace, mention)
 
     async def _on_invitation(self, call: Call) -> None:
-        if mention := await call.read(payloads.read_invitation):
+        if mention := await call.read(events.read_invitation):
             await self._handlers.answer_mention(call.workspace, mention)
 
     async def _on_home_opened(self, call: Call) -> None:
-        if opened := await call.read(payloads.read_home_opened):
+        if opened := await call.read(events.read_home_opened):
             await self._handlers.show_home(call.workspace, opened.request)
 
     async def _on_channel_moved(self, event: Payload, call: Call) -> None:
@@ -165,9 +166,9 @@ class Call:
         self.admit((act.request.identity.tenant, act.request.identity.user))
         if not self.is_press and await self.workspace.channels.add_names(self.payload):
             act = read_act(self.payload, ours) or act
-        return await self._redirect_home(act) if payloads.is_enterprise(self.payload) else act
+        return await self._move_to_our_workspace(act) if payloads.is_enterprise(self.payload) else act
 
-    async def _redirect_home(self, act: A) -> A:
+    async def _move_to_our_workspace(self, act: A) -> A:
         """Finds the workspace in which we know a person who belongs to several in an enterprise.
 
         Button presses name any of their workspaces, and typed commands the current one. Raises `Overloaded`

@@ -6,7 +6,7 @@ import json
 from typing import assert_never
 
 from adapters.chat import ranking
-from adapters.slack.acts import ACTION, FormNote, write_note
+from adapters.slack.button_data import ACTION, ModalData, write_modal_data
 from adapters.slack.inputs import is_cut, is_offered, render_input
 from adapters.slack.pickers import word_missing
 from adapters.slack.render import render_blocks
@@ -35,35 +35,35 @@ def render_modal(view: View, place: Place, channel: str) -> Json:
     """A modal. `channel` is the conversation in which it was opened, or "" for a private one."""
     match view:
         case Card():
-            made = render_blocks(view.title, view.body, view.language, place, VIEW)
-            return _render_modal(view, made, place, FormNote(channel=channel))
+            blocks = render_blocks(view.title, view.body, view.language, place, VIEW)
+            return _render_modal(view, blocks, place, ModalData(channel=channel))
         case Form():
             speech = place.speeches(view.language)
             inputs = [block for each in view.inputs for block in render_input(each, speech)]
             room = Room(VIEW.blocks - len(inputs), VIEW.characters)
-            made = render_blocks(view.title, view.intro, view.language, place, room) + inputs
-            if (ranking.is_ballot(view) and not _is_whole(view, made)) or any(map(is_cut, view.inputs)):
+            blocks = render_blocks(view.title, view.intro, view.language, place, room) + inputs
+            if (ranking.is_ballot(view) and not _is_whole(view, blocks)) or any(map(is_cut, view.inputs)):
                 return render_modal(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
-            note = FormNote(view.command, dict(view.args), channel, word_missing(view.inputs, speech))
-            return _render_modal(view, made, place, note)
+            data = ModalData(view.command, dict(view.args), channel, word_missing(view.inputs, speech))
+            return _render_modal(view, blocks, place, data)
         case _:
             assert_never(view)
 
 
-def _render_modal(view: View, made: list[Json], place: Place, note: FormNote) -> Json:
+def _render_modal(view: View, blocks: list[Json], place: Place, data: ModalData) -> Json:
     submit = {"submit": plain_text(view.submit, LONGEST_TITLE)} if isinstance(view, Form) else {}
     title = " ".join(view.title.split())
-    if len(title) <= LONGEST_TITLE and len(made) > 1:
-        made = made[1:]  # the modal already has this title
+    if len(title) <= LONGEST_TITLE and len(blocks) > 1:
+        blocks = blocks[1:]  # the modal already has this title
     elif isinstance(view, Card):
         title = "Plenary"  # an answer is not shown twice, once cut off
     return {
         "type": "modal",
         "title": plain_text(title, LONGEST_TITLE),
-        "callback_id": f"{ACTION}:{note.command}",
+        "callback_id": f"{ACTION}:{data.command}",
         "close": plain_text(place.speeches(view.language).words("Close"), LONGEST_TITLE),
-        "private_metadata": write_note(note),
-        "blocks": made,
+        "private_metadata": write_modal_data(data),
+        "blocks": blocks,
         **submit,
     }
 
@@ -75,7 +75,7 @@ def build_opener_card(form: Form, place: Place, command: str = "", args: tuple[s
     return Card(form.title, (*form.intro, Actions((button,))), form.language)
 
 
-def _is_whole(form: Form, made: list[Json]) -> bool:
+def _is_whole(form: Form, blocks: list[Json]) -> bool:
     """Whether Slack accepts the form with all its options."""
-    fits = len(made) <= VIEW.blocks and len(json.dumps(made)) <= MOST_JSON
+    fits = len(blocks) <= VIEW.blocks and len(json.dumps(blocks)) <= MOST_JSON
     return fits and all(map(is_offered, form.inputs))

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
-from adapters.chat.fields import optional_text_at, value_at
+from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack.spans import write_run
 from adapters.slack.typed_text import decode_text, insert_names, list_unnamed
 from adapters.text.emoji_names import replace_emoji_names
@@ -31,14 +31,14 @@ def read_message(message: object, mrkdwn: str, bot: object = None) -> Written:
     line, text = decode_text(mrkdwn), optional_text_at(message, "text")
     if len(line) > LONGEST_SHAPE:
         return Written(line, ())
-    blocks = [block for block in _list_at(message, "blocks") if value_at(block, "type") == "rich_text"]
+    blocks = [block for block in list_at(message, "blocks") if value_at(block, "type") == "rich_text"]
     named = {tag[1]: tag[0] for tag in _NAMED.finditer(text)}
     lines = [line for block in blocks for line in _read_block(block, named)]
     if lines and text != mrkdwn:
         lines = _drop_mention(lines, f"<@{bot}|" if isinstance(bot, str) else "<@")
     files = (
         name_file(optional_text_at(file, "name"), optional_text_at(file, "permalink"))
-        for file in _list_at(message, "files")
+        for file in list_at(message, "files")
     )
     return Written(line, join_lines(lines or split_runs(_read_mrkdwn(mrkdwn, Run("")))), tuple(files))
 
@@ -82,36 +82,36 @@ def _read_tag(tag: str, look: Run) -> Run:
     if tag[1] in "@#!":
         return replace(look, text=decode_text(insert_names(tag, dict.fromkeys(list_unnamed(tag), "…"))))
     url, _, words = tag[1:-1].partition("|")
-    return _link(decode_text(words), url.replace("&amp;", "&"), look)
+    return _make_link(decode_text(words), url.replace("&amp;", "&"), look)
 
 
-def _link(words: str, url: str, look: Run) -> Run:
+def _make_link(words: str, url: str, look: Run) -> Run:
     if is_followable(url):
         return replace(look, text=words.strip() or url, url=url)
     return replace(look, text=f"{words} ({url})" if words and words not in url else words or url)
 
 
 def _read_block(block: object, named: Mapping[str, str]) -> Iterator[ProseLine]:
-    for part in _list_at(block, "elements"):
+    for part in list_at(block, "elements"):
         if value_at(part, "type") != "rich_text_list":
             lines = split_runs(_read_runs(part, named))
             yield from lines if lines[-1].words else lines[:-1]  # a part ends its last line itself
             continue
         depth = min(_number_at(part, "indent"), DEEPEST - 1)
-        for number, item in enumerate(_list_at(part, "elements"), _number_at(part, "offset") + 1):
+        for number, item in enumerate(list_at(part, "elements"), _number_at(part, "offset") + 1):
             first, *others = split_runs(_read_runs(item, named))
             marker = f"{number}." if value_at(part, "style") == "ordered" else BULLET
             yield from (replace(first, marker=marker, depth=depth), *others)
 
 
 def _read_runs(section: object, named: Mapping[str, str]) -> Iterator[Run]:
-    for element in _list_at(section, "elements"):
+    for element in list_at(section, "elements"):
         bold, italic, strike = (
             value_at(element, "style", name) is True for name in ("bold", "italic", "strike")
         )
         words, look = _read_words(element, named), Run("", bold, italic)
         run = (
-            _link(words, url, look)
+            _make_link(words, url, look)
             if (url := optional_text_at(element, "url"))
             else replace(look, text=words)
         )
@@ -136,11 +136,6 @@ def _read_words(element: object, named: Mapping[str, str]) -> str:
                 or optional_text_at(element, "fallback")
                 or optional_text_at(element, "value")
             )
-
-
-def _list_at(source: object, name: str) -> list[object]:
-    value = value_at(source, name)
-    return value if isinstance(value, list) else []
 
 
 def _number_at(source: object, name: str) -> int:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import TypeVar, assert_never
 
-from adapters.slack.acts import write_button
+from adapters.slack.button_data import write_button
 from adapters.text.card_text import cut_text
 from bot.views import (
     Actions,

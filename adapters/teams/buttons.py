@@ -7,8 +7,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from os.path import commonprefix
 
+from adapters.teams.button_data import MENU, ONCE, REFRESHED, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
-from adapters.teams.payloads import MENU, ONCE, REFRESHED, VERB, mark_person
 from adapters.teams.spans import Block, Reader
 from adapters.text.card_text import cut_text
 from adapters.text.directions import isolate_names

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from adapters.chat.asgi import Answer, Refused
+from adapters.chat.fields import list_at
 from adapters.teams.handlers import Handlers, answer_dialog, write_dialog
-from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_list, as_object, as_text
+from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
 from adapters.teams.rich_text import read_chosen_message
@@ -95,7 +96,7 @@ def _ask_to_install(fields: dict[str, str], speech: Speech) -> Form:
 
 async def _find_votes(arrival: Arrival, query: Json, handlers: Handlers) -> dict[str, Any]:
     """The votes that match the typed words, each as a card to send, or a sentence if there is none."""
-    parameters = map(as_object, as_list(query.get("parameters")))
+    parameters = map(as_object, list_at(query, "parameters"))
     words = next(
         (as_text(field.get("value")) for field in parameters if field.get("name") == SEARCH), ""
     ).strip()

@@ -13,17 +13,11 @@ from adapters.chat.answer_cache import Profiles
 from adapters.chat.asgi import Answer, Refused
 from adapters.chat.background import is_late, retry_while_busy
 from adapters.chat.changes import Changes
+from adapters.chat.fields import value_at
 from adapters.teams import typed_text
+from adapters.teams.button_data import ONCE, VERB, list_written, loses_answer, parse_button
 from adapters.teams.messenger import TeamsMessenger
-from adapters.teams.payloads import (
-    ONCE,
-    VERB,
-    Arrival,
-    as_object,
-    as_text,
-    list_written,
-    parse_button,
-)
+from adapters.teams.payloads import Arrival, as_object, as_text
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE, summarise_view
 from adapters.teams.replies import Replies
@@ -85,7 +79,7 @@ class Handlers:
         """Returns the reply to a button, a form or a refresh. Only a refresh may raise `NotForUs`."""
         command, args = parse_button(data)
         clicked_at = None if args.fields else arrival.clicked_at(self._now())
-        form = as_text(as_object(data).get(ONCE)) if args.fields else ""
+        form = as_text(value_at(data, ONCE)) if args.fields else ""
         reply = await self._dispatch(arrival.request(command, args, clicked_at=clicked_at, form=form))
         if not reply.refused:
             return reply
@@ -209,7 +203,7 @@ async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
 
 async def _answer_card(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     """Returns the card that replaces the current one for this person."""
-    action = as_object(as_object(arrival.raw.get("value")).get("action"))
+    action = as_object(value_at(arrival.raw, "value", "action"))
     if action.get("verb") != VERB or action.get("type") != "Action.Execute":
         return _keep_card("This button is not known here.")
     data = as_object(action.get("data"))
@@ -224,7 +218,7 @@ async def _answer_card(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     if reply is None or (reply.refused and arrival.is_refresh):
         return _keep_card("There is no other view of this card.")
     await handlers.replies.publish(arrival, reply)
-    is_fleeting = arrival.loses_answer(data)
+    is_fleeting = loses_answer(data, arrival.sender)
     if is_fleeting and data.get("command") == BALLOT and not reply.refused:
         handlers.replies.send_receipt(arrival, reply.view)
     card = handlers.replies.render(arrival, reply.view, crowded=is_fleeting)
@@ -239,7 +233,7 @@ def _keep_card(why: str) -> dict[str, Any]:
 
 async def answer_dialog(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     """Shows the reply in the dialog. An empty answer closes it, if the conversation shows the reply."""
-    reply = await handlers.press(arrival, as_object(arrival.raw.get("value")).get("data"))
+    reply = await handlers.press(arrival, value_at(arrival.raw, "value", "data"))
     if reply.posted:
         return {}
     await handlers.replies.publish(arrival, reply)

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import ranking
-from adapters.teams.payloads import INPUT
+from adapters.teams.button_data import INPUT
 from adapters.teams.spans import Block, Writing, escape_line
 from adapters.text.card_text import add_limit
 from bot.phrases import Speech

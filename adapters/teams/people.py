@@ -10,8 +10,9 @@ from typing import Any
 from urllib.parse import quote
 
 from adapters.chat.answer_cache import AnswerCache
+from adapters.chat.fields import list_at
 from adapters.teams.api import Connector
-from adapters.teams.payloads import LONGEST_ID, as_list, as_object, as_text
+from adapters.teams.payloads import LONGEST_ID, as_object, as_text
 from adapters.teams.reference import Reference
 from bot.ports import Undelivered
 from bot.requests import Hints
@@ -101,7 +102,7 @@ class People:
         more = ""
         for _ in range(MOST_PAGES):
             page = await self._connector.call("GET", near, path + more)
-            for entry in map(as_object, as_list(page.get("members"))):
+            for entry in map(as_object, list_at(page, "members")):
                 if (member := _read_member(entry, near.tenant)).id:
                     roster |= {member.id: member, _read_entra_id(entry) or member.id: member}
             token = page.get("continuationToken")

@@ -8,7 +8,8 @@ from dataclasses import replace
 from html import escape
 from html.parser import HTMLParser
 
-from adapters.teams.payloads import BOT, Json, as_list, as_object, as_text, list_mentions
+from adapters.chat.fields import list_at
+from adapters.teams.payloads import BOT, Json, as_object, as_text, list_mentions
 from adapters.text.prose import LONGEST_URL, is_followable, name_file, read_markdown
 from bot.domain.prose import (
     BULLET,
@@ -39,7 +40,7 @@ MOST_OPEN = 100
 
 def read_activity_text(raw: Json, line: str) -> Written:
     """A message to us in its shape. `line` is its text, which may be Markdown."""
-    attachments = [as_object(attachment) for attachment in as_list(raw.get("attachments"))]
+    attachments = [as_object(attachment) for attachment in list_at(raw, "attachments")]
     twins = (twin.get("content") for twin in attachments if twin.get("contentType") == "text/html")
     html = next(twins, raw.get("text") if raw.get("textFormat") == "xml" else None)
     tags = (tag for who, tag in list_mentions(raw) if as_text(who.get("id")).startswith(BOT))
@@ -60,7 +61,7 @@ def read_chosen_message(message: Json) -> Written:
     lines = (
         reader.read(content) if body.get("contentType") == "html" else join_lines(split_runs([Run(content)]))
     )
-    files = (*_list_files(as_list(message.get("attachments"))), *reader.pictures)
+    files = (*_list_files(list_at(message, "attachments")), *reader.pictures)
     return Written("\n".join(line.words for line in lines), lines, files)
 
 

@@ -7,8 +7,8 @@ import html
 import re
 from collections.abc import Iterator, Mapping
 
-from adapters.chat.fields import join_name
-from adapters.teams.payloads import BOT, Arrival, Json, as_list, as_object, as_text, list_mentions
+from adapters.chat.fields import join_name, list_at, value_at
+from adapters.teams.payloads import BOT, Arrival, Json, as_text, list_mentions
 from adapters.teams.reference import THREAD, Posted
 from adapters.teams.rich_text import read_activity_text
 from adapters.text.emoji_names import replace_emoji_names
@@ -37,8 +37,8 @@ def find_answered(arrival: Arrival) -> str:
     """The reference of the quoted message, or of the first in the thread; empty if there is none."""
     root, _, first = arrival.thread.conversation.partition(THREAD)
     quote = _QUOTED.search(as_text(arrival.raw.get("text"), LONGEST_TEXT))
-    for attachment in as_list(arrival.raw.get("attachments")):
-        quote = quote or _QUOTED_BEFORE.search(as_text(as_object(attachment).get("content"), LONGEST_QUOTE))
+    for attachment in list_at(arrival.raw, "attachments"):
+        quote = quote or _QUOTED_BEFORE.search(as_text(value_at(attachment, "content"), LONGEST_QUOTE))
     message = quote[1] if quote else first
     return Posted(root, message).dump() if message and message != arrival.raw.get("id") else ""
 

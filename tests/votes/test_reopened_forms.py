@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from adapters.slack import SlackConnection, payloads
 from adapters.slack.modals import render_modal
 from adapters.slack.spans import Place
-from adapters.teams.payloads import parse_button
+from adapters.teams.button_data import parse_button
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.web import forms as intake

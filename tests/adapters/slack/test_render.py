@@ -10,7 +10,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.slack.acts import parse_button, read_note
+from adapters.slack.button_data import parse_button, parse_modal_data
 from adapters.slack.modals import build_opener_card, render_home, render_modal
 from adapters.slack.plain_text import escape_text
 from adapters.slack.render import render_message
@@ -380,7 +380,7 @@ def test_a_form_is_a_modal_with_named_inputs() -> None:
 
 
 def test_a_modal_remembers_its_command_arguments_and_channel() -> None:
-    note = read_note(render_modal(FORM, HERE, "C1")["private_metadata"])
+    note = parse_modal_data(render_modal(FORM, HERE, "C1")["private_metadata"])
     assert (note.command, dict(note.args), note.channel) == ("motion", {"group": "7"}, "C1")
 
 

@@ -1,0 +1,156 @@
+"""Converts Slack's events to acts: messages, mentions, invitations and the Home tab."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from adapters.chat.fields import value_at
+from adapters.slack import SlackConnection, rich_text
+from adapters.slack.acts import HomeOpened, Mention
+from adapters.slack.fields import identifier_at, object_at, text_at, token_at
+from adapters.slack.payloads import Payload, name_conversation
+from adapters.slack.typed_text import decode_text, drop_mention, list_unnamed
+from bot.domain.people.people import IdentityKey, Platform
+from bot.requests import Args, ConversationKey, Request, split_command
+
+EVERYTHING = Args.from_button("everything")
+"""Shows the complete start page on the Home tab."""
+_NEW_MESSAGE = (None, "thread_broadcast", "file_share")
+"""Subtypes of new messages."""
+
+
+def read_home_opened(payload: Payload, ours: SlackConnection) -> HomeOpened | None:
+    event = object_at(payload, "event")
+    if event.get("tab") != "home":
+        return None
+    own = name_conversation(identifier_at(event, "user"), ours, personal=True)
+    request = _build_event_request(payload, event, ours, own, "")
+    return HomeOpened(replace(request, command="home", args=EVERYTHING, in_chat=False))
+
+
+def read_mention(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """A person mentions us in a channel. We never answer other bots."""
+    event = object_at(payload, "event")
+    if event.get("bot_id") is not None:
+        return None
+    text = drop_mention(text_at(event, "text"), _find_our_user(payload))
+    here = name_conversation(identifier_at(event, "channel"), ours)
+    request = _build_message_request(payload, event, ours, here, text)
+    if event.get("thread_ts") is None:
+        return Mention(request, "", list_unnamed(text))
+    thread, message = token_at(event, "thread_ts"), token_at(event, "ts")
+    request = replace(request, answers=f"{here.id}:{thread}", message=f"{here.id}:{message}")
+    return Mention(request, thread, list_unnamed(text))
+
+
+def read_invitation(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """Somebody has invited us to a channel, which asks for a greeting."""
+    event = object_at(payload, "event")
+    if event.get("user") != _find_our_user(payload) or event.get("inviter") is None:
+        return None
+    here = name_conversation(identifier_at(event, "channel"), ours)
+    return Mention(_build_event_request(payload, {"user": event["inviter"]}, ours, here, "welcome"), "")
+
+
+def read_message(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """A message that concerns us. We do not read what people write to each other elsewhere."""
+    return _read_private_message(payload, ours) or _read_thread_reply(payload, ours)
+
+
+def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """A new or edited message from a person in their private conversation with the bot."""
+    event, bot = value_at(payload, "event"), _find_our_user(payload)
+    kind = value_at(event, "subtype")
+    message = _find_message(event, kind)
+    if message is None or value_at(event, "channel_type") != "im" or kind == "message_deleted":
+        return None
+    text = message.get("text")
+    if message.get("bot_id") or message.get("user") == bot or not isinstance(text, str):
+        return None
+    if not (text.strip() or message.get("files")):
+        return None
+    channel = identifier_at(event, "channel")
+    here = ConversationKey(Platform.SLACK, ours.team, channel, personal=True)
+    request = _build_message_request(payload, message, ours, here, drop_mention(text, bot))
+    if message.get("thread_ts") is None:
+        return Mention(request, "", list_unnamed(text))
+    thread = token_at(message, "thread_ts")
+    return Mention(replace(request, answers=f"{channel}:{thread}"), thread, list_unnamed(text))
+
+
+def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """A reply to one of our messages in its current version; without text if it was deleted.
+
+    A reply that mentions us also arrives as a mention.
+    """
+    event, bot = value_at(payload, "event"), _find_our_user(payload)
+    kind = value_at(event, "subtype")
+    message = _find_message(event, kind)
+    if message is None or not _is_ours(message, bot):
+        return None
+    text = "" if kind == "message_deleted" else message.get("text")
+    if not isinstance(text, str):
+        return None
+    names_us = isinstance(bot, str) and f"<@{bot}" in text
+    if kind in _NEW_MESSAGE and (names_us or not text.strip()):
+        return None
+    text = drop_mention(text, bot) if names_us else text
+    channel, thread = identifier_at(event, "channel"), token_at(message, "thread_ts")
+    here = ConversationKey(Platform.SLACK, ours.team, channel, personal=False)
+    request = replace(
+        _build_message_request(payload, message, ours, here, text),
+        # For edits, we only look for comments that we already know.
+        answers=f"{channel}:{thread}" if kind in _NEW_MESSAGE else "",
+        message=f"{channel}:{token_at(message, 'ts')}",
+        unasked=True,
+    )
+    return Mention(request, thread, list_unnamed(text))
+
+
+def _find_message(event: object, kind: object) -> Mapping[str, object] | None:
+    """The message that an event is about, if people can write such messages."""
+    message = event if kind in _NEW_MESSAGE else None
+    if kind == "message_deleted":
+        message = value_at(event, "previous_message")
+    elif kind == "message_changed":
+        message = value_at(event, "message")
+        if value_at(message, "text") == value_at(event, "previous_message", "text"):
+            return None  # Slack has added the preview of a link, or counted a reply
+    return message if isinstance(message, dict) else None
+
+
+def _is_ours(message: Mapping[str, object], bot: object) -> bool:
+    """Whether a person wrote it in the thread of one of our messages, as far as Slack says so."""
+    thread = message.get("thread_ts")
+    if thread is None or thread == message.get("ts") or message.get("bot_id") is not None:
+        return False
+    return message.get("parent_user_id") in (None, bot) and message.get("user") not in (None, bot)
+
+
+def _find_our_user(payload: Payload) -> object:
+    return value_at(payload, "authorizations", 0, "user_id")
+
+
+def _build_event_request(
+    payload: Payload, event: Payload, ours: SlackConnection, conversation: ConversationKey, text: str
+) -> Request:
+    """The request that somebody makes with an event."""
+    word, args = split_command(decode_text(text))
+    # Each may also be the id of an enterprise (E…), which is not a workspace.
+    homes = (event.get("user_team"), event.get("team"))
+    home = next((team for team in homes if isinstance(team, str) and team.startswith("T")), ours.team)
+    identity = IdentityKey(Platform.SLACK, home, identifier_at(event, "user"))
+    return Request(f"slack:{token_at(payload, 'event_id')}", identity, conversation, word, args)
+
+
+def _build_message_request(
+    payload: Payload, message: Payload, ours: SlackConnection, conversation: ConversationKey, text: str
+) -> Request:
+    """The request that somebody makes with a message. Slack sends a mention again when it is `edited`."""
+    return replace(
+        _build_event_request(payload, message, ours, conversation, text),
+        written=rich_text.read_message(message, text, _find_our_user(payload)),
+        origin=f"slack:{ours.team}:{conversation.id}:{token_at(message, 'ts')}",
+        is_edit="edited" in message or value_at(payload, "event", "subtype") == "message_changed",
+    )

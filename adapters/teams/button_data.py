@@ -1,0 +1,70 @@
+"""The data that we store in buttons and forms, and read again when Teams sends it back."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from hashlib import sha256
+
+from adapters.chat.asgi import Refused
+from adapters.chat.fields import is_storable
+from adapters.chat.ranking import is_place, parse_entry
+from adapters.teams.payloads import LONGEST_NAME, Json, as_object, as_text
+from adapters.text.emoji_names import replace_emoji_names
+from bot.requests import Args
+
+VERB = "plenary"
+"""Marks our own card actions among those of other apps."""
+INPUT = "input."
+"""Prefix for the ids of inputs, so that none of them can replace `command`, `args` or `fields`."""
+MENU = "menu"
+"""The data of an action that names a menu of the card. Its choice is the last argument."""
+ONCE = "once"
+"""A value that identifies a shown form, because Teams gives every submission a new id."""
+REFRESHED = "refreshed"
+"""The data of an action that marks the people for whom Teams refreshes the message."""
+LENGTH_OF_MARK = 4
+
+
+def mark_person(user: str) -> str:
+    """A short mark for a person's id, so that sixty of them fit into each button."""
+    return b64encode(sha256(user.encode("utf-8", "replace")).digest()[:3]).decode()
+
+
+def parse_button(data: object) -> tuple[str, Args]:
+    """Returns the command and arguments of one of our buttons or forms."""
+    values = as_object(data)
+    command, args, fields = values.get("command"), values.get("args"), values.get("fields")
+    if not isinstance(command, str) or len(command) > LONGEST_NAME:
+        raise Refused(400, "the action names no command")
+    if isinstance(fields, dict):
+        inputs = {key.removeprefix(INPUT): value for key, value in values.items() if key.startswith(INPUT)}
+        named = {**fields, **{name: _read_input(name, value) for name, value in inputs.items()}}
+        if all(map(is_storable, named.values())):
+            return command, Args.from_form(named)
+    elif isinstance(args, list):
+        tokens = [*args, values.get(as_text(values[MENU]))] if MENU in values else args
+        if all(map(is_storable, tokens)):
+            return command, Args.from_button(*tokens)
+    raise Refused(400, "the action's arguments are not texts")
+
+
+def list_written(data: object) -> list[str]:
+    """What somebody wrote into a form."""
+    written = (value for key, value in as_object(data).items() if key.startswith(INPUT))
+    return [value for value in written if isinstance(value, str)]
+
+
+def _read_input(name: str, value: object) -> object:
+    """The value of an input. Some clients send numbers instead of text."""
+    if is_place(name) and isinstance(value, int | float) and not isinstance(value, bool):
+        value = f"{value:g}"
+    return parse_entry(name, replace_emoji_names(value)) if isinstance(value, str) else value
+
+
+def loses_answer(data: Json, sender: str) -> bool:
+    """Whether the answer to this press disappears when the message changes, without a refresh."""
+    marks = data.get(REFRESHED)
+    if not isinstance(marks, str):
+        return False
+    refreshed = (marks[at : at + LENGTH_OF_MARK] for at in range(0, len(marks), LENGTH_OF_MARK))
+    return mark_person(sender) not in refreshed
