@@ -97,10 +97,10 @@ class Installing:
     messengers: MutableMapping[Connection, Messenger]
     _live: dict[Connection, str] = field(default_factory=dict)
     """the encrypted token with which each workspace is served"""
-    _set: frozenset[Connection] = frozenset()
+    _from_settings: frozenset[Connection] = frozenset()
 
     def __post_init__(self) -> None:
-        self._set = frozenset(self.messengers)
+        self._from_settings = frozenset(self.messengers)
         for platform, installer in self.installers.items():
             installer.when_removed(partial(self._note_removal, platform))
 
@@ -132,28 +132,26 @@ class Installing:
     async def refresh(self) -> None:
         """Starts to serve new installations and stops serving removed ones."""
         for installation in await self.store.read(lambda tx: tx.installations.all()):
-            if (
-                installation.connection in self._set
-                or self._live.get(installation.connection) == installation.token
-            ):
-                continue
-            platform, tenant = installation.connection
-            installer = self.installers.get(platform)
-            if installer is None:
-                continue
-            self.messengers[installation.connection] = Removed()
-            self._live[installation.connection] = installation.token
-            if installation.token:
-                try:
-                    token = self.vault.open(
-                        installation.token, *_sealing_place(installation.connection, installation.app)
-                    )
-                except Locked as locked:
-                    log.warning("the token of workspace %s cannot be read: %s", tenant, locked)
-                    continue
-                self.messengers[installation.connection] = installer.connect(tenant, token)
-                if not self.vault.is_current(installation.token):
-                    await self._reseal(installation, token)
+            connection = installation.connection
+            is_ours_to_serve = connection[0] in self.installers and connection not in self._from_settings
+            if is_ours_to_serve and self._live.get(connection) != installation.token:
+                await self._serve(installation)
+
+    async def _serve(self, installation: Installation) -> None:
+        """Connects a workspace with its stored token. Without a token that we can read, its messages wait."""
+        connection = platform, tenant = installation.connection
+        self.messengers[connection] = Removed()
+        self._live[connection] = installation.token
+        if not installation.token:
+            return
+        try:
+            token = self.vault.open(installation.token, *_sealing_place(connection, installation.app))
+        except Locked as locked:
+            log.warning("the token of workspace %s cannot be read: %s", tenant, locked)
+            return
+        self.messengers[connection] = self.installers[platform].connect(tenant, token)
+        if not self.vault.is_current(installation.token):
+            await self._reseal(installation, token)
 
     async def _reseal(self, installation: Installation, token: str) -> None:
         """Encrypts the token with the first key, so that the operator can remove the old key."""

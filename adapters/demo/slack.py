@@ -54,7 +54,7 @@ def write_editable(value: Payload | str) -> str:
 class _KnownPeople(People):
     """The bot has met the cast before, and asks for no profiles."""
 
-    async def hints(self, user: str) -> Hints:  # noqa: ARG002
+    async def get_hints(self, user: str) -> Hints:  # noqa: ARG002
         return Hints()
 
 
@@ -80,13 +80,13 @@ class _Replies(Replies):
         self.keep(content)
 
     async def open_modal(self, reply: Reply, request: Request, trigger: str, response_url: str) -> None:  # noqa: ARG002
-        self.views.append(self.modal(reply.view, request))
+        self.views.append(self.render_modal(reply.view, request))
 
     async def update_modal(self, view: str, reply: Reply, request: Request) -> None:  # noqa: ARG002
-        self.views[-1:] = [self.modal(reply.view, request)]
+        self.views[-1:] = [self.render_modal(reply.view, request)]
 
-    def modal(self, view: View, request: Request) -> Payload:
-        return {**super().modal(view, request), "hash": secrets.token_hex(8)}
+    def render_modal(self, view: View, request: Request) -> Payload:
+        return {**super().render_modal(view, request), "hash": secrets.token_hex(8)}
 
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
         """Does nothing, because the stage shows public answers to everybody."""

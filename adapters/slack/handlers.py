@@ -35,7 +35,7 @@ Removed = Callable[[str, datetime], Awaitable[None]]
 """Called with the workspace and the time when somebody removes our app."""
 
 
-async def _nobody(team: str, at: datetime) -> None:
+async def _ignore_removal(team: str, at: datetime) -> None:
     """Does nothing: workspaces from the settings file are the operator's responsibility."""
 
 
@@ -49,7 +49,7 @@ class Handlers:
     def __init__(self, dispatch: Dispatch, changes: Changes | None = None) -> None:
         self._dispatch = dispatch
         self._changes = changes
-        self.removed: Removed = _nobody
+        self.removed: Removed = _ignore_removal
         # Modals have their own queue, because they must open within three seconds.
         self._receipts = Errands(at_once=50, most=10_000)
         self._modals = Errands(at_once=50, most=1_000)
@@ -65,9 +65,11 @@ class Handlers:
         asking = asyncio.ensure_future(self._dispatch(request))
         if await is_late(asking, WAITS):
             if press.response_url:
-                note = ask_to_wait(workspace.replies.speech(request.identity.user))
-                await _hurry(
-                    workspace.replies.respond(press.response_url, workspace.replies.message(note, request))
+                note = ask_to_wait(workspace.replies.get_speech(request))
+                await _send_or_give_up(
+                    workspace.replies.respond(
+                        press.response_url, workspace.replies.render_message(note, request)
+                    )
                 )
             self._late.run(self._finish_press(workspace, press, asking))
         else:
@@ -78,7 +80,7 @@ class Handlers:
         try:
             reply = await retry_while_busy(asking, lambda: self._dispatch(press.request))
         except Overloaded:
-            reply = answer_busy(press.request, workspace.replies.speech(press.request.identity.user))
+            reply = answer_busy(press.request, workspace.replies.get_speech(press.request))
         self._show_reply(workspace, press, reply)
 
     def _show_reply(self, workspace: Workspace, press: Press, reply: Reply) -> None:
@@ -86,13 +88,6 @@ class Handlers:
         (self._modals if urgent else self._receipts).run(workspace.replies.answer_press(press, reply))
         if press.home and isinstance(reply.view, Card):
             self._receipts.run(self._update_home(workspace, press.request))
-
-    async def close(self, seconds: float) -> None:
-        """Waits at most `seconds` for each kind of errand."""
-        await self._late.drain(seconds)
-        await self._modals.drain(seconds)
-        await self._receipts.drain(seconds)
-        await self._posts.drain(seconds)
 
     async def answer_command(self, workspace: Workspace, command: Command) -> Json | None:
         """Returns the message for the acknowledgement, unless the answer takes another way."""
@@ -106,7 +101,7 @@ class Handlers:
                 workspace.replies.open_modal(reply, request, command.trigger, command.response_url)
             )
             return None
-        return None if reply.posted else workspace.replies.message(reply, request)
+        return None if reply.posted else workspace.replies.render_message(reply, request)
 
     async def _finish_command(
         self, workspace: Workspace, command: Command, asking: asyncio.Task[tuple[Request, Reply]]
@@ -114,7 +109,9 @@ class Handlers:
         """Answers a command that Slack no longer waits for."""
         request, reply = await self._finish(workspace, command.request, asking)
         if not reply.posted:
-            await workspace.replies.respond(command.response_url, workspace.replies.message(reply, request))
+            await workspace.replies.respond(
+                command.response_url, workspace.replies.render_message(reply, request)
+            )
 
     async def _finish(
         self, workspace: Workspace, request: Request, asking: asyncio.Task[tuple[Request, Reply]]
@@ -122,7 +119,7 @@ class Handlers:
         try:
             return await retry_while_busy(asking, lambda: self._ask(workspace, request))
         except Overloaded:
-            return request, answer_busy(request, workspace.replies.speech(request.identity.user))
+            return request, answer_busy(request, workspace.replies.get_speech(request))
 
     async def answer_submission(self, workspace: Workspace, submission: Submission) -> Json:
         """Returns the acknowledgement. A refusal appears on top of the form, which keeps its input."""
@@ -131,8 +128,8 @@ class Handlers:
         asking = asyncio.create_task(self._ask(workspace, submission.request))
         if await is_late(asking, WAITS):
             self._late.run(self._finish_submission(workspace, submission, asking))
-            note = ask_to_wait(workspace.replies.speech(submission.request.identity.user))
-            view = workspace.replies.modal(note.view, submission.request)
+            note = ask_to_wait(workspace.replies.get_speech(submission.request))
+            view = workspace.replies.render_modal(note.view, submission.request)
             return {"response_action": "update", "view": view}
         request, reply = asking.result()
         if reply.posted:
@@ -140,7 +137,7 @@ class Handlers:
         if reply.public and not request.conversation.personal:
             self._posts.run(workspace.replies.post(reply, request))
         action = "push" if reply.refused and isinstance(reply.view, Card) else "update"
-        return {"response_action": action, "view": workspace.replies.modal(reply.view, request)}
+        return {"response_action": action, "view": workspace.replies.render_modal(reply.view, request)}
 
     async def _finish_submission(
         self, workspace: Workspace, submission: Submission, asking: asyncio.Task[tuple[Request, Reply]]
@@ -153,40 +150,37 @@ class Handlers:
 
     async def show_home(self, workspace: Workspace, request: Request) -> None:
         request, reply = await self._ask(workspace, request)
-        self._modals.run(workspace.replies.publish(reply.view, request))
+        self._modals.run(workspace.replies.publish_home(reply.view, request))
 
     async def answer_mention(self, workspace: Workspace, mention: Mention) -> None:
         """Answers a message, later if necessary: Slack sends it again after three seconds without a 200.
 
         The person would then read the answer twice.
         """
-
-        async def ask() -> tuple[Request, Reply]:
-            request = await self._add_names(workspace, mention)
-            if request.unasked:  # talk between people needs no profile
-                return request, await self._dispatch(request)
-            return await self._ask(workspace, request)
-
-        async def answer(asking: Awaitable[tuple[Request, Reply]]) -> None:
-            with suppress(NotForUs):
-                request, reply = await asking
-                self._posts.run(workspace.replies.answer_mention(replace(mention, request=request), reply))
-
-        async def answer_late() -> None:
-            try:
-                await answer(retry_while_busy(asking, ask))
-            except Overloaded:
-                if not mention.request.unasked:
-                    sorry = answer_busy(
-                        mention.request, workspace.replies.speech(mention.request.identity.user)
-                    )
-                    self._posts.run(workspace.replies.answer_mention(mention, sorry))
-
-        asking = asyncio.ensure_future(ask())
-        if await is_late(asking, WAITS):
-            self._late.run(answer_late())
+        answering = asyncio.create_task(self._ask_and_post(workspace, mention))
+        if await is_late(answering, WAITS):
+            self._late.run(self._finish_mention(workspace, mention, answering))
         else:
-            await answer(asking)
+            answering.result()
+
+    async def _ask_and_post(self, workspace: Workspace, mention: Mention) -> None:
+        request = await self._add_names(workspace, mention)
+        with suppress(NotForUs):
+            if request.unasked:  # talk between people needs no profile
+                reply = await self._dispatch(request)
+            else:
+                request, reply = await self._ask(workspace, request)
+            self._posts.run(workspace.replies.answer_mention(replace(mention, request=request), reply))
+
+    async def _finish_mention(
+        self, workspace: Workspace, mention: Mention, answering: Awaitable[None]
+    ) -> None:
+        try:
+            await retry_while_busy(answering, lambda: self._ask_and_post(workspace, mention))
+        except Overloaded:
+            if not mention.request.unasked:
+                reply = answer_busy(mention.request, workspace.replies.get_speech(mention.request))
+                self._posts.run(workspace.replies.answer_mention(mention, reply))
 
     async def note_removal(self, workspace: Workspace, at: datetime) -> None:
         """The workspace removed our app at this time. Slack may report it much later."""
@@ -207,23 +201,30 @@ class Handlers:
         known = await self._changes.list_people(team)
         for start in range(0, len(known), MOST_EXCHANGED):
             try:
-                ids = await workspace.people.global_ids(known[start : start + MOST_EXCHANGED])
+                ids = await workspace.people.fetch_global_ids(known[start : start + MOST_EXCHANGED])
             except Undelivered as error:
                 raise Overloaded from error
             await self._changes.add_ids(team, ids)
+
+    async def close(self, seconds: float) -> None:
+        """Waits at most `seconds` for each kind of errand."""
+        await self._late.drain(seconds)
+        await self._modals.drain(seconds)
+        await self._receipts.drain(seconds)
+        await self._posts.drain(seconds)
 
     async def _add_names(self, workspace: Workspace, mention: Mention) -> Request:
         """Adds the names of mentioned people to a text, or an ellipsis if Slack does not know them."""
         if not mention.people:
             return mention.request
-        names = {**dict.fromkeys(mention.people, "…"), **await workspace.people.names(mention.people)}
+        names = {**dict.fromkeys(mention.people, "…"), **await workspace.people.get_names(mention.people)}
         command, args = split_command(insert_names(mention.request.args.line, names))
         written = mention.request.written and add_names(mention.request.written, names)
         return replace(mention.request, command=command, args=args, written=written)
 
     async def _ask(self, workspace: Workspace, request: Request) -> tuple[Request, Reply]:
         """Dispatches a request with the person's profile; returns both the request and the reply."""
-        hints = asyncio.create_task(workspace.people.hints(request.identity.user))
+        hints = asyncio.create_task(workspace.people.get_hints(request.identity.user))
         if not request.origin:  # we only get messages from our own direct messages
             await workspace.channels.identify(request)
         request = replace(workspace.channels.correct(request), hints=await hints)
@@ -233,10 +234,10 @@ class Handlers:
         """Updates the Home tab after somebody has pressed a button on it."""
         start = replace(pressed, id=f"{pressed.id}:home", command="home", args=EVERYTHING, clicked_at=None)
         reply = await self._dispatch(replace(start, in_chat=False))
-        await workspace.replies.publish(reply.view, start)
+        await workspace.replies.publish_home(reply.view, start)
 
 
-async def _hurry(message: Awaitable[None]) -> None:
+async def _send_or_give_up(message: Awaitable[None]) -> None:
     """Sends a message, unless that takes too long."""
     with suppress(TimeoutError):
         async with asyncio.timeout(LONGEST_NOTE):

@@ -73,7 +73,7 @@ class SlackMessenger:
         Slack returns fewer messages to apps outside its Marketplace, and some workspaces return none.
         """
         try:
-            channel, client = await self._channel(address), self._client
+            channel, client = await self._find_channel(address), self._client
             if thread := address.under.partition(":")[2]:
                 limit = MOST_REPLIES
                 looking = client.conversations_replies(
@@ -95,7 +95,7 @@ class SlackMessenger:
                 return f"{channel}:{message['ts']}"
         return None if answer.get("has_more") and len(answer["messages"]) < limit else ""
 
-    async def _channel(self, address: Address) -> str:
+    async def _find_channel(self, address: Address) -> str:
         if address.person is None:
             return address.conversation.id
         opened = await call_slack(self._client.conversations_open(users=address.person.user))

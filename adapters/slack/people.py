@@ -30,17 +30,17 @@ class People:
         self._client = client
         self._profiles = Profiles(now)
         self._ours = BoundedDict[str, bool](MOST)
-        self._called = ""
+        self._workspace_name = ""
 
-    async def hints(self, user: str) -> Hints:
+    async def get_hints(self, user: str) -> Hints:
         """The profile of `user`; empty if Slack does not answer in time."""
         return await self._profiles.get(user, lambda: self._fetch(user))
 
-    async def names(self, users: Sequence[str]) -> Mapping[str, str]:
+    async def get_names(self, users: Sequence[str]) -> Mapping[str, str]:
         """The names of people, as far as Slack returns them in time."""
-        asked_of = users[:MOST_NAMED]
-        hints = await asyncio.gather(*map(self.hints, asked_of))
-        return {user: hint.name for user, hint in zip(asked_of, hints, strict=True) if hint.name}
+        first_users = users[:MOST_NAMED]
+        hints = await asyncio.gather(*map(self.get_hints, first_users))
+        return {user: hint.name for user, hint in zip(first_users, hints, strict=True) if hint.name}
 
     async def is_ours(self, user: str) -> bool:
         """Whether somebody from another workspace of the enterprise also belongs to ours.
@@ -57,7 +57,7 @@ class People:
             self._ours[user] = isinstance(teams, list) and self._team in teams
         return self._ours[user]
 
-    async def global_ids(self, users: Sequence[str]) -> Mapping[str, str]:
+    async def fetch_global_ids(self, users: Sequence[str]) -> Mapping[str, str]:
         """The new ids of at most `MOST_EXCHANGED` people after the workspace has joined an enterprise.
 
         Raises the exceptions of a `Messenger`.
@@ -89,9 +89,11 @@ class People:
 
     async def _fetch_workspace_name(self) -> str:
         """What the workspace calls itself, asked once."""
-        if not self._called:
+        if not self._workspace_name:
             try:
-                self._called = optional_text_at((await call_slack(self._client.auth_test())).data, "team")
+                self._workspace_name = optional_text_at(
+                    (await call_slack(self._client.auth_test())).data, "team"
+                )
             except Undelivered:
                 return ""
-        return self._called
+        return self._workspace_name

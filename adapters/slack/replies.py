@@ -52,25 +52,31 @@ class Replies:
         self._spoken = BoundedDict[str, Language](MOST_SPOKEN)
         self._answers = BoundedDict[str, str](MOST_SPOKEN)
 
-    def message(self, reply: Reply, request: Request) -> Json:
-        """A reply as a message, for the whole conversation or only for the person who asked."""
-        card = reply.view
-        place = self._place(request)
+    def render_message(self, reply: Reply, request: Request) -> Json:
+        """Renders a reply for the whole conversation, or only for the person who asked."""
+        return {
+            "response_type": "in_channel" if reply.public else "ephemeral",
+            **self._render(reply, request),
+        }
+
+    def _render(self, reply: Reply, request: Request) -> Json:
+        """Returns the text and the blocks of a reply. A form becomes a button that opens it."""
+        card, place = reply.view, self._make_place(request)
         self._spoken[request.identity.user] = card.language
         if isinstance(card, Form):
             command, *args = reply.opens or (request.command, *request.args.tokens)
             card = build_opener_card(card, place, command, tuple(args))
-        shown = "in_channel" if reply.public else "ephemeral"
-        return {"response_type": shown, **render_message(card, place)}
+        return render_message(card, place)
 
-    def speech(self, user: str) -> Speech:
+    def get_speech(self, request: Request) -> Speech:
         """The language to use while the store is busy: the person's, or the last one used here."""
-        return self._speeches(self._spoken.get(user) or next(reversed(self._spoken.values()), ""))
+        language = self._spoken.get(request.identity.user) or next(reversed(self._spoken.values()), "")
+        return self._speeches(language)
 
-    def modal(self, view: View, request: Request) -> Json:
+    def render_modal(self, view: View, request: Request) -> Json:
         """A view as a modal that knows in which conversation it was opened."""
         conversation = request.conversation
-        return render_modal(view, self._place(request), "" if conversation.personal else conversation.id)
+        return render_modal(view, self._make_place(request), "" if conversation.personal else conversation.id)
 
     async def answer_press(self, press: Press, reply: Reply) -> None:
         """Shows the answer next to the message, in the modal, or in front of the Home tab."""
@@ -83,7 +89,7 @@ class Replies:
             if press.ephemeral:
                 await self._remove_question(press, await self.add_invite_hint(reply, request))
         else:
-            content = self.message(reply, request)
+            content = self.render_message(reply, request)
             # The answer replaces a private message, but not one that everybody sees.
             content["replace_original"] = reply.replaces or (press.ephemeral and not reply.public)
             await self.respond(press.response_url, content)
@@ -91,23 +97,23 @@ class Replies:
     async def _remove_question(self, press: Press, reply: Reply) -> None:
         """Removes a private message once the conversation shows the answer, or says why it cannot."""
         gone = {"delete_original": True}
-        instead = {**self.message(reply, press.request), "replace_original": True}
+        instead = {**self.render_message(reply, press.request), "replace_original": True}
         await self.respond(press.response_url, gone if reply.posted else instead)
 
     async def update_modal(self, view: str, reply: Reply, request: Request) -> None:
         """Shows a reply in an open modal."""
-        await call_slack(self._client.views_update(view_id=view, view=self.modal(reply.view, request)))
+        await call_slack(self._client.views_update(view_id=view, view=self.render_modal(reply.view, request)))
 
     async def open_modal(self, reply: Reply, request: Request, trigger: str, response_url: str) -> None:
         """Opens a modal within Slack's three seconds. If that fails, posts a button to open it."""
         try:
             await call_slack(
-                self._client.views_open(trigger_id=trigger, view=self.modal(reply.view, request))
+                self._client.views_open(trigger_id=trigger, view=self.render_modal(reply.view, request))
             )
         except Undelivered as error:
             log.warning("a modal did not open: %s", error)
             if response_url:
-                await self.respond(response_url, self.message(reply, request))
+                await self.respond(response_url, self.render_message(reply, request))
 
     async def answer_mention(self, mention: Mention, reply: Reply) -> None:
         """Answers in the mention's thread, only for the person who wrote it unless the answer is public."""
@@ -120,53 +126,33 @@ class Replies:
         if reply.public or request.conversation.personal:
             await self.post(reply, request, thread)
             return
-        content = self.message(reply, request)
-        await send_patiently(
-            lambda: call_slack(
-                self._client.chat_postEphemeral(
-                    channel=request.conversation.id,
-                    user=request.identity.user,
-                    text=content["text"],
-                    blocks=content["blocks"],
-                    thread_ts=thread,
-                )
-            )
-        )
+        message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
+        user = request.identity.user
+        await send_patiently(lambda: call_slack(self._client.chat_postEphemeral(user=user, **message)))
 
     async def _replace_answer(self, reply: Reply, request: Request, thread: str | None) -> None:
         """Changes our answer to an edited message if this process has sent it; otherwise answers again."""
-        content = self.message(reply, request)
         if answer := self._answers.get(request.origin):
             with suppress(Undelivered):
-                shown = {"text": content["text"], "blocks": content["blocks"]}
+                content = self._render(reply, request)
                 await call_slack(
-                    self._client.chat_update(channel=request.conversation.id, ts=answer, **shown)
+                    self._client.chat_update(channel=request.conversation.id, ts=answer, **content)
                 )
                 return
         await self.post(reply, request, thread)
 
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
         """Posts a public answer in the conversation in which somebody asked."""
-        content = self.message(reply, request)
-        posted = await send_patiently(
-            lambda: call_slack(
-                self._client.chat_postMessage(
-                    channel=request.conversation.id,
-                    text=content["text"],
-                    blocks=content["blocks"],
-                    thread_ts=thread,
-                    unfurl_links=False,
-                    unfurl_media=False,
-                )
-            )
-        )
+        message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
+        message |= {"unfurl_links": False, "unfurl_media": False}
+        posted = await send_patiently(lambda: call_slack(self._client.chat_postMessage(**message)))
         if request.origin:
             self._answers[request.origin] = posted["ts"]
 
-    async def publish(self, view: View, request: Request) -> None:
+    async def publish_home(self, view: View, request: Request) -> None:
         """Shows the view on the person's Home tab."""
-        shown = render_home(view, self._place(request))
-        await call_slack(self._client.views_publish(user_id=request.identity.user, view=shown))
+        home = render_home(view, self._make_place(request))
+        await call_slack(self._client.views_publish(user_id=request.identity.user, view=home))
 
     async def respond(self, url: str, content: Json) -> None:
         """Posts to a response_url and repeats this after temporary errors. Duplicates are harmless there."""
@@ -198,16 +184,13 @@ class Replies:
             return 1.0
 
     async def add_invite_hint(self, reply: Reply, request: Request) -> Reply:
-        """Adds to a private reply how to invite us, if we are not in the channel.
+        """Makes a public reply private and says how to invite us, if we are not in the channel.
 
         Slack shows answers to slash commands everywhere, but later messages only in channels that we have
         joined.
         """
-        if (
-            not (reply.public or reply.posted)
-            or request.conversation.personal
-            or isinstance(reply.view, Form)
-        ):
+        is_for_all = (reply.public or reply.posted) and not request.conversation.personal
+        if not is_for_all or isinstance(reply.view, Form):
             return reply
         try:
             async with asyncio.timeout(LONGEST_LOOK):
@@ -217,7 +200,7 @@ class Replies:
             log.info("whether we are in a channel is not known: %s", unknown)
             return reply
         if not request.conversation.id.startswith(DIRECT):
-            return Reply(self._invite_card(reply.view))
+            return Reply(self._build_invite_card(reply.view))
         if request.written:  # nobody can invite us here, but both people see the answer to a slash command
             return Reply(reply.view, public=True)
         speech = self._speeches(reply.view.language)
@@ -227,7 +210,7 @@ class Replies:
         )
         return Reply(Card(title, (remedy,), speech.language))
 
-    def _invite_card(self, card: Card) -> Card:
+    def _build_invite_card(self, card: Card) -> Card:
         speech = self._speeches(card.language)
         invite = speech.text(
             "Type {command} here. Until then I cannot write in this channel.",
@@ -235,7 +218,7 @@ class Replies:
         )
         return Card(speech.words("Invite me to this channel"), (invite, *card.body), card.language)
 
-    def _place(self, request: Request) -> Place:
+    def _make_place(self, request: Request) -> Place:
         ours = self._connection
         return Place(ours.team, self._speeches, request.hints.zone or "UTC", ours.command)
 

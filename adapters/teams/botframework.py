@@ -36,7 +36,7 @@ class SdkTurns:
 
     async def process(self, arrival: Arrival) -> Answer:
         """Runs the turn. An undelivered reply is only logged, because the request itself was successful."""
-        turn = TurnContext(self._adapter, _sdk_activity(arrival))
+        turn = TurnContext(self._adapter, _make_sdk_activity(arrival))
         turn.turn_state[ARRIVAL] = arrival
         try:
             await self._adapter.run_pipeline(turn, self._handler.on_turn)
@@ -45,7 +45,7 @@ class SdkTurns:
         return Answer()
 
 
-def _sdk_activity(arrival: Arrival) -> Activity:
+def _make_sdk_activity(arrival: Arrival) -> Activity:
     """Only passes on the fields that the SDK needs, because it fails on many others."""
     thread = arrival.thread
     fields = {
@@ -105,7 +105,7 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         if arrival.by_bot:
             return
         if arrival.data is not None:
-            await self._say(turn_context, await self._handlers.press(arrival, arrival.data))
+            await self._say(turn_context, await self._handlers.answer_press(arrival, arrival.data))
         elif (reply := await self._handlers.answer_typed(arrival)) is not None:
             await self._say(turn_context, reply)
 
@@ -129,7 +129,7 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         arrival: Arrival = turn.turn_state[ARRIVAL]
         if arrival.is_removal:
             await self._handlers.note_removal(arrival)
-        reply = await self._handlers.welcome(arrival) if arrival.is_installation else None
+        reply = await self._handlers.answer_installation(arrival) if arrival.is_installation else None
         if reply is not None:
             await self._say(turn, reply)
 
@@ -137,7 +137,7 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         arrival: Arrival = turn.turn_state[ARRIVAL]
         replies = self._handlers.replies
         try:
-            messages = await replies.place(arrival, reply)
+            messages = await replies.address_reply(arrival, reply)
         except TEMPORARY_ERRORS:
             replies.run_later(replies.say(arrival, reply))
             return

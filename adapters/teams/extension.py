@@ -28,7 +28,7 @@ LONGEST_LINK = 300
 THUMBNAIL = "application/vnd.microsoft.card.thumbnail"
 
 
-async def answer(arrival: Arrival, handlers: Handlers) -> Answer:
+async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
     """The answer to one invoke of the extension. Raises `Refused` for those that we do not offer."""
     value = as_object(arrival.raw.get("value"))
     message = as_object(value.get("messagePayload"))
@@ -39,11 +39,9 @@ async def answer(arrival: Arrival, handlers: Handlers) -> Answer:
             return Answer.json(await _open_form(arrival, message, handlers))
         case "fetchTask", command if command == POST:
             reply = await handlers.offer_update(arrival, read_chosen_message(message))
-            return Answer.json(
-                write_dialog(reply.view, handlers.replies.render(arrival, reply.view, dialog=True))
-            )
+            return Answer.json(write_dialog(arrival, reply.view, handlers))
         case "onCardButtonClicked", _:  # Teams shows nothing of our answer to this
-            reply = await handlers.press(arrival, value)
+            reply = await handlers.answer_press(arrival, value)
             handlers.replies.run_later(handlers.replies.say(arrival, reply))
             return Answer.json({})
         case "submitAction", _:
@@ -58,12 +56,12 @@ async def _open_form(arrival: Arrival, message: Json, handlers: Handlers) -> dic
     """The form for a message. Where we are not in the conversation yet, Teams first adds us."""
     fields = {"question": " ".join(read_chosen_message(message).line.split()), "link": _read_link(message)}
     if await _is_absent(arrival, handlers):
-        form = _ask_to_install(fields, handlers.speech(arrival))
-        card = handlers.replies.render(arrival, form, dialog=True)
+        dialog = write_dialog(arrival, _ask_to_install(fields, handlers.get_speech(arrival)), handlers)
+        card = dialog["task"]["value"]["card"]["content"]
         card["body"][-1]["actions"][0]["data"]["msteams"] = {"justInTimeInstall": True}
-        return write_dialog(form, card)
-    reply = await handlers.press(arrival, {"command": PUT, "fields": fields})
-    return write_dialog(reply.view, handlers.replies.render(arrival, reply.view, dialog=True))
+        return dialog
+    reply = await handlers.answer_press(arrival, {"command": PUT, "fields": fields})
+    return write_dialog(arrival, reply.view, handlers)
 
 
 def _read_link(message: Json) -> str:
@@ -77,7 +75,9 @@ async def _is_absent(arrival: Arrival, handlers: Handlers) -> bool:
     if arrival.thread.kind == PERSONAL:
         return False
     try:
-        await handlers.replies.messenger(arrival).people.fetch_profile(arrival.thread, arrival.identity.user)
+        await handlers.replies.get_messenger(arrival).people.fetch_profile(
+            arrival.thread, arrival.identity.user
+        )
     except Undelivered as error:
         return isinstance(error, Gone)
     return False
@@ -100,7 +100,7 @@ async def _find_votes(arrival: Arrival, query: Json, handlers: Handlers) -> dict
     words = next(
         (as_text(field.get("value")) for field in parameters if field.get("name") == SEARCH), ""
     ).strip()
-    reply = await handlers.press(arrival, {"command": FIND, "args": [words] if words else []})
+    reply = await handlers.answer_press(arrival, {"command": FIND, "args": [words] if words else []})
     if not reply.found:
         return {"composeExtension": {"type": "message", "text": reply.view.title}}
     attachments = [_write_result(card, handlers.replies.render_shared(arrival, card)) for card in reply.found]

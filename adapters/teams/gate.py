@@ -74,7 +74,7 @@ class Gate:
         if arrival.type in BY_PEOPLE:
             arrival = await self._handlers.recognise(arrival)
         if arrival.type == "invoke" and arrival.name.startswith(extension.PREFIX):
-            return await extension.answer(arrival, self._handlers)
+            return await extension.answer_invoke(arrival, self._handlers)
         if arrival.type == "invoke":
             return await answer_invoke(arrival, self._handlers)
         turns = await self._turns()

@@ -22,7 +22,6 @@ from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE, summarise_view
 from adapters.teams.replies import Replies
 from adapters.teams.rich_text import read_activity_text
-from adapters.teams.spans import Block
 from bot.commands.rich_text import offer_as_update
 from bot.phrases import Speech, Speeches
 from bot.ports import Overloaded
@@ -72,10 +71,12 @@ class Handlers:
         """The arrival with its sender's own tenant, which a shared channel's roster names."""
         if arrival.thread.kind == PERSONAL:
             return arrival
-        home = await self.replies.messenger(arrival).people.find_home(arrival.thread, arrival.identity.user)
+        home = await self.replies.get_messenger(arrival).people.find_home(
+            arrival.thread, arrival.identity.user
+        )
         return replace(arrival, identity=replace(arrival.identity, tenant=home)) if home else arrival
 
-    async def press(self, arrival: Arrival, data: object) -> Reply:
+    async def answer_press(self, arrival: Arrival, data: object) -> Reply:
         """Returns the reply to a button, a form or a refresh. Only a refresh may raise `NotForUs`."""
         command, args = parse_button(data)
         clicked_at = None if args.fields else arrival.clicked_at(self._now())
@@ -83,7 +84,7 @@ class Handlers:
         reply = await self._dispatch(arrival.request(command, args, clicked_at=clicked_at, form=form))
         if not reply.refused:
             return reply
-        return quote_written(reply, list_written(data), self.speech(arrival))  # it replaces the form
+        return quote_written(reply, list_written(data), self.get_speech(arrival))  # it replaces the form
 
     async def offer_update(self, arrival: Arrival, written: Written) -> Reply:
         """Returns the preview of a message as an update."""
@@ -109,7 +110,7 @@ class Handlers:
         """A changed text is a new request. For messages that may not be for us, we look nobody up."""
         known, hints = {}, arrival.hints
         if not overheard:
-            known = await self.replies.messenger(arrival).people.fetch_entra_ids(
+            known = await self.replies.get_messenger(arrival).people.fetch_entra_ids(
                 arrival.thread, typed_text.list_unnamed(arrival)
             )
             hints = await self._complete_hints(arrival)
@@ -140,12 +141,12 @@ class Handlers:
             return arrival.hints
         profile = await self._profiles.get(
             f"{arrival.identity.tenant}/{user}",
-            lambda: self.replies.messenger(arrival).people.fetch_profile(arrival.thread, user),
+            lambda: self.replies.get_messenger(arrival).people.fetch_profile(arrival.thread, user),
         )
         name = arrival.hints.name or profile.name
         return replace(arrival.hints, name=name, mail=profile.mail, workspace=profile.workspace)
 
-    async def welcome(self, arrival: Arrival) -> Reply | None:
+    async def answer_installation(self, arrival: Arrival) -> Reply | None:
         """Returns the welcome message; None if it was already sent, because several events ask for it."""
         place, now = arrival.installed_in, self._now()
         if (before := self._welcomed.get(place)) and now - before < ONE_INSTALLATION:
@@ -171,17 +172,17 @@ class Handlers:
         if self._changes:
             await self._changes.leave_conversation(arrival.identity, arrival.conversation)
 
-    def speech(self, arrival: Arrival) -> Speech:
+    def get_speech(self, arrival: Arrival) -> Speech:
         """The language of the sender's client."""
         return self._speeches(arrival.hints.locale[:2])
 
     def finish_later(self, arrival: Arrival, data: object, pressing: asyncio.Task[Reply]) -> Reply:
         """Answers a press in a message once it is stored; returns what to say until then."""
-        speech = self.speech(arrival)
+        speech = self.get_speech(arrival)
 
         async def finish_press() -> None:
             try:
-                reply = await retry_while_busy(pressing, lambda: self.press(arrival, data))
+                reply = await retry_while_busy(pressing, lambda: self.answer_press(arrival, data))
             except Overloaded:
                 reply = answer_busy(arrival.request("", Args()), speech)
             await self.replies.say(arrival, reply)
@@ -207,7 +208,7 @@ async def _answer_card(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     if action.get("verb") != VERB or action.get("type") != "Action.Execute":
         return _keep_card("This button is not known here.")
     data = as_object(action.get("data"))
-    pressing = asyncio.create_task(handlers.press(arrival, data))
+    pressing = asyncio.create_task(handlers.answer_press(arrival, data))
     if await is_late(pressing, WAITS) and not arrival.is_refresh:
         note = handlers.finish_later(arrival, data, pressing)
         return {"statusCode": 200, "type": TOAST, "value": summarise_view(note.view)}
@@ -233,15 +234,15 @@ def _keep_card(why: str) -> dict[str, Any]:
 
 async def answer_dialog(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     """Shows the reply in the dialog. An empty answer closes it, if the conversation shows the reply."""
-    reply = await handlers.press(arrival, value_at(arrival.raw, "value", "data"))
+    reply = await handlers.answer_press(arrival, value_at(arrival.raw, "value", "data"))
     if reply.posted:
         return {}
     await handlers.replies.publish(arrival, reply)
-    return write_dialog(reply.view, handlers.replies.render(arrival, reply.view, dialog=True))
+    return write_dialog(arrival, reply.view, handlers)
 
 
-def write_dialog(view: View, card: Block) -> dict[str, Any]:
+def write_dialog(arrival: Arrival, view: View, handlers: Handlers) -> dict[str, Any]:
     """An open dialog that shows the card of a view."""
-    attachment = {"contentType": CONTENT_TYPE, "content": card}
+    attachment = {"contentType": CONTENT_TYPE, "content": handlers.replies.render(arrival, view, dialog=True)}
     dialog = {"title": summarise_view(view) or "…", "card": attachment, **DIALOG}
     return {"task": {"type": "continue", "value": dialog}}

@@ -45,13 +45,13 @@ class TeamsMessenger:
         target = await self._find_target(address)
         if repeat:
             card = mark_repeated(card, self._speeches(card.language))
-        activity = self.message(card, await self._find_reader(address, target, card))
+        activity = self.write_activity(card, await self._find_reader(address, target, card))
         try:
             message = await self.send(target, activity)
         except Gone as gone:
             if address.person is None or target.kind != PERSONAL or LOST_CHAT not in str(gone):
                 raise
-            target = await self._open_chat(address.person, target)
+            target = await self._open_chat_or_defer(address.person, target)
             message = await self.send(target, activity)
         return Posted(target.conversation, message).dump()
 
@@ -61,19 +61,19 @@ class TeamsMessenger:
         target = _load_reference(address, self._connection)
         if address.person is not None:  # it was posted in their private chat with us
             target = replace(target, kind=PERSONAL)
-        activity = self.message(card, await self._find_reader(address, target, card))
+        activity = self.write_activity(card, await self._find_reader(address, target, card))
         await self._connector.call("PUT", target, _write_path(posted.conversation, posted.message), activity)
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
         """Returns None for “unknown”, because bots cannot read old messages in Teams."""
         return None
 
-    def reader(self, zone: str, place: Reference, voters: tuple[str, ...] | None = None) -> Reader:
+    def make_reader(self, zone: str, place: Reference, voters: tuple[str, ...] | None = None) -> Reader:
         """The readers of a card in `place`. Outside private chats, people must mention us."""
         calls = "" if place.kind == PERSONAL else self._connection.name
         return Reader(zone, place.tenant, calls, voters, year=self._now().year)
 
-    def message(self, view: View, reader: Reader) -> dict[str, Any]:
+    def write_activity(self, view: View, reader: Reader) -> dict[str, Any]:
         """The activity that shows a view. It only has a card, because Teams would split text and card."""
         attachment = {"contentType": CONTENT_TYPE, "content": render_view(view, reader, self._speeches)}
         return {"type": "message", "summary": summarise_view(view), "attachments": [attachment]}
@@ -110,7 +110,7 @@ class TeamsMessenger:
             return False
         return True
 
-    async def chat_with(self, person: IdentityKey, near: Reference) -> Reference:
+    async def open_chat(self, person: IdentityKey, near: Reference) -> Reference:
         """Returns the private chat with a person, on the service of a known conversation."""
         if person not in self._chats:
             parameters = {
@@ -126,14 +126,14 @@ class TeamsMessenger:
     async def _find_reader(self, address: Address, target: Reference, card: Card) -> Reader:
         """Includes the voters in a conversation, if they have their own view of the card."""
         if card.own is None or target.kind == PERSONAL:
-            return self.reader(address.zone, target)
+            return self.make_reader(address.zone, target)
         if card.own.label:
-            return self.reader(address.zone, target, ())
+            return self.make_reader(address.zone, target, ())
         roster = await self.people.get_roster(target)
         users = (user for platform, _, user in card.own.readers if platform == Platform.TEAMS)
         there = tuple(roster[user].id for user in dict.fromkeys(users) if user in roster)
-        seen = self.reader(address.zone, target, there[:MOST_VOTERS])
-        return replace(seen, crowded=len(there) > MOST_VOTERS or not roster)
+        reader = self.make_reader(address.zone, target, there[:MOST_VOTERS])
+        return replace(reader, crowded=len(there) > MOST_VOTERS or not roster)
 
     async def _find_target(self, address: Address) -> Reference:
         reference = _load_reference(address, self._connection)
@@ -142,12 +142,12 @@ class TeamsMessenger:
             return replace(reference, conversation=f"{reference.conversation}{THREAD}{first}")
         if address.person is None or reference.kind == PERSONAL:
             return reference
-        return await self._open_chat(address.person, reference)
+        return await self._open_chat_or_defer(address.person, reference)
 
-    async def _open_chat(self, person: IdentityKey, near: Reference) -> Reference:
-        """Like `chat_with`, for a message that can also be sent later."""
+    async def _open_chat_or_defer(self, person: IdentityKey, near: Reference) -> Reference:
+        """Like `open_chat`, for a message that can also be sent later."""
         try:
-            return await self.chat_with(person, near)
+            return await self.open_chat(person, near)
         except Uncertain as error:  # the chat may exist now, but nothing was sent
             raise Deferred(PAUSE, str(error)) from error
 

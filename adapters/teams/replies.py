@@ -43,24 +43,24 @@ class Replies:
         self._late = Errands(at_once=MOST, most=MOST)
         self._receipts = Errands(RECEIPTS_AT_ONCE, most=MOST)
 
-    def messenger(self, arrival: Arrival) -> TeamsMessenger:
+    def get_messenger(self, arrival: Arrival) -> TeamsMessenger:
         """The messenger of the bot that received the activity."""
         return self._messengers[arrival.connection.app_id]
 
     def render(self, arrival: Arrival, view: View, *, dialog: bool = False, crowded: bool = False) -> Block:
         """A view as a card that only the sender sees."""
-        reader = self._reader(arrival)
+        reader = self._make_reader(arrival)
         return render_view(
             view, replace(reader, crowded=True) if crowded else reader, self._speeches, dialog=dialog
         )
 
     def render_shared(self, arrival: Arrival, card: Card) -> Block:
         """A card that its sender shows to others. Each reader's client asks for the current one."""
-        content = render_view(card, replace(self._reader(arrival), voters=()), self._speeches)
+        content = render_view(card, replace(self._make_reader(arrival), voters=()), self._speeches)
         content.get("refresh", {}).pop("userIds", None)  # Teams then refreshes it for up to sixty people
         return content
 
-    async def place(self, arrival: Arrival, reply: Reply) -> list[tuple[Reference, Block]]:
+    async def address_reply(self, arrival: Arrival, reply: Reply) -> list[tuple[Reference, Block]]:
         """The activities that are still needed to show a reply, and where to send them.
 
         What is not public is for the sender alone: in the conversation if Teams can do that, otherwise in
@@ -73,7 +73,7 @@ class Replies:
             return []
         if (reply.public and not reply.replaces) or arrival.conversation.personal:
             return [(arrival.thread, message)]
-        if await self.messenger(arrival).whisper(arrival.thread, arrival.sender, message):
+        if await self.get_messenger(arrival).whisper(arrival.thread, arrival.sender, message):
             return []
         try:
             private = await self._write_privately(arrival, reply.view)
@@ -84,7 +84,7 @@ class Replies:
 
     async def deliver(self, arrival: Arrival, target: Reference, message: Block) -> str:
         """Sends a message and returns its id; "" if it failed for now and is sent again soon."""
-        attempt = partial(self.messenger(arrival).send, target, message)
+        attempt = partial(self.get_messenger(arrival).send, target, message)
         try:
             message_id = await attempt()
         except TEMPORARY_ERRORS as error:
@@ -96,7 +96,7 @@ class Replies:
 
     async def say(self, arrival: Arrival, reply: Reply) -> None:
         """Sends a reply, however long the platform takes to accept it."""
-        for target, message in await send_patiently(partial(self.place, arrival, reply)):
+        for target, message in await send_patiently(partial(self.address_reply, arrival, reply)):
             await self.deliver(arrival, target, message)
 
     async def publish(self, arrival: Arrival, reply: Reply) -> None:
@@ -112,7 +112,7 @@ class Replies:
 
         async def attempt() -> None:
             with suppress(Gone):  # they have blocked us, or their tenant does not have the app
-                await self.messenger(arrival).send(*await self._write_privately(arrival, view))
+                await self.get_messenger(arrival).send(*await self._write_privately(arrival, view))
 
         self._receipts.run(send_patiently(attempt))
 
@@ -128,21 +128,21 @@ class Replies:
         """Changes our answer to an edited message, if this process has sent it."""
         if arrival.is_edit and (message_id := self._answer_ids.get(arrival.id)):
             with suppress(Undelivered):
-                await self.messenger(arrival).replace_answer(arrival.thread, message_id, message)
+                await self.get_messenger(arrival).replace_answer(arrival.thread, message_id, message)
                 return True
         return False
 
     def _write(self, arrival: Arrival, view: View) -> Block:
-        return self.messenger(arrival).message(view, self._reader(arrival))
+        return self.get_messenger(arrival).write_activity(view, self._make_reader(arrival))
 
     def _write_note(self, arrival: Arrival, reply: Reply, sentence: str) -> tuple[Reference, Block]:
         speech = self._speeches(reply.view.language)
         return arrival.thread, self._write(arrival, speech.card(speech.words(sentence)))
 
     async def _write_privately(self, arrival: Arrival, view: View) -> tuple[Reference, Block]:
-        messenger = self.messenger(arrival)
-        chat = await messenger.chat_with(arrival.identity, arrival.thread)
-        return chat, messenger.message(view, messenger.reader(arrival.hints.zone, chat))
+        messenger = self.get_messenger(arrival)
+        chat = await messenger.open_chat(arrival.identity, arrival.thread)
+        return chat, messenger.write_activity(view, messenger.make_reader(arrival.hints.zone, chat))
 
-    def _reader(self, arrival: Arrival) -> Reader:
-        return self.messenger(arrival).reader(arrival.hints.zone, arrival.thread)
+    def _make_reader(self, arrival: Arrival) -> Reader:
+        return self.get_messenger(arrival).make_reader(arrival.hints.zone, arrival.thread)
