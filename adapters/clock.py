@@ -40,13 +40,13 @@ def list_occurrences(community: Community, after: datetime) -> Iterator[Occurren
     if rule is None:
         return
     name = choose_name(rule.names, community.names[0][0])
-    # The rule only gives dates; `_sitting` adds the time zone.
+    # The rule only gives dates; `_plan_sitting` adds the time zone.
     for day in rrulestr(rule.rule, dtstart=datetime.combine(rule.first, rule.at)):
-        sittings = tuple(_sitting(rule, day + timedelta(days=later)) for later in range(rule.days))
+        sittings = tuple(_plan_sitting(rule, day + timedelta(days=later)) for later in range(rule.days))
         if sittings[-1].ends_at > after:
             yield Occurrence(f"{PLANNED}{day:%Y-%m-%d}", f"{name} {day:%Y-%m}", sittings)
 
 
-def _sitting(rule: CalendarRule, day: datetime) -> Sitting:
+def _plan_sitting(rule: CalendarRule, day: datetime) -> Sitting:
     starts_at = at_wall(day, rule.zone)
     return Sitting(starts_at, starts_at + rule.lasts, rule.zone)

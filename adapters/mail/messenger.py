@@ -126,7 +126,7 @@ class MailMessenger:
         message["To"] = address.conversation.id
         message["Subject"] = mail.subject
         message["Date"] = format_datetime(self._now())
-        message["Message-ID"] = self._message_id(address, mark)
+        message["Message-ID"] = self._make_message_id(address, mark)
         message["Auto-Submitted"] = "auto-generated"
         message["X-Auto-Response-Suppress"] = "OOF, AutoReply"
         message["List-Unsubscribe"] = f"<{writer.unsubscribe}>"
@@ -144,7 +144,7 @@ class MailMessenger:
         message["Content-Language"] = card.language
         return message
 
-    def _message_id(self, address: Address, mark: str) -> str:
+    def _make_message_id(self, address: Address, mark: str) -> str:
         identity = f"{self._origin}\n{address.conversation.id}\n{mark}"
         domain = self._server.address.rpartition("@")[2]
         return f"<{hashlib.sha256(identity.encode()).hexdigest()[:40]}@{domain}>"
@@ -196,7 +196,7 @@ class MailMessenger:
 
 
 def _explain_refusal(answer: SMTPResponseException) -> Undelivered:
-    reason = _error_text(answer)
+    reason = _describe_error(answer)
     if answer.code == 421:  # the server is shutting down
         return Throttled(UNREACHABLE, reason)
     if answer.code == SIGN_IN_FIRST or _OURS.search(reason):
@@ -208,13 +208,13 @@ def _explain_refusal(answer: SMTPResponseException) -> Undelivered:
 
 def _explain_failure(error: Exception) -> Undelivered:
     """Explains and logs an error that would stop every other mail too."""
-    reason = _error_text(error)
+    reason = _describe_error(error)
     log.warning("mail server", extra={"reason": reason})
     refused = isinstance(error, SMTPResponseException) and error.code >= 500
     return Severed(reason) if refused else Throttled(UNREACHABLE, reason)
 
 
-def _error_text(error: Exception) -> str:
+def _describe_error(error: Exception) -> str:
     text = f"{type(error).__name__}: {error}"
     if isinstance(error, SMTPResponseException):
         text = f"{error.code} {error.message}"

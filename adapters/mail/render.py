@@ -14,7 +14,7 @@ from urllib.parse import quote
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
-from adapters.text.card_text import cut_text, prepare_paragraph
+from adapters.text.card_text import cut_title, prepare_paragraph
 from adapters.text.directions import isolate_names
 from adapters.text.prose import nest_blocks, write_html, write_plain
 from adapters.text.times import format_moment
@@ -51,7 +51,7 @@ class Writer:
         speech = self.speeches(card.language)
         body = [part for part in map(_keep_usual_buttons, card.body) if part]
         rare = [button for button in card.buttons if _is_rare(button) and button.command not in _IN_FOOTER]
-        links = [(button.label, self.link(button)) for button in rare]
+        links = [(button.label, self._write_link(button)) for button in rare]
         if not envelope.is_private:
             links.append((speech.words("Fewer mails"), self.unsubscribe))
             links.append((speech.words("All messages"), f"{self.url}/chat"))
@@ -69,7 +69,7 @@ class Writer:
             reasons=[self._render_spans(reason.spans, reason.language) for reason in envelope.reasons],
             links=links,
         )
-        subject = cut_text(isolate_names(" ".join(card.title.split())), LONGEST_SUBJECT)
+        subject = cut_title(card.title, LONGEST_SUBJECT)
         return Mail(subject, f"{text}\n", html)
 
     @property
@@ -83,14 +83,14 @@ class Writer:
             case views.Prose():
                 yield write_plain(element.lines)
             case views.Fields(pairs=pairs, language=language):
-                colon = self._colon(language)
+                colon = self._get_colon(language)
                 yield "\n".join(self._write_plain((label, colon, *value), language) for label, value in pairs)
             case views.Table(header=header, rows=rows, language=language):
                 lines = ([span for cell in row for span in (" · ", *cell)] for row in rows)
                 written = (self._write_plain(tuple(line[1:]), language) for line in lines)
                 yield "\n".join((" · ".join(header), *written))
             case views.Chart(title=title, bars=bars, language=language):
-                colon = self._colon(language)
+                colon = self._get_colon(language)
                 yield "\n".join(
                     (title, *(self._write_plain((label, f"{colon}{n}"), "") for label, n in bars))
                 )
@@ -98,7 +98,7 @@ class Writer:
                 yield "* * *"
             case views.Actions(buttons=buttons):
                 yield "\n".join(
-                    f"{b.label} <{b.url}>" if b.url else f"{b.label}:\n{self.link(b)}" for b in buttons
+                    f"{b.label} <{b.url}>" if b.url else f"{b.label}:\n{self._write_link(b)}" for b in buttons
                 )
             case _:
                 assert_never(element)
@@ -118,16 +118,16 @@ class Writer:
                 cells = [[self._render_spans(cell, language) for cell in row] for row in rows]
                 return str(macros.table(header, cells, language))
             case views.Chart(title=title, bars=bars, language=language):
-                return str(macros.chart(title, bars, language, self._colon(language)))
+                return str(macros.chart(title, bars, language, self._get_colon(language)))
             case views.Divider():
                 return str(macros.divider())
             case views.Actions(buttons=buttons):
-                links = [(b.label, self.link(b), b.style is views.Style.PRIMARY) for b in buttons]
+                links = [(b.label, self._write_link(b), b.style is views.Style.PRIMARY) for b in buttons]
                 return str(macros.actions(links))
             case _:
                 assert_never(element)
 
-    def link(self, button: views.Button) -> str:
+    def _write_link(self, button: views.Button) -> str:
         """The page that a button opens, or the one that shows what it would do and asks for confirmation."""
         if button.url:
             return button.url
@@ -136,7 +136,7 @@ class Writer:
         press = json.dumps((button.command, *button.args), ensure_ascii=False, separators=(",", ":"))
         return f"{self.url}/chat?press={quote(press, safe='')}"
 
-    def _colon(self, language: views.Language) -> str:
+    def _get_colon(self, language: views.Language) -> str:
         return self.speeches(language).words(": ")
 
     def _write_plain(self, spans: views.Spans, language: views.Language) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from adapters.slack.button_data import write_button
 from adapters.slack.shortening import BUTTONS_A_BLOCK, LONGEST_LABEL
-from adapters.slack.spans import Json, Place, plain_text, render_lines
+from adapters.slack.spans import Json, Place, render_lines, render_plain
 from bot.views import Actions, Button, Style
 
 LONGEST_OPTION_VALUE = 150
@@ -30,14 +30,20 @@ def render_actions(actions: Actions, place: Place, name: str) -> list[Json]:
 
 def _render_row(buttons: tuple[Button, ...], action: str) -> list[Json]:
     """Renders the first buttons and a menu with the others, unless their values are too long for a menu."""
-    first = _buttons_per_row(buttons)
+    first = _count_visible(buttons)
     pressed = (button for button in buttons[first:] if not button.url)
-    behind = [b for b in pressed if len(write_button(b.command, b.args)) <= LONGEST_OPTION_VALUE]
+    behind = [
+        button for button in pressed if len(write_button(button.command, button.args)) <= LONGEST_OPTION_VALUE
+    ]
     behind = behind[-MOST_IN_OVERFLOW:]
-    made = [_render_button(b, f"{action}:{n}") for n, b in enumerate(buttons) if b not in behind]
+    elements = [
+        _render_button(button, f"{action}:{n}") for n, button in enumerate(buttons) if button not in behind
+    ]
     if behind:
-        made.append({"type": "overflow", "action_id": f"{action}:more", "options": _render_options(behind)})
-    return made
+        elements.append(
+            {"type": "overflow", "action_id": f"{action}:more", "options": _render_options(behind)}
+        )
+    return elements
 
 
 def _render_menu(buttons: tuple[Button, ...], name: str, action: str) -> Json:
@@ -45,19 +51,22 @@ def _render_menu(buttons: tuple[Button, ...], name: str, action: str) -> Json:
     return {
         "type": "static_select",
         "action_id": action,
-        "placeholder": plain_text(name, LONGEST_OPTION_VALUE),
+        "placeholder": render_plain(name, LONGEST_OPTION_VALUE),
         "options": _render_options(buttons)[:MOST_IN_MENU],
     }
 
 
 def _render_options(buttons: Iterable[Button]) -> list[Json]:
     return [
-        {"text": plain_text(b.label, LONGEST_LABEL), "value": write_button(b.command, b.args)}
-        for b in buttons
+        {
+            "text": render_plain(button.label, LONGEST_LABEL),
+            "value": write_button(button.command, button.args),
+        }
+        for button in buttons
     ]
 
 
-def _buttons_per_row(buttons: tuple[Button, ...]) -> int:
+def _count_visible(buttons: tuple[Button, ...]) -> int:
     """The number of buttons next to each other: three, or all answers to a question and one more.
 
     Answers only differ in their last argument. All of them must be equally easy to choose. Buttons that few
@@ -67,19 +76,19 @@ def _buttons_per_row(buttons: tuple[Button, ...]) -> int:
     if not buttons:
         return 0
     question = (buttons[0].command, buttons[0].args[:-1])
-    answers = sum((b.command, b.args[:-1]) == question for b in buttons) if question[1] else 0
+    answers = sum((button.command, button.args[:-1]) == question for button in buttons) if question[1] else 0
     return min(max(AT_ONCE, answers + 1), len(buttons))
 
 
 def _render_button(button: Button, action: str) -> Json:
-    made: Json = {
+    element: Json = {
         "type": "button",
         "action_id": action,
-        "text": plain_text(button.label, LONGEST_LABEL),
+        "text": render_plain(button.label, LONGEST_LABEL),
         "value": write_button(button.command, () if button.url else button.args),
     }
     if button.url:
-        made["url"] = button.url
+        element["url"] = button.url
     if button.style in _STYLES:
-        made["style"] = _STYLES[button.style]
-    return made
+        element["style"] = _STYLES[button.style]
+    return element

@@ -8,10 +8,10 @@ from typing import assert_never
 
 from adapters.chat import ranking
 from adapters.slack.buttons import LONGEST_OPTION_VALUE
-from adapters.slack.pickers import build_typed_line, pickers
+from adapters.slack.pickers import build_typed_line, list_pickers
 from adapters.slack.rich_text import write_input
 from adapters.slack.shortening import LONGEST_LABEL
-from adapters.slack.spans import NOTHING, Json, bold, context, plain_text
+from adapters.slack.spans import NOTHING, Json, render_context, render_label, render_plain
 from adapters.text.card_text import add_limit, cut_text
 from bot.phrases import Speech
 from bot.views import NO_OPINION, Choice, Input, Line, Paragraph, Ranking, Several, ranking_field
@@ -49,7 +49,7 @@ def render_input(field: Input, speech: Speech) -> list[Json]:
     """The blocks of an input; none for a choice without options."""
     match field:
         case Line() if field.holds:
-            chosen = [_render_block(*each) for each in pickers(field, speech)]
+            chosen = [_render_block(*picker) for picker in list_pickers(field, speech)]
             return [*chosen, *render_input(build_typed_line(field, speech), speech)]
         case Line():
             element: Json = {"type": "plain_text_input"}
@@ -75,31 +75,31 @@ def render_input(field: Input, speech: Speech) -> list[Json]:
 
 
 def _render_block(field: Input, element: Json) -> Json:
-    made: Json = {
+    block: Json = {
         "type": "input",
         "block_id": field.name,
-        "label": plain_text(field.label, LONGEST_INPUT_LABEL),
+        "label": render_plain(field.label, LONGEST_INPUT_LABEL),
         "element": {**element, "action_id": field.name},
         "optional": field.optional,
     }
     if field.hint.strip():
-        made["hint"] = plain_text(field.hint, LONGEST_INPUT_LABEL)
-    return made
+        block["hint"] = render_plain(field.hint, LONGEST_INPUT_LABEL)
+    return block
 
 
 def _render_options(options: Iterable[tuple[str, str]]) -> list[Json]:
     """Removes duplicate values and those that are too long for Slack."""
     offered = {value: label for value, label in options if 0 < len(value) <= LONGEST_OPTION_VALUE}
-    return [_render_option(*each) for each in offered.items()][: MOST_GROUPS * MOST_IN_GROUP]
+    return [_render_option(*option) for option in offered.items()][: MOST_GROUPS * MOST_IN_GROUP]
 
 
 def _render_option(value: str, label: str) -> Json:
     """Continues a long label in the description below it."""
-    made: Json = {"text": plain_text(label, LONGEST_LABEL), "value": value}
+    option: Json = {"text": render_plain(label, LONGEST_LABEL), "value": value}
     if len(label) > LONGEST_LABEL:
-        rest = label[len(made["text"]["text"]) - 1 :].strip()
-        made["description"] = plain_text(f"…{rest}", LONGEST_LABEL)
-    return made
+        rest = label[len(option["text"]["text"]) - 1 :].strip()
+        option["description"] = render_plain(f"…{rest}", LONGEST_LABEL)
+    return option
 
 
 def _render_choice(field: Choice | Several, options: list[Json]) -> Json:
@@ -111,14 +111,14 @@ def _render_choice(field: Choice | Several, options: list[Json]) -> Json:
     if len(options) <= MOST_SHOWN and not (isinstance(field, Choice) and field.value):
         element: Json = {"type": "radio_buttons" if is_single else "checkboxes", "options": options}
     else:
-        element = {"type": "static_select" if is_single else "multi_static_select", **_option_list(options)}
+        element = {"type": "static_select" if is_single else "multi_static_select", **_group_options(options)}
     values = (field.value,) if isinstance(field, Choice) else field.values
     if chosen := [option for option in options if option["value"] in values]:
         element |= {"initial_option": chosen[0]} if is_single else {"initial_options": chosen}
     return element
 
 
-def _option_list(options: list[Json]) -> Json:
+def _group_options(options: list[Json]) -> Json:
     if len(options) <= MOST_IN_GROUP:
         return {"options": options}
     groups = [options[at : at + MOST_IN_GROUP] for at in range(0, len(options), MOST_IN_GROUP)]
@@ -130,13 +130,15 @@ def _render_ranking(field: Ranking, speech: Speech) -> list[Json]:
     lists, places = len(field.options) <= MOST_LISTED, ranking.get_given_places(field)
     hint = field.hint if lists else ranking.write_numbers_hint(field, speech)
     options = _render_options(ranking.list_places(field, speech)) if lists else []
-    made = [bold(field.label), *([context(hint)] if hint.strip() else [])]
+    blocks = [render_label(field.label), *([render_context(hint)] if hint.strip() else [])]
     for value, label in field.options:
         place = places.get(value, ranking.NO_PLACE)
         element = _render_list(options, place) if lists else _render_number(field, place)
         # A list has a value for “no place”; a number field can stay empty.
-        made.append(_render_block(Line(ranking_field(field.name, value), label, optional=not lists), element))
-    return made
+        blocks.append(
+            _render_block(Line(ranking_field(field.name, value), label, optional=not lists), element)
+        )
+    return blocks
 
 
 def _render_list(options: list[Json], place: str) -> Json:
@@ -161,4 +163,4 @@ def _render_group(options: list[Json]) -> Json:
     """Labels a group of options with its first and last label."""
     half = LONGEST_LABEL // 2 - 2
     first, last = (cut_text(options[at]["text"]["text"], half) for at in (0, -1))
-    return {"label": plain_text(f"{first} {NOTHING} {last}", LONGEST_LABEL), "options": options}
+    return {"label": render_plain(f"{first} {NOTHING} {last}", LONGEST_LABEL), "options": options}

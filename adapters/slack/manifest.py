@@ -29,8 +29,10 @@ def write_manifest(url: str, *, socket_mode: bool = False) -> str:
     """
     if not _URL.fullmatch(url):
         raise ValueError("the address must begin with https:// and hold no spaces, quotes or parameters")
-    made = (files("manifest") / "slack.yaml").read_text("utf-8").replace("PLENARY_URL", url.rstrip("/"))
+    manifest = (files("manifest") / "slack.yaml").read_text("utf-8").replace("PLENARY_URL", url.rstrip("/"))
     public = url.startswith("https://")
     if socket_mode or not public:
-        made = _ASKED_AT.sub("", made).replace("socket_mode_enabled: false", "socket_mode_enabled: true")
-    return made if public else _BACK.sub("", made)
+        manifest = _ASKED_AT.sub("", manifest).replace(
+            "socket_mode_enabled: false", "socket_mode_enabled: true"
+        )
+    return manifest if public else _BACK.sub("", manifest)

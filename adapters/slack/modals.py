@@ -8,10 +8,10 @@ from typing import assert_never
 from adapters.chat import ranking
 from adapters.slack.button_data import ACTION, ModalData, write_modal_data
 from adapters.slack.inputs import is_cut, is_offered, render_input
-from adapters.slack.pickers import word_missing
+from adapters.slack.pickers import write_missing_errors
 from adapters.slack.render import render_blocks
 from adapters.slack.shortening import VIEW, Room
-from adapters.slack.spans import Json, Place, plain_text
+from adapters.slack.spans import Json, Place, render_plain
 from bot.views import (
     Actions,
     Button,
@@ -39,19 +39,21 @@ def render_modal(view: View, place: Place, channel: str) -> Json:
             return _render_modal(view, blocks, place, ModalData(channel=channel))
         case Form():
             speech = place.speeches(view.language)
-            inputs = [block for each in view.inputs for block in render_input(each, speech)]
+            inputs = [block for field in view.inputs for block in render_input(field, speech)]
             room = Room(VIEW.blocks - len(inputs), VIEW.characters)
             blocks = render_blocks(view.title, view.intro, view.language, place, room) + inputs
             if (ranking.is_ballot(view) and not _is_whole(view, blocks)) or any(map(is_cut, view.inputs)):
                 return render_modal(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
-            data = ModalData(view.command, dict(view.args), channel, word_missing(view.inputs, speech))
+            data = ModalData(
+                view.command, dict(view.args), channel, write_missing_errors(view.inputs, speech)
+            )
             return _render_modal(view, blocks, place, data)
         case _:
             assert_never(view)
 
 
 def _render_modal(view: View, blocks: list[Json], place: Place, data: ModalData) -> Json:
-    submit = {"submit": plain_text(view.submit, LONGEST_TITLE)} if isinstance(view, Form) else {}
+    submit = {"submit": render_plain(view.submit, LONGEST_TITLE)} if isinstance(view, Form) else {}
     title = " ".join(view.title.split())
     if len(title) <= LONGEST_TITLE and len(blocks) > 1:
         blocks = blocks[1:]  # the modal already has this title
@@ -59,9 +61,9 @@ def _render_modal(view: View, blocks: list[Json], place: Place, data: ModalData)
         title = "Plenary"  # an answer is not shown twice, once cut off
     return {
         "type": "modal",
-        "title": plain_text(title, LONGEST_TITLE),
+        "title": render_plain(title, LONGEST_TITLE),
         "callback_id": f"{ACTION}:{data.command}",
-        "close": plain_text(place.speeches(view.language).words("Close"), LONGEST_TITLE),
+        "close": render_plain(place.speeches(view.language).words("Close"), LONGEST_TITLE),
         "private_metadata": write_modal_data(data),
         "blocks": blocks,
         **submit,

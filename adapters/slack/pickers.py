@@ -5,22 +5,20 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
-from typing import Any
 
 from adapters.chat.asgi import Refused
 from adapters.chat.fields import optional_text_at, value_at
 from adapters.slack.fields import identifier_at
+from adapters.slack.spans import Json
 from bot.phrases import Speech
 from bot.views import Holds, Line
-
-Json = dict[str, Any]
 
 PICKERS: Mapping[Holds, str] = {"person": "users_select", "day": "datepicker", "moment": "datetimepicker"}
 _PICKED, _END = ".picked", ".picked.to"
 """Suffixes of an input's name for its picker, and for a second picker with the end of a period."""
 
 
-def pickers(field: Line, speech: Speech) -> list[tuple[Line, Json]]:
+def list_pickers(field: Line, speech: Speech) -> list[tuple[Line, Json]]:
     """The pickers for an input. They may stay empty, because people can also use words."""
     if field.holds != "hours":
         return [(Line(f"{field.name}{_PICKED}", field.label, optional=True), {"type": PICKERS[field.holds]})]
@@ -37,7 +35,7 @@ def build_typed_line(field: Line, speech: Speech) -> Line:
     return replace(field, label=speech.words("Or in words"), optional=True, holds="")
 
 
-def word_missing(fields: tuple[object, ...], speech: Speech) -> dict[str, str]:
+def write_missing_errors(fields: tuple[object, ...], speech: Speech) -> dict[str, str]:
     """Errors for required inputs without a value. Slack could only require one of picker and words."""
     lines = (field for field in fields if isinstance(field, Line) and field.holds and not field.optional)
     return {line.name: speech.words("This is needed.") for line in lines}

@@ -15,11 +15,22 @@ from adapters.slack import COMMAND
 from adapters.slack.shortening import MOST_LINES, MOST_PARTS
 from adapters.text.card_text import cut_text, prepare_paragraph
 from adapters.text.directions import isolate_names
-from adapters.text.prose import draw_lines, show_hosts
+from adapters.text.prose import LONGEST_URL, draw_lines, show_hosts
 from bot.domain.people.people import Platform
 from bot.domain.prose import Run
 from bot.phrases import Speeches
 from bot.views import Code, Language, Link, Moment, Person, Prose, Span, Spans, Strong, Typed
+
+Json = dict[str, Any]
+
+NOTHING = "–"
+LONGEST_CONTEXT = 2000
+LONGEST_PART = 3000
+LAST_TIMESTAMP = 10**11
+DATE = "{date_short_pretty}, {time}"
+BOLD, CODE = {"bold": True}, {"code": True}
+
+_ADDRESS = re.compile(r"(?:https?://|mailto:)[^\s<>]+")
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,9 +51,6 @@ class Place:
         return self.speeches(language).words(": ")
 
 
-NOTHING = "–"
-
-
 def format_instant(at: datetime, zone: str) -> str:
     """Formats a time in an IANA zone, or in UTC if the zone is unknown."""
     try:
@@ -52,17 +60,7 @@ def format_instant(at: datetime, zone: str) -> str:
     return f"{local:%Y-%m-%d %H:%M} {local.tzname()}"
 
 
-Json = dict[str, Any]
-LONGEST_CONTEXT = 2000
-LONGEST_PART = 3000
-LONGEST_URL = 3000
-LAST_TIMESTAMP = 10**11
-DATE = "{date_short_pretty}, {time}"
-BOLD, CODE = {"bold": True}, {"code": True}
-_ADDRESS = re.compile(r"(?:https?://|mailto:)[^\s<>]+")
-
-
-def plain_text(text: str, most: int) -> Json:
+def render_plain(text: str, most: int) -> Json:
     """A text object that shows its text literally, including emoji names."""
     return {
         "type": "plain_text",
@@ -71,15 +69,19 @@ def plain_text(text: str, most: int) -> Json:
     }
 
 
-def context(text: str) -> Json:
+def render_context(text: str) -> Json:
     """A note in small type."""
-    return {"type": "context", "elements": [plain_text(text, LONGEST_CONTEXT)]}
+    return {"type": "context", "elements": [render_plain(text, LONGEST_CONTEXT)]}
 
 
-def bold(words: str) -> Json:
-    """A line that labels what follows."""
-    parts = _render_literal(words if words.strip() else NOTHING, BOLD)
+def render_section(parts: list[Json]) -> Json:
+    """A rich text with one section."""
     return {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": parts}]}
+
+
+def render_label(words: str) -> Json:
+    """A line that labels what follows."""
+    return render_section(_render_literal(words if words.strip() else NOTHING, BOLD))
 
 
 def render_prose(prose: Prose) -> list[Json]:
@@ -90,8 +92,7 @@ def render_prose(prose: Prose) -> list[Json]:
         for run in (Run("\n"), *show_hosts(runs))
         for part in write_run(run)
     ]
-    sections = [{"type": "rich_text_section", "elements": parts[1:]}]
-    return [{"type": "rich_text", "elements": sections}] if parts else []
+    return [render_section(parts[1:])] if parts else []
 
 
 def write_run(run: Run) -> list[Json]:
@@ -102,9 +103,8 @@ def write_run(run: Run) -> list[Json]:
 
 def render_lines(lines: list[Spans], place: Place, kind: str = "rich_text_section") -> list[Json]:
     """Renders a rich text with a section for each line."""
-    parts = [parts for line in lines if (parts := render_spans(line, place))]
-    sections = [{"type": kind, "elements": each} for each in parts[: MOST_LINES + 1]]
-    return [{"type": "rich_text", "elements": sections}] if sections else []
+    sections = [{"type": kind, "elements": parts} for line in lines if (parts := render_spans(line, place))]
+    return [{"type": "rich_text", "elements": sections[: MOST_LINES + 1]}] if sections else []
 
 
 def render_spans(spans: Spans, place: Place) -> list[Json]:

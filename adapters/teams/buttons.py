@@ -82,7 +82,7 @@ def render_rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog:
             width = len(title) + EDGES
         rows[-1].append(action)
     rows[-1] += folded
-    return tuple(_row(*row) for row in rows if row)
+    return tuple(_render_row(*row) for row in rows if row)
 
 
 def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) -> Block:
@@ -92,10 +92,15 @@ def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) 
     needed = {"isRequired": True, "errorMessage": speech.words("This is needed.")}
     menu = render_choices({"id": name, "label": actions.menu, **needed}, choices, "", style="compact")
     data = {"command": first.command, "args": list(first.args[:-1]), MENU: name}
-    send = _send_inputs({"title": speech.words("Send")}, data, dialog=dialog)
+    send = _render_sending({"title": speech.words("Send")}, data, dialog=dialog)
     columns = [
         {"type": "Column", "width": "stretch", "items": [menu]},
-        {"type": "Column", "width": "auto", "verticalContentAlignment": "Bottom", "items": [_row(send)]},
+        {
+            "type": "Column",
+            "width": "auto",
+            "verticalContentAlignment": "Bottom",
+            "items": [_render_row(send)],
+        },
     ]
     return {"type": "ColumnSet", "columns": columns}
 
@@ -105,12 +110,12 @@ def render_submit(form: Form, *, dialog: bool) -> Block:
     fields = {**dict(form.args), **list_defaults(form)}
     data = {"command": form.command, "fields": fields, ONCE: secrets.token_urlsafe(12)}
     action = {"title": cut_text(form.submit.strip(), LONGEST_LABEL) or "…", "style": _STYLES[Style.PRIMARY]}
-    return _row(_send_inputs(action, data, dialog=dialog))
+    return _render_row(_render_sending(action, data, dialog=dialog))
 
 
 def render_link(title: str, url: str) -> Block:
     """A row with one button that opens an address."""
-    return _row({"type": "Action.OpenUrl", "title": title, "url": url})
+    return _render_row({"type": "Action.OpenUrl", "title": title, "url": url})
 
 
 def render_refresh(own: Own, reader: Reader) -> Block:
@@ -139,7 +144,7 @@ def _name_refreshed(reader: Reader) -> Block:
     return {REFRESHED: "".join(map(mark_person, reader.voters or ()))} if reader.crowded else {}
 
 
-def _row(*actions: Block) -> Block:
+def _render_row(*actions: Block) -> Block:
     return {"type": "ActionSet", "actions": list(actions)}
 
 
@@ -155,25 +160,31 @@ def _render_button(button: Button, title: str, *, dialog: bool) -> Block:
     action["associatedInputs"] = "none"  # pressing it must not require the form's inputs
     data = {"command": button.command, "args": list(button.args)}
     if dialog:
-        return _submit_action(action, data)
+        return _render_submit_action(action, data)
     fetch = {"msteams": {"type": "task/fetch"}, **data}
-    return _submit_action(action, fetch) if button.form else _execute_action(action, data, fallback=fetch)
+    return (
+        _render_submit_action(action, fetch)
+        if button.form
+        else _render_execute_action(action, data, fallback=fetch)
+    )
 
 
-def _send_inputs(action: Block, data: Block, *, dialog: bool) -> Block:
+def _render_sending(action: Block, data: Block, *, dialog: bool) -> Block:
     """Its fallback is a plain submit, because a dialog would open without the input."""
-    return _submit_action(action, data) if dialog else _execute_action(action, data, fallback=data)
+    return (
+        _render_submit_action(action, data) if dialog else _render_execute_action(action, data, fallback=data)
+    )
 
 
-def _submit_action(action: Block, data: Block) -> Block:
+def _render_submit_action(action: Block, data: Block) -> Block:
     return {"type": "Action.Submit", **action, "data": data}
 
 
-def _execute_action(action: Block, data: Block, *, fallback: Block) -> Block:
+def _render_execute_action(action: Block, data: Block, *, fallback: Block) -> Block:
     return {
         "type": "Action.Execute",
         **action,
         "verb": VERB,
         "data": data,
-        "fallback": _submit_action(action, fallback),
+        "fallback": _render_submit_action(action, fallback),
     }

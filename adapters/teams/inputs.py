@@ -8,7 +8,7 @@ from typing import assert_never
 
 from adapters.chat import ranking
 from adapters.teams.button_data import INPUT
-from adapters.teams.spans import Block, Writing, escape_line
+from adapters.teams.spans import Block, SpanWriter, escape_line
 from adapters.text.card_text import add_limit
 from bot.phrases import Speech
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
@@ -18,10 +18,10 @@ MANY_CHOICES = 12  # with more choices, people can search by typing
 MOST_PLACES = 200  # in all ranking lists of a form; each takes 30 bytes of the card
 
 
-def render_inputs(form: Form, writing: Writing, speech: Speech) -> list[Block]:
+def render_inputs(form: Form, writer: SpanWriter, speech: Speech) -> list[Block]:
     ranked = [field for field in form.inputs if isinstance(field, Ranking) and field.no_opinion]
     lists = sum(len(field.options) ** 2 for field in ranked) <= MOST_PLACES
-    inputs = _Inputs(writing, speech, lists=lists)
+    inputs = _Inputs(writer, speech, lists=lists)
     return [block for field in form.inputs for block in inputs.render(field)]
 
 
@@ -39,35 +39,43 @@ def list_defaults(form: Form) -> dict[str, str]:
 class _Inputs:
     """Renders the inputs of a form. `lists` says whether there is space for lists of places."""
 
-    def __init__(self, writing: Writing, speech: Speech, *, lists: bool) -> None:
-        self._writing = writing
+    def __init__(self, writer: SpanWriter, speech: Speech, *, lists: bool) -> None:
+        self._writer = writer
         self._speech = speech
         self._lists = lists
 
     def render(self, field: Input) -> list[Block]:
         match field:
             case Line():
-                return [{"type": "Input.Text", **self._block(field), "value": field.value}]
+                return [{"type": "Input.Text", **self._describe(field), "value": field.value}]
             case Paragraph():
-                text = {"type": "Input.Text", **self._block(field), "isMultiline": True, "value": field.value}
-                return [text, *self._note(add_limit(replace(field, hint=""), self._speech))]
+                text = {
+                    "type": "Input.Text",
+                    **self._describe(field),
+                    "isMultiline": True,
+                    "value": field.value,
+                }
+                return [text, *self._render_hint(add_limit(replace(field, hint=""), self._speech))]
             case Choice(options=options):
                 chosen = field.value if any(field.value == value for value, _ in options) else ""
                 style = "filtered" if len(options) > MANY_CHOICES else "compact"
                 if len(options) <= FEW_CHOICES and not (chosen or field.optional or field.hint):
                     style = "expanded"  # one press instead of two
-                return [render_choices(self._block(field), options, chosen, style=style)]
+                return [render_choices(self._describe(field), options, chosen, style=style)]
             case Several(options=options):
                 chosen = ",".join(value for value, _ in options if value in field.values)
                 boxes = {"style": "expanded", "isMultiSelect": True, "wrap": True}
                 # Checkboxes cannot show a placeholder.
-                return [render_choices(self._block(field), options, chosen, **boxes), *self._note(field.hint)]
+                return [
+                    render_choices(self._describe(field), options, chosen, **boxes),
+                    *self._render_hint(field.hint),
+                ]
             case Ranking():
-                return self._ranking(field)
+                return self._render_ranking(field)
             case _:
                 assert_never(field)
 
-    def _block(self, field: Input) -> Block:
+    def _describe(self, field: Input) -> Block:
         block: Block = {"id": f"{INPUT}{field.name}", "label": field.label or " "}
         if field.hint:
             block["placeholder"] = field.hint
@@ -75,20 +83,24 @@ class _Inputs:
             block |= {"isRequired": True, "errorMessage": self._speech.words("This is needed.")}
         return block
 
-    def _note(self, words: str) -> list[Block]:
-        return self._writing.paragraphs((words,), self._speech.language, {"isSubtle": True}) if words else []
+    def _render_hint(self, words: str) -> list[Block]:
+        return (
+            self._writer.render_paragraphs((words,), self._speech.language, {"isSubtle": True})
+            if words
+            else []
+        )
 
-    def _ranking(self, field: Ranking) -> list[Block]:
+    def _render_ranking(self, field: Ranking) -> list[Block]:
         """Renders a heading and an optional input for each option.
 
         Number fields are small and easy to use on phones. Lists can name “no opinion” in words, but need more
         space.
         """
         lists, places = self._lists and field.no_opinion, ranking.get_given_places(field)
-        heading = self._writing.heading((field.label,), self._speech.language, {"size": "Medium"})
+        heading = self._writer.render_heading((field.label,), self._speech.language, {"size": "Medium"})
         blocks = [
             heading,
-            *self._note(field.hint if lists else ranking.write_numbers_hint(field, self._speech)),
+            *self._render_hint(field.hint if lists else ranking.write_numbers_hint(field, self._speech)),
         ]
         offered = ranking.list_places(field, self._speech) if lists else ()
         for value, label in field.options:
@@ -97,12 +109,12 @@ class _Inputs:
             blocks.append(
                 render_choices(block, offered, place, style="compact")
                 if lists
-                else _number(field, block, place)
+                else _render_number(field, block, place)
             )
         return blocks
 
 
-def _number(field: Ranking, block: Block, place: str) -> Block:
+def _render_number(field: Ranking, block: Block, place: str) -> Block:
     """Zero means “no opinion”, if that is allowed."""
     least = int(ranking.ZERO) if field.no_opinion else 1
     number: Block = {"type": "Input.Number", **block, "min": least, "max": len(field.options)}

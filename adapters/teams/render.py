@@ -18,10 +18,9 @@ from adapters.chat import ranking
 from adapters.teams import buttons
 from adapters.teams.inputs import render_inputs
 from adapters.teams.shortening import shorten_view
-from adapters.teams.spans import Block, Reader, Writing, is_followable, write_prose
+from adapters.teams.spans import Block, Reader, SpanWriter, is_valid_link, write_prose
 from adapters.teams.tables import write_table
-from adapters.text.card_text import cut_text
-from adapters.text.directions import isolate_names
+from adapters.text.card_text import cut_text, cut_title
 from bot.phrases import Speech, Speeches
 from bot.views import (
     Actions,
@@ -59,7 +58,7 @@ def render_view(view: View, reader: Reader, speeches: Speeches, *, dialog: bool 
     speech = speeches(view.language)
 
     def render(view: View, *, shortened: bool = False) -> Block:
-        return _Page(reader, speech, dialog).card(view, shortened=shortened)
+        return _CardRenderer(reader, speech, dialog).render(view, shortened=shortened)
 
     if isinstance(view, Card) and view.brief:
         view = replace(view, body=view.brief)
@@ -77,35 +76,37 @@ def render_view(view: View, reader: Reader, speeches: Speeches, *, dialog: bool 
 
 def summarise_view(view: View) -> str:
     """One line for notifications and the list of chats."""
-    return cut_text(isolate_names(" ".join(view.title.split())), LONGEST_SUMMARY)
+    return cut_title(view.title, LONGEST_SUMMARY)
 
 
 @lru_cache(buttons.SAME)
-def _title(text: str) -> Block:
+def _render_title(text: str) -> Block:
     """A title is plain text, so it is the same for all readers."""
-    return Writing(Reader("UTC", "")).heading((text,), "", {"size": "Large"})
+    return SpanWriter(Reader("UTC", "")).render_heading((text,), "", {"size": "Large"})
 
 
-class _Page:
+class _CardRenderer:
     """Renders one card."""
 
     def __init__(self, reader: Reader, speech: Speech, dialog: bool) -> None:
         self._reader = reader
-        self._writing = Writing(reader)
+        self._writer = SpanWriter(reader)
         self._speech = speech
         self._dialog = dialog
         self._menus = 0
 
-    def card(self, view: View, *, shortened: bool) -> Block:
+    def render(self, view: View, *, shortened: bool) -> Block:
         elements = view.body if isinstance(view, Card) else view.intro
         own = view.own if isinstance(view, Card) and self._reader.voters is not None else None
         if own and own.label:
             elements += (Actions((Button(own.label, own.command, own.args),)),)
-        body = [_title(cut_text(view.title, LONGEST_TITLE)), *self._elements(elements)]
+        body = [_render_title(cut_text(view.title, LONGEST_TITLE)), *self._render_elements(elements)]
         if isinstance(view, Form):
-            body += self._form(view)
+            body += self._render_form(view)
         if shortened:
-            body += self._text(self._speech.text("Too long for Teams: the end is missing.", Style.MUTED))
+            body += self._render_text(
+                self._speech.text("Too long for Teams: the end is missing.", Style.MUTED)
+            )
         if self._reader.crowded:
             body = buttons.mark_refreshed(body, self._reader)
         return {
@@ -115,22 +116,24 @@ class _Page:
             "lang": view.language,
             "fallbackText": cut_text(_write_fallback(view.title, elements), LONGEST_FALLBACK),
             "body": body,
-            "msteams": {"width": "Full", "entities": self._writing.entities},
+            "msteams": {"width": "Full", "entities": self._writer.entities},
             **({"refresh": buttons.render_refresh(own, self._reader)} if own else {}),
         }
 
-    def _form(self, form: Form) -> list[Block]:
-        inputs = render_inputs(form, self._writing, self._speech)
+    def _render_form(self, form: Form) -> list[Block]:
+        inputs = render_inputs(form, self._writer, self._speech)
         if look := name_look(form, self._speech):
             form = replace(form, submit=look, args=(*form.args, (LOOK, "1")))
         return [*inputs, buttons.render_submit(form, dialog=self._dialog)]
 
-    def _elements(self, elements: Sequence[Element]) -> list[Block]:
+    def _render_elements(self, elements: Sequence[Element]) -> list[Block]:
         body: list[Block] = []
         is_divided = False
         for element in elements:
             blocks = (
-                self._actions(element, elements) if isinstance(element, Actions) else self._element(element)
+                self._render_actions(element, elements)
+                if isinstance(element, Actions)
+                else self._render_element(element)
             )
             if is_divided and blocks:
                 blocks[0] = {**blocks[0], "separator": True, "spacing": "Medium"}
@@ -138,7 +141,7 @@ class _Page:
             body += blocks
         return body
 
-    def _actions(self, actions: Actions, among: Sequence[Element]) -> list[Block]:
+    def _render_actions(self, actions: Actions, among: Sequence[Element]) -> list[Block]:
         """The buttons or their menu, and above them what they cannot show."""
         if actions.menu:
             self._menus += 1
@@ -149,51 +152,54 @@ class _Page:
         else:
             titles, lines = buttons.fit_labels(actions.buttons, among)
             rows = buttons.render_rows(actions.buttons, tuple(titles), dialog=self._dialog)
-        return [*(block for line in lines for block in self._text(self._speech.paragraph(line))), *rows]
+        return [
+            *(block for line in lines for block in self._render_text(self._speech.paragraph(line))),
+            *rows,
+        ]
 
-    def _element(self, element: Text | Prose | Fields | Table | Chart | Divider) -> list[Block]:
+    def _render_element(self, element: Text | Prose | Fields | Table | Chart | Divider) -> list[Block]:
         match element:
             case Text():
-                return self._text(element)
+                return self._render_text(element)
             case Prose():
                 return write_prose(element.lines)
             case Fields():
-                return self._fields(element)
+                return self._render_fields(element)
             case Table():
-                return list(write_table(element, self._writing))
+                return list(write_table(element, self._writer))
             case Chart():
-                return self._chart(element)
+                return self._render_chart(element)
             case Divider():
                 return []  # becomes a line above the next element
             case _:
                 assert_never(element)
 
-    def _text(self, text: Text) -> list[Block]:
+    def _render_text(self, text: Text) -> list[Block]:
         link = text.spans[0] if len(text.spans) == 1 else None
-        if isinstance(link, Link) and is_followable(link) and 0 < len(link.text) <= buttons.SHORT_LABEL:
+        if isinstance(link, Link) and is_valid_link(link) and 0 < len(link.text) <= buttons.SHORT_LABEL:
             return [buttons.render_link(link.text, link.url)]
         if text.style is Style.HEADING:
-            return [self._writing.heading(text.spans, text.language, {"size": "Medium"})]
-        blocks = self._writing.paragraphs(text.spans, text.language, _LOOKS.get(text.style, {}))
+            return [self._writer.render_heading(text.spans, text.language, {"size": "Medium"})]
+        blocks = self._writer.render_paragraphs(text.spans, text.language, _LOOKS.get(text.style, {}))
         for block in blocks[1:]:
             block["spacing"] = "None"
         if text.style is Style.NOTICE:
             return [{"type": "Container", "style": "emphasis", "items": blocks}]
         return blocks
 
-    def _fields(self, fields: Fields) -> list[Block]:
+    def _render_fields(self, fields: Fields) -> list[Block]:
         blocks: list[Block] = []
         for label, value in fields.pairs:
             spans = (Strong(cut_text(label, LONGEST_NAME)), "  ", *value)
-            blocks += self._writing.paragraphs(spans, fields.language, {})
+            blocks += self._writer.render_paragraphs(spans, fields.language, {})
         return [{**block, "spacing": "Small"} for block in blocks]
 
-    def _chart(self, chart: Chart) -> list[Block]:
+    def _render_chart(self, chart: Chart) -> list[Block]:
         most = max((count for _, count in chart.bars), default=0)
-        blocks = self._writing.paragraphs((Strong(chart.title),), chart.language, {})
+        blocks = self._writer.render_paragraphs((Strong(chart.title),), chart.language, {})
         for label, count in chart.bars:
             bar = "█" * round(BAR * max(count, 0) / most) if most > 0 else ""
-            blocks += self._writing.paragraphs(
+            blocks += self._writer.render_paragraphs(
                 (f"{cut_text(label, LONGEST_NAME)}  ", Strong(str(count)), f"  {bar}"), chart.language, {}
             )
         return [{**block, "spacing": "Small"} for block in blocks]

@@ -52,7 +52,7 @@ def shorten_view(view: View) -> View | None:
 def _halve_longest(elements: tuple[Element, ...]) -> tuple[Element, ...] | None:
     if not elements:
         return None
-    sizes = list(map(_size, elements))
+    sizes = list(map(_estimate_size, elements))
     longest = max(range(len(elements)), key=sizes.__getitem__)
     if sizes[longest] * 4 < sum(sizes):
         return _drop_end(elements)
@@ -60,7 +60,7 @@ def _halve_longest(elements: tuple[Element, ...]) -> tuple[Element, ...] | None:
     return (*elements[:longest], *([] if shorter is None else [shorter]), *elements[longest + 1 :])
 
 
-def _size(element: Element) -> int:
+def _estimate_size(element: Element) -> int:
     """The approximate size of an element in bytes. Buttons do not count, because they should stay."""
     match element:
         case Actions():

@@ -100,16 +100,16 @@ def _write_line(runs: tuple[Run, ...]) -> Block:
     )
     return {
         "type": "RichTextBlock",
-        "inlines": [_text_run(run.text) | bold | italic for run, bold, italic in looks],
+        "inlines": [_render_text_run(run.text) | bold | italic for run, bold, italic in looks],
     }
 
 
-def is_followable(span: Span) -> bool:
+def is_valid_link(span: Span) -> bool:
     """Whether the span is a link with a valid address."""
     return isinstance(span, Link) and _ADDRESS.fullmatch(span.url) is not None
 
 
-class Writing:
+class SpanWriter:
     """Renders the spans of one card and collects its mentions."""
 
     def __init__(self, reader: Reader) -> None:
@@ -124,58 +124,63 @@ class Writing:
             for name, user in self._mentioned.items()
         ]
 
-    def paragraphs(self, spans: Spans, language: Language, look: Block) -> list[Block]:
+    def render_paragraphs(self, spans: Spans, language: Language, look: Block) -> list[Block]:
         """Renders each line as a block, because not all clients show line breaks within a block."""
-        return [self._line(line, language, look) for line in _split_lines(prepare_paragraph(spans))]
+        return [self._render_line(line, language, look) for line in _split_lines(prepare_paragraph(spans))]
 
-    def heading(self, spans: Spans, language: Language, look: Block) -> Block:
+    def render_heading(self, spans: Spans, language: Language, look: Block) -> Block:
         """Renders a heading that screen readers recognise."""
-        text = self.markdown(isolate_spans(spans), language)
+        text = self.write_markdown(isolate_spans(spans), language)
         return {"type": "TextBlock", "text": text or " ", "wrap": True, "style": "heading", **look}
 
-    def _line(self, spans: Spans, language: Language, look: Block) -> Block:
+    def _render_line(self, spans: Spans, language: Language, look: Block) -> Block:
         runs: list[Block] = []
         for span in spans:
             if self._needs_markdown(span):
-                return {"type": "TextBlock", "text": self.markdown(spans, language), "wrap": True, **look}
+                return {
+                    "type": "TextBlock",
+                    "text": self.write_markdown(spans, language),
+                    "wrap": True,
+                    **look,
+                }
             if span != "":
-                runs.append({**self._run(span, language), **look})
-        return {"type": "RichTextBlock", "inlines": runs or [_text_run("")]}
+                runs.append({**self._render_run(span, language), **look})
+        return {"type": "RichTextBlock", "inlines": runs or [_render_text_run("")]}
 
     def _needs_markdown(self, span: Span) -> bool:
         """Whether a text run would lose the span's meaning, or let a long word leave the card."""
         if isinstance(span, str):
             return _WITHOUT_END.search(span) is not None
         if isinstance(span, Person):
-            return bool(self._mention(span))
-        return is_followable(span) or (isinstance(span, Code) and len(span.text) >= ENDLESS)
+            return bool(self._name_mention(span))
+        return is_valid_link(span) or (isinstance(span, Code) and len(span.text) >= ENDLESS)
 
-    def _run(self, span: Span, language: Language) -> Block:
+    def _render_run(self, span: Span, language: Language) -> Block:
         match span:
             case str():
-                return _text_run(span)
+                return _render_text_run(span)
             case Strong():
-                return _text_run(span.text) | {"weight": "Bolder"}
+                return _render_text_run(span.text) | {"weight": "Bolder"}
             case Moment():
-                return _text_run(self._instant(span.at, language))
+                return _render_text_run(self._format_instant(span.at, language))
             case Code():
-                return _text_run(span.text) | {"fontType": "Monospace"}
+                return _render_text_run(span.text) | {"fontType": "Monospace"}
             case Typed():
-                return _text_run(self._reader.typed(span.text)) | {"fontType": "Monospace"}
+                return _render_text_run(self._reader.typed(span.text)) | {"fontType": "Monospace"}
             case Person():
-                return _text_run(span.name)
+                return _render_text_run(span.name)
             case Link():
-                return _text_run(span.text)  # its address is not valid
+                return _render_text_run(span.text)  # its address is not valid
             case _:
                 assert_never(span)
 
-    def markdown(self, spans: Spans, language: Language) -> str:
+    def write_markdown(self, spans: Spans, language: Language) -> str:
         """Renders spans as one line of escaped Markdown."""
         return _escape_start(
-            "".join([self._piece(span, language) for span in _drop_line_feeds(spans)]).strip()
+            "".join([self._write_span(span, language) for span in _drop_line_feeds(spans)]).strip()
         )
 
-    def _piece(self, span: Span, language: Language) -> str:
+    def _write_span(self, span: Span, language: Language) -> str:
         match span:
             case str():
                 return _escape_words(span)
@@ -188,20 +193,20 @@ class Writing:
             case Typed(text=text):
                 return _escape_words(self._reader.typed(text))
             case Person(name=name):
-                mentioned = self._mention(span)
+                mentioned = self._name_mention(span)
                 return f"<at>{mentioned}</at>" if mentioned else _escape_words(name)
             case Moment(at=at):
-                return _escape_words(self._instant(at, language))
+                return _escape_words(self._format_instant(at, language))
             case Link(text=text, url=url):
-                return _write_link(text or url, url) if is_followable(span) else _escape_words(text)
+                return _write_link(text or url, url) if is_valid_link(span) else _escape_words(text)
             case _:
                 assert_never(span)
 
-    def _instant(self, at: datetime, language: Language) -> str:
+    def _format_instant(self, at: datetime, language: Language) -> str:
         reader = self._reader
         return format_moment(at, reader.zone, language, own=not reader.calls, year=reader.year)
 
-    def _mention(self, person: Person) -> str:
+    def _name_mention(self, person: Person) -> str:
         """The name to mention a person; empty for other tenants, or if somebody else has the same name."""
         name = _NOT_IN_A_MENTION.sub(" ", person.name).strip()
         for platform, tenant, user in person.references:
@@ -210,7 +215,7 @@ class Writing:
         return ""
 
 
-def _text_run(text: str) -> Block:
+def _render_text_run(text: str) -> Block:
     return {"type": "TextRun", "text": text or " "}
 
 

@@ -74,9 +74,8 @@ class Verified:
         """Refuses an activity from another channel or service, because the token does not cover the body."""
         if channel != CHANNEL or channel not in self.endorsements:
             raise Unauthorised("the key is not endorsed for this channel")
-        if not isinstance(service_url, str) or service_url.removesuffix("/") != self.service_url.removesuffix(
-            "/"
-        ):
+        claimed = self.service_url.removesuffix("/")
+        if not isinstance(service_url, str) or service_url.removesuffix("/") != claimed:
             raise Unauthorised("the service URL is not the token's")
         if not self.connection.serves(service_url):
             raise Unauthorised("the service URL is on no known host")
@@ -144,7 +143,7 @@ class PublishedKeys:
             async with asyncio.timeout(FETCH_TIMEOUT.total):
                 document = await self._get(self._url)
                 published = await self._get(document["jwks_uri"])
-            keys = _signing_keys(published)
+            keys = _read_signing_keys(published)
         except (aiohttp.ClientError, TimeoutError, ValueError, KeyError, TypeError) as error:
             log.warning("Bot Framework keys not fetched: %s", type(error).__name__)
             return
@@ -158,7 +157,7 @@ class PublishedKeys:
             return orjson.loads(await response.read())
 
 
-def _signing_keys(published: Mapping[str, Any]) -> dict[str, SigningKey]:
+def _read_signing_keys(published: Mapping[str, Any]) -> dict[str, SigningKey]:
     keys: dict[str, SigningKey] = {}
     for jwk in published["keys"]:
         try:
@@ -203,12 +202,12 @@ class Tokens:
         digest = hashlib.blake2b(header.encode("utf-8", "replace")).digest()
         verified = self._verified.get(digest)
         if verified is None or verified.expires <= self._now().timestamp():
-            verified = await self._verify(_bearer(header))
+            verified = await self._verify(_read_bearer(header))
             self._verified[digest] = verified
         return verified
 
     async def _verify(self, token: str) -> Verified:
-        kid, connection = self._addressee(token)
+        kid, connection = self._find_addressee(token)
         key = await self._keys[connection.openid_url].find(kid)
         if key is None:
             raise Unauthorised("the key is not published")
@@ -223,13 +222,13 @@ class Tokens:
             )
         except (jwt.PyJWTError, ValueError, TypeError) as error:
             raise Unauthorised(f"the token is not valid: {type(error).__name__}") from error
-        expires = self._in_time(claims)
+        expires = self._require_in_time(claims)
         service_url = claims.get("serviceurl")
         if not isinstance(service_url, str) or not service_url:
             raise Unauthorised("the token names no service URL")
         return Verified(connection, service_url, key.endorsements, expires)
 
-    def _addressee(self, token: str) -> tuple[str, TeamsConnection]:
+    def _find_addressee(self, token: str) -> tuple[str, TeamsConnection]:
         """Finds the key and the connection for a token. Nothing is verified at this point."""
         try:
             header = jwt.get_unverified_header(token)
@@ -245,7 +244,7 @@ class Tokens:
                 return kid, connection
         raise Unauthorised("the token is for another bot")
 
-    def _in_time(self, claims: Mapping[str, Any]) -> float:
+    def _require_in_time(self, claims: Mapping[str, Any]) -> float:
         """Returns the token's expiry in seconds since 1970; refuses tokens that are not valid now."""
         now = self._now().timestamp()
         expires, since = claims.get("exp"), claims.get("nbf", 0)
@@ -260,7 +259,7 @@ def _is_instant(value: object) -> TypeGuard[int | float]:
     return isinstance(value, int | float) and not isinstance(value, bool) and 0 <= value < END_OF_TIME
 
 
-def _bearer(header: str) -> str:
+def _read_bearer(header: str) -> str:
     scheme, _, token = header.partition(" ")
     if scheme.lower() != "bearer" or not token or token.strip() != token or " " in token:
         raise Unauthorised("there is no bearer token")

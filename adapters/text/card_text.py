@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from adapters.text.directions import has_names, isolate_spans
+from adapters.text.directions import has_names, isolate_names, isolate_spans
 from adapters.text.prose import find_addresses
 from bot.phrases import Speech
 from bot.views import Card, Link, Paragraph, Span, Spans, Strong, plain
@@ -56,6 +56,11 @@ def cut_text(text: str, most: int) -> str:
         words = kept[: -len(kept.split()[-1])]
         kept = words if len(words) * 2 >= len(kept) else kept
     return f"{kept.rstrip()}…"
+
+
+def cut_title(title: str, most: int) -> str:
+    """A title as one short line, for a notification or the subject of a mail."""
+    return cut_text(isolate_names(" ".join(title.split())), most)
 
 
 def add_limit(field: Paragraph, speech: Speech) -> str:

@@ -45,8 +45,8 @@ def isolate_names(text: str, *, alone: bool = True) -> str:
 def isolate_spans(spans: Spans) -> Spans:
     if len(spans) == 1:
         return (_isolate_span(spans[0], alone=True),)
-    shown = tuple([_isolate_span(span, alone=False) for span in spans])
-    return (RIGHTWARDS, *shown) if _starts_right_to_left(plain(spans[:1])) else shown
+    isolated = tuple([_isolate_span(span, alone=False) for span in spans])
+    return (RIGHTWARDS, *isolated) if _starts_right_to_left(plain(spans[:1])) else isolated
 
 
 def _starts_right_to_left(text: str) -> bool:

@@ -127,12 +127,12 @@ def _link_addresses(runs: Iterable[Run]) -> Iterator[Run]:
 
 def show_hosts(runs: Sequence[Run]) -> tuple[Run, ...]:
     """Names the host after each link whose words are not its address, so that no link deceives."""
-    shown: list[Run] = []
+    with_hosts: list[Run] = []
     for run, following in zip(runs, (*runs[1:], Run("")), strict=False):
-        shown.append(run)
+        with_hosts.append(run)
         if run.url and following.url != run.url and run.url not in (run.text, f"mailto:{run.text}"):
-            shown.append(Run(f" ({_name_host(run.url)})"))
-    return tuple(shown)
+            with_hosts.append(Run(f" ({_name_host(run.url)})"))
+    return tuple(with_hosts)
 
 
 def _name_host(url: str) -> str:

@@ -1,4 +1,4 @@
-"""Formats times in a reader's zone and language."""
+"""Formats times in a reader's zone and language, and knows the zones of each country."""
 
 from __future__ import annotations
 
@@ -37,9 +37,8 @@ def format_moment(at: datetime, zone: str, language: Language, *, own: bool = Fa
     A reader who is alone with it knows their `own` zone, and sees no offset unless it is UTC. The current
     `year` is left out.
     """
-    skeleton = "MMMEd" if at.year == year else "yMMMEd"
     local = at.astimezone(_find_zone(zone))
-    moment = f"{format_skeleton(skeleton, local, locale=_find_locale(language))}, {local:%H:%M}"
+    moment = _format_local(local, language, has_year=at.year != year)
     offset = f"{local:%z}"
     if offset == "+0000":
         return f"{moment} (UTC)"
@@ -49,8 +48,12 @@ def format_moment(at: datetime, zone: str, language: Language, *, own: bool = Fa
 def format_near(at: datetime, zone: str, language: Language, now: datetime | None = None) -> str:
     """Formats an instant for one reader: "Thu, 26 Nov, 10:00". Adds the year if it is not `now`'s."""
     local = at.astimezone(_find_zone(zone))
-    other = now is not None and now.astimezone(_find_zone(zone)).year != local.year
-    skeleton = "yMMMEd" if other else "MMMEd"
+    is_other_year = now is not None and now.astimezone(_find_zone(zone)).year != local.year
+    return _format_local(local, language, has_year=is_other_year)
+
+
+def _format_local(local: datetime, language: Language, *, has_year: bool) -> str:
+    skeleton = "yMMMEd" if has_year else "MMMEd"
     return f"{format_skeleton(skeleton, local, locale=_find_locale(language))}, {local:%H:%M}"
 
 
@@ -64,6 +67,23 @@ def format_month(day: date, language: Language) -> str:
 
 def format_day_of(at: datetime, zone: str, language: Language) -> str:
     return format_day(at.astimezone(_find_zone(zone)).date(), language)
+
+
+def format_weekday(at: datetime, zone: str, language: Language) -> str:
+    """Formats a day with its name: "Thu, 26 Nov"."""
+    return format_near_day(at.astimezone(_find_zone(zone)).date(), language)
+
+
+def format_near_day(day: date, language: Language) -> str:
+    return format_skeleton("MMMEd", day, locale=_find_locale(language))
+
+
+def format_days(
+    first: datetime, last: datetime, zone: str, language: Language, *, has_year: bool = False
+) -> str:
+    """Formats one or several days: "20–22 Oct", or "20–22 Oct 2026"."""
+    begins, ends = (at.astimezone(_find_zone(zone)).date() for at in (first, last))
+    return format_interval(begins, ends, "yMMMd" if has_year else "MMMd", locale=_find_locale(language))
 
 
 def format_distance(at: datetime, now: datetime, language: Language) -> str:
@@ -107,29 +127,12 @@ _ALSO = {
 
 def list_zones(country: str, languages: Sequence[Language]) -> Sequence[str]:
     """The IANA zones of a country; none if the country is unknown."""
-    code = _country_codes(tuple(languages)).get(fold_text(country), "")
+    code = _list_country_codes(tuple(languages)).get(fold_text(country), "")
     zones: Sequence[str] = get_global("territory_zones").get(code, ())
     return zones
 
 
 @cache
-def _country_codes(languages: Sequence[Language]) -> Mapping[str, str]:
+def _list_country_codes(languages: Sequence[Language]) -> Mapping[str, str]:
     named = ((name, code) for language in languages for code, name in Locale(language).territories.items())
     return {fold_text(name): code for name, code in named if code.isalpha()} | _ALSO
-
-
-def format_weekday(at: datetime, zone: str, language: Language) -> str:
-    """Formats a day with its name: "Thu, 26 Nov"."""
-    return format_near_day(at.astimezone(_find_zone(zone)).date(), language)
-
-
-def format_near_day(day: date, language: Language) -> str:
-    return format_skeleton("MMMEd", day, locale=_find_locale(language))
-
-
-def format_days(
-    first: datetime, last: datetime, zone: str, language: Language, *, has_year: bool = False
-) -> str:
-    """Formats one or several days: "20–22 Oct", or "20–22 Oct 2026"."""
-    begins, ends = (at.astimezone(_find_zone(zone)).date() for at in (first, last))
-    return format_interval(begins, ends, "yMMMd" if has_year else "MMMd", locale=_find_locale(language))

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from adapters.teams.buttons import LONGEST_LABEL
 from adapters.teams.render import LARGEST_CARD, LONGEST_SUMMARY, render_view, summarise_view
-from adapters.teams.spans import Reader, Writing
+from adapters.teams.spans import Reader, SpanWriter
 from adapters.teams.tables import LINE
 from adapters.text.times import format_moment
 from bot.views import (
@@ -298,7 +298,7 @@ def test_members_words_are_literal() -> None:
 @pytest.mark.parametrize("start", ["# x", "- x", "+ x", "1. x", "12) x", "> x", "* x"])
 def test_a_line_cannot_begin_markup(start: str) -> None:
     for spans in ((start,), (start[:1], start[1:])):
-        assert re.match(r"\d*\\", Writing(Reader("UTC", "")).markdown(spans, "en"))
+        assert re.match(r"\d*\\", SpanWriter(Reader("UTC", "")).write_markdown(spans, "en"))
 
 
 @pytest.mark.parametrize(("count", "whole"), [(50, True), (2000, False)])
