@@ -196,7 +196,7 @@ def test_a_reply_waits_for_the_message_that_it_answers(debate: Timely) -> None:
 
     def prepared(tx: Transaction) -> tuple[Slot, Slot, Parcel | None]:
         notice, reply = tx.slots.claim((Platform.WEB, "web"), 2, timedelta(minutes=1))
-        return notice, reply, preparing.notice(tx, reply)
+        return notice, reply, preparing.build_notice(tx, reply)
 
     debate.do(shown)
     debate.says("cleo", "comment 1 Who drives?")
@@ -204,6 +204,6 @@ def test_a_reply_waits_for_the_message_that_it_answers(debate: Timely) -> None:
     assert (notice.key, reply.key, parcel) == ("vote:1", "remark:1", None)
 
     debate.do(lambda tx: tx.slots.mark_sent(notice, "there", tx.now))
-    parcel = debate.do(lambda tx: preparing.notice(tx, reply))
+    parcel = debate.do(lambda tx: preparing.build_notice(tx, reply))
     assert parcel
     assert (parcel.address.under, parcel.card.title) == ("there", "cleo, Blue Ridge Relief")
