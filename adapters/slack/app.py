@@ -55,10 +55,8 @@ class SlackApp:
         self.handlers = Handlers(dispatch, changes)
         self._listeners = Listeners(self.handlers, limits)
         self.asgi = Gate((), now, self.route)
-        if client:
-            self.asgi.get_connections(
-                client.signing_secret
-            )  # its signature is valid before anybody has installed it
+        if client:  # its signature is valid before anybody has installed it
+            self.asgi.get_connections(client.signing_secret)
         self._workspaces: dict[str, Workspace] = {}
         self.messengers = {connection.team: self.connect(connection) for connection in connections}
         self.installer: Installer | None = None

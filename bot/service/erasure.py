@@ -1,4 +1,4 @@
-"""Erases people member_id are due, in short steps, so that ballots and closing votes do not have to wait."""
+"""Erases people who are due, in short steps, so that ballots and closing votes do not have to wait."""
 
 from __future__ import annotations
 

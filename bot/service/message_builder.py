@@ -111,7 +111,7 @@ class MessageBuilder:
         if address is None:
             return PreparedMessage(writes=(*writes, _park(sent, "no account to reach")))
         if address.connection != connection and address.connection in self.connections:
-            # They have mail from another account since the prompt became due.
+            # They have written from another account since the prompt became due.
             return PreparedMessage(writes=(*writes, _reroute(sent, address.connection), _give_back(sent)))
         if tried is None and (rest := sent[reminder_cards.MOST_PARTS :]):
             asking, sent = asking[: reminder_cards.MOST_PARTS], sent[: reminder_cards.MOST_PARTS]
