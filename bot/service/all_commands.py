@@ -49,7 +49,6 @@ from bot.people.commands import (
     delegates,
     directory,
     enquiries,
-    fewer_messages,
     handover,
     invitations,
     leaving,
@@ -93,7 +92,7 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         minutes, minutes_corrections, motions, quick_polls, poll_answers, message_menu, drafts, consensus,
         elections, nominations, candidacies, closing, extending, resuming, ties, challenges, recusing,
         recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
-        leaving, absences, mail, fewer_messages, accounts, delegates, handover, invitations, workspaces,
+        leaving, absences, mail, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         backgrounds, calls, enquiries, new_update, reports,
     )  # fmt: skip
