@@ -9,53 +9,17 @@ from typing import Any
 from sqlalchemy import Select, Table, bindparam, delete, exists, func, insert, select, update
 
 from bot.domain.people.delegations import Rank
-from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.votes import Ballot, VoteState
-from bot.ports.votes import CastingFacts, Turnout
-from store import casting
+from bot.ports.votes import Turnout
 from store.schema.votes import ballots, counted, recusals, rolls, superseded, votes
-from store.statements.sql import Sql
 from store.statements.subject import Subject
-from store.vote_rules import Rules
-
-EARLIER = 32
-"""The most superseded ballots to read; nobody changes their mind more often within minutes."""
 
 
 class Ballots(Subject):
-    def __init__(self, sql: Sql, rules: Rules) -> None:
-        super().__init__(sql)
-        self._rules = rules
-        self._empty: set[tuple[int, str, Rank]] = set()
-        """places known to have no ballot, read under the unit's lock"""
-
-    def facts(self, vote_id: int, member_id: int, identity_id: int) -> CastingFacts | None:
-        """Reads what casting needs and locks the vote against closing; None if there is no such vote."""
-        facts = casting.read_facts(self._sql, self._rules, vote_id, member_id, identity_id)
-        if facts and facts.unit and facts.rank and not facts.current:
-            self._empty.add((vote_id, facts.unit.id, facts.rank))
-        return facts
-
-    def cast(self, vote_id: int, ballot: Ballot, outcome: CastOutcome) -> None:
-        """Stores the ballot of a unit and rank, and keeps the replaced one as superseded.
-
-        It ignores outdated and repeated clicks.
-        """
-        if outcome in (CastOutcome.COUNTED, CastOutcome.RESERVE):
-            place = (vote_id, ballot.unit, ballot.rank)
-            casting.cast(self._sql, vote_id, ballot, into_empty=place in self._empty)
-            self._empty.discard(place)
-
-    def replaced_ballots(self, vote_id: int, unit: str, identity_id: int) -> Sequence[Ballot]:
-        """Ballots of an identity for a unit that were replaced, newest first."""
-        return list(
-            map(casting.ballot_of, self._sql.rows(_earlier, vote=vote_id, unit=unit, identity=identity_id))
-        )
-
     def current_ballots(self, vote_id: int) -> Sequence[Ballot]:
         """The current ballots, by unit and rank."""
         rows = self._sql.execute(select(ballots).where(ballots.c.vote_id == vote_id))
-        return sorted(map(casting.ballot_of, rows), key=lambda ballot: (ballot.unit, ballot.rank))
+        return sorted(map(ballot_of, rows), key=lambda ballot: (ballot.unit, ballot.rank))
 
     def count_choices(self, vote_id: int) -> Mapping[str, int]:
         """How many units made each choice. An alternate's ballot counts only without the delegate's."""
@@ -69,7 +33,7 @@ class Ballots(Subject):
     def of_unit(self, vote_id: int, unit: str) -> Sequence[Ballot]:
         """A unit's current ballots, the alternate's first."""
         rows = self._sql.rows(_ballots_of, vote=vote_id, unit=unit)
-        return sorted(map(casting.ballot_of, rows), key=lambda ballot: ballot.rank)
+        return sorted(map(ballot_of, rows), key=lambda ballot: ballot.rank)
 
     def count_written(self, vote_id: int) -> int:
         """Counts all ballots ever stored, including replaced ones."""
@@ -92,7 +56,10 @@ class Ballots(Subject):
 
     def recuse(self, vote_id: int, unit: str, member_id: int) -> None:
         """Recuses a unit from the vote and keeps its ballots as superseded. Repeating it is harmless."""
-        casting.withdraw_ballots(self._sql, vote_id, unit)
+        own = ballots.c.vote_id == vote_id, ballots.c.unit == unit
+        withdrawn = select(ballots).where(*own).order_by(ballots.c.rank.desc())
+        self._sql.execute(insert(superseded).from_select(ballots.columns.keys(), withdrawn))
+        self._sql.execute(delete(ballots).where(*own))
         self._sql.insert_if_new(recusals, vote_id=vote_id, unit=unit, member_id=member_id, at=self._sql.now)
 
     def recused_units(self, vote_id: int) -> frozenset[str]:
@@ -113,6 +80,19 @@ class Ballots(Subject):
         """The counts of a sealed vote by choice; empty before the count, or if too few units voted."""
         rows = self._sql.execute(select(counted).where(counted.c.vote_id == vote_id))
         return {row.choice: row.number for row in sorted(rows, key=lambda row: str(row.choice))}
+
+
+def ballot_of(row: Any) -> Ballot:  # noqa: ANN401 - a row
+    return Ballot(
+        row.unit,
+        Rank(row.rank),
+        row.choice,
+        row.identity_id,
+        row.member_id,
+        row.cast_at,
+        row.clicked_at,
+        row.nonce or "",
+    )
 
 
 def _ballots_of() -> Select[Any]:
@@ -166,17 +146,4 @@ def _turnout() -> Select[Any]:
         count(ballots.c.unit.distinct(), ballots).label("cast"),
         count(rolls.c.unit, rolls).label("roll"),
         count(recusals.c.unit, recusals).label("recused"),
-    )
-
-
-def _earlier() -> Select[Any]:
-    return (
-        select(superseded)
-        .where(
-            superseded.c.vote_id == bindparam("vote"),
-            superseded.c.unit == bindparam("unit"),
-            superseded.c.identity_id == bindparam("identity"),
-        )
-        .order_by(superseded.c.id.desc())
-        .limit(EARLIER)
     )

@@ -20,7 +20,7 @@ from bot.votes.lookup import refuse_other_vote
 
 def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
     """Authorises a voter and returns the facts for casting; None if there is no such vote."""
-    facts = ctx.tx.ballots.facts(vote_id, ctx.member.id, ctx.identity.id)
+    facts = ctx.tx.casting.read_facts(vote_id, ctx.member.id, ctx.identity.id)
     if facts is None:
         return None
     refuse_other_vote(ctx, facts.vote)

@@ -55,7 +55,7 @@ def superseded(database: Database, vote: Vote, found: CastingFacts) -> list[str]
     """The replaced choices that the member has cast for their unit."""
     assert found.unit is not None
     unit = found.unit.id
-    replaced = database.read(lambda tx: tx.ballots.replaced_ballots(vote.id, unit, found.identity_id))
+    replaced = database.read(lambda tx: tx.casting.replaced_ballots(vote.id, unit, found.identity_id))
     return [ballot.choice for ballot in replaced]
 
 
@@ -111,7 +111,7 @@ def test_only_units_that_have_voted_since_an_instant_are_listed_with_the_delegat
         assert found.rank is not None
         member = identity(tx, name).member_id
         ballot = Ballot(found.unit.id, found.rank, "yes", found.identity_id, member, found.now, nonce=name)
-        tx.ballots.cast(vote.id, ballot, CastOutcome.COUNTED)
+        tx.casting.cast(vote.id, ballot, CastOutcome.COUNTED)
         return found.unit.id
 
     unit = database.run(lambda tx: cast_as(tx, "Ann"))
@@ -144,7 +144,7 @@ def test_superseded_ballots_of_others_are_not_this_identitys(database: Database,
     database.run(lambda tx: cast(tx, vote.id, "Ann", "yes", tx.now))
     database.run(lambda tx: cast(tx, vote.id, "Ann", "no", tx.now))
 
-    found = database.run(lambda tx: tx.ballots.facts(vote.id, ann.member_id, teams.id))
+    found = database.run(lambda tx: tx.casting.read_facts(vote.id, ann.member_id, teams.id))
 
     assert found is not None
     assert (found.last_click, superseded(database, vote, found)) == (None, [])
@@ -178,7 +178,7 @@ def test_of_a_press_that_does_not_count_nothing_stays(
     assert before.unit is not None
     ballot = Ballot(before.unit.id, Rank.DELEGATE, "no", before.identity_id, 1, START, START)
 
-    database.run(lambda tx: tx.ballots.cast(vote.id, ballot, outcome))
+    database.run(lambda tx: tx.casting.cast(vote.id, ballot, outcome))
 
     assert facts(database, vote, "Ann") == before
 
@@ -195,7 +195,7 @@ def test_nobody_acts_who_is_named_by_no_unit_of_the_roll(database: Database, vot
 def test_there_are_no_facts_of_a_vote_that_is_not_there(database: Database) -> None:
     ann = database.run(lambda tx: person(tx, "Ann"))
 
-    assert database.run(lambda tx: tx.ballots.facts(99, ann.id, 1)) is None
+    assert database.run(lambda tx: tx.casting.read_facts(99, ann.id, 1)) is None
 
 
 def test_before_the_opening_nobody_is_on_the_roll(database: Database) -> None:
@@ -295,7 +295,7 @@ def test_the_database_itself_refuses_a_unit_that_is_not_on_the_roll(database: Da
     ballot = Ballot("o99", Rank.DELEGATE, "yes", 1, 1, START)
 
     with pytest.raises(Exception, match=r"(?i)foreign key"):
-        database.run(lambda tx: tx.ballots.cast(vote.id, ballot, CastOutcome.COUNTED))
+        database.run(lambda tx: tx.casting.cast(vote.id, ballot, CastOutcome.COUNTED))
 
 
 @on_both
@@ -305,7 +305,7 @@ def test_of_two_ballots_after_one_look_the_first_is_kept(database: Database, vot
         assert facts.unit is not None
         for choice in ("yes", "no"):
             ballot = Ballot(facts.unit.id, Rank.DELEGATE, choice, facts.identity_id, 1, facts.now)
-            tx.ballots.cast(vote.id, ballot, CastOutcome.COUNTED)
+            tx.casting.cast(vote.id, ballot, CastOutcome.COUNTED)
 
     database.run(twice)
 

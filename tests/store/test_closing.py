@@ -264,7 +264,7 @@ class Race:
         if facts.vote.state != "open":
             raise LookupError("closed")
         ballot = Ballot(facts.unit.id, Rank.DELEGATE, choice, facts.identity_id, 1, facts.now)
-        tx.ballots.cast(self.vote.id, ballot, CastOutcome.COUNTED)
+        tx.casting.cast(self.vote.id, ballot, CastOutcome.COUNTED)
         return facts.unit.id
 
     def close(self, tx: Transaction) -> dict[str, str]:

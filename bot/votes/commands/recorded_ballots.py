@@ -61,7 +61,7 @@ def ballot(ctx: Context) -> Reply:
     reference = read_letter(ctx)
     choice = read_choice(ctx, vote, ctx.text("choice"))
     recorded = Ballot(unit.id, Rank.DELEGATE, choice, NOBODY, NOBODY, ctx.tx.now, nonce=create_nonce())
-    ctx.tx.ballots.cast(vote.id, seal_ballot(ctx, vote, recorded), CastOutcome.COUNTED)
+    ctx.tx.casting.cast(vote.id, seal_ballot(ctx, vote, recorded), CastOutcome.COUNTED)
     ctx.tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, reference)
     details = {"choice": recorded.choice} if vote.rule.secrecy is Secrecy.OPEN else {}
     ctx.tx.log.append(

@@ -111,7 +111,7 @@ def _answered(tx: Transaction, vote: Vote, people: list[Member]) -> None:
         if acting and number % 3:
             choice = keys[number % 2] if vote.rule.kind == "motion" else ">".join(keys[number % 5 :])
             ballot = Ballot(acting[0].id, Rank.DELEGATE, choice, 0, member.id, tx.now)
-            tx.ballots.cast(vote.id, ballot, CastOutcome.COUNTED)
+            tx.casting.cast(vote.id, ballot, CastOutcome.COUNTED)
 
 
 def add_forty_organisations(tx: Transaction) -> None:
