@@ -21,7 +21,7 @@ from sqlalchemy import (
 
 from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Term, Wanted, split_for_index
 from bot.ports.record import Place
-from store.schema.record import archive
+from store.schema.archive import archive
 from store.schema.types import Id
 from store.statements.subject import Subject
 

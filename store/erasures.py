@@ -29,8 +29,8 @@ from bot.ports.people import Erasure, Mention
 from store.quick_polls import drop_counts
 from store.schema import metadata
 from store.schema.inventory import HOLDINGS, member_columns
-from store.schema.people import conversations, erasures, identities, mailboxes, members
-from store.schema.record import codes, events, quotes, requests
+from store.schema.people import codes, conversations, erasures, identities, mailboxes, members
+from store.schema.record import events, quotes, requests
 from store.schema.votes import votes
 from store.statements.queries import read_row
 from store.statements.sql import Sql

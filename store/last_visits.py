@@ -10,7 +10,7 @@ from sqlalchemy import (
     select,
 )
 
-from store.schema.meetings import looks
+from store.schema.people import looks
 from store.statements.subject import Subject
 
 

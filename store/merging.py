@@ -12,10 +12,11 @@ from bot.domain.people.people import Member, merge_profiles
 from bot.domain.spelling import fold_text
 from store.people import member_of, with_roles
 from store.quick_polls import drop_counts
+from store.schema.elections import candidates
 from store.schema.groups import memberships
 from store.schema.inventory import all_member_columns
 from store.schema.people import claims, community_roles, delegations, feeds, identities, mailboxes, members
-from store.schema.votes import candidates, quick_answers
+from store.schema.votes import quick_answers
 from store.statements.sql import Sql
 
 

@@ -12,8 +12,8 @@ from bot.ports.people import StoredRow
 from store.erasures import names_member
 from store.schema import metadata
 from store.schema.inventory import HOLDINGS, member_columns
-from store.schema.people import conversations, identities, members
-from store.schema.record import codes, events, requests
+from store.schema.people import codes, conversations, identities, members
+from store.schema.record import events, requests
 from store.schema.votes import clicks
 from store.statements.subject import Subject
 

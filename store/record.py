@@ -1,4 +1,4 @@
-"""The numbered events and their hash tree, for checking."""
+"""The record: reads the numbered events of the log and their hashes, for checking."""
 
 from __future__ import annotations
 
@@ -18,11 +18,12 @@ from sqlalchemy import (
 
 from bot.domain.keys import Key
 from bot.ports.record import Entry, Quote, Witness
-from store.log import extend_edge, node_hash, root_hash
+from store.hash_tree import extend_edge, node_hash, root_hash
 from store.schema.record import ERASURES, NUMBERED, UNNUMBERED, events, quotes, tree, witnesses
 from store.schema.types import Id
 from store.schema.votes import votes
 from store.statements.sql import Sql
+from store.statements.subject import Subject
 
 BLOCK = 1024
 """The number of leaves to read at once. The hashes of full blocks never change and are cached."""
@@ -43,9 +44,9 @@ _ENTRY = (
 )
 
 
-class Record:
+class Record(Subject):
     def __init__(self, sql: Sql, blocks: Blocks) -> None:
-        self._sql = sql
+        super().__init__(sql)
         self._blocks = blocks
 
     def size(self) -> int:

@@ -10,7 +10,7 @@ from functools import partial
 from sqlalchemy import delete, select
 
 from bot.domain.tools.tokens import Token, TokenScope
-from store.schema.record import tokens
+from store.schema.tools import tokens
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 

@@ -11,7 +11,8 @@ from sqlalchemy import Select, delete, func, select
 
 from bot.domain.tools.webhooks import News, Webhook
 from bot.ports.webhooks import Call, RecordEntry
-from store.schema.record import NEWS, events, webhooks
+from store.schema.record import events
+from store.schema.tools import NEWS, webhooks
 from store.statements.queries import is_free, read_row, update_leased
 from store.statements.subject import Subject
 

@@ -16,8 +16,8 @@ from typing import TypeVar, cast
 
 from bot.domain.community import Community
 from bot.ports import Transaction
-from store.engine.locking import ProcessLock, keep_private
 from store.engine.sqlite import connect_carelessly, migrate
+from store.engine.sqlite_file import ProcessLock, keep_private
 from store.statements.sql import Clock
 from store.transaction import Transactions
 

@@ -24,22 +24,13 @@ from sqlalchemy import (
     text,
 )
 
-from store.engine.backup import (
-    Backup,
-    BackupRefused,
-    Progress,
-    copy_pages,
-    copy_rows,
-    count_rows,
-    keep_names,
-    read_back,
-    scratch,
-)
-from store.engine.locking import ProcessLock
+from store.engine.backup import Backup, BackupRefused, open_file, read_back, sync_folder
+from store.engine.copying import Progress, copy_pages, copy_rows, count_rows
 from store.engine.migrating import create_schema
 from store.engine.opening import translate_errors
 from store.engine.postgres import MIGRATING
 from store.engine.sqlite import migrate
+from store.engine.sqlite_file import ProcessLock
 from store.schema import metadata
 
 
@@ -55,10 +46,10 @@ def restore_into(url: str, file: Path, *, replace: bool, progress: Progress) -> 
         BackupRefused: the file is no backup, or the database is in use or not empty.
         StoreInUse, DatabaseIsNewer: see `open_store`.
     """
-    made = read_back(file)
+    backup = read_back(file)
     parsed = make_url(url)
     if parsed.get_backend_name() == "sqlite":
-        with _into_file(Path(parsed.database or ""), file, made, replace, progress) as draft:
+        with _into_file(Path(parsed.database or ""), file, backup, replace, progress) as draft:
             yield URL.create("sqlite", database=str(draft)).render_as_string()
     else:
         with translate_errors(url):
@@ -67,7 +58,7 @@ def restore_into(url: str, file: Path, *, replace: bool, progress: Progress) -> 
 
 
 @contextmanager
-def _into_file(path: Path, file: Path, made: Backup, replace: bool, progress: Progress) -> Iterator[Path]:
+def _into_file(path: Path, file: Path, backup: Backup, replace: bool, progress: Progress) -> Iterator[Path]:
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     lock = ProcessLock(path)
     draft = path.with_name(f"{path.name}.restoring")
@@ -77,12 +68,12 @@ def _into_file(path: Path, file: Path, made: Backup, replace: bool, progress: Pr
         os.close(os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600))
         with closing(sqlite3.connect(f"file:{file}?mode=ro", uri=True)) as source:
             copy_pages(source, draft, progress)
-        if read_back(draft) != made:
+        if read_back(draft) != backup:
             raise BackupRefused(f"{draft} differs from the backup. Try again.")
         yield draft
         _put_aside(path)
         draft.replace(path)
-        keep_names(path.parent)
+        sync_folder(path.parent)
     finally:
         _discard(draft)
         lock.release()
@@ -109,7 +100,7 @@ def _put_aside(path: Path) -> None:
         log.rename(path.with_name(f"{path.name}.{aside}-wal"))
     path.with_name(f"{path.name}-shm").unlink(missing_ok=True)
     os.link(path, path.with_name(f"{path.name}.{aside}"))
-    keep_names(path.parent)
+    sync_folder(path.parent)
 
 
 def _discard(draft: Path) -> None:
@@ -128,7 +119,7 @@ def _into_postgres(url: URL, file: Path, replace: bool, progress: Progress) -> N
         copy = Path(folder) / "backup"
         shutil.copyfile(file, copy)
         migrate(copy)
-        with engine.begin() as target, scratch(copy).connect() as source:
+        with engine.begin() as target, open_file(copy).connect() as source:
             target.execute(text("SELECT pg_advisory_xact_lock(:lock)"), {"lock": MIGRATING})
             _require_unused(target, url)
             _require_room(url.render_as_string(), bool(inspect(target).get_table_names()), replace)

@@ -1,4 +1,4 @@
-"""The community's file, groups with memberships, mandates, updates and outputs."""
+"""The community's file, and groups with their seats, memberships, mandates, updates, outputs and calls."""
 
 from __future__ import annotations
 

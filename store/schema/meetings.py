@@ -1,4 +1,4 @@
-"""Meetings: their sites and sessions, moves and phases, who registered and who was there."""
+"""Meetings with their sessions, sign-ups, attendance, agendas, decisions, actions and minutes."""
 
 from __future__ import annotations
 
@@ -222,12 +222,3 @@ actions = table(
     Column("group_id", Id),
     numbered=True,
 )
-
-
-looks = table(
-    "looks",
-    number(),
-    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    instant("at"),
-)
-"""When members last caught up. Merged members have several rows, and the latest counts."""

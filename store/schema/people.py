@@ -226,3 +226,21 @@ reads = table(
     words("subject"),
     Index(None, "subject", "at"),
 )
+
+codes = table(
+    "codes",
+    Column("hash", Text, primary_key=True),
+    words("kind"),
+    Column("payload", Json, nullable=False),
+    instant("expires_at"),
+    Index(None, "expires_at"),
+    keyed=True,
+)
+
+looks = table(
+    "looks",
+    number(),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
+    instant("at"),
+)
+"""When members last caught up. Merged members have several rows, and the latest counts."""

@@ -12,7 +12,7 @@ from typing import Any
 import psycopg
 from psycopg.rows import dict_row
 
-from store.log import root_hash
+from store.hash_tree import root_hash
 from tests.faults.evidence import Event, Reading, Root, Stored, Vote
 from tests.rigs.databases import libpq_url
 

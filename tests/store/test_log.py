@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from sqlalchemy import create_engine, text
 
 from bot.ports import Transaction
-from store.log import extend_edge, leaf_hash, root_hash
+from store.hash_tree import extend_edge, leaf_hash, root_hash
 from store.schema.types import canonical
 from tests.rigs.waiting import PATIENCE
 from tests.store.scene import START, Database, on_both

@@ -16,8 +16,9 @@ from bot.domain.tools.webhooks import KINDS, News, Webhook
 from bot.domain.votes.votes import Result
 from bot.ports import Transaction
 from bot.ports.webhooks import Call
+from store.schema.archive import archive
 from store.schema.meetings import minutes
-from store.schema.record import NEWS, archive
+from store.schema.tools import NEWS
 from tests.store.scene import DAY, START, Database, open_vote, organisation, person, unit_of
 
 MINUTE = timedelta(minutes=1)

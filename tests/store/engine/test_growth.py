@@ -17,7 +17,7 @@ from bench.ballots import name_voter
 from bench.presses import ACTS, dispatch_act, prepare_hall
 from bench.seeding import build_core, opened
 from bot.ports import Transaction
-from store.schema.record import NEWS
+from store.schema.tools import NEWS
 from store.statements.prepared import Prepared
 from tests.rigs.databases import PostgresServer, libpq_url
 from tests.rigs.outgoing import HERE
