@@ -49,9 +49,7 @@ class Memberships(Subject):
     def join(
         self, group_id: int, member_id: int, organisation_id: int, role: Role, *, founder: bool = False
     ) -> Membership:
-        """Adds a membership from now on, or returns the current one in this role. A member may have several
-        roles.
-        """
+        """Adds a membership from now on, or returns the current one in this role."""
         for held in self.of_member(member_id):
             if (held.group_id, held.role) == (group_id, role):
                 return held
@@ -66,16 +64,10 @@ class Memberships(Subject):
         )
         return _membership(row)
 
-    def leave(self, group_id: int, member_id: int, role: Role | None = None) -> int:
-        """Ends memberships (all, or one role); returns how many."""
-        held = update(memberships).where(
-            memberships.c.group_id == group_id,
-            memberships.c.member_id == member_id,
-            memberships.c.until.is_(None),
-        )
-        if role is not None:
-            held = held.where(memberships.c.role == role)
-        return self._sql.change(held.values(until=self._sql.now))
+    def leave(self, group_id: int, member_id: int) -> None:
+        """Ends a member's memberships in a group, in all roles."""
+        held = update(memberships).filter_by(group_id=group_id, member_id=member_id, until=None)
+        self._sql.execute(held.values(until=self._sql.now))
 
 
 _membership = partial(read_row, Membership)

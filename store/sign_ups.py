@@ -17,13 +17,10 @@ from store.statements.subject import Subject
 
 
 class SignUps(Subject):
-    def register(
-        self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int
-    ) -> Registration:
+    def register(self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int) -> None:
         """Registers an organisation and replaces its earlier registration."""
         registration = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.upsert(registrations, ["meeting_id", "organisation_id"], **asdict(registration))
-        return registration
 
     def registrations(self, meeting_id: int) -> Sequence[Registration]:
         """The latest registration of each organisation."""

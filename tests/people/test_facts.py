@@ -11,6 +11,7 @@ from bot.ports import Transaction
 from bot.requests import Hints
 from tests.rigs.office import HOME, Office
 from tests.rigs.room import Room
+from tests.store.scene import branch
 
 
 def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(office: Office) -> None:
@@ -18,8 +19,8 @@ def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(
 
     def found(tx: Transaction) -> None:
         top = office.home(tx)
-        first = tx.organisations.add("Blue Ridge Kenya", "ngo", True, top.id)
-        second = tx.organisations.add("Blue Ridge Peru", "ngo", True, top.id)
+        first = branch(tx, "Blue Ridge Kenya", top)
+        second = branch(tx, "Blue Ridge Peru", top)
         tx.delegations.appoint(first.id, kenya.id, Rank.DELEGATE, None)
 
         assert [o.name for o in list_related(tx, second)] == [HOME, first.name, second.name]

@@ -194,7 +194,8 @@ class World:
         return self.tx.actions.add("Write it up", self.ana.id, None, self.tx.now, self.ben.id, None).id
 
     def step_down(self) -> int:
-        self.tx.memberships.leave(self.group.id, self.ana.id, Role.LEAD)
+        self.tx.memberships.leave(self.group.id, self.ana.id)
+        self.tx.memberships.join(self.group.id, self.ana.id, self.home.id, Role.REPRESENTATIVE)
         return self.group.id
 
     def report(self) -> int:

@@ -101,7 +101,7 @@ def test_the_steps_of_a_groups_life_are_kept(database: Database) -> None:
     assert database.run(lambda tx: tx.groups.lock(training)).state is GroupState.CLOSED
 
 
-def test_a_member_may_hold_several_roles_and_leave_one_of_them(database: Database) -> None:
+def test_a_member_may_hold_several_roles(database: Database) -> None:
     training = database.read(group_id)
     harbour = database.run(lambda tx: organisation(tx, "Harbour"))
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
@@ -116,10 +116,7 @@ def test_a_member_may_hold_several_roles_and_leave_one_of_them(database: Databas
         (Role.REPRESENTATIVE, True, START),
         (Role.LEAD, False, START + DAY),
     ]
-    assert database.run(lambda tx: tx.memberships.leave(training, ann.id, Role.LEAD)) == 1
-    assert [m.role for m in database.read(lambda tx: tx.memberships.of_member(ann.id))] == [
-        Role.REPRESENTATIVE
-    ]
+    assert database.read(lambda tx: tx.memberships.of_member(ann.id)) == held
 
 
 def test_joining_twice_in_one_role_is_joining_once(database: Database) -> None:
@@ -138,8 +135,8 @@ def test_leaving_altogether_and_joining_again_begins_anew(database: Database) ->
     for role in (Role.LEAD, Role.REPRESENTATIVE):
         database.run(lambda tx, r=role: tx.memberships.join(training, ann.id, harbour.id, r))
 
-    assert database.run(lambda tx: tx.memberships.leave(training, ann.id)) == 2
-    assert database.run(lambda tx: tx.memberships.leave(training, ann.id)) == 0
+    database.run(lambda tx: tx.memberships.leave(training, ann.id))
+    assert database.read(lambda tx: tx.memberships.of_member(ann.id)) == []
     database.now = START + DAY
     assert (
         database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.LEAD)).since
