@@ -1,4 +1,4 @@
-"""What was decided, voted on and shared, found by the databases' own full text search."""
+"""The archive of decisions, votes, outputs and updates, with the databases' own full text search."""
 
 from __future__ import annotations
 
@@ -39,17 +39,17 @@ class Archive(Subject):
         self,
         kind: PieceKind,
         number: int,
-        written: str,
+        content: str,
         at: datetime,
         group_id: int = NO_GROUP,
         meeting_id: int | None = None,
     ) -> None:
-        if not (words := split_for_index(written)):
-            return self.erase(kind, number)
-        place = {"at": at, "group_id": group_id, "meeting_id": meeting_id}
-        filed = {"kind": kind.value, "number": number, "words": " ".join(words)}
-        self._sql.upsert(archive, ("kind", "number"), **filed, **place)
-        return None
+        if words := split_for_index(content):
+            place = {"at": at, "group_id": group_id, "meeting_id": meeting_id}
+            piece = {"kind": kind.value, "number": number, "words": " ".join(words)}
+            self._sql.upsert(archive, ("kind", "number"), **piece, **place)
+        else:
+            self.erase(kind, number)
 
     def erase(self, kind: PieceKind, number: int) -> None:
         self._sql.execute(delete(archive).where(*_is(kind, number)))
@@ -104,9 +104,7 @@ class Archive(Subject):
             yield or_(self._match_words(wanted.terms), archive.c.group_id.in_(wanted.named))
 
     def _match_words(self, terms: Collection[Term]) -> ColumnElement[bool] | TextClause:
-        """Matches texts that contain all of these words. Words have only letters and digits, so quoting is
-        safe.
-        """
+        """Matches texts with all of these words. Words have only letters and digits, so quoting is safe."""
         if not all(term.words for term in terms):
             return archive.c.id.in_(())
         if self._sql.is_postgres:

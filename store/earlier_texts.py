@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from sqlalchemy import (
     Column,
     ScalarSelect,
-    Table,
     func,
     select,
 )
@@ -18,11 +17,11 @@ from store.statements.subject import Subject
 
 
 class EarlierTexts(Subject):
-    """The earlier texts in `table`; the column `of` refers to the edited row."""
+    """The earlier texts in the table of the column `of`, which refers to the edited row."""
 
-    def __init__(self, sql: Sql, table: Table, of: Column[int]) -> None:
+    def __init__(self, sql: Sql, of: Column[int]) -> None:
         super().__init__(sql)
-        self._table = table
+        self._table = of.table
         self._of = of
 
     def keep(self, of: int, version: int, text: str, member_id: int) -> None:
@@ -36,6 +35,6 @@ class EarlierTexts(Subject):
         return self._list(lambda row: Wording(row.version, row.text, row.member_id, row.at), query)
 
 
-def count_versions(table: Table, of: Column[int], number: Column[int]) -> ScalarSelect[int]:
+def count_versions(of: Column[int], number: Column[int]) -> ScalarSelect[int]:
     """The number of versions of each row, including the current text."""
-    return select(func.count() + 1).select_from(table).where(of == number).scalar_subquery()
+    return select(func.count() + 1).select_from(of.table).where(of == number).scalar_subquery()

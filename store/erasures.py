@@ -68,8 +68,7 @@ class Erasures(Subject):
     def is_known(self, member_id: int) -> bool:
         """Whether the member exists and is not erased."""
         gone = exists().where(erasures.c.member_id == members.c.id, erasures.c.done_at.is_not(None))
-        known = select(members.c.id).where(members.c.id == member_id, ~gone)
-        return self._sql.execute(known).first() is not None
+        return self._has(select(members.c.id).where(members.c.id == member_id, ~gone))
 
     def find_mentions(self, member_id: int, limit: int) -> Sequence[Mention]:
         """The first texts in which others mention a member's name or address."""
@@ -101,7 +100,7 @@ class Erasures(Subject):
             self._sql.execute(update(table).where(*this).values({column.name: type_coerce(becomes, Text)}))
         return tuple(gone)
 
-    def forget(self, member_id: int, called: str) -> None:
+    def erase(self, member_id: int, called: str) -> None:
         """Deletes a member's own data. Their rows stay without names, because ballots refer to them."""
         accounts = select(identities.c.id).where(identities.c.member_id == member_id)
         for account in self._sql.execute(accounts).scalars().all():
@@ -151,10 +150,7 @@ def _rule_without_name(rule: Rule, written: re.Pattern[str], called: str) -> Rul
 def _erase_entry(sql: Sql, this: Sequence[ColumnElement[bool]]) -> int | None:
     """Erases a log entry. Its hash is in the tree, so the text cannot be changed."""
     numbered = update(events).where(*this, events.c.number.is_not(None))
-    gone: int | None = sql.execute(
-        numbered.values(payload={}, canonical=None).returning(events.c.number)
-    ).scalar()
-    return gone
+    return sql.execute(numbered.values(payload={}, canonical=None).returning(events.c.number)).scalar()
 
 
 def _clear_names(sql: Sql, member_id: int, called: str) -> None:

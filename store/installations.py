@@ -12,7 +12,7 @@ from bot.domain.people.people import Platform
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation
 from store.schema.people import installations
-from store.statements.queries import read_row
+from store.statements.queries import read_row, via_connection
 from store.statements.subject import Subject
 
 
@@ -22,7 +22,9 @@ class Installations(Subject):
         return self._list(_installation, every)
 
     def get(self, connection: Connection) -> Installation | None:
-        return next((installed for installed in self.all() if installed.connection == connection), None)
+        return self._first(
+            _installation, select(installations).where(via_connection(installations, connection))
+        )
 
     def save(self, installation: Installation) -> None:
         """Adds an installation, or replaces the earlier one of the same workspace."""

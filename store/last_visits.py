@@ -16,10 +16,7 @@ from store.statements.subject import Subject
 
 class LastVisits(Subject):
     def last_at(self, member_id: int) -> datetime | None:
-        latest: datetime | None = self._sql.execute(
-            select(func.max(looks.c.at)).where(looks.c.member_id == member_id)
-        ).scalar()
-        return latest
+        return self._sql.execute(select(func.max(looks.c.at)).where(looks.c.member_id == member_id)).scalar()
 
     def set_now(self, member_id: int) -> None:
         self._sql.execute(delete(looks).where(looks.c.member_id == member_id))

@@ -10,7 +10,7 @@ from bot.domain.elections.candidates import Consent
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, merge_profiles
 from bot.domain.spelling import fold_text
-from store.people import member_of, with_roles
+from store.people import People
 from store.quick_polls import drop_counts
 from store.schema.elections import candidates
 from store.schema.groups import memberships
@@ -22,7 +22,7 @@ from store.statements.sql import Sql
 
 def merge_members(sql: Sql, gone: int, kept: int) -> None:
     """Moves everything from `gone` to `kept`, without duplicates, and deletes `gone`."""
-    was, becomes = _read_member(sql, gone), _read_member(sql, kept)
+    was, becomes = People(sql).member(gone), People(sql).member(kept)
     listed = sql.execute(select(identities.c.id).where(identities.c.member_id == kept)).first() is None
     _drop_doubles(sql, gone, kept)
     _withdraw_doubles(sql, gone, kept)
@@ -40,12 +40,9 @@ def _drop_doubles(sql: Sql, gone: int, kept: int) -> None:
             community_roles.c.member_id == gone, community_roles.c.role.in_(own_role)
         )
     )
-    if sql.execute(select(claims.c.id).where(claims.c.member_id == kept)).first():
-        sql.execute(delete(claims).where(claims.c.member_id == gone))
-    if sql.execute(select(mailboxes.c.member_id).where(mailboxes.c.member_id == kept)).first():
-        sql.execute(delete(mailboxes).where(mailboxes.c.member_id == gone))
-    if sql.execute(select(feeds.c.since).where(feeds.c.member_id == kept)).first():
-        sql.execute(delete(feeds).where(feeds.c.member_id == gone))
+    for table in (claims, mailboxes, feeds):  # at most one row per member
+        if sql.execute(select(table).filter_by(member_id=kept)).first():
+            sql.execute(delete(table).filter_by(member_id=gone))
     drop_counts(sql, gone)
     answered = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == kept)
     sql.execute(
@@ -110,7 +107,3 @@ def _inherit(sql: Sql, gone: Member, kept: Member, *, listed: bool) -> None:
         values["organisation_id"] = gone.organisation_id
     if values:
         sql.update(members, kept.id, **values)
-
-
-def _read_member(sql: Sql, member_id: int) -> Member:
-    return member_of(sql.execute(with_roles().where(members.c.id == member_id)).one())

@@ -9,7 +9,6 @@ from sqlalchemy import (
     Select,
     Text,
     cast,
-    exists,
     literal,
     select,
     type_coerce,
@@ -76,8 +75,7 @@ class Record(Subject):
 
     def is_behind(self, subject: str) -> bool:
         """Whether there are events about a subject that have no number yet."""
-        waiting = exists().where(events.c.subject == subject, UNNUMBERED)
-        return bool(self._sql.execute(select(waiting)).scalar())
+        return self._has(select(events.c.id).where(events.c.subject == subject, UNNUMBERED))
 
     def hash_range(self, first: int, size: int) -> str:
         """The RFC 6962 hash of `size` leaves from `first` on."""

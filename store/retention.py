@@ -9,14 +9,14 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Table, delete, exists, func, select, tuple_
 
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import IN_CHARGE
 from bot.domain.people.retention import Kept, Periods
+from store.people import has_office
 from store.requests import KEEP_ANSWERS
-from store.schema.groups import absences, memberships, report_drafts, seats, update_drafts, update_versions
+from store.schema.groups import absences, report_drafts, seats, update_drafts, update_versions
 from store.schema.inventory import HOLDINGS
 from store.schema.meetings import minute_versions
 from store.schema.outgoing import deliveries, enquiries, questions, timers
-from store.schema.people import community_roles, delegations, identities, members, reads
+from store.schema.people import identities, members, reads
 from store.schema.record import requests
 from store.schema.votes import clicks, remarks, votes
 from store.statements.sql import Sql
@@ -27,17 +27,8 @@ class Retention(Subject):
     def list_inactive(self, since: datetime) -> Sequence[int]:
         """Members who have written nothing since then and represent nobody."""
         used = exists().where(identities.c.member_id == members.c.id, identities.c.last_used_at >= since)
-        holds = (
-            exists().where(delegations.c.member_id == members.c.id, delegations.c.until.is_(None)),
-            exists().where(
-                memberships.c.member_id == members.c.id,
-                memberships.c.until.is_(None),
-                memberships.c.role.in_([role.value for role in IN_CHARGE]),
-            ),
-            exists().where(community_roles.c.member_id == members.c.id),
-            exists().where((seats.c.holder_id == members.c.id) | (seats.c.stand_in_id == members.c.id)),
-        )
-        inactive = select(members.c.id).where(members.c.added_at < since, ~used, *(~held for held in holds))
+        has_seat = exists().where((seats.c.holder_id == members.c.id) | (seats.c.stand_in_id == members.c.id))
+        inactive = select(members.c.id).where(members.c.added_at < since, ~used, ~has_office(), ~has_seat)
         return self._sql.execute(inactive.order_by(members.c.id)).scalars().all()
 
     def count_expired(self, periods: Periods, at: datetime) -> Mapping[Kept, int]:

@@ -87,7 +87,7 @@ def erase_member(tx: Transaction, member_id: int, speeches: Speeches) -> None:
     if person.organisation_id is not None:
         leave_organisation(tx, person, tx.organisations.get(person.organisation_id), speeches, person.id)
     tx.people.remove_roles(person.id)
-    tx.erasures.forget(person.id, _name_former_member(tx, speeches))
+    tx.erasures.erase(person.id, _name_former_member(tx, speeches))
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
 
 

@@ -68,6 +68,11 @@ class Job:
             self._future.set_exception(Overloaded("the store was busy"))
 
 
+def probe(tx: Transaction) -> None:
+    """The work of a health check: one small query."""
+    tx.requests.get_answer("")
+
+
 def hand_over(threads: Executor, serve: Callable[[Job], None], job: Job) -> None:
     """Queues a job for a pool of threads."""
     try:

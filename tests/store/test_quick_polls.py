@@ -57,7 +57,7 @@ def test_somebody_who_is_erased_or_merged_no_longer_counts(
 ) -> None:
     database.run(lambda tx: [tx.quick_polls.answer(poll.id, member, [member]) for member in (1, 2, 3)])
 
-    database.run(lambda tx: tx.erasures.forget(2, "Gone") if is_erased else tx.merge_members(2, 3))
+    database.run(lambda tx: tx.erasures.erase(2, "Gone") if is_erased else tx.merge_members(2, 3))
     database.run(lambda tx: tx.quick_polls.answer(poll.id, 4, [1]))
 
     assert count(database, poll) == (3, (2, 0, 1))
