@@ -7,28 +7,13 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import (
-    Insert,
-    Select,
-    Update,
-    and_,
-    bindparam,
-    insert,
-    literal,
-    select,
-    update,
-)
+from sqlalchemy import Insert, Select, Update, and_, bindparam, insert, literal, select, update
 
 from bot.domain.people.people import Identity, IdentityKey, Platform, Unreachable
 from bot.ports.people import KnownPerson, NotIntroduced
 from bot.requests import ConversationKey, Hints
-from store.people import People, member_of, with_roles
-from store.schema.people import (
-    conversations,
-    identities,
-    members,
-    tenants,
-)
+from store.people import People, read_member, select_members
+from store.schema.people import conversations, identities, members, tenants
 from store.statements.queries import insert_or, via_connection, via_parameters
 from store.statements.sql import Sql
 from store.statements.subject import Subject
@@ -49,7 +34,7 @@ class Accounts(Subject):
         raises `NotIntroduced`.
         """
         row = self._sql.row(
-            known_person,
+            _known_person,
             platform=key.platform.value,
             tenant=key.tenant,
             external=key.user,
@@ -59,10 +44,10 @@ class Accounts(Subject):
         )
         if row is None:
             return None
-        noted = note_use(self._sql, row, here, hints)
+        noted = _note_use(self._sql, row, here, hints)
         admitted = key.platform is Platform.WEB or row.admitted
-        met = KnownPerson(Identity(row.identity, key, row.id), member_of(row), admitted, noted)
-        return replace(met, before=earlier_hints(row)) if noted else met
+        person = KnownPerson(Identity(row.identity, key, row.id), read_member(row), admitted, noted)
+        return replace(person, before=_read_earlier_hints(row)) if noted else person
 
     def introduce(self, key: IdentityKey, member_id: int, hints: Hints) -> Identity:
         """Stores a new identity of an existing member, and its tenant.
@@ -91,13 +76,13 @@ class Accounts(Subject):
 
     def of_member(self, member_id: int) -> Sequence[Identity]:
         """A member's identities, the last used first."""
-        return list(map(_account, self._sql.rows(_identities, member_id=member_id)))
+        return list(map(_read_account, self._sql.rows(_identities, member_id=member_id)))
 
     def list_without_name(self) -> Sequence[Identity]:
         """Chat accounts whose member is still called by the account's id."""
         named = (identities.c.member_id == members.c.id) & (identities.c.external == members.c.name)
         query = select(identities).join(members, named).where(identities.c.platform != Platform.WEB.value)
-        return self._list(_account, query)
+        return self._list(_read_account, query)
 
     def rename(self, identity: Identity, name: str) -> None:
         """Sets a member's name until their platform gives one."""
@@ -114,7 +99,7 @@ class Accounts(Subject):
         self._sql.execute(update(identities).where(account).values(unreachable=why.value if why else None))
 
 
-def _account(row: Any) -> Identity:  # noqa: ANN401 - a row
+def _read_account(row: Any) -> Identity:  # noqa: ANN401 - a row
     key = IdentityKey(Platform(row.platform), row.tenant, row.external)
     return Identity(row.id, key, row.member_id, Unreachable(row.unreachable) if row.unreachable else None)
 
@@ -132,13 +117,13 @@ def _all_identities() -> Select[Any]:
     return select(identities).order_by(identities.c.last_used_at.desc(), identities.c.id.desc())
 
 
-def note_use(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> bool:  # noqa: ANN401 - a row of `known`
+def _note_use(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> bool:  # noqa: ANN401 - a row
     """Stores that an identity was used now; returns whether anything had changed.
 
     Raises NotIntroduced if something changed but this transaction is read-only.
     """
-    person = _person(sql, row, here, hints)
-    place = _place(row, here, hints)
+    person = _compare_account(sql, row, here, hints)
+    place = _compare_conversation(row, here, hints)
     if not person and not place and row.conversation is not None:
         return False
     if sql.snapshot:
@@ -146,7 +131,7 @@ def note_use(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> bool:  
     sql.claim("member", row.id)
     conversation = row.conversation
     if conversation is None:
-        conversation = _new_conversation(sql, here, hints)
+        conversation = _add_conversation(sql, here, hints)
     elif place:
         sql.update(conversations, conversation, **place)
     if here.personal:
@@ -166,7 +151,7 @@ _OWN = {
     "name": "used_name",
     "mail": "used_mail",
 }
-"""Columns of an identity, and their names in a row of `known`."""
+"""Columns of an identity, and their names in a row of `_known_person`."""
 
 
 def _update_identity() -> Update:
@@ -174,8 +159,8 @@ def _update_identity() -> Update:
     return update(identities).where(identities.c.id == bindparam("identity")).values(new)
 
 
-def _person(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> dict[str, Any]:  # noqa: ANN401 - a row
-    """What is new about the identity."""
+def _compare_account(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> dict[str, Any]:  # noqa: ANN401 - a row
+    """The columns of the account that have changed."""
     changes: dict[str, Any] = {}
     if sql.now - row.last_used_at >= FRESH:
         changes["last_used_at"] = sql.now
@@ -194,12 +179,12 @@ def _person(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> dict[str
     return changes
 
 
-def earlier_hints(row: Any) -> Hints:  # noqa: ANN401 - a row of `known`
+def _read_earlier_hints(row: Any) -> Hints:  # noqa: ANN401 - a row
     return Hints(row.used_name or "", row.used_locale, row.used_zone, row.used_mail or "")
 
 
-def _place(row: Any, here: ConversationKey, hints: Hints) -> dict[str, Any]:  # noqa: ANN401 - a row
-    """What is new about the conversation. A channel keeps the time zone of its first writer."""
+def _compare_conversation(row: Any, here: ConversationKey, hints: Hints) -> dict[str, Any]:  # noqa: ANN401 - a row
+    """The changed columns of the conversation. A channel keeps the time zone of its first writer."""
     changes: dict[str, Any] = {}
     if row.conversation is None:
         return changes
@@ -212,7 +197,7 @@ def _place(row: Any, here: ConversationKey, hints: Hints) -> dict[str, Any]:  # 
     return changes
 
 
-def _new_conversation(sql: Sql, here: ConversationKey, hints: Hints) -> int:
+def _add_conversation(sql: Sql, here: ConversationKey, hints: Hints) -> int:
     key = {"platform": here.platform.value, "tenant": here.tenant, "external": here.id}
     sql.run(
         _store_conversation,
@@ -242,7 +227,7 @@ def _conversation_id() -> Select[Any]:
     return select(conversations.c.id).where(*(conversations.c[name] == bindparam(name) for name in _PLACE))
 
 
-def known_person() -> Select[Any]:
+def _known_person() -> Select[Any]:
     """Selects an account with its member, its tenant, and the conversation in which it is writing."""
     own = and_(
         identities.c.platform == bindparam("platform"),
@@ -256,7 +241,7 @@ def known_person() -> Select[Any]:
         conversations.c.external == bindparam("place"),
     )
     return (
-        with_roles(
+        select_members(
             identities.c.id.label("identity"),
             identities.c.last_used_at,
             identities.c.conversation_id.label("home"),

@@ -6,18 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from sqlalchemy import (
-    ColumnElement,
-    TextClause,
-    and_,
-    delete,
-    func,
-    or_,
-    select,
-    text,
-    type_coerce,
-    update,
-)
+from sqlalchemy import ColumnElement, TextClause, and_, delete, func, or_, select, text, type_coerce, update
 
 from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Term, Wanted, split_for_index
 from bot.ports.record import Place

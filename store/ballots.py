@@ -19,7 +19,7 @@ class Ballots(Subject):
     def current_ballots(self, vote_id: int) -> Sequence[Ballot]:
         """The current ballots, by unit and rank."""
         rows = self._sql.execute(select(ballots).where(ballots.c.vote_id == vote_id))
-        return sorted(map(ballot_of, rows), key=lambda ballot: (ballot.unit, ballot.rank))
+        return sorted(map(read_ballot, rows), key=lambda ballot: (ballot.unit, ballot.rank))
 
     def count_choices(self, vote_id: int) -> Mapping[str, int]:
         """How many units made each choice. An alternate's ballot counts only without the delegate's."""
@@ -33,7 +33,7 @@ class Ballots(Subject):
     def of_unit(self, vote_id: int, unit: str) -> Sequence[Ballot]:
         """A unit's current ballots, the alternate's first."""
         rows = self._sql.rows(_ballots_of, vote=vote_id, unit=unit)
-        return sorted(map(ballot_of, rows), key=lambda ballot: ballot.rank)
+        return sorted(map(read_ballot, rows), key=lambda ballot: ballot.rank)
 
     def count_written(self, vote_id: int) -> int:
         """Counts all ballots ever stored, including replaced ones."""
@@ -82,7 +82,7 @@ class Ballots(Subject):
         return {row.choice: row.number for row in sorted(rows, key=lambda row: str(row.choice))}
 
 
-def ballot_of(row: Any) -> Ballot:  # noqa: ANN401 - a row
+def read_ballot(row: Any) -> Ballot:  # noqa: ANN401 - a row
     return Ballot(
         row.unit,
         Rank(row.rank),

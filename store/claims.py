@@ -18,17 +18,17 @@ class Claims(Subject):
         """Adds a claim and replaces the member's earlier one."""
         self._sql.execute(delete(claims).where(claims.c.member_id == member_id))
         claim = {"member_id": member_id, "organisation_id": organisation_id, "hints": hints}
-        return _claim(self._sql.add(claims, **claim, made_at=self._sql.now))
+        return _read_claim(self._sql.add(claims, **claim, made_at=self._sql.now))
 
     def list_open(self, organisation_id: int | None = None) -> Sequence[Claim]:
         """Open claims of one or all organisations, oldest first."""
         query = select(claims).order_by(claims.c.made_at, claims.c.id)
         if organisation_id is not None:
             query = query.where(claims.c.organisation_id == organisation_id)
-        return self._list(_claim, query)
+        return self._list(_read_claim, query)
 
     def delete(self, claim_id: int) -> None:
         self._sql.execute(delete(claims).where(claims.c.id == claim_id))
 
 
-_claim = partial(read_row, Claim)
+_read_claim = partial(read_row, Claim)

@@ -17,7 +17,9 @@ from store.statements.subject import Subject
 class Delegations(Subject):
     def of_organisation(self, organisation_id: int) -> Sequence[Delegation]:
         """The mandates in force now, for the plenary and for groups, oldest first."""
-        return [delegation(row) for row in self._sql.rows(delegations_for, organisation_id=organisation_id)]
+        return [
+            read_delegation(row) for row in self._sql.rows(delegations_for, organisation_id=organisation_id)
+        ]
 
     def list_represented(self) -> frozenset[int]:
         """The organisations that have a delegate for the plenary."""
@@ -31,7 +33,7 @@ class Delegations(Subject):
 
     def of_member(self, member_id: int) -> Sequence[Delegation]:
         """The mandates a member holds now, oldest first."""
-        return [delegation(row) for row in self._sql.rows(_delegations_of, member_id=member_id)]
+        return [read_delegation(row) for row in self._sql.rows(_delegations_of, member_id=member_id)]
 
     def appoint(
         self, organisation_id: int, member_id: int, rank: Rank, group_id: int | None, reference: str = ""
@@ -49,14 +51,14 @@ class Delegations(Subject):
         held = (*place, delegations.c.member_id == member_id, delegations.c.rank == rank.value)
         if (row := self._sql.execute(select(delegations).where(*held)).first()) is not None:
             if not reference:
-                return delegation(row)
+                return read_delegation(row)
             referring = update(delegations).where(*held).values(reference=reference).returning(delegations)
-            return delegation(self._sql.execute(referring).one())
+            return read_delegation(self._sql.execute(referring).one())
         given_up = or_(delegations.c.rank == rank.value, delegations.c.member_id == member_id)
         self._sql.execute(update(delegations).where(*place, given_up).values(until=self._sql.now))
         office = {"organisation_id": organisation_id, "rank": rank.value, "group_id": group_id}
         named = {"member_id": member_id, "since": self._sql.now, "reference": reference}
-        return delegation(self._sql.add(delegations, **office, **named))
+        return read_delegation(self._sql.add(delegations, **office, **named))
 
     def name_successor(
         self, organisation_id: int, member_id: int, rank: Rank, group_id: int | None, reference: str = ""
@@ -65,12 +67,12 @@ class Delegations(Subject):
         self._end_succession(organisation_id, rank, group_id)
         office = {"organisation_id": organisation_id, "rank": rank.value, "group_id": group_id}
         named = {"member_id": member_id, "since": self._sql.now, "reference": reference}
-        return _successor(self._sql.add(successions, **office, **named))
+        return _read_successor(self._sql.add(successions, **office, **named))
 
     def successors(self, organisation_id: int) -> Sequence[Delegation]:
         """The people who take over from a delegate or alternate once they have an account."""
         own = select(successions).where(successions.c.organisation_id == organisation_id)
-        return self._list(_successor, own.order_by(successions.c.id))
+        return self._list(_read_successor, own.order_by(successions.c.id))
 
     def take_over(self, member_id: int) -> Sequence[Delegation]:
         """Appoints a member to everything for which they were named as successor."""
@@ -92,7 +94,7 @@ class Delegations(Subject):
         )
 
 
-def delegation(row: Any) -> Delegation:  # noqa: ANN401 - a row
+def read_delegation(row: Any) -> Delegation:  # noqa: ANN401 - a row
     return Delegation(
         row.id,
         row.organisation_id,
@@ -105,7 +107,7 @@ def delegation(row: Any) -> Delegation:  # noqa: ANN401 - a row
     )
 
 
-_successor = partial(read_row, Delegation, awaited=True)
+_read_successor = partial(read_row, Delegation, awaited=True)
 
 
 def delegations_for() -> Select[Any]:

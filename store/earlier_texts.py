@@ -1,15 +1,10 @@
-"""Earlier texts of what members can edit."""
+"""The earlier texts of updates and decisions that somebody has edited."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from sqlalchemy import (
-    Column,
-    ScalarSelect,
-    func,
-    select,
-)
+from sqlalchemy import Column, ScalarSelect, func, select
 
 from bot.domain.text_limits import Wording
 from store.statements.sql import Sql

@@ -1,4 +1,4 @@
-"""What people write to the secretariat."""
+"""Enquiries: messages from people to the secretariat, and its replies."""
 
 from __future__ import annotations
 
@@ -13,19 +13,21 @@ from store.schema.outgoing import enquiries
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 
-_enquiry = partial(read_row, Enquiry)
+_read_enquiry = partial(read_row, Enquiry)
 
 
 class Enquiries(Subject):
     def add(self, member_id: int, text: str) -> Enquiry:
-        return _enquiry(self._sql.add(enquiries, member_id=member_id, text=text, at=self._sql.now, reply=""))
+        return _read_enquiry(
+            self._sql.add(enquiries, member_id=member_id, text=text, at=self._sql.now, reply="")
+        )
 
     def get(self, enquiry_id: int) -> Enquiry | None:
-        return self._sql.find(enquiries, enquiry_id, _enquiry)
+        return self._sql.find(enquiries, enquiry_id, _read_enquiry)
 
     def list_since(self, member_id: int, since: datetime) -> Sequence[Enquiry]:
         own = select(enquiries).where(enquiries.c.member_id == member_id, enquiries.c.at >= since)
-        return self._list(_enquiry, own.order_by(enquiries.c.id))
+        return self._list(_read_enquiry, own.order_by(enquiries.c.id))
 
     def add_reply(self, enquiry_id: int, reply: str, member_id: int) -> None:
         self._sql.update(enquiries, enquiry_id, reply=reply, replied_by=member_id)

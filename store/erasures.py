@@ -59,11 +59,11 @@ class Erasures(Subject):
         return self._sql.change(waiting) > 0
 
     def get(self, member_id: int) -> Erasure | None:
-        return self._first(_erasure, select(erasures).where(erasures.c.member_id == member_id))
+        return self._first(_read_erasure, select(erasures).where(erasures.c.member_id == member_id))
 
     def list_pending(self) -> Sequence[Erasure]:
         """Scheduled erasures, by due date."""
-        return self._list(_erasure, select(erasures).filter_by(done_at=None).order_by(erasures.c.due_at))
+        return self._list(_read_erasure, select(erasures).filter_by(done_at=None).order_by(erasures.c.due_at))
 
     def is_known(self, member_id: int) -> bool:
         """Whether the member exists and is not erased."""
@@ -72,11 +72,11 @@ class Erasures(Subject):
 
     def find_mentions(self, member_id: int, limit: int) -> Sequence[Mention]:
         """The first texts in which others mention a member's name or address."""
-        return list(islice(_mentions(self._sql, _names(self._sql, member_id)), limit))
+        return list(islice(_find_mentions(self._sql, _list_names(self._sql, member_id)), limit))
 
-    def replace_name(self, member_id: int, mentions: Sequence[Mention], called: str) -> tuple[int, ...]:
-        """Replaces a member's name by `called`; returns the numbers of erased log entries."""
-        names, gone = _names(self._sql, member_id), []
+    def replace_name(self, member_id: int, mentions: Sequence[Mention], label: str) -> tuple[int, ...]:
+        """Replaces a member's name by `label`; returns the numbers of erased log entries."""
+        names, gone = _list_names(self._sql, member_id), []
         for mention in mentions:
             table = metadata.tables[mention.table]
             column = table.c[mention.column]
@@ -88,19 +88,19 @@ class Erasures(Subject):
                 self._sql.execute(delete(quotes).where(*this))
                 continue
             text = self._sql.execute(select(type_coerce(column, Text)).where(*this)).scalar() or ""
-            instead = fold_text(called) if column.name in FOLDED else called
+            instead = fold_text(label) if column.name in FOLDED else label
             if column is votes.c.rule:
                 replace_rule(
                     self._sql,
                     int(mention.key[0]),
-                    _rule_without_name(read_rule(text), _name_pattern(column, names), called),
+                    _remove_name_from_rule(read_rule(text), _name_pattern(column, names), label),
                 )
                 continue
             becomes = _name_pattern(column, names).sub(instead, text)
             self._sql.execute(update(table).where(*this).values({column.name: type_coerce(becomes, Text)}))
         return tuple(gone)
 
-    def erase(self, member_id: int, called: str) -> None:
+    def erase(self, member_id: int, label: str) -> None:
         """Deletes a member's own data. Their rows stay without names, because ballots refer to them."""
         accounts = select(identities.c.id).where(identities.c.member_id == member_id)
         for account in self._sql.execute(accounts).scalars().all():
@@ -116,35 +116,35 @@ class Erasures(Subject):
             if own := holding.own.split():
                 theirs = update(table).where(table.c.member_id == member_id)
                 self._sql.execute(theirs.values(dict.fromkeys(own, "")))
-        _clear_names(self._sql, member_id, called)
+        _clear_names(self._sql, member_id, label)
         self._sql.execute(
             update(erasures).where(erasures.c.member_id == member_id).values(done_at=self._sql.now)
         )
 
 
-_erasure = partial(read_row, Erasure)
+_read_erasure = partial(read_row, Erasure)
 
 
-def _mentions(sql: Sql, names: Sequence[str]) -> Iterator[Mention]:
+def _find_mentions(sql: Sql, names: Sequence[str]) -> Iterator[Mention]:
     for table in metadata.sorted_tables:
-        for column in () if table in OWN else _texts(table):
+        for column in () if table in OWN else _list_text_columns(table):
             keys = list(table.primary_key.columns)
-            written = _name_pattern(column, names)
+            pattern = _name_pattern(column, names)
             for row in sql.execute(
                 select(*keys, type_coerce(column, Text)).where(_contains_name(column, names))
             ):
-                if written.search(row[-1]):
+                if pattern.search(row[-1]):
                     yield Mention(table.name, column.name, tuple(row[:-1]))
 
 
-def _rule_without_name(rule: Rule, written: re.Pattern[str], called: str) -> Rule:
+def _remove_name_from_rule(rule: Rule, pattern: re.Pattern[str], label: str) -> Rule:
     """A rule without the name. A veiled name disappears with its salt, so the rule's code stays the same."""
     for veil in rule.veils:
         names = rule.names_under(veil.over)
-        if any(written.search(name) for _, name in names):
-            instead = tuple((language, written.sub(called, name)) for language, name in names)
+        if any(pattern.search(name) for _, name in names):
+            instead = tuple((language, pattern.sub(label, name)) for language, name in names)
             rule = rule.without_name(veil.over, instead)
-    return read_rule(written.sub(called, rule.to_json()))
+    return read_rule(pattern.sub(label, rule.to_json()))
 
 
 def _erase_entry(sql: Sql, this: Sequence[ColumnElement[bool]]) -> int | None:
@@ -153,12 +153,12 @@ def _erase_entry(sql: Sql, this: Sequence[ColumnElement[bool]]) -> int | None:
     return sql.execute(numbered.values(payload={}, canonical=None).returning(events.c.number)).scalar()
 
 
-def _clear_names(sql: Sql, member_id: int, called: str) -> None:
+def _clear_names(sql: Sql, member_id: int, label: str) -> None:
     sql.update(
         members,
         member_id,
-        name=called,
-        folded=fold_text(called),
+        name=label,
+        folded=fold_text(label),
         mail="",
         folded_mail="",
         organisation_id=None,
@@ -184,14 +184,14 @@ def _clear_names(sql: Sql, member_id: int, called: str) -> None:
     )
 
 
-def _names(sql: Sql, member_id: int) -> tuple[str, ...]:
+def _list_names(sql: Sql, member_id: int) -> tuple[str, ...]:
     """All names and addresses that identify only this member, longest first; never a first name alone."""
     member = sql.execute(select(members).where(members.c.id == member_id)).one()
     accounts = sql.execute(select(identities).where(identities.c.member_id == member_id)).all()
     box = sql.execute(select(mailboxes).where(mailboxes.c.member_id == member_id)).first()
     others = {*sql.execute(select(members.c.folded).where(members.c.id != member_id)).scalars()}
-    called = {member.name, *(account.name for account in accounts)} - {None, ""}
-    names = {name for name in called if " " in name.strip() and fold_text(name) not in others}
+    known = {member.name, *(account.name for account in accounts)} - {None, ""}
+    names = {name for name in known if " " in name.strip() and fold_text(name) not in others}
     names |= {
         member.mail,
         *(account.mail for account in accounts),
@@ -216,7 +216,7 @@ def _as_stored(column: Column[Any], names: Sequence[str]) -> list[str]:
     return [fold_text(name) for name in names] if column.name in FOLDED else list(names)
 
 
-def _texts(table: Table) -> Iterator[Column[Any]]:
+def _list_text_columns(table: Table) -> Iterator[Column[Any]]:
     holding = HOLDINGS[table.name]
     return (table.c[name] for name in (*holding.own.split(), *holding.words.split()))
 

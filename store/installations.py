@@ -19,11 +19,11 @@ from store.statements.subject import Subject
 class Installations(Subject):
     def all(self) -> Sequence[Installation]:
         every = select(installations).order_by(installations.c.platform, installations.c.tenant)
-        return self._list(_installation, every)
+        return self._list(_read_installation, every)
 
     def get(self, connection: Connection) -> Installation | None:
         return self._first(
-            _installation, select(installations).where(via_connection(installations, connection))
+            _read_installation, select(installations).where(via_connection(installations, connection))
         )
 
     def save(self, installation: Installation) -> None:
@@ -34,5 +34,5 @@ class Installations(Subject):
         self._sql.upsert(installations, ["platform", "tenant"], **values)
 
 
-def _installation(row: Any) -> Installation:  # noqa: ANN401 - a row
+def _read_installation(row: Any) -> Installation:  # noqa: ANN401 - a row
     return read_row(Installation, row, connection=(Platform(row.platform), row.tenant))

@@ -1,4 +1,4 @@
-"""What the latest private message to each account asks."""
+"""The question in the latest private message to each account."""
 
 from __future__ import annotations
 

@@ -20,16 +20,18 @@ _OFFICES = tuple(role.value for role in Role if role is not Role.REPRESENTATIVE)
 class Memberships(Subject):
     def of_group(self, group_id: int) -> Sequence[Membership]:
         """Memberships in force now, oldest first."""
-        return [_membership(row) for row in self._sql.rows(_members_of, group_id=group_id)]
+        return [_read_membership(row) for row in self._sql.rows(_members_of, group_id=group_id)]
 
     def list_officers(self, group_id: int) -> Sequence[Membership]:
         """The same without representatives, of whom there can be thousands."""
-        return [_membership(row) for row in self._sql.rows(_officers_of, group_id=group_id, roles=_OFFICES)]
+        return [
+            _read_membership(row) for row in self._sql.rows(_officers_of, group_id=group_id, roles=_OFFICES)
+        ]
 
     def list_representatives(self, group_id: int, organisation_id: int) -> Sequence[Membership]:
         """The current representatives of one organisation, oldest first."""
         rows = self._sql.rows(_memberships_of, organisation_id=organisation_id)
-        return [_membership(r) for r in rows if (r.group_id, r.role) == (group_id, Role.REPRESENTATIVE)]
+        return [_read_membership(r) for r in rows if (r.group_id, r.role) == (group_id, Role.REPRESENTATIVE)]
 
     def count_represented(self, group_id: int) -> int:
         """How many organisations have a representative now."""
@@ -40,11 +42,11 @@ class Memberships(Subject):
     def list_ended(self, group_id: int, since: datetime) -> Sequence[Membership]:
         """Memberships that ended at `since` or later, in the order of their end."""
         ended = select(memberships).where(memberships.c.group_id == group_id, memberships.c.until >= since)
-        return self._list(_membership, ended.order_by(memberships.c.until, memberships.c.id))
+        return self._list(_read_membership, ended.order_by(memberships.c.until, memberships.c.id))
 
     def of_member(self, member_id: int) -> Sequence[Membership]:
         """A member's memberships in force now, oldest first."""
-        return [_membership(row) for row in self._sql.rows(_groups_of, member_id=member_id)]
+        return [_read_membership(row) for row in self._sql.rows(_groups_of, member_id=member_id)]
 
     def join(
         self, group_id: int, member_id: int, organisation_id: int, role: Role, *, founder: bool = False
@@ -62,7 +64,7 @@ class Memberships(Subject):
             founder=founder,
             since=self._sql.now,
         )
-        return _membership(row)
+        return _read_membership(row)
 
     def leave(self, group_id: int, member_id: int) -> None:
         """Ends a member's memberships in a group, in all roles."""
@@ -70,7 +72,7 @@ class Memberships(Subject):
         self._sql.execute(held.values(until=self._sql.now))
 
 
-_membership = partial(read_row, Membership)
+_read_membership = partial(read_row, Membership)
 
 
 def _members_of() -> Select[Any]:

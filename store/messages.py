@@ -25,7 +25,9 @@ class Messages(Subject):
     def list_since(self, since: datetime, kinds: Collection[str] = ()) -> Sequence[Message]:
         """The messages since an instant; with `kinds`, only their prompts of these kinds."""
         of_kinds = (deliveries.c.kind.in_(kinds),) if kinds else ()
-        return self._messages(deliveries.c.sent_at >= since, deliveries.c.sent_to.is_not(None), *of_kinds)
+        return self._list_messages(
+            deliveries.c.sent_at >= since, deliveries.c.sent_to.is_not(None), *of_kinds
+        )
 
     def list_about(
         self,
@@ -39,17 +41,22 @@ class Messages(Subject):
         if units is not None:
             about.append(deliveries.c.unit.in_(units))
         if readers is None:
-            return self._messages(*about, deliveries.c.kind.in_(kinds), deliveries.c.sent_to.is_not(None))
+            return self._list_messages(
+                *about, deliveries.c.kind.in_(kinds), deliveries.c.sent_to.is_not(None)
+            )
         # With the kinds in the query, SQLite would walk through the messages to everybody.
         rows = self._sql.execute(_select_messages(*about, deliveries.c.sent_to.in_(readers)))
-        return _group([row for row in rows if row.kind in kinds])
+        return _group_by_message([row for row in rows if row.kind in kinds])
 
     def get(self, number: int, reader_id: int) -> Message | None:
-        return next(iter(_group(self._sql.rows(_message_to, message_number=number, reader=reader_id))), None)
+        return next(
+            iter(_group_by_message(self._sql.rows(_message_to, message_number=number, reader=reader_id))),
+            None,
+        )
 
     def find(self, reference: str, reader_id: int) -> Message | None:
         """The private message with this reference of its platform."""
-        messages = self._messages(deliveries.c.sent_to == reader_id, deliveries.c.reference == reference)
+        messages = self._list_messages(deliveries.c.sent_to == reader_id, deliveries.c.reference == reference)
         return next(iter(messages), None)
 
     def sending_times(
@@ -75,8 +82,8 @@ class Messages(Subject):
         )
         return [(read_prompt(row), row.sent_at) for row in rows]
 
-    def _messages(self, *which: ColumnElement[bool]) -> Sequence[Message]:
-        return _group(self._sql.execute(_select_messages(*which)).all())
+    def _list_messages(self, *which: ColumnElement[bool]) -> Sequence[Message]:
+        return _group_by_message(self._sql.execute(_select_messages(*which)).all())
 
 
 def _sent_to() -> Select[Any]:
@@ -110,7 +117,7 @@ def _message_to() -> Select[Any]:
     )
 
 
-def _group(rows: Sequence[Any]) -> Sequence[Message]:
+def _group_by_message(rows: Sequence[Any]) -> Sequence[Message]:
     messages = []
     for number, together in groupby(rows, key=lambda row: row.number):
         first, *others = together

@@ -9,7 +9,7 @@ from sqlalchemy import bindparam, insert, select, update
 from bot.domain.community import OrganisationRow
 from bot.domain.people.delegations import Rank
 from bot.domain.spelling import fold_text
-from store.people import new_member
+from store.people import build_member_row
 from store.schema.people import delegations, members, organisations
 from store.statements.queries import insert_or
 from store.statements.sql import Sql
@@ -62,7 +62,7 @@ def _add_people(sql: Sql, people: Sequence[Person], language: str, zone: str) ->
     """Adds the people and their mandates. No platform overwrites what the list says about them."""
     values = [
         {
-            **new_member(
+            **build_member_row(
                 fields["name"], fields.get("language", language), zone, sql.now, fields.get("mail", "")
             ),
             "organisation_id": organisation,

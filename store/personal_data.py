@@ -33,7 +33,7 @@ class PersonalData(Subject):
                 continue
             whose = _OTHERWISE.get(table.name, _refers_to_member)
             for row in self._sql.execute(select(table).where(whose(table, member_id, accounts))).mappings():
-                yield StoredRow(table.name, kept, _own(table, dict(row), member_id))
+                yield StoredRow(table.name, kept, _hide_others(table, dict(row), member_id))
 
 
 Whose = Callable[[Table, int, Sequence[Any]], ColumnElement[bool]]
@@ -66,7 +66,7 @@ _OTHERWISE: Mapping[str, Whose] = {
 """Tables that refer to members without a foreign key."""
 
 
-def _own(table: Table, row: Mapping[str, Any], member_id: int) -> Mapping[str, Any]:
+def _hide_others(table: Table, row: Mapping[str, Any], member_id: int) -> Mapping[str, Any]:
     """The values of a row, without other people's names and texts."""
     hidden = set(HIDDEN) | {column.name for column in member_columns(table) if row[column.name] != member_id}
     if "member_id" in hidden:

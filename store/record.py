@@ -5,15 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import (
-    Select,
-    Text,
-    cast,
-    literal,
-    select,
-    type_coerce,
-    update,
-)
+from sqlalchemy import Select, Text, cast, literal, select, type_coerce, update
 
 from bot.domain.keys import Key
 from bot.ports.record import Entry, Quote, Witness
@@ -60,17 +52,17 @@ class Record(Subject):
 
     def entries(self, subjects: Iterable[str]) -> Sequence[Entry]:
         """The entries about these subjects, in order."""
-        return self._entries(select(*_ENTRY).where(events.c.subject.in_(list(subjects)), NUMBERED))
+        return self._list_entries(select(*_ENTRY).where(events.c.subject.in_(list(subjects)), NUMBERED))
 
     def erasures(self) -> Sequence[Entry]:
         """The entries that say which others were erased, in order."""
-        return self._entries(select(*_ENTRY).where(ERASURES, NUMBERED))
+        return self._list_entries(select(*_ENTRY).where(ERASURES, NUMBERED))
 
     def find_by_nonce(self, beginning: str) -> Entry | None:
         """The entry about a vote whose nonce begins like this. Searches vote by vote, to use the index."""
         subjects = select(literal(Key.VOTE.of("")).concat(cast(votes.c.id, Text)))
         among = events.c.nonce.between(beginning, f"{beginning}g")
-        entries = self._entries(select(*_ENTRY).where(events.c.subject.in_(subjects), among, NUMBERED))
+        entries = self._list_entries(select(*_ENTRY).where(events.c.subject.in_(subjects), among, NUMBERED))
         return entries[0] if entries else None
 
     def is_behind(self, subject: str) -> bool:
@@ -90,7 +82,7 @@ class Record(Subject):
         rows = self._sql.execute(select(quotes).where(quotes.c.digest.in_(list(digests))))
         return {row.digest: Quote(row.words, row.salt) for row in rows}
 
-    def _entries(self, query: Select[Any]) -> list[Entry]:
+    def _list_entries(self, query: Select[Any]) -> list[Entry]:
         rows = self._sql.execute(query)
         return sorted((Entry(**row) for row in rows.mappings()), key=lambda entry: entry.number)
 

@@ -32,7 +32,7 @@ class Remarks(Subject):
             values |= {"conversation_id": place.conversation_id, "message": place.message}
         added = insert_or(remarks).values(**values)
         added = added.on_conflict_do_nothing(index_elements=["conversation_id", "message"])
-        return self._first(_remark, added.returning(remarks))
+        return self._first(_read_remark, added.returning(remarks))
 
     def set_reason(
         self, vote_id: int, given: ReasonBallot, member_id: int, organisation_id: int | None, text: str
@@ -47,18 +47,18 @@ class Remarks(Subject):
             index_elements=["vote_id", "unit", "rank"],
             set_={**changed, **shown, "choice": given.choice},
         )
-        return _remark(self._sql.execute(put.returning(remarks)).one())
+        return _read_remark(self._sql.execute(put.returning(remarks)).one())
 
     def get(self, remark_id: int) -> Remark | None:
-        return self._sql.find(remarks, remark_id, _remark)
+        return self._sql.find(remarks, remark_id, _read_remark)
 
     def find_by_message(self, place: Place) -> Remark | None:
         here = remarks.c.conversation_id == place.conversation_id, remarks.c.message == place.message
-        return self._first(_remark, select(remarks).where(*here))
+        return self._first(_read_remark, select(remarks).where(*here))
 
     def get_reason(self, vote_id: int, unit: str, rank: Rank) -> Remark | None:
         ballot = remarks.c.vote_id == vote_id, remarks.c.unit == unit, remarks.c.rank == rank.value
-        return self._first(_remark, select(remarks).where(*ballot))
+        return self._first(_read_remark, select(remarks).where(*ballot))
 
     def reword(self, remark_id: int, text: str) -> None:
         """Changes the text, and shows the remark again if it was withdrawn or hidden."""
@@ -73,7 +73,9 @@ class Remarks(Subject):
 
     def of_vote(self, vote_id: int) -> Sequence[Remark]:
         """All remarks about a vote, oldest first."""
-        return self._list(_remark, select(remarks).where(remarks.c.vote_id == vote_id).order_by(remarks.c.id))
+        return self._list(
+            _read_remark, select(remarks).where(remarks.c.vote_id == vote_id).order_by(remarks.c.id)
+        )
 
     def _new(
         self, vote_id: int, kind: RemarkKind, member_id: int, organisation_id: int | None, text: str
@@ -89,7 +91,7 @@ class Remarks(Subject):
         }
 
 
-def _remark(row: Any) -> Remark:  # noqa: ANN401 - a row
+def _read_remark(row: Any) -> Remark:  # noqa: ANN401 - a row
     return read_row(
         Remark,
         row,

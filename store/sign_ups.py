@@ -25,12 +25,12 @@ class SignUps(Subject):
     def registrations(self, meeting_id: int) -> Sequence[Registration]:
         """The latest registration of each organisation."""
         query = select(registrations).where(registrations.c.meeting_id == meeting_id)
-        return self._list(_registration, query.order_by(registrations.c.organisation_id))
+        return self._list(_read_registration, query.order_by(registrations.c.organisation_id))
 
     def registration(self, meeting_id: int, organisation_id: int) -> Registration | None:
         """The latest registration of an organisation."""
         row = self._sql.row(_registered, meeting=meeting_id, organisation_id=organisation_id)
-        return None if row is None else _registration(row)
+        return None if row is None else _read_registration(row)
 
     def answer(self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int) -> None:
         """Stores whether one person comes, and replaces their earlier answer."""
@@ -76,4 +76,4 @@ def _answers_of() -> CompoundSelect[Any]:
     return _select_answers(members.c.organisation_id == bindparam("organisation"))
 
 
-_registration = partial(read_row, Registration)
+_read_registration = partial(read_row, Registration)

@@ -23,11 +23,11 @@ class Standings(Subject):
 
         With `units`, it returns only theirs.
         """
-        readers = (self._updates, self._ballots, self._calls)
+        readers = (self._list_updates, self._list_ballots, self._list_calls)
         acts = (act for read in readers for act in read(group_id, since, units))
         return sorted(acts, key=lambda act: act.at)
 
-    def _updates(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
+    def _list_updates(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
         numbers = [int(unit[1:]) for unit in units if unit.startswith("o")]
         rows = self._sql.execute(
             select(updates.c.organisation_id, updates.c.posted_at).where(
@@ -39,7 +39,7 @@ class Standings(Subject):
         )
         return [Act(organisation_unit(row.organisation_id), Deed.UPDATE, row.posted_at) for row in rows]
 
-    def _calls(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
+    def _list_calls(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
         """One act for each call of an organisation, however many of its people were there."""
         present = call_presences.c
         rows = self._sql.execute(
@@ -51,7 +51,7 @@ class Standings(Subject):
         acts = (Act(organisation_unit(row.organisation_id), Deed.CALL, row.at) for row in rows)
         return [act for act in acts if not units or act.unit in units]
 
-    def _ballots(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
+    def _list_ballots(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
         rows = self._sql.execute(
             select(ballots.c.unit, ballots.c.cast_at, ballots.c.vote_id)
             .join(votes, votes.c.id == ballots.c.vote_id)

@@ -20,19 +20,19 @@ class Tokens(Subject):
 
     def add(self, name: str, sees: TokenScope, secret: str, member_id: int, ends_at: datetime) -> Token:
         new = {"name": name, "sees": sees, "hash": hash_secret(secret), "member_id": member_id}
-        return _token(self._sql.add(tokens, **new, made_at=self._sql.now, ends_at=ends_at))
+        return _read_token(self._sql.add(tokens, **new, made_at=self._sql.now, ends_at=ends_at))
 
     def list_since(self, since: datetime) -> Sequence[Token]:
         """Tokens that expire after an instant, in order of creation."""
-        return self._list(_token, select(tokens).where(tokens.c.ends_at > since).order_by(tokens.c.id))
+        return self._list(_read_token, select(tokens).where(tokens.c.ends_at > since).order_by(tokens.c.id))
 
     def get(self, token_id: int) -> Token | None:
-        return self._sql.find(tokens, token_id, _token)
+        return self._sql.find(tokens, token_id, _read_token)
 
     def find_by_secret(self, secret: str) -> Token | None:
         """The unexpired token with this secret."""
         good = (tokens.c.hash == hash_secret(secret), tokens.c.ends_at > self._sql.now)
-        return self._first(_token, select(tokens).where(*good))
+        return self._first(_read_token, select(tokens).where(*good))
 
     def delete(self, token_id: int) -> None:
         self._sql.execute(delete(tokens).where(tokens.c.id == token_id))
@@ -48,4 +48,4 @@ def hash_secret(secret: str) -> str:
     return hashlib.sha256(secret.encode()).hexdigest()
 
 
-_token = partial(read_row, Token)
+_read_token = partial(read_row, Token)

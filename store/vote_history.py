@@ -1,4 +1,4 @@
-"""What happens to a vote besides its ballots: steps, reruns and lots."""
+"""The history of a vote apart from its ballots: steps, reruns and lots."""
 
 from __future__ import annotations
 
@@ -14,8 +14,6 @@ from store.statements.subject import Subject
 
 
 class VoteHistory(Subject):
-    """Steps, reruns and lots of votes."""
-
     def add_step(
         self, vote_id: int, kind: StepKind, member_id: int | None = None, unit: str = "", reason: str = ""
     ) -> None:

@@ -46,7 +46,7 @@ class Rules:
             frozen = sql.execute(select(*FROZEN).where(votes.c.id == row.id)).one()
             known = (read_rule(frozen.rule), frozen.stamp or "")
             self._keep(key, known)
-        vote = vote_of(row, *known)
+        vote = read_vote(row, *known)
         self._latest = row, vote
         return vote
 
@@ -67,13 +67,13 @@ def store_chosen_closes(sql: Sql, before: Community) -> None:
     """Stores which drafts of 0.1.0 have a chosen close, before a new file replaces the one that shows it."""
     waiting = votes.c.state.in_([state.value for state in UNOPENED_STATES])
     for row in sql.execute(select(*LIGHT, *FROZEN).where(waiting, votes.c.chose_close.is_(None))).all():
-        vote = vote_of(row, read_rule(row.rule))
+        vote = read_vote(row, read_rule(row.rule))
         if profile := before.profile(vote.rule.profile):
             chosen = {"chose_close": has_chosen_close(vote, profile)}
             sql.update(votes, vote.id, **chosen)
 
 
-def vote_of(row: Any, rule: Rule, stamp: str = "") -> Vote:  # noqa: ANN401 - a row
+def read_vote(row: Any, rule: Rule, stamp: str = "") -> Vote:  # noqa: ANN401 - a row
     return Vote(
         row.id,
         row.group_id,

@@ -25,13 +25,13 @@ class Webhooks(Subject):
         latest = select(func.coalesce(func.max(events.c.number), -1)).scalar_subquery()
         new = {"address": address, "news": sorted(news), "secret": secret, "member_id": member_id}
         times = {"made_at": self._sql.now, "next_at": self._sql.now}
-        return _webhook(self._sql.add(webhooks, **new, **times, heard=latest, attempts=0, trouble=""))
+        return _read_webhook(self._sql.add(webhooks, **new, **times, heard=latest, attempts=0, trouble=""))
 
     def all(self) -> Sequence[Webhook]:
-        return self._list(_webhook, select(webhooks).order_by(webhooks.c.id))
+        return self._list(_read_webhook, select(webhooks).order_by(webhooks.c.id))
 
     def get(self, webhook_id: int) -> Webhook | None:
-        return self._sql.find(webhooks, webhook_id, _webhook)
+        return self._sql.find(webhooks, webhook_id, _read_webhook)
 
     def delete(self, webhook_id: int) -> None:
         self._sql.execute(delete(webhooks).where(webhooks.c.id == webhook_id))
@@ -46,17 +46,17 @@ class Webhooks(Subject):
 
     def list_waiting(self) -> Sequence[int]:
         """Webhooks for which there may be news and that are not leased."""
-        return [row.id for row in self._sql.execute(self._select_ready()).all() if self._next(row)]
+        return [row.id for row in self._sql.execute(self._select_ready()).all() if self._find_next_entry(row)]
 
     def claim(self, webhook_id: int, time: timedelta) -> Call | None:
         """Leases a webhook with its next entry; None if there is none, or another process has the lease."""
         ready = self._select_ready().where(webhooks.c.id == webhook_id).with_for_update(skip_locked=True)
         row = self._sql.execute(ready).first()
-        entry = self._next(row) if row else None
+        entry = self._find_next_entry(row) if row else None
         if row is None or entry is None:
             return None
         until = self._sql.lease(webhooks, [row], time)
-        return Call(_webhook(row), entry, row.attempts + 1, until)
+        return Call(_read_webhook(row), entry, row.attempts + 1, until)
 
     def mark_told(self, call: Call, *, heard: bool = True) -> None:
         """Moves a webhook past an entry. It has `heard` the entry, or the entry was no news for it."""
@@ -75,7 +75,7 @@ class Webhooks(Subject):
             select(webhooks).where(webhooks.c.next_at <= now, is_free(now, webhooks)).order_by(webhooks.c.id)
         )
 
-    def _next(self, row: Any) -> RecordEntry | None:  # noqa: ANN401 - a row
+    def _find_next_entry(self, row: Any) -> RecordEntry | None:  # noqa: ANN401 - a row
         """The first entry after the webhook's place that may be news."""
         columns = (events.c.number, events.c.kind, events.c.subject, events.c.at, events.c.leaf)
         after = select(*columns).where(NEWS, events.c.number > row.heard).order_by(events.c.number)
@@ -86,5 +86,5 @@ class Webhooks(Subject):
         self._sql.execute(settled.values(lease_until=None, **values))
 
 
-def _webhook(row: Any) -> Webhook:  # noqa: ANN401 - a row
+def _read_webhook(row: Any) -> Webhook:  # noqa: ANN401 - a row
     return read_row(Webhook, row, news=tuple(map(News, row.news)))

@@ -7,15 +7,7 @@ from collections.abc import Callable, Mapping
 from contextlib import closing
 from pathlib import Path
 
-from sqlalchemy import (
-    Connection,
-    column,
-    func,
-    insert,
-    inspect,
-    select,
-    table,
-)
+from sqlalchemy import Connection, column, func, insert, inspect, select, table
 
 from store.engine.migrating import REVISIONS
 from store.schema.archive import WORDS

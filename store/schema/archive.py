@@ -2,13 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import (
-    Column,
-    Connection,
-    Index,
-    UniqueConstraint,
-    event,
-)
+from sqlalchemy import Column, Connection, Index, UniqueConstraint, event
 
 from store.schema.types import Id, instant, number, table, words
 

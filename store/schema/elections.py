@@ -2,12 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import (
-    Column,
-    ForeignKey,
-    Index,
-    Integer,
-)
+from sqlalchemy import Column, ForeignKey, Index, Integer
 
 from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState

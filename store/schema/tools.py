@@ -2,13 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import (
-    Column,
-    ForeignKey,
-    Integer,
-    UniqueConstraint,
-    text,
-)
+from sqlalchemy import Column, ForeignKey, Integer, UniqueConstraint, text
 
 from bot.domain.tools.tokens import TokenScope
 from bot.domain.tools.webhooks import KINDS

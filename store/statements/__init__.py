@@ -1,1 +1,1 @@
-"""What the subjects of the store build and run their statements with. It knows no subject and no engine."""
+"""Tools with which the subjects build and run statements. They know no subject and no engine."""
