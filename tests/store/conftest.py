@@ -1,4 +1,4 @@
-"""A database of each kind for each test, copied from one that was migrated once."""
+"""A database of each kind for each test, copied from one that was migrated once, and votes in it."""
 
 from __future__ import annotations
 
@@ -9,8 +9,21 @@ from pathlib import Path
 
 import pytest
 
+from bot.domain.people.delegations import Rank
+from bot.domain.votes.votes import Vote
+from store.engine.postgres import SETTINGS
 from tests.rigs.databases import PostgresServer
-from tests.store.scene import Database, found
+from tests.store.scene import (
+    VOTERS,
+    Database,
+    conversation,
+    delegate,
+    found,
+    open_vote,
+    open_vote_of,
+    organisation,
+    unit_of,
+)
 
 
 @pytest.fixture(scope="session")
@@ -53,3 +66,56 @@ def database(request: pytest.FixtureRequest) -> Database:
     """A community in SQLite, and in `make lab` also in PostgreSQL. `on_both` always uses both."""
     made: Database = request.getfixturevalue(request.param)
     return made
+
+
+@pytest.fixture
+def motion(database: Database) -> Vote:
+    """An open motion with Harbour and Ridge on the roll. Ann is Harbour's delegate and Alt its alternate."""
+    database.run(lambda tx: delegate(tx, "Ann", "Harbour"))
+    database.run(lambda tx: delegate(tx, "Alt", "Harbour", Rank.ALTERNATE))
+    return database.run(
+        lambda tx: open_vote(tx, *(unit_of(organisation(tx, o)) for o in ("Harbour", "Ridge")))
+    )
+
+
+@pytest.fixture
+def live_vote(postgres: Database) -> Vote:
+    """An open vote in PostgreSQL while the clock runs."""
+    postgres.now = None
+    return postgres.run(lambda tx: open_vote_of(tx, VOTERS))
+
+
+@pytest.fixture
+def chat_id(database: Database) -> int:
+    """The id of Ann's private conversation."""
+    return conversation(database)
+
+
+@pytest.fixture
+def backup_file(tmp_path: Path) -> Path:
+    return tmp_path / "backup"
+
+
+@pytest.fixture
+def one_lane(postgres: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
+    """A store with a single lane, so that work which arrives while it is busy forms a batch."""
+    postgres.close()
+    monkeypatch.setattr("store.engine.lane.LANES", 1)
+    postgres.now = None
+    postgres.open()
+    return postgres
+
+
+@pytest.fixture
+def impatient_postgres(postgres: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
+    """A store whose sessions have the product's time-outs, not the longer ones of the tests."""
+    postgres.close()
+    monkeypatch.setattr("store.engine.postgres.SETTINGS", SETTINGS)
+    postgres.open()
+    return postgres
+
+
+@pytest.fixture
+def endless_batches(monkeypatch: pytest.MonkeyPatch) -> None:
+    """SQLite's writer puts all waiting work into one batch, however slow the machine is."""
+    monkeypatch.setattr("store.engine.writer.BATCH_SECONDS", 3600)

@@ -28,23 +28,12 @@ from tests.store.scene import (
     group_id,
     identity,
     on_both,
-    open_vote,
     organisation,
     person,
     unit_of,
 )
 
 SECOND = timedelta(seconds=1)
-
-
-@pytest.fixture
-def vote(database: Database) -> Vote:
-    """Harbour and Ridge are on the roll. Ann is Harbour's delegate and Alt its alternate."""
-    database.run(lambda tx: delegate(tx, "Ann", "Harbour"))
-    database.run(lambda tx: delegate(tx, "Alt", "Harbour", Rank.ALTERNATE))
-    return database.run(
-        lambda tx: open_vote(tx, unit_of(organisation(tx, "Harbour")), unit_of(organisation(tx, "Ridge")))
-    )
 
 
 def facts(database: Database, vote: Vote, name: str) -> CastingFacts:
@@ -59,11 +48,11 @@ def superseded(database: Database, vote: Vote, found: CastingFacts) -> list[str]
     return [ballot.choice for ballot in replaced]
 
 
-def test_a_delegate_casts_for_the_organisation(database: Database, vote: Vote) -> None:
+def test_a_delegate_casts_for_the_organisation(database: Database, motion: Vote) -> None:
     ann = database.read(lambda tx: identity(tx, "Ann"))
 
-    assert facts(database, vote, "Ann") == CastingFacts(
-        vote=vote,
+    assert facts(database, motion, "Ann") == CastingFacts(
+        vote=motion,
         now=START,
         unit=database.read(lambda tx: unit_of(organisation(tx, "Harbour"))),
         rank=Rank.DELEGATE,
@@ -74,96 +63,99 @@ def test_a_delegate_casts_for_the_organisation(database: Database, vote: Vote) -
     )
 
 
-def test_a_ballot_stands_until_the_next_supersedes_it(database: Database, vote: Vote) -> None:
+def test_a_ballot_stands_until_the_next_supersedes_it(database: Database, motion: Vote) -> None:
     for second, choice in enumerate(("yes", "no", "yes")):
         database.now = START + second * SECOND
-        database.run(lambda tx, c=choice: cast(tx, vote.id, "Ann", c, tx.now))
+        database.run(lambda tx, c=choice: cast(tx, motion.id, "Ann", c, tx.now))
 
-    found = facts(database, vote, "Ann")
+    found = facts(database, motion, "Ann")
 
     assert found.current is not None
     assert (found.current.choice, found.current.cast_at) == ("yes", START + 2 * SECOND)
-    assert superseded(database, vote, found) == ["no", "yes"]
+    assert superseded(database, motion, found) == ["no", "yes"]
     assert found.last_click == START + 2 * SECOND
-    assert database.read(lambda tx: tx.ballots.current_ballots(vote.id)) == [found.current]
+    assert database.read(lambda tx: tx.ballots.current_ballots(motion.id)) == [found.current]
 
 
-def test_delegate_and_alternate_each_have_a_ballot(database: Database, vote: Vote) -> None:
-    database.run(lambda tx: cast(tx, vote.id, "Alt", "no"))
-    assert database.read(lambda tx: tx.ballots.count_choices(vote.id)) == {"no": 1}
-    database.run(lambda tx: cast(tx, vote.id, "Ann", "yes"))
-    assert database.read(lambda tx: tx.ballots.count_choices(vote.id)) == {"yes": 1}
+def test_delegate_and_alternate_each_have_a_ballot(database: Database, motion: Vote) -> None:
+    database.run(lambda tx: cast(tx, motion.id, "Alt", "no"))
+    assert database.read(lambda tx: tx.ballots.count_choices(motion.id)) == {"no": 1}
+    database.run(lambda tx: cast(tx, motion.id, "Ann", "yes"))
+    assert database.read(lambda tx: tx.ballots.count_choices(motion.id)) == {"yes": 1}
 
-    found = facts(database, vote, "Alt")
+    found = facts(database, motion, "Alt")
 
     assert found.rank is Rank.ALTERNATE
     assert found.current is not None
     assert found.current.choice == "no"
-    assert {b.choice for b in database.read(lambda tx: tx.ballots.current_ballots(vote.id))} == {"yes", "no"}
+    assert {b.choice for b in database.read(lambda tx: tx.ballots.current_ballots(motion.id))} == {
+        "yes",
+        "no",
+    }
 
 
 def test_only_units_that_have_voted_since_an_instant_are_listed_with_the_delegates_ballot(
-    database: Database, vote: Vote
+    database: Database, motion: Vote
 ) -> None:
     def cast_as(tx: Transaction, name: str) -> str:
-        found = facts_for(tx, vote.id, name)
+        found = facts_for(tx, motion.id, name)
         assert found.unit is not None
         assert found.rank is not None
         member = identity(tx, name).member_id
         ballot = Ballot(found.unit.id, found.rank, "yes", found.identity_id, member, found.now, nonce=name)
-        tx.casting.cast(vote.id, ballot, CastOutcome.COUNTED)
+        tx.casting.cast(motion.id, ballot, CastOutcome.COUNTED)
         return found.unit.id
 
     unit = database.run(lambda tx: cast_as(tx, "Ann"))
     database.run(lambda tx: cast_as(tx, "Alt"))
 
-    assert database.read(lambda tx: tx.ballots.list_changed(vote.id, START)) == {unit: "Ann"}
-    assert database.read(lambda tx: tx.ballots.list_changed(vote.id, START + SECOND)) == {}
+    assert database.read(lambda tx: tx.ballots.list_changed(motion.id, START)) == {unit: "Ann"}
+    assert database.read(lambda tx: tx.ballots.list_changed(motion.id, START + SECOND)) == {}
 
 
 def test_while_the_delegate_is_away_the_alternate_replaces_their_ballot(
-    database: Database, vote: Vote
+    database: Database, motion: Vote
 ) -> None:
-    database.run(lambda tx: cast(tx, vote.id, "Ann", "yes"))
+    database.run(lambda tx: cast(tx, motion.id, "Ann", "yes"))
     database.run(lambda tx: tx.people.set(identity(tx, "Ann").member_id, away_until=START + DAY))
 
-    found = database.run(lambda tx: cast(tx, vote.id, "Alt", "no"))
+    found = database.run(lambda tx: cast(tx, motion.id, "Alt", "no"))
 
     assert found.rank is Rank.DELEGATE
     assert found.current is not None
     assert found.current.choice == "yes"
-    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(vote.id))
+    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(motion.id))
     assert ballot.choice == "no"
 
 
-def test_superseded_ballots_of_others_are_not_this_identitys(database: Database, vote: Vote) -> None:
+def test_superseded_ballots_of_others_are_not_this_identitys(database: Database, motion: Vote) -> None:
     ann = database.read(lambda tx: identity(tx, "Ann"))
     teams = database.run(
         lambda tx: tx.accounts.introduce(account("Ann", Platform.TEAMS), ann.member_id, Hints())
     )
-    database.run(lambda tx: cast(tx, vote.id, "Ann", "yes", tx.now))
-    database.run(lambda tx: cast(tx, vote.id, "Ann", "no", tx.now))
+    database.run(lambda tx: cast(tx, motion.id, "Ann", "yes", tx.now))
+    database.run(lambda tx: cast(tx, motion.id, "Ann", "no", tx.now))
 
-    found = database.run(lambda tx: tx.casting.read_facts(vote.id, ann.member_id, teams.id))
+    found = database.run(lambda tx: tx.casting.read_facts(motion.id, ann.member_id, teams.id))
 
     assert found is not None
-    assert (found.last_click, superseded(database, vote, found)) == (None, [])
+    assert (found.last_click, superseded(database, motion, found)) == (None, [])
     assert found.current is not None
     assert found.current.choice == "no"
 
 
-def test_only_the_newest_click_is_remembered(database: Database, vote: Vote) -> None:
+def test_only_the_newest_click_is_remembered(database: Database, motion: Vote) -> None:
     for clicked_at in (START - SECOND, START - 5 * SECOND):
-        database.run(lambda tx, at=clicked_at: cast(tx, vote.id, "Ann", "yes", at))
-    database.run(lambda tx: cast(tx, vote.id, "Ann", "no"))
+        database.run(lambda tx, at=clicked_at: cast(tx, motion.id, "Ann", "yes", at))
+    database.run(lambda tx: cast(tx, motion.id, "Ann", "no"))
 
-    assert facts(database, vote, "Ann").last_click == START - SECOND
+    assert facts(database, motion, "Ann").last_click == START - SECOND
 
 
-def test_a_click_from_the_future_is_remembered_as_of_its_arrival(database: Database, vote: Vote) -> None:
-    database.run(lambda tx: cast(tx, vote.id, "Ann", "yes", START + SECOND))
+def test_a_click_from_the_future_is_remembered_as_of_its_arrival(database: Database, motion: Vote) -> None:
+    database.run(lambda tx: cast(tx, motion.id, "Ann", "yes", START + SECOND))
 
-    found = facts(database, vote, "Ann")
+    found = facts(database, motion, "Ann")
 
     assert found.last_click == START
     assert found.current is not None
@@ -172,23 +164,23 @@ def test_a_click_from_the_future_is_remembered_as_of_its_arrival(database: Datab
 
 @pytest.mark.parametrize("outcome", [CastOutcome.OLDER, CastOutcome.RESENT])
 def test_of_a_press_that_does_not_count_nothing_stays(
-    database: Database, vote: Vote, outcome: CastOutcome
+    database: Database, motion: Vote, outcome: CastOutcome
 ) -> None:
-    before = facts(database, vote, "Ann")
+    before = facts(database, motion, "Ann")
     assert before.unit is not None
     ballot = Ballot(before.unit.id, Rank.DELEGATE, "no", before.identity_id, 1, START, START)
 
-    database.run(lambda tx: tx.casting.cast(vote.id, ballot, outcome))
+    database.run(lambda tx: tx.casting.cast(motion.id, ballot, outcome))
 
-    assert facts(database, vote, "Ann") == before
+    assert facts(database, motion, "Ann") == before
 
 
-def test_nobody_acts_who_is_named_by_no_unit_of_the_roll(database: Database, vote: Vote) -> None:
+def test_nobody_acts_who_is_named_by_no_unit_of_the_roll(database: Database, motion: Vote) -> None:
     database.run(lambda tx: person(tx, "Bob", organisation(tx, "Harbour")))
     database.run(lambda tx: delegate(tx, "Cleo", "Outside"))
 
     for name in ("Bob", "Cleo"):
-        found = facts(database, vote, name)
+        found = facts(database, motion, name)
         assert (found.unit, found.rank, found.now) == (None, None, START)
 
 
@@ -205,16 +197,16 @@ def test_before_the_opening_nobody_is_on_the_roll(database: Database) -> None:
     assert facts(database, drafted, "Ann").unit is None
 
 
-def test_a_groups_own_delegate_casts_instead_of_the_plenarys(database: Database, vote: Vote) -> None:
+def test_a_groups_own_delegate_casts_instead_of_the_plenarys(database: Database, motion: Vote) -> None:
     training = database.read(group_id)
     database.run(lambda tx: delegate(tx, "Gil", "Harbour", Rank.DELEGATE, training))
 
-    assert facts(database, vote, "Ann").unit is None
-    assert facts(database, vote, "Gil").rank is Rank.DELEGATE
+    assert facts(database, motion, "Ann").unit is None
+    assert facts(database, motion, "Gil").rank is Rank.DELEGATE
 
 
 def test_a_delegate_with_two_mandates_has_the_rank_of_the_one_for_this_group(
-    database: Database, vote: Vote
+    database: Database, motion: Vote
 ) -> None:
     def name_for_the_group(tx: Transaction) -> None:
         delegate(tx, "Own", "Harbour", group=group_id(tx))
@@ -223,27 +215,27 @@ def test_a_delegate_with_two_mandates_has_the_rank_of_the_one_for_this_group(
 
     database.run(name_for_the_group)
 
-    assert [facts(database, vote, name).rank for name in ("Own", "Ann")] == [Rank.DELEGATE, Rank.ALTERNATE]
+    assert [facts(database, motion, name).rank for name in ("Own", "Ann")] == [Rank.DELEGATE, Rank.ALTERNATE]
 
 
 def test_a_ballots_transaction_does_not_wait_for_the_garbage_collector(
-    database: Database, vote: Vote
+    database: Database, motion: Vote
 ) -> None:
     def work(tx: Transaction) -> weakref.ref[Transaction]:
-        cast(tx, vote.id, "Ann")
+        cast(tx, motion.id, "Ann")
         return weakref.ref(tx)
 
     assert database.run(work)() is None
 
 
 def test_whoever_has_cast_for_one_unit_has_cast_elsewhere_for_the_next(
-    database: Database, vote: Vote
+    database: Database, motion: Vote
 ) -> None:
     ann = database.read(lambda tx: identity(tx, "Ann")).member_id
-    database.run(lambda tx: cast(tx, vote.id, "Ann"))
+    database.run(lambda tx: cast(tx, motion.id, "Ann"))
     database.run(lambda tx: tx.delegations.end_all(ann))
     database.run(lambda tx: tx.delegations.appoint(organisation(tx, "Ridge").id, ann, Rank.DELEGATE, None))
-    moved = facts(database, vote, "Ann")
+    moved = facts(database, motion, "Ann")
     assert (moved.unit, moved.cast_elsewhere) == (
         database.read(lambda tx: unit_of(organisation(tx, "Ridge"))),
         True,
@@ -251,73 +243,73 @@ def test_whoever_has_cast_for_one_unit_has_cast_elsewhere_for_the_next(
 
     # This stays the same after the new delegate has replaced the ballot.
     database.run(lambda tx: delegate(tx, "New", "Harbour"))
-    database.run(lambda tx: cast(tx, vote.id, "New", "no"))
+    database.run(lambda tx: cast(tx, motion.id, "New", "no"))
 
-    assert facts(database, vote, "Ann").cast_elsewhere
-    assert not facts(database, vote, "New").cast_elsewhere
+    assert facts(database, motion, "Ann").cast_elsewhere
+    assert not facts(database, motion, "New").cast_elsewhere
 
 
 @on_both
 @pytest.mark.parametrize("late", [timedelta(0), timedelta(microseconds=1), DAY])
 def test_the_statement_itself_refuses_a_ballot_at_the_close_or_later(
-    database: Database, vote: Vote, late: timedelta
+    database: Database, motion: Vote, late: timedelta
 ) -> None:
-    database.now = vote.closes_at + late
+    database.now = motion.closes_at + late
 
     with pytest.raises(RuntimeError, match="takes no ballots"):
-        database.run(lambda tx: cast(tx, vote.id, "Ann"))
+        database.run(lambda tx: cast(tx, motion.id, "Ann"))
 
-    assert database.read(lambda tx: tx.ballots.current_ballots(vote.id)) == []
+    assert database.read(lambda tx: tx.ballots.current_ballots(motion.id)) == []
 
 
 @on_both
-def test_the_statement_itself_refuses_a_ballot_after_an_early_close(database: Database, vote: Vote) -> None:
-    database.run(lambda tx: cast(tx, vote.id, "Ann", "yes"))
-    database.run(lambda tx: tx.votes.close(vote.id, tx.now, Result.VOID))
+def test_the_statement_itself_refuses_a_ballot_after_an_early_close(database: Database, motion: Vote) -> None:
+    database.run(lambda tx: cast(tx, motion.id, "Ann", "yes"))
+    database.run(lambda tx: tx.votes.close(motion.id, tx.now, Result.VOID))
 
     with pytest.raises(RuntimeError, match="takes no ballots"):
-        database.run(lambda tx: cast(tx, vote.id, "Ann", "no"))
+        database.run(lambda tx: cast(tx, motion.id, "Ann", "no"))
 
-    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(vote.id))
+    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(motion.id))
     assert ballot.choice == "yes"
-    assert superseded(database, vote, facts(database, vote, "Ann")) == []
+    assert superseded(database, motion, facts(database, motion, "Ann")) == []
 
 
-def test_the_last_microsecond_before_the_close_counts(database: Database, vote: Vote) -> None:
-    database.now = vote.closes_at - timedelta(microseconds=1)
+def test_the_last_microsecond_before_the_close_counts(database: Database, motion: Vote) -> None:
+    database.now = motion.closes_at - timedelta(microseconds=1)
 
-    database.run(lambda tx: cast(tx, vote.id, "Ann"))
+    database.run(lambda tx: cast(tx, motion.id, "Ann"))
 
-    assert len(database.read(lambda tx: tx.ballots.current_ballots(vote.id))) == 1
+    assert len(database.read(lambda tx: tx.ballots.current_ballots(motion.id))) == 1
 
 
-def test_the_database_itself_refuses_a_unit_that_is_not_on_the_roll(database: Database, vote: Vote) -> None:
+def test_the_database_itself_refuses_a_unit_that_is_not_on_the_roll(database: Database, motion: Vote) -> None:
     ballot = Ballot("o99", Rank.DELEGATE, "yes", 1, 1, START)
 
     with pytest.raises(Exception, match=r"(?i)foreign key"):
-        database.run(lambda tx: tx.casting.cast(vote.id, ballot, CastOutcome.COUNTED))
+        database.run(lambda tx: tx.casting.cast(motion.id, ballot, CastOutcome.COUNTED))
 
 
 @on_both
-def test_of_two_ballots_after_one_look_the_first_is_kept(database: Database, vote: Vote) -> None:
+def test_of_two_ballots_after_one_look_the_first_is_kept(database: Database, motion: Vote) -> None:
     def twice(tx: Transaction) -> None:
-        facts = facts_for(tx, vote.id, "Ann")
+        facts = facts_for(tx, motion.id, "Ann")
         assert facts.unit is not None
         for choice in ("yes", "no"):
             ballot = Ballot(facts.unit.id, Rank.DELEGATE, choice, facts.identity_id, 1, facts.now)
-            tx.casting.cast(vote.id, ballot, CastOutcome.COUNTED)
+            tx.casting.cast(motion.id, ballot, CastOutcome.COUNTED)
 
     database.run(twice)
 
-    found = facts(database, vote, "Ann")
+    found = facts(database, motion, "Ann")
     assert found.current is not None
-    assert (found.current.choice, superseded(database, vote, found)) == ("no", ["yes"])
+    assert (found.current.choice, superseded(database, motion, found)) == ("no", ["yes"])
 
 
-def test_a_choice_is_any_value(database: Database, vote: Vote) -> None:
-    database.run(lambda tx: cast(tx, vote.id, "Ann", "A > C = D > B ‘é’ \U0001f5f3"))
+def test_a_choice_is_any_value(database: Database, motion: Vote) -> None:
+    database.run(lambda tx: cast(tx, motion.id, "Ann", "A > C = D > B ‘é’ \U0001f5f3"))
 
-    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(vote.id))
+    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(motion.id))
     assert ballot.choice == "A > C = D > B ‘é’ \U0001f5f3"
 
 

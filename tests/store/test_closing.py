@@ -11,7 +11,6 @@ from datetime import UTC, datetime, timedelta
 from itertools import count
 
 import psycopg
-import pytest
 
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.ballots import CastOutcome
@@ -21,45 +20,36 @@ from tests.rigs.databases import libpq_url
 from tests.rigs.waiting import PATIENCE, comes, until
 from tests.store.scene import (
     DAY,
+    VOTERS,
     Database,
     cast,
     delegate,
     facts_for,
     identity,
-    open_vote_of,
     organisation,
     person,
     together,
     waiting,
 )
 
-VOTERS = 10
 
-
-@pytest.fixture
-def vote(postgres: Database) -> Vote:
-    """The clock runs."""
-    postgres.now = None
-    return postgres.run(lambda tx: open_vote_of(tx, VOTERS))
-
-
-def test_a_close_is_seen_to_wait_for_whoever_casts(postgres: Database, vote: Vote) -> None:
+def test_a_close_is_seen_to_wait_for_whoever_casts(postgres: Database, live_vote: Vote) -> None:
     was_cast, may_go = threading.Event(), threading.Event()
     order: list[str] = []
 
     def caster(tx: Transaction) -> None:
-        cast(tx, vote.id, "Voter 0")
+        cast(tx, live_vote.id, "Voter 0")
         was_cast.set()
         assert may_go.wait(PATIENCE)
         order.append("cast")
 
     def closer(tx: Transaction) -> int:
         assert was_cast.wait(PATIENCE)
-        locked = tx.votes.lock(vote.id)
+        locked = tx.votes.lock(live_vote.id)
         assert locked is not None
         order.append("closed")
-        tx.votes.close(vote.id, tx.now, Result.PASSED)
-        return len(tx.ballots.current_ballots(vote.id))
+        tx.votes.close(live_vote.id, tx.now, Result.PASSED)
+        return len(tx.ballots.current_ballots(live_vote.id))
 
     def watcher(tx: Transaction) -> None:
         until(lambda: waiting(postgres) == 1)
@@ -73,21 +63,21 @@ def test_a_close_is_seen_to_wait_for_whoever_casts(postgres: Database, vote: Vot
 
 
 def test_whoever_casts_is_seen_to_wait_for_a_close_and_finds_it_closed(
-    postgres: Database, vote: Vote
+    postgres: Database, live_vote: Vote
 ) -> None:
     is_locked, may_go = threading.Event(), threading.Event()
 
     def closer(tx: Transaction) -> datetime:
-        tx.votes.lock(vote.id)
+        tx.votes.lock(live_vote.id)
         is_locked.set()
         assert may_go.wait(PATIENCE)
-        tx.votes.close(vote.id, tx.now, Result.PASSED)
+        tx.votes.close(live_vote.id, tx.now, Result.PASSED)
         return tx.now
 
     def caster(tx: Transaction) -> tuple[str, bool]:
         assert is_locked.wait(PATIENCE)
         before = tx.now
-        facts = facts_for(tx, vote.id, "Voter 0")
+        facts = facts_for(tx, live_vote.id, "Voter 0")
         return facts.vote.state.value, facts.now > before
 
     def watcher(tx: Transaction) -> None:
@@ -102,12 +92,12 @@ def test_whoever_casts_is_seen_to_wait_for_a_close_and_finds_it_closed(
     assert cast_as == ("closed", True)
 
 
-def test_casters_do_not_wait_for_one_another(postgres: Database, vote: Vote) -> None:
+def test_casters_do_not_wait_for_one_another(postgres: Database, live_vote: Vote) -> None:
     both_have = threading.Barrier(2, timeout=PATIENCE)
 
     def caster(name: str) -> Callable[[Transaction], None]:
         def work(tx: Transaction) -> None:
-            cast(tx, vote.id, name)
+            cast(tx, live_vote.id, name)
             both_have.wait()
 
         return work
@@ -115,19 +105,19 @@ def test_casters_do_not_wait_for_one_another(postgres: Database, vote: Vote) -> 
     assert asyncio.run(together(postgres, caster("Voter 1"), caster("Voter 2"))) == [None, None]
 
 
-def test_two_ballots_of_one_unit_come_one_after_the_other(postgres: Database, vote: Vote) -> None:
+def test_two_ballots_of_one_unit_come_one_after_the_other(postgres: Database, live_vote: Vote) -> None:
     """An older press that arrives while a newer one is being written must see that one."""
     now = datetime.now(UTC)
     was_cast, may_go = threading.Event(), threading.Event()
 
     def newer(tx: Transaction) -> None:
-        cast(tx, vote.id, "Voter 0", "no", now)
+        cast(tx, live_vote.id, "Voter 0", "no", now)
         was_cast.set()
         assert may_go.wait(PATIENCE)
 
     def older(tx: Transaction) -> object:
         assert was_cast.wait(PATIENCE)
-        return facts_for(tx, vote.id, "Voter 0").last_click
+        return facts_for(tx, live_vote.id, "Voter 0").last_click
 
     def watcher(tx: Transaction) -> None:
         until(lambda: waiting(postgres) == 1)
@@ -137,17 +127,17 @@ def test_two_ballots_of_one_unit_come_one_after_the_other(postgres: Database, vo
 
 
 def test_a_new_delegate_waits_for_the_ballot_that_the_last_one_is_casting(
-    postgres: Database, vote: Vote
+    postgres: Database, live_vote: Vote
 ) -> None:
     was_cast, may_go = threading.Event(), threading.Event()
 
     def last(tx: Transaction) -> None:
-        cast(tx, vote.id, "Voter 0", "no")
+        cast(tx, live_vote.id, "Voter 0", "no")
         was_cast.set()
         assert may_go.wait(PATIENCE)
 
     def new(tx: Transaction) -> str | None:
-        current = facts_for(tx, vote.id, "New").current
+        current = facts_for(tx, live_vote.id, "New").current
         return current and current.choice
 
     async def scene() -> list[object]:
@@ -162,7 +152,7 @@ def test_a_new_delegate_waits_for_the_ballot_that_the_last_one_is_casting(
     assert asyncio.run(scene()) == [None, "no"]
 
 
-def test_whoever_is_leaving_is_waited_for_and_casts_no_more(postgres: Database, vote: Vote) -> None:
+def test_whoever_is_leaving_is_waited_for_and_casts_no_more(postgres: Database, live_vote: Vote) -> None:
     leaver = postgres.read(lambda tx: identity(tx, "Voter 0")).member_id
     has_left, may_go = threading.Event(), threading.Event()
 
@@ -175,7 +165,9 @@ def test_whoever_is_leaving_is_waited_for_and_casts_no_more(postgres: Database, 
     async def scene() -> object:
         leaving = asyncio.create_task(postgres.store.run(leave))
         await asyncio.to_thread(has_left.wait, PATIENCE)
-        casting = asyncio.create_task(postgres.store.run(lambda tx: facts_for(tx, vote.id, "Voter 0").unit))
+        casting = asyncio.create_task(
+            postgres.store.run(lambda tx: facts_for(tx, live_vote.id, "Voter 0").unit)
+        )
         await asyncio.to_thread(until, lambda: waiting(postgres) == 1)
         may_go.set()
         await leaving
@@ -184,14 +176,16 @@ def test_whoever_is_leaving_is_waited_for_and_casts_no_more(postgres: Database, 
     assert asyncio.run(scene()) is None
 
 
-def test_the_clock_is_read_again_even_for_those_who_have_no_ballot(postgres: Database, vote: Vote) -> None:
+def test_the_clock_is_read_again_even_for_those_who_have_no_ballot(
+    postgres: Database, live_vote: Vote
+) -> None:
     postgres.run(lambda tx: delegate(tx, "Outsider", "Elsewhere"))
     postgres.run(lambda tx: person(tx, "Nobody"))
 
     def elapsed(name: str) -> Callable[[Transaction], timedelta]:
         def work(tx: Transaction) -> timedelta:
             before = tx.now
-            return facts_for(tx, vote.id, name).now - before
+            return facts_for(tx, live_vote.id, name).now - before
 
         return work
 
@@ -199,12 +193,12 @@ def test_the_clock_is_read_again_even_for_those_who_have_no_ballot(postgres: Dat
         assert postgres.run(elapsed(name)) > timedelta(0)
 
 
-def test_a_person_cannot_cast_for_two_units_at_once(postgres: Database, vote: Vote) -> None:
+def test_a_person_cannot_cast_for_two_units_at_once(postgres: Database, live_vote: Vote) -> None:
     moved = postgres.read(lambda tx: identity(tx, "Voter 0")).member_id
     was_cast, may_go = threading.Event(), threading.Event()
 
     def first(tx: Transaction) -> None:
-        cast(tx, vote.id, "Voter 0")
+        cast(tx, live_vote.id, "Voter 0")
         was_cast.set()
         assert may_go.wait(PATIENCE)
 
@@ -213,7 +207,7 @@ def test_a_person_cannot_cast_for_two_units_at_once(postgres: Database, vote: Vo
         tx.delegations.appoint(organisation(tx, "Organisation 1").id, moved, Rank.DELEGATE, None)
 
     def second(tx: Transaction) -> bool:
-        return facts_for(tx, vote.id, "Voter 0").cast_elsewhere
+        return facts_for(tx, live_vote.id, "Voter 0").cast_elsewhere
 
     async def scene() -> list[object]:
         casting = asyncio.create_task(postgres.store.run(first))
@@ -274,35 +268,37 @@ class Race:
         return ballots
 
 
-def test_a_ballot_that_races_the_close_is_either_counted_or_refused(postgres: Database, vote: Vote) -> None:
-    race = Race(postgres, vote)
+def test_a_ballot_that_races_the_close_is_either_counted_or_refused(
+    postgres: Database, live_vote: Vote
+) -> None:
+    race = Race(postgres, live_vote)
 
     asyncio.run(race.run())
 
     assert race.counted == race.acknowledged
     assert len(race.acknowledged) > 3
     assert race.refused > 3
-    stored = postgres.read(lambda tx: {b.unit: b.choice for b in tx.ballots.current_ballots(vote.id)})
+    stored = postgres.read(lambda tx: {b.unit: b.choice for b in tx.ballots.current_ballots(live_vote.id)})
     assert stored == race.counted
 
 
-def test_nobody_casts_past_a_close_that_waits(postgres: Database, vote: Vote) -> None:
+def test_nobody_casts_past_a_close_that_waits(postgres: Database, live_vote: Vote) -> None:
     """Voters share their lock, so many of them could delay a close forever."""
     was_cast, may_go = threading.Event(), threading.Event()
 
     def first(tx: Transaction) -> None:
-        cast(tx, vote.id, "Voter 0")
+        cast(tx, live_vote.id, "Voter 0")
         was_cast.set()
         assert may_go.wait(PATIENCE)
 
     def closer(tx: Transaction) -> None:
         assert was_cast.wait(PATIENCE)
-        tx.votes.lock(vote.id)
-        tx.votes.close(vote.id, tx.now, Result.PASSED)
+        tx.votes.lock(live_vote.id)
+        tx.votes.close(live_vote.id, tx.now, Result.PASSED)
 
     def second(tx: Transaction) -> str:
         until(lambda: waiting(postgres) == 1)
-        return facts_for(tx, vote.id, "Voter 1").vote.state.value
+        return facts_for(tx, live_vote.id, "Voter 1").vote.state.value
 
     def watcher(tx: Transaction) -> None:
         until(lambda: waiting(postgres) == 2)

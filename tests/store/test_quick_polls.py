@@ -16,15 +16,11 @@ from tests.store.scene import DAY, START, Database, account, delegate, on_both, 
 PEOPLE = 4
 
 
-@pytest.fixture
-def poll(database: Database) -> QuickPoll:
-    def ask(tx: Transaction) -> QuickPoll:
-        for number in range(PEOPLE):
-            delegate(tx, f"Voter {number}", f"Organisation {number}")
-        tx.accounts.meet(account("Voter 0"), private("Voter 0"), Hints())
-        return tx.quick_polls.add(1, "Tea?", ["Black", "Green", "No"], START + DAY, conversation_id=1)
-
-    return database.run(ask)
+def ask_poll(tx: Transaction) -> QuickPoll:
+    for number in range(PEOPLE):
+        delegate(tx, f"Voter {number}", f"Organisation {number}")
+    tx.accounts.meet(account("Voter 0"), private("Voter 0"), Hints())
+    return tx.quick_polls.add(1, "Tea?", ["Black", "Green", "No"], START + DAY, conversation_id=1)
 
 
 def count(database: Database, poll: QuickPoll) -> tuple[int, Sequence[int]]:
@@ -33,9 +29,8 @@ def count(database: Database, poll: QuickPoll) -> tuple[int, Sequence[int]]:
 
 
 @on_both
-def test_answers_changed_and_taken_back_at_the_same_moment_are_counted_once(
-    database: Database, poll: QuickPoll
-) -> None:
+def test_answers_changed_and_taken_back_at_the_same_moment_are_counted_once(database: Database) -> None:
+    poll = database.run(ask_poll)
     dice = random.Random(7)
     presses = [(dice.randint(1, PEOPLE), dice.sample((1, 2, 3), dice.randint(0, 2))) for _ in range(40)]
 
@@ -52,9 +47,8 @@ def test_answers_changed_and_taken_back_at_the_same_moment_are_counted_once(
 
 @on_both
 @pytest.mark.parametrize("is_erased", [True, False])
-def test_somebody_who_is_erased_or_merged_no_longer_counts(
-    database: Database, poll: QuickPoll, is_erased: bool
-) -> None:
+def test_somebody_who_is_erased_or_merged_no_longer_counts(database: Database, is_erased: bool) -> None:
+    poll = database.run(ask_poll)
     database.run(lambda tx: [tx.quick_polls.answer(poll.id, member, [member]) for member in (1, 2, 3)])
 
     database.run(lambda tx: tx.erasures.erase(2, "Gone") if is_erased else tx.merge_members(2, 3))

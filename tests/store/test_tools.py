@@ -5,7 +5,6 @@ from __future__ import annotations
 import tracemalloc
 from datetime import timedelta
 
-import pytest
 from sqlalchemy import create_engine, event, insert, text
 
 from adapters.text.catalogues import load_speeches
@@ -122,33 +121,25 @@ def test_the_index_of_news_has_every_kind_there_is() -> None:
 VOTES, DECISIONS, PART = 100, 100, 25
 
 
-@pytest.fixture
-def large(database: Database) -> Database:
+def store_long_lists(tx: Transaction) -> None:
     """200 decisions and 200 updates."""
-
-    def made(tx: Transaction) -> None:
-        home = organisation(tx, "Harbour")
-        ann = person(tx, "Ann", home)
-        meeting = tx.meetings.add("Meeting", tx.now, tx.now + DAY, "UTC", "k")
-        times = [START - n * MINUTE for n in range(DECISIONS + VOTES)]
-        found = {"meeting_id": meeting.id, "words": "x"}
-        decided = {"meeting_id": meeting.id, "kind": "decision", "text": "So be it.", "member_id": ann.id}
-        rows = [
-            {"kind": "update", "number": n, "group_id": 1, "at": at, **found} for n, at in enumerate(times)
-        ]
-        rows += [
-            {"kind": "decision", "number": n + 1, "group_id": 0, "at": times[2 * n], **found}
-            for n in range(DECISIONS)
-        ]
-        sql = tx._sql  # type: ignore[attr-defined]
-        sql.execute(insert(minutes), [{"number": n + 1, "at": times[n], **decided} for n in range(DECISIONS)])
-        sql.execute(insert(archive), rows)
-        for number in range(VOTES):
-            vote = open_vote(tx, unit_of(home))
-            tx.votes.close(vote.id, times[2 * number + 1], Result.PASSED)
-
-    database.run(made)
-    return database
+    home = organisation(tx, "Harbour")
+    ann = person(tx, "Ann", home)
+    meeting = tx.meetings.add("Meeting", tx.now, tx.now + DAY, "UTC", "k")
+    times = [START - n * MINUTE for n in range(DECISIONS + VOTES)]
+    found = {"meeting_id": meeting.id, "words": "x"}
+    decided = {"meeting_id": meeting.id, "kind": "decision", "text": "So be it.", "member_id": ann.id}
+    rows = [{"kind": "update", "number": n, "group_id": 1, "at": at, **found} for n, at in enumerate(times)]
+    rows += [
+        {"kind": "decision", "number": n + 1, "group_id": 0, "at": times[2 * n], **found}
+        for n in range(DECISIONS)
+    ]
+    sql = tx._sql  # type: ignore[attr-defined]
+    sql.execute(insert(minutes), [{"number": n + 1, "at": times[n], **decided} for n in range(DECISIONS)])
+    sql.execute(insert(archive), rows)
+    for number in range(VOTES):
+        vote = open_vote(tx, unit_of(home))
+        tx.votes.close(vote.id, times[2 * number + 1], Result.PASSED)
 
 
 class Measured:
@@ -178,10 +169,11 @@ class Measured:
             event.remove(engine, "before_cursor_execute", count)
 
 
-def test_each_part_of_a_long_list_costs_the_same(large: Database) -> None:
+def test_each_part_of_a_long_list_costs_the_same(database: Database) -> None:
     """Measured in statements and memory, which do not depend on the machine."""
+    database.run(store_long_lists)
     for name, number in (("decisions", DECISIONS + VOTES), ("results", VOTES)):
-        measured, seen, cursor = Measured(large, name), 0, None
+        measured, seen, cursor = Measured(database, name), 0, None
         while seen == 0 or cursor:
             part = measured.part(cursor)
             seen, cursor = seen + len(part.items), part.cursor

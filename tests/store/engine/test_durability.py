@@ -38,7 +38,7 @@ def test_no_acknowledged_write_is_lost_when_the_process_is_killed(database: Data
     for _ in range(KILLS):
         acknowledged += killed_after(database.url, random.randint(20, 200))
 
-    database.__post_init__()
+    database.open()
 
     def missing(tx: Transaction) -> list[str]:
         return [key for key in acknowledged if tx.requests.get_answer(key) is None]
@@ -50,7 +50,7 @@ def test_no_acknowledged_write_is_lost_when_the_process_is_killed(database: Data
 def test_half_a_transaction_is_never_found_after_a_kill(sqlite: Database) -> None:
     sqlite.close()
     killed_after(sqlite.url, 50)
-    sqlite.__post_init__()
+    sqlite.open()
 
     def counted(tx: Transaction) -> tuple[int, int]:
         sql = tx._sql  # type: ignore[attr-defined]
@@ -103,4 +103,4 @@ def test_the_log_is_synced_between_each_write_and_its_acknowledgement(
             seen = False
 
     assert acknowledged == 10
-    sqlite.__post_init__()
+    sqlite.open()

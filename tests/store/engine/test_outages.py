@@ -125,7 +125,7 @@ def test_what_one_process_numbers_another_hears_of(postgres: Database) -> None:
 
     assert asyncio.run(scene()) == [1, 4]
     other.close()
-    postgres.__post_init__()
+    postgres.open()
 
 
 async def said(heard: list[int], times: int) -> None:
