@@ -1,4 +1,4 @@
-"""A database of each kind for each test, copied from one that was migrated once, and votes in it."""
+"""A database of each kind for each test, copied from one that was migrated once, and its content."""
 
 from __future__ import annotations
 
@@ -10,18 +10,22 @@ from pathlib import Path
 import pytest
 
 from bot.domain.people.delegations import Rank
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
 from store.engine.postgres import SETTINGS
 from tests.rigs.databases import PostgresServer
 from tests.store.scene import (
     VOTERS,
     Database,
-    conversation,
     delegate,
     found,
+    group_id,
+    newcomer_chat,
     open_vote,
     open_vote_of,
     organisation,
+    person,
     unit_of,
 )
 
@@ -69,6 +73,23 @@ def database(request: pytest.FixtureRequest) -> Database:
 
 
 @pytest.fixture
+def ann(database: Database) -> Member:
+    """A member with an account on Slack and without an organisation."""
+    return database.run(lambda tx: person(tx, "Ann"))
+
+
+@pytest.fixture
+def harbour(database: Database) -> Organisation:
+    return database.run(lambda tx: organisation(tx, "Harbour"))
+
+
+@pytest.fixture
+def training(database: Database) -> int:
+    """The id of the working group."""
+    return database.read(group_id)
+
+
+@pytest.fixture
 def motion(database: Database) -> Vote:
     """An open motion with Harbour and Ridge on the roll. Ann is Harbour's delegate and Alt its alternate."""
     database.run(lambda tx: delegate(tx, "Ann", "Harbour"))
@@ -88,7 +109,7 @@ def live_vote(postgres: Database) -> Vote:
 @pytest.fixture
 def chat_id(database: Database) -> int:
     """The id of Ann's private conversation."""
-    return conversation(database)
+    return database.run(newcomer_chat)
 
 
 @pytest.fixture

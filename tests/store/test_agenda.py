@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Freeze, ItemKind, ItemState, Source, SourceKind
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
 from bot.domain.text_limits import Wording
 from bot.ports import Transaction
-from tests.store.scene import DAY, START, Database, group_id, organisation, person
+from tests.store.scene import DAY, START, Database, group_id, person
 
 UPDATES = Source(SourceKind.GROUP, 1)
 
@@ -16,8 +19,7 @@ def meeting(tx: Transaction, key: str = "glm") -> Meeting:
     return tx.meetings.add("GLM", START, START + DAY, "UTC", key)
 
 
-def test_items_come_in_their_order_and_one_a_source(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_items_come_in_their_order_and_one_a_source(database: Database, ann: Member) -> None:
     glm, other = (database.run(lambda tx, k=k: meeting(tx, k)) for k in ("glm", "other"))
 
     def proposed(tx: Transaction) -> None:
@@ -93,8 +95,7 @@ def test_entries_are_numbered_in_their_meeting_and_keep_what_they_said(database:
     assert len(database.read(lambda tx: tx.decisions.since(START - DAY))) == 3
 
 
-def test_an_action_is_open_until_it_is_done(database: Database) -> None:
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+def test_an_action_is_open_until_it_is_done(database: Database, harbour: Organisation) -> None:
     ann, bob = (database.run(lambda tx, name=name: person(tx, name, harbour)) for name in ("Ann", "Bob"))
     glm = database.run(meeting)
     late, soon = (
@@ -116,8 +117,7 @@ def test_an_action_is_open_until_it_is_done(database: Database) -> None:
         for member in (ann, bob)
     ]
 
-    closed = database.read(lambda tx: tx.actions.get(soon.id))
-    assert closed is not None
+    closed = expect(database.read(lambda tx: tx.actions.get(soon.id)))
     assert done == [True, False]
     assert (closed.done_at, closed.done_by) == (START + DAY, ann.id)
     assert database.read(lambda tx: tx.actions.list_open()) == [late]

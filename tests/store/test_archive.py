@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import tracemalloc
 from dataclasses import replace
+from datetime import timedelta
 from importlib.resources import files
 from pathlib import Path
 
@@ -11,14 +13,20 @@ from alembic.operations import Operations
 from alembic.script import ScriptDirectory
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from sqlalchemy import create_engine, text
+from sqlalchemy import create_engine, event, insert, text
 
+from adapters.text.catalogues import load_speeches
+from adapters.web.api.converters import Reader
+from adapters.web.api.resources import RESOURCES, Found, Narrowing
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.search import Piece, PieceKind, Wanted, parse_terms, split_for_index
 from bot.domain.profiles import Kind
+from bot.domain.tools.tokens import TokenScope
 from bot.domain.votes.rule import Option
 from bot.domain.votes.votes import Result, VoteState
 from bot.ports import Transaction
+from store.schema.archive import archive
+from store.schema.meetings import minutes
 from tests.store.scene import (
     DAY,
     RULE,
@@ -30,7 +38,12 @@ from tests.store.scene import (
     open_vote,
     organisation,
     person,
+    unit_of,
 )
+
+MINUTE = timedelta(minutes=1)
+LISTS = {one.name: one for one in RESOURCES}
+VOTES, DECISIONS, PART = 100, 100, 25
 
 DECISION, VOTE, OUTPUT, UPDATE = (
     PieceKind.DECISION, PieceKind.VOTE, PieceKind.OUTPUT, PieceKind.UPDATE,
@@ -180,3 +193,67 @@ def test_what_was_there_before_is_found_as_if_it_were_new(database: Database, tm
     engine.dispose()
     assert len(before) == 4
     assert found(database, "premiere") == [(UPDATE, 1)]
+
+
+def store_long_lists(tx: Transaction) -> None:
+    """200 decisions and 200 updates."""
+    home = organisation(tx, "Harbour")
+    ann = person(tx, "Ann", home)
+    meeting = tx.meetings.add("Meeting", tx.now, tx.now + DAY, "UTC", "k")
+    times = [START - n * MINUTE for n in range(DECISIONS + VOTES)]
+    found = {"meeting_id": meeting.id, "words": "x"}
+    decided = {"meeting_id": meeting.id, "kind": "decision", "text": "So be it.", "member_id": ann.id}
+    rows = [{"kind": "update", "number": n, "group_id": 1, "at": at, **found} for n, at in enumerate(times)]
+    rows += [
+        {"kind": "decision", "number": n + 1, "group_id": 0, "at": times[2 * n], **found}
+        for n in range(DECISIONS)
+    ]
+    sql = tx._sql  # type: ignore[attr-defined]
+    sql.execute(insert(minutes), [{"number": n + 1, "at": times[n], **decided} for n in range(DECISIONS)])
+    sql.execute(insert(archive), rows)
+    for number in range(VOTES):
+        vote = open_vote(tx, unit_of(home))
+        tx.votes.close(vote.id, times[2 * number + 1], Result.PASSED)
+
+
+class Measured:
+    """Reads a list in parts and records the cost of each."""
+
+    def __init__(self, database: Database, name: str) -> None:
+        self.database, self.list = database, LISTS[name]
+        self.words = load_speeches()
+        self.statements: list[int] = []
+        self.memory: list[int] = []
+
+    def part(self, cursor: str | None) -> Found[object]:
+        return self.database.read(lambda tx: self._part(tx, cursor))
+
+    def _part(self, tx: Transaction, cursor: str | None) -> Found[object]:
+        engine, asked = tx._sql._connection.engine, []  # type: ignore[attr-defined]
+        count = lambda *_: asked.append(1)  # noqa: E731 - the same object is needed to remove the listener
+        event.listen(engine, "before_cursor_execute", count)
+        tracemalloc.start()
+        try:
+            reader = Reader(tx, self.words, "https://x.test", TokenScope.MEMBERS)
+            return self.list.list_items(reader, Narrowing(limit=PART, cursor=cursor))
+        finally:
+            self.statements.append(len(asked))
+            self.memory.append(tracemalloc.get_traced_memory()[1])
+            tracemalloc.stop()
+            event.remove(engine, "before_cursor_execute", count)
+
+
+def test_each_part_of_a_long_list_costs_the_same(database: Database) -> None:
+    """Measured in statements and memory, which do not depend on the machine."""
+    database.run(store_long_lists)
+    for name, number in (("decisions", DECISIONS + VOTES), ("results", VOTES)):
+        measured, seen, cursor = Measured(database, name), 0, None
+        while seen == 0 or cursor:
+            part = measured.part(cursor)
+            seen, cursor = seen + len(part.items), part.cursor
+
+        assert seen == number
+        later = slice(1, None)  # the first part also parses the community file
+        assert len(measured.statements) == number // PART
+        assert max(measured.statements[later]) - min(measured.statements[later]) <= 5
+        assert max(measured.memory[later]) < 1.5 * min(measured.memory[later]) < 1_000_000

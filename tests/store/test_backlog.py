@@ -6,26 +6,15 @@ from datetime import timedelta
 
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import Transaction
-from bot.requests import Hints
 from tests.rigs.outgoing import HERE, claimed
-from tests.store.scene import DAY, START, Database, account, person, private
+from tests.store.scene import DAY, START, Database, newcomer_chat
 
 MINUTE = timedelta(minutes=1)
 
 
-def shown(tx: Transaction) -> int:
-    """A conversation with a message that shows something."""
-    person(tx, "Ann")
-    tx.accounts.meet(account("Ann"), private("Ann"), Hints(zone="UTC", reference="there"))
-    home = tx.conversations.get(private("Ann"))
-    assert home is not None
-    tx.slots.show("vote:1", home.id)
-    return home.id
-
-
 def test_the_oldest_of_each_kind_is_found_and_what_is_to_come_is_not(database: Database) -> None:
     def planned(tx: Transaction) -> None:
-        shown(tx)
+        tx.slots.show("vote:1", newcomer_chat(tx))
         for key, due in (("a", START + MINUTE), ("b", START + 2 * MINUTE), ("c", START + DAY)):
             tx.timers.set(key, "kind", 1, due)
             tx.deliveries.plan([Prompt(key, "vote", 1, due + MINUTE, START + DAY, "o1", None)])
@@ -41,7 +30,7 @@ def test_the_oldest_of_each_kind_is_found_and_what_is_to_come_is_not(database: D
 
 
 def test_what_is_done_or_parked_is_waited_for_no_more(database: Database) -> None:
-    database.run(shown)
+    database.run(lambda tx: tx.slots.show("vote:1", newcomer_chat(tx)))
     database.run(lambda tx: tx.timers.set("a", "kind", 1, START))
     database.run(lambda tx: tx.deliveries.plan([Prompt("a", "vote", 1, START, START + DAY, "o1", None)]))
     database.now = START + MINUTE

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 import weakref
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
-from sqlalchemy.exc import IntegrityError
 
+from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
-from bot.domain.people.people import Platform
+from bot.domain.people.people import Member, Platform
 from bot.domain.votes.ballots import CastOutcome
-from bot.domain.votes.votes import Ballot, Result, Unit, Vote
+from bot.domain.votes.votes import Ballot, Result, Vote
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
 from bot.requests import Hints
@@ -136,9 +135,8 @@ def test_superseded_ballots_of_others_are_not_this_identitys(database: Database,
     database.run(lambda tx: cast(tx, motion.id, "Ann", "yes", tx.now))
     database.run(lambda tx: cast(tx, motion.id, "Ann", "no", tx.now))
 
-    found = database.run(lambda tx: tx.casting.read_facts(motion.id, ann.member_id, teams.id))
+    found = expect(database.run(lambda tx: tx.casting.read_facts(motion.id, ann.member_id, teams.id)))
 
-    assert found is not None
     assert (found.last_click, superseded(database, motion, found)) == (None, [])
     assert found.current is not None
     assert found.current.choice == "no"
@@ -184,8 +182,7 @@ def test_nobody_acts_who_is_named_by_no_unit_of_the_roll(database: Database, mot
         assert (found.unit, found.rank, found.now) == (None, None, START)
 
 
-def test_there_are_no_facts_of_a_vote_that_is_not_there(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_there_are_no_facts_of_a_vote_that_is_not_there(database: Database, ann: Member) -> None:
 
     assert database.run(lambda tx: tx.casting.read_facts(99, ann.id, 1)) is None
 
@@ -311,22 +308,3 @@ def test_a_choice_is_any_value(database: Database, motion: Vote) -> None:
 
     (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(motion.id))
     assert ballot.choice == "A > C = D > B ‘é’ \U0001f5f3"
-
-
-def test_the_rule_of_an_open_vote_is_not_mixed_up_with_its_drafts(database: Database) -> None:
-    drafted = database.run(draft)
-    assert database.read(lambda tx: tx.votes.get(drafted.id)) == drafted
-    frozen = replace(drafted.rule, units=("o1",))
-    database.run(lambda tx: tx.votes.open(drafted.id, frozen, (Unit("o1", "One"),), START, START + DAY))
-
-    opened = database.read(lambda tx: tx.votes.get(drafted.id))
-
-    assert opened is not None
-    assert opened.rule.units == ("o1",)
-
-
-def test_a_vote_needs_a_group(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
-
-    with pytest.raises(IntegrityError):
-        database.run(lambda tx: tx.votes.add_draft(99, ann.id, draft(tx).rule, START, None, None))

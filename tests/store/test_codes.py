@@ -6,10 +6,10 @@ import asyncio
 import threading
 from datetime import timedelta
 
-from sqlalchemy import create_engine, text
+from sqlalchemy import text
 
 from bot.ports import Transaction
-from tests.store.scene import START, Database
+from tests.store.scene import START, Database, connect
 
 LATER = START + timedelta(minutes=10)
 
@@ -74,10 +74,8 @@ def test_of_two_codes_issued_at_the_same_moment_one_replaces_the_other(postgres:
 def test_no_code_stands_in_the_database(database: Database) -> None:
     database.run(lambda tx: tx.codes.issue("SECRET-CODE", "link", {}, LATER))
 
-    engine = create_engine(database.url)
-    with engine.connect() as connection:
+    with connect(database.url) as connection:
         rows = str(connection.execute(text("SELECT * FROM codes")).all())
-    engine.dispose()
 
     assert "link" in rows
     assert "SECRET-CODE" not in rows

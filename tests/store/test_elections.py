@@ -1,4 +1,4 @@
-"""Elections, their candidates and votes, and terms on seats, on both databases."""
+"""Elections, their candidates and votes, on both databases."""
 
 from __future__ import annotations
 
@@ -8,21 +8,9 @@ import pytest
 
 from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState
-from bot.domain.elections.seats import Term
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from tests.store.scene import (
-    DAY,
-    QUESTION,
-    RULES,
-    START,
-    Database,
-    called,
-    draft,
-    group_id,
-    organisation,
-    person,
-)
+from tests.store.scene import DAY, QUESTION, RULES, START, Database, called, draft, organisation, person
 
 
 def people(database: Database, *names: str) -> tuple[Organisation, list[Member]]:
@@ -103,45 +91,3 @@ def test_a_vote_that_runs_another_again_is_of_its_election(database: Database) -
     assert found == [election, election, election, None]
     votes = database.read(lambda tx: tx.elections.votes(election.id))
     assert [(vote.vote_id, vote.candidate_id) for vote in votes] == [(first, None), (third, candidate.id)]
-
-
-def test_a_seat_keeps_its_terms(database: Database) -> None:
-    harbour, (ann, bob) = people(database, "Ann", "Bob")
-    sag = database.read(lambda tx: group_id(tx, "sag"))
-    database.run(lambda tx: tx.seats.fill("ngo-1", ann.id, until=START + 9 * DAY))
-    database.now = START + DAY
-    database.run(lambda tx: tx.seats.fill("ngo-1", bob.id, ann.id))
-    database.run(lambda tx: tx.seats.fill("ngo-2", ann.id, bob.id, START + 9 * DAY))
-    database.now = START + 2 * DAY
-    database.run(lambda tx: tx.seats.end_term("ngo-2"))
-
-    assert database.read(lambda tx: tx.seats.terms(sag)) == [
-        Term("ngo-1", ann.id, harbour.id, START, START + 9 * DAY, START + DAY),
-        Term("ngo-1", bob.id, harbour.id, START + DAY),
-        Term("ngo-2", ann.id, harbour.id, START + DAY, START + 9 * DAY, START + 2 * DAY),
-    ]
-    seats = {seat.slug: seat for seat in database.read(lambda tx: tx.seats.all())}
-    assert (seats["ngo-1"].holder_id, seats["ngo-1"].stand_in_id) == (bob.id, ann.id)
-    emptied = seats["ngo-2"]
-    assert (emptied.holder_id, emptied.stand_in_id, emptied.until) == (None, bob.id, START + 9 * DAY)
-
-
-def test_one_person_with_two_accounts_stands_once(database: Database) -> None:
-    harbour, (gone, kept) = people(database, "Gone", "Kept")
-    both, alone = (database.run(called) for _ in range(2))
-    for election, member in ((both, gone), (both, kept), (alone, gone)):
-        database.run(
-            lambda tx, e=election, m=member: tx.elections.nominate(
-                e.id, m.id, harbour.id, m.id, Consent.ACCEPTED
-            )
-        )
-
-    database.run(lambda tx: tx.merge_members(gone.id, kept.id))
-
-    assert [(c.member_id, c.consent) for c in database.read(lambda tx: tx.elections.candidates(both.id))] == [
-        (kept.id, Consent.WITHDRAWN),
-        (kept.id, Consent.ACCEPTED),
-    ]
-    assert [c.consent for c in database.read(lambda tx: tx.elections.candidates(alone.id))] == [
-        Consent.ACCEPTED
-    ]

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from sqlalchemy import create_engine, text
+from sqlalchemy import text
 
-from tests.store.scene import DAY, START, Database, person
+from bot.domain.people.people import Member
+from tests.store.scene import DAY, START, Database, connect, person
 
 
 def test_a_member_has_one_calendar_under_the_newest_token(database: Database) -> None:
@@ -20,8 +21,7 @@ def test_a_member_has_one_calendar_under_the_newest_token(database: Database) ->
     assert database.read(lambda tx: tx.feeds.created_at(ann.id)) == START + DAY
 
 
-def test_one_that_has_ended_is_nobodys(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_one_that_has_ended_is_nobodys(database: Database, ann: Member) -> None:
     database.run(lambda tx: tx.feeds.set_token(ann.id, "secret"))
 
     assert database.run(lambda tx: tx.feeds.delete(ann.id))
@@ -31,13 +31,10 @@ def test_one_that_has_ended_is_nobodys(database: Database) -> None:
     assert database.read(lambda tx: tx.feeds.created_at(ann.id)) is None
 
 
-def test_the_database_does_not_hold_the_token(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_the_database_does_not_hold_the_token(database: Database, ann: Member) -> None:
     database.run(lambda tx: tx.feeds.set_token(ann.id, "a-secret-address"))
 
-    engine = create_engine(database.url)
-    with engine.connect() as connection:
+    with connect(database.url) as connection:
         (row,) = connection.execute(text("SELECT * FROM feeds")).all()
-    engine.dispose()
 
     assert "a-secret-address" not in map(str, row)

@@ -1,23 +1,33 @@
-"""Groups and memberships, on both databases."""
+"""Groups and the steps of their lives, on both databases."""
 
 from __future__ import annotations
 
-from datetime import datetime
+import asyncio
+import threading
 
 import pytest
 
 from bot.domain.community import GroupEntry, GroupKind
 from bot.domain.groups.groups import GroupState, GroupStep, Role
+from bot.domain.people.people import Member
+from bot.domain.votes.votes import Result, VoteState
+from bot.groups.lifecycle import close_if_over
+from bot.ports import Transaction
+from bot.votes import opening
+from tests.rigs.waiting import PATIENCE
 from tests.store.scene import (
     DAY,
     START,
     Database,
     cast,
     delegate,
+    draft,
     group_id,
     open_vote,
     organisation,
     person,
+    release_when_blocked,
+    together,
     unit_of,
 )
 
@@ -51,8 +61,7 @@ def test_a_group_that_a_member_proposes_comes_after_those_of_the_file(database: 
     ]
 
 
-def test_a_proposed_group_is_founded_by_its_approval(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_a_proposed_group_is_founded_by_its_approval(database: Database, ann: Member) -> None:
     cash = database.run(lambda tx: tx.groups.propose(OWN, ann.id))
     database.now = START + DAY
 
@@ -62,8 +71,7 @@ def test_a_proposed_group_is_founded_by_its_approval(database: Database) -> None
         database.now += DAY
 
 
-def test_a_group_last_acted_with_its_last_update_or_ballot(database: Database) -> None:
-    training = database.read(group_id)
+def test_a_group_last_acted_with_its_last_update_or_ballot(database: Database, training: int) -> None:
     ann = database.run(lambda tx: delegate(tx, "Ann", "Harbour"))
     assert database.read(lambda tx: tx.groups.last_active_at(training)) is None
 
@@ -78,16 +86,14 @@ def test_a_group_last_acted_with_its_last_update_or_ballot(database: Database) -
     assert database.read(lambda tx: tx.groups.last_active_at(group_id(tx, "sag"))) is None
 
 
-def test_a_state_is_kept(database: Database) -> None:
-    training = database.read(group_id)
+def test_a_state_is_kept(database: Database, training: int) -> None:
 
     database.run(lambda tx: tx.groups.add_step(training, GroupStep(GroupState.DORMANT, tx.now)))
 
     assert database.read(lambda tx: tx.groups.get(training)).state is GroupState.DORMANT
 
 
-def test_the_steps_of_a_groups_life_are_kept(database: Database) -> None:
-    training = database.read(group_id)
+def test_the_steps_of_a_groups_life_are_kept(database: Database, training: int) -> None:
     clerk = database.run(lambda tx: person(tx, "Clerk"))
     steps = [
         GroupStep(GroupState.CLOSING, START, clerk.id, "Decision 4", report="All done."),
@@ -101,74 +107,7 @@ def test_the_steps_of_a_groups_life_are_kept(database: Database) -> None:
     assert database.run(lambda tx: tx.groups.lock(training)).state is GroupState.CLOSED
 
 
-def test_a_member_may_hold_several_roles(database: Database) -> None:
-    training = database.read(group_id)
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
-    ann = database.run(lambda tx: person(tx, "Ann", harbour))
-    database.run(
-        lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.REPRESENTATIVE, founder=True)
-    )
-    database.now = START + DAY
-    database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.LEAD))
-
-    held = database.read(lambda tx: tx.memberships.of_group(training))
-    assert [(m.role, m.founder, m.since) for m in held] == [
-        (Role.REPRESENTATIVE, True, START),
-        (Role.LEAD, False, START + DAY),
-    ]
-    assert database.read(lambda tx: tx.memberships.of_member(ann.id)) == held
-
-
-def test_joining_twice_in_one_role_is_joining_once(database: Database) -> None:
-    training = database.read(group_id)
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
-    ann = database.run(lambda tx: person(tx, "Ann", harbour))
-    first = database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.OBSERVER))
-
-    assert database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.OBSERVER)) == first
-
-
-def test_leaving_altogether_and_joining_again_begins_anew(database: Database) -> None:
-    training = database.read(group_id)
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
-    ann = database.run(lambda tx: person(tx, "Ann", harbour))
-    for role in (Role.LEAD, Role.REPRESENTATIVE):
-        database.run(lambda tx, r=role: tx.memberships.join(training, ann.id, harbour.id, r))
-
-    database.run(lambda tx: tx.memberships.leave(training, ann.id))
-    assert database.read(lambda tx: tx.memberships.of_member(ann.id)) == []
-    database.now = START + DAY
-    assert (
-        database.run(lambda tx: tx.memberships.join(training, ann.id, harbour.id, Role.LEAD)).since
-        == START + DAY
-    )
-
-
-def test_what_has_ended_is_told_from_an_instant_on(database: Database) -> None:
-    training = database.read(group_id)
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
-    people = [database.run(lambda tx, n=n: person(tx, n, harbour)) for n in ("Ann", "Bob", "Cleo")]
-    for day, one in enumerate(people):
-        database.now = START
-        database.run(lambda tx, m=one: tx.memberships.join(training, m.id, harbour.id, Role.REPRESENTATIVE))
-        database.now = START + day * DAY
-        if one.name != "Cleo":
-            database.run(lambda tx, m=one: tx.memberships.leave(training, m.id))
-
-    def ended(since: datetime) -> list[tuple[int, datetime | None]]:
-        return [
-            (m.member_id, m.until)
-            for m in database.read(lambda tx: tx.memberships.list_ended(training, since))
-        ]
-
-    ann, bob = people[:2]
-    assert ended(START) == [(ann.id, START), (bob.id, START + DAY)]
-    assert ended(START + DAY) == [(bob.id, START + DAY)]
-    assert ended(START + 2 * DAY) == []
-
-
-def test_an_update_that_was_withdrawn_is_no_sign_of_life(database: Database) -> None:
-    training = database.read(group_id)
+def test_an_update_that_was_withdrawn_is_no_sign_of_life(database: Database, training: int) -> None:
     ann = database.run(lambda tx: delegate(tx, "Ann", "Harbour"))
     harbour = database.run(lambda tx: organisation(tx, "Harbour"))
     update = database.run(lambda tx: tx.updates.add(training, ann.id, harbour.id, "News", None))
@@ -176,3 +115,54 @@ def test_an_update_that_was_withdrawn_is_no_sign_of_life(database: Database) -> 
     database.run(lambda tx: tx.updates.withdraw(update.id))
 
     assert database.read(lambda tx: tx.groups.last_active_at(training)) is None
+
+
+def test_of_two_votes_that_end_together_the_second_closes_their_group(postgres: Database) -> None:
+    training = postgres.read(group_id)
+    unit = postgres.run(lambda tx: unit_of(organisation(tx, "Harbour")))
+    votes = [postgres.run(lambda tx: open_vote(tx, unit)).id for _ in range(2)]
+    postgres.run(lambda tx: tx.groups.add_step(training, GroupStep(GroupState.CLOSING, tx.now)))
+    both_have = threading.Barrier(2, timeout=PATIENCE)
+    first_has, may_go = threading.Event(), threading.Event()
+
+    def first(tx: Transaction) -> None:
+        tx.votes.set_state(votes[0], VoteState.VOID, Result.VOID)
+        both_have.wait()
+        close_if_over(tx, training)
+        first_has.set()
+        assert may_go.wait(PATIENCE)
+
+    def second(tx: Transaction) -> None:
+        tx.votes.set_state(votes[1], VoteState.VOID, Result.VOID)
+        both_have.wait()
+        assert first_has.wait(PATIENCE)
+        close_if_over(tx, training)
+
+    watcher = release_when_blocked(postgres, may_go)
+    assert asyncio.run(together(postgres, first, second, watcher)) == [None, None, None]
+    assert postgres.read(lambda tx: tx.groups.get(training)).state is GroupState.CLOSED
+
+
+def test_a_group_is_seen_to_wait_for_the_vote_that_opens_in_it(postgres: Database) -> None:
+    training = postgres.read(group_id)
+    member = postgres.run(lambda tx: delegate(tx, "Ann", "Harbour"))
+    assert member.organisation_id is not None
+    harbour = member.organisation_id
+    postgres.run(
+        lambda tx: tx.memberships.join(training, member.id, harbour, Role.REPRESENTATIVE, founder=True)
+    )
+    drafted = postgres.run(draft)
+    has_opened, may_go = threading.Event(), threading.Event()
+
+    def opener(tx: Transaction) -> None:
+        opening.open_vote(tx, drafted, None, None)  # type: ignore[arg-type]  # an open vote needs no seals
+        has_opened.set()
+        assert may_go.wait(PATIENCE)
+
+    def closer(tx: Transaction) -> list[int]:
+        assert has_opened.wait(PATIENCE)
+        tx.groups.lock(training)
+        return [vote.id for vote in tx.votes.open_in(training)]
+
+    watcher = release_when_blocked(postgres, may_go)
+    assert asyncio.run(together(postgres, opener, closer, watcher)) == [None, [drafted.id], None]

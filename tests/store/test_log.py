@@ -11,13 +11,13 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from sqlalchemy import create_engine, text
+from sqlalchemy import text
 
 from bot.ports import Transaction
 from store.hash_tree import extend_edge, leaf_hash, root_hash
 from store.schema.types import canonical
 from tests.rigs.waiting import PATIENCE
-from tests.store.scene import START, Database, on_both
+from tests.store.scene import START, Database, connect, on_both
 
 # From the tests of RFC 6962's reference implementation: entries, and the root after each of them.
 ENTRIES = ("", "00", "10", "2021", "3031", "40414243", "5051525354555657", "606162636465666768696a6b6c6d6e6f")
@@ -52,11 +52,8 @@ def naive_root(entries: list[bytes]) -> bytes:
 
 
 def events(database: Database) -> list[Any]:
-    engine = create_engine(database.url)
-    with engine.connect() as connection:
-        rows = list(connection.execute(text("SELECT * FROM events ORDER BY number")))
-    engine.dispose()
-    return rows
+    with connect(database.url) as connection:
+        return list(connection.execute(text("SELECT * FROM events ORDER BY number")))
 
 
 @pytest.mark.parametrize("size", range(1, 9))
@@ -137,10 +134,8 @@ def test_what_somebody_wrote_stands_beside_the_record_and_only_its_salted_digest
     ana = database.run(work)
     database.run(lambda tx: tx.log.sequence(10))
 
-    engine = create_engine(database.url)
-    with engine.connect() as connection:
+    with connect(database.url) as connection:
         kept = {row.digest: row for row in connection.execute(text("SELECT * FROM quotes"))}
-    engine.dispose()
     first, again, silent = (json.loads(row.canonical)["payload"]["reason"] for row in events(database))
     assert {(row.words, row.member_id) for row in kept.values()} == {("Too soon.", ana)}
     assert {first, again} == kept.keys()

@@ -6,6 +6,8 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.domain.community import Charter, Deliverable, Objective, Source
+from bot.domain.expecting import expect
+from bot.domain.people.people import Member
 from tests.store.scene import COMMUNITY, DAY, START, Database, group_id, person
 
 CHARTER = Charter(
@@ -42,8 +44,7 @@ def test_a_version_is_kept_as_it_was_taken_and_ends_with_the_next(database: Data
     assert database.read(lambda tx: tx.mandates.all_current()) == {training: second, sag: other}
 
 
-def test_a_draft_is_replaced_by_the_next_until_it_is_discarded(database: Database) -> None:
-    training = database.read(group_id)
+def test_a_draft_is_replaced_by_the_next_until_it_is_discarded(database: Database, training: int) -> None:
     ann, bob = (database.run(lambda tx, name=name: person(tx, name)) for name in ("Ann", "Bob"))
     assert database.read(lambda tx: tx.mandates.get_draft(training)) is None
 
@@ -51,17 +52,16 @@ def test_a_draft_is_replaced_by_the_next_until_it_is_discarded(database: Databas
     database.now = START + DAY
     database.run(lambda tx: tx.mandates.save_draft(training, LATER, bob.id))
 
-    draft = database.read(lambda tx: tx.mandates.get_draft(training))
-    assert draft is not None
+    draft = expect(database.read(lambda tx: tx.mandates.get_draft(training)))
     assert (draft.charter, draft.member_id, draft.at) == (LATER, bob.id, START + DAY)
     for _ in range(2):
         database.run(lambda tx: tx.mandates.delete_draft(training))
         assert database.read(lambda tx: tx.mandates.get_draft(training)) is None
 
 
-def test_a_deliverable_stays_done_in_every_version_until_that_is_taken_back(database: Database) -> None:
-    training = database.read(group_id)
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_a_deliverable_stays_done_in_every_version_until_that_is_taken_back(
+    database: Database, training: int, ann: Member
+) -> None:
     database.run(lambda tx: tx.mandates.adopt(training, CHARTER, ""))
 
     database.run(lambda tx: tx.mandates.mark_delivered(training, 2, ann.id))
@@ -74,8 +74,7 @@ def test_a_deliverable_stays_done_in_every_version_until_that_is_taken_back(data
     assert database.read(lambda tx: tx.mandates.get_current(training)) == replace(renewed, delivered={})
 
 
-def test_the_file_states_a_first_mandate_and_never_another(database: Database) -> None:
-    training = database.read(group_id)
+def test_the_file_states_a_first_mandate_and_never_another(database: Database, training: int) -> None:
 
     for source, charter in (("first", CHARTER), ("second", LATER)):
         file = replace(NAMED, groups=(replace(NAMED.groups[0], charter=charter), *NAMED.groups[1:]))

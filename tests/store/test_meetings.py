@@ -2,13 +2,32 @@
 
 from __future__ import annotations
 
+import asyncio
+import threading
+
 import pytest
 
 from bot.domain.backgrounds import About, Background, Paper
+from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Attendance, Move
+from bot.domain.people.people import Member
 from bot.domain.votes.votes import VoteState
+from bot.meetings.rescheduling import move_vote
 from bot.ports import Transaction
-from tests.store.scene import DAY, RULE, START, Database, group_id, on_both, organisation, person, unit_of
+from tests.rigs.waiting import PATIENCE
+from tests.store.scene import (
+    DAY,
+    RULE,
+    START,
+    Database,
+    group_id,
+    on_both,
+    organisation,
+    person,
+    release_when_blocked,
+    together,
+    unit_of,
+)
 
 
 def test_the_same_occurrence_is_stored_once(database: Database) -> None:
@@ -101,8 +120,7 @@ def test_the_last_meeting_is_the_one_under_way_or_the_latest_there_has_been(data
     assert found == [None, first, first, second, second]
 
 
-def test_moves_are_known_from_an_instant_on(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_moves_are_known_from_an_instant_on(database: Database, ann: Member) -> None:
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START, START + DAY, "UTC", "glm"))
     move = database.run(lambda tx: tx.meetings.move(meeting.id, START + 9 * DAY, ann.id))
 
@@ -129,3 +147,48 @@ def test_own_answers_and_backgrounds_replace_the_earlier_ones(database: Database
         assert tx.sign_ups.answers(meeting.id) == {}
 
     database.run(change)
+
+
+def test_a_move_is_seen_to_wait_for_a_vote_that_opens_and_leaves_it_alone(postgres: Database) -> None:
+    clerk = postgres.run(lambda tx: person(tx, "Clerk"))
+    unit = postgres.run(lambda tx: unit_of(organisation(tx, "Harbour")))
+    closes = START + 5 * DAY
+
+    def schedule(tx: Transaction) -> int:
+        meeting = tx.meetings.add("GLM", START, START + DAY, "UTC", "glm")
+        vote = tx.votes.add_draft(group_id(tx), clerk.id, RULE, closes, START, meeting.id)
+        tx.votes.schedule(vote.id, START, closes)
+        tx.timers.set(f"vote:{vote.id}:open", "vote-open", vote.id, START)
+        return vote.id
+
+    number = postgres.run(schedule)
+    is_due, may_go = threading.Event(), threading.Event()
+
+    def opener(tx: Transaction) -> None:
+        (timer,) = tx.timers.claim_due(1)
+        is_due.set()
+        assert may_go.wait(PATIENCE)
+        tx.votes.open(number, RULE, (unit,), tx.now, closes)
+        tx.timers.mark_fired(timer.key)
+
+    def mover(tx: Transaction) -> None:
+        assert is_due.wait(PATIENCE)
+        vote = expect(tx.votes.get(number))
+        move_vote(tx, vote, tx.meetings.move(1, START + 30 * DAY, clerk.id), clerk.id)
+
+    watcher = release_when_blocked(postgres, may_go)
+    assert asyncio.run(together(postgres, opener, mover, watcher)) == [None, None, None]
+    opened = expect(postgres.read(lambda tx: tx.votes.get(number)))
+    assert (opened.state, opened.opens_at, opened.closes_at) == (VoteState.OPEN, START, closes)
+
+
+def test_meetings_that_ended_lately_come_oldest_first(database: Database) -> None:
+    def held(tx: Transaction) -> None:
+        for name, days in (("third", 9), ("first", 1), ("second", 5), ("to come", 20)):
+            tx.meetings.add(name, START + (days - 1) * DAY, START + days * DAY, "UTC", name)
+
+    database.run(held)
+    database.now = START + 10 * DAY
+
+    titles = [m.title for m in database.read(lambda tx: tx.meetings.list_ended(START + 5 * DAY))]
+    assert titles == ["second", "third"]

@@ -8,9 +8,8 @@ from bot.domain.groups.outputs import OutputVersion
 from tests.store.scene import DAY, START, Database, group_id, person
 
 
-def test_an_output_keeps_all_its_versions(database: Database) -> None:
+def test_an_output_keeps_all_its_versions(database: Database, training: int) -> None:
     ann, bob = (database.run(lambda tx, name=name: person(tx, name)) for name in ("Ann", "Bob"))
-    training = database.read(group_id)
 
     added = database.run(lambda tx: tx.outputs.add(training, "The module", "", ann.id))
     database.now = START + DAY

@@ -6,7 +6,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
-from tests.store.scene import DAY, START, Database, conversation, open_vote, organisation, person, unit_of
+from tests.store.scene import DAY, START, Database, newcomer_chat, open_vote, organisation, person, unit_of
 
 
 def _vote(database: Database) -> tuple[Vote, int, int]:
@@ -51,7 +51,7 @@ def test_a_ballot_has_one_reason_which_stands_again_when_it_is_given_anew(databa
 
 def test_what_was_said_in_one_message_is_kept_once(database: Database) -> None:
     vote, ann, harbour = _vote(database)
-    place = Place(conversation(database, "Bob"), "C1:1.000001")
+    place = Place(database.run(lambda tx: newcomer_chat(tx, "Bob")), "C1:1.000001")
 
     def says(tx: Transaction, text: str, where: Place | None) -> Remark | None:
         return tx.remarks.add(vote.id, RemarkKind.COMMENT, ann, harbour, text, where)

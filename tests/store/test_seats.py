@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from tests.store.scene import Database, group_id, person
+from bot.domain.elections.seats import Term
+from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
+from tests.store.scene import DAY, START, Database, group_id, organisation, person
 
 
 def test_voting_seats_are_neither_the_chairs_nor_an_observers(database: Database) -> None:
@@ -24,8 +27,7 @@ def test_whoever_fills_the_chairs_seat_chairs_the_body(database: Database) -> No
     assert database.read(lambda tx: tx.seats.bodies_chaired_by(bob.id)) == frozenset()
 
 
-def test_only_a_seat_of_the_file_can_be_filled(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_only_a_seat_of_the_file_can_be_filled(database: Database, ann: Member) -> None:
 
     with pytest.raises(LookupError, match="no seat throne"):
         database.run(lambda tx: tx.seats.fill("throne", ann.id))
@@ -50,3 +52,29 @@ def test_seats_are_as_they_are_filled_and_vacated_by_whoever_leaves(database: Da
     sag = database.read(lambda tx: group_id(tx, "sag"))
     ended = {t.seat: t.ended_at is not None for t in database.read(lambda tx: tx.seats.terms(sag))}
     assert ended == {"ngo-1": False, "ngo-2": True}
+
+
+def people(database: Database, *names: str) -> tuple[Organisation, list[Member]]:
+    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+    return harbour, [database.run(lambda tx, n=n: person(tx, n, harbour)) for n in names]
+
+
+def test_a_seat_keeps_its_terms(database: Database) -> None:
+    harbour, (ann, bob) = people(database, "Ann", "Bob")
+    sag = database.read(lambda tx: group_id(tx, "sag"))
+    database.run(lambda tx: tx.seats.fill("ngo-1", ann.id, until=START + 9 * DAY))
+    database.now = START + DAY
+    database.run(lambda tx: tx.seats.fill("ngo-1", bob.id, ann.id))
+    database.run(lambda tx: tx.seats.fill("ngo-2", ann.id, bob.id, START + 9 * DAY))
+    database.now = START + 2 * DAY
+    database.run(lambda tx: tx.seats.end_term("ngo-2"))
+
+    assert database.read(lambda tx: tx.seats.terms(sag)) == [
+        Term("ngo-1", ann.id, harbour.id, START, START + 9 * DAY, START + DAY),
+        Term("ngo-1", bob.id, harbour.id, START + DAY),
+        Term("ngo-2", ann.id, harbour.id, START + DAY, START + 9 * DAY, START + 2 * DAY),
+    ]
+    seats = {seat.slug: seat for seat in database.read(lambda tx: tx.seats.all())}
+    assert (seats["ngo-1"].holder_id, seats["ngo-1"].stand_in_id) == (bob.id, ann.id)
+    emptied = seats["ngo-2"]
+    assert (emptied.holder_id, emptied.stand_in_id, emptied.until) == (None, bob.id, START + 9 * DAY)

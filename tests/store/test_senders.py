@@ -8,9 +8,8 @@ from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import Transaction
 from bot.ports.outgoing import Queue, Turn
-from bot.requests import Hints
 from tests.rigs.outgoing import HERE
-from tests.store.scene import DAY, START, Database, account, person, private
+from tests.store.scene import DAY, START, Database, newcomer_chat
 
 TIME, MINUTE = timedelta(seconds=20), timedelta(minutes=1)
 OTHER = (Platform.TEAMS, "tenant")
@@ -70,11 +69,7 @@ def test_a_pause_outlives_the_sender_that_was_told_of_it(database: Database) -> 
 
 def test_a_queue_says_how_much_waits_since_when_and_why(database: Database) -> None:
     def shown(tx: Transaction) -> None:
-        person(tx, "Ann")
-        tx.accounts.meet(account("Ann"), private("Ann"), Hints(zone="UTC", reference="there"))
-        home = tx.conversations.get(private("Ann"))
-        assert home is not None
-        tx.slots.show("vote:1", home.id)
+        tx.slots.show("vote:1", newcomer_chat(tx))
         tx.deliveries.plan([Prompt(k, "vote", 1, START - MINUTE, START + DAY, "o1", None) for k in "ab"])
         tx.deliveries.route(tx.deliveries.list_unrouted(1)[0][0], HERE, 1)
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from bot.domain.groups.updates import ReportState, Statement
+from bot.domain.people.organisations import Organisation
 from bot.domain.text_limits import Wording
 from tests.rigs.room import add_report
 from tests.store.scene import DAY, START, Database, group_id, organisation, person
 
 
-def test_updates_come_newest_first_of_one_group_or_of_all(database: Database) -> None:
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+def test_updates_come_newest_first_of_one_group_or_of_all(database: Database, harbour: Organisation) -> None:
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
     training, plenary = (database.read(lambda tx, s=s: group_id(tx, s)) for s in ("training", "plenary"))
     posted = [
@@ -24,10 +24,10 @@ def test_updates_come_newest_first_of_one_group_or_of_all(database: Database) ->
     assert database.read(lambda tx: tx.updates.get(99)) is None
 
 
-def test_only_a_report_is_found_for_a_meeting(database: Database) -> None:
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+def test_only_a_report_is_found_for_a_meeting(
+    database: Database, harbour: Organisation, training: int
+) -> None:
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
-    training = database.read(group_id)
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START, START + DAY, "UTC", "glm"))
     assert not database.read(lambda tx: tx.updates.has_written(training, harbour.id, START))
     news = database.run(lambda tx: tx.updates.add(training, ann.id, harbour.id, "Done.", meeting.id))
@@ -75,10 +75,10 @@ def test_an_edited_update_keeps_what_it_said_and_a_withdrawn_one_its_place(datab
     assert database.read(lambda tx: tx.updates.since(START - DAY, [training])) == []
 
 
-def test_updates_go_on_from_the_one_older_than_a_number(database: Database) -> None:
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+def test_updates_go_on_from_the_one_older_than_a_number(
+    database: Database, harbour: Organisation, training: int
+) -> None:
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
-    training = database.read(group_id)
     posted = [
         database.run(lambda tx, t=t: tx.updates.add(training, ann.id, harbour.id, t, None)) for t in "abcd"
     ]

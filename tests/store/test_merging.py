@@ -4,18 +4,21 @@ from __future__ import annotations
 
 import pytest
 
+from bot.domain.elections.candidates import Consent
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.delegations import Rank
+from bot.domain.people.organisations import Organisation
 from tests.store.scene import (
     DAY,
     START,
     Database,
     account,
+    called,
     cast,
     delegate,
     facts_for,
-    group_id,
     open_vote,
     organisation,
     person,
@@ -23,11 +26,11 @@ from tests.store.scene import (
 )
 
 
-def test_everything_of_the_one_becomes_the_others(database: Database) -> None:
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+def test_everything_of_the_one_becomes_the_others(
+    database: Database, harbour: Organisation, training: int
+) -> None:
     gone = database.run(lambda tx: delegate(tx, "Gone", "Harbour"))
     kept = database.run(lambda tx: person(tx, "Kept"))
-    training = database.read(group_id)
     database.run(lambda tx: tx.people.set(gone.id, mail="gone@x.test"))
     database.run(lambda tx: tx.people.grant(gone.id, "chair"))
     database.run(lambda tx: tx.memberships.join(training, gone.id, harbour.id, Role.LEAD))
@@ -48,18 +51,15 @@ def test_everything_of_the_one_becomes_the_others(database: Database) -> None:
     }
     assert [m.role for m in database.read(lambda tx: tx.memberships.of_member(kept.id))] == [Role.LEAD]
     assert [d.rank for d in database.read(lambda tx: tx.delegations.of_member(kept.id))] == [Rank.DELEGATE]
-    moved = database.read(lambda tx: tx.updates.get(update.id))
-    assert moved is not None
+    moved = expect(database.read(lambda tx: tx.updates.get(update.id)))
     assert moved.member_id == kept.id
     with pytest.raises(LookupError):
         database.read(lambda tx: tx.people.member(gone.id))
 
 
-def test_what_both_had_the_one_has_once(database: Database) -> None:
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+def test_what_both_had_the_one_has_once(database: Database, harbour: Organisation, training: int) -> None:
     gone = database.run(lambda tx: delegate(tx, "Gone", "Harbour", Rank.DELEGATE))
     kept = database.run(lambda tx: delegate(tx, "Kept", "Harbour", Rank.ALTERNATE))
-    training = database.read(group_id)
     for member in (gone, kept):
         database.run(lambda tx, m=member: tx.people.grant(m.id, "secretary"))
         database.run(
@@ -95,8 +95,7 @@ def test_a_ballot_of_the_one_keeps_the_other_from_casting_elsewhere(database: Da
     assert facts.cast_elsewhere
 
 
-def test_a_registration_is_told_by_the_one_who_is_left(database: Database) -> None:
-    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+def test_a_registration_is_told_by_the_one_who_is_left(database: Database, harbour: Organisation) -> None:
     gone = database.run(lambda tx: person(tx, "Gone", harbour))
     kept = database.run(lambda tx: person(tx, "Kept"))
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START + DAY, START + 2 * DAY, "UTC", "glm"))
@@ -106,3 +105,24 @@ def test_a_registration_is_told_by_the_one_who_is_left(database: Database) -> No
 
     (registration,) = database.read(lambda tx: tx.sign_ups.registrations(meeting.id))
     assert registration.member_id == kept.id
+
+
+def test_one_person_with_two_accounts_stands_once(database: Database, harbour: Organisation) -> None:
+    gone, kept = (database.run(lambda tx, n=n: person(tx, n, harbour)) for n in ("Gone", "Kept"))
+    both, alone = (database.run(called) for _ in range(2))
+    for election, member in ((both, gone), (both, kept), (alone, gone)):
+        database.run(
+            lambda tx, e=election, m=member: tx.elections.nominate(
+                e.id, m.id, harbour.id, m.id, Consent.ACCEPTED
+            )
+        )
+
+    database.run(lambda tx: tx.merge_members(gone.id, kept.id))
+
+    assert [(c.member_id, c.consent) for c in database.read(lambda tx: tx.elections.candidates(both.id))] == [
+        (kept.id, Consent.WITHDRAWN),
+        (kept.id, Consent.ACCEPTED),
+    ]
+    assert [c.consent for c in database.read(lambda tx: tx.elections.candidates(alone.id))] == [
+        Consent.ACCEPTED
+    ]

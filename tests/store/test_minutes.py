@@ -1,4 +1,4 @@
-"""Notes for the Record, their versions, calls and numbers, on both databases."""
+"""Minutes, their versions, calls and numbers, on both databases."""
 
 from __future__ import annotations
 
@@ -6,17 +6,18 @@ from datetime import datetime
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Number, Version
+from bot.domain.people.people import Member
 from bot.ports import Transaction
-from tests.store.scene import DAY, START, Database, draft, person
+from tests.store.scene import DAY, START, Database, draft
 
 
 def meeting(tx: Transaction, starts_at: datetime = START) -> int:
     return tx.meetings.add("Meeting", starts_at, starts_at + DAY, "Europe/Rome", f"{starts_at}").id
 
 
-def test_a_note_keeps_all_its_versions_with_who_and_when(database: Database) -> None:
-    ann = database.run(lambda tx: person(tx, "Ann"))
+def test_a_note_keeps_all_its_versions_with_who_and_when(database: Database, ann: Member) -> None:
     number = database.run(meeting)
     assert database.read(lambda tx: tx.minutes.get(number)) is None
 
@@ -39,8 +40,7 @@ def test_a_call_leads_to_the_note_it_is_about(database: Database) -> None:
     for call in calls:
         database.run(lambda tx, call=call: tx.minutes.add_call(number, call))
 
-    note = database.read(lambda tx: tx.minutes.find_by_call(calls[0]))
-    assert note is not None
+    note = expect(database.read(lambda tx: tx.minutes.find_by_call(calls[0])))
     assert (note.meeting_id, note.calls) == (number, tuple(calls))
     assert database.read(lambda tx: tx.minutes.find_by_call(99)) is None
 

@@ -12,6 +12,7 @@ from itertools import count
 
 import psycopg
 
+from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.votes import Ballot, Result, Vote
@@ -28,9 +29,34 @@ from tests.store.scene import (
     identity,
     organisation,
     person,
+    release_when_blocked,
     together,
     waiting,
 )
+
+Work = Callable[[Transaction], object]
+
+
+def run_behind(database: Database, holder: Work, waiter: Work, between: Work = lambda tx: None) -> object:
+    """The result of `waiter`, which must be seen to wait until the transaction of `holder` ends."""
+    has_begun, may_go = threading.Event(), threading.Event()
+
+    def hold(tx: Transaction) -> None:
+        holder(tx)
+        has_begun.set()
+        assert may_go.wait(PATIENCE)
+
+    async def scene() -> object:
+        holding = asyncio.create_task(database.store.run(hold))
+        await asyncio.to_thread(has_begun.wait, PATIENCE)
+        await database.store.run(between)
+        blocked = asyncio.create_task(database.store.run(waiter))
+        await asyncio.to_thread(until, lambda: waiting(database) == 1)
+        may_go.set()
+        await holding
+        return await blocked
+
+    return asyncio.run(scene())
 
 
 def test_a_close_is_seen_to_wait_for_whoever_casts(postgres: Database, live_vote: Vote) -> None:
@@ -45,8 +71,7 @@ def test_a_close_is_seen_to_wait_for_whoever_casts(postgres: Database, live_vote
 
     def closer(tx: Transaction) -> int:
         assert was_cast.wait(PATIENCE)
-        locked = tx.votes.lock(live_vote.id)
-        assert locked is not None
+        assert tx.votes.lock(live_vote.id)
         order.append("closed")
         tx.votes.close(live_vote.id, tx.now, Result.PASSED)
         return len(tx.ballots.current_ballots(live_vote.id))
@@ -80,10 +105,7 @@ def test_whoever_casts_is_seen_to_wait_for_a_close_and_finds_it_closed(
         facts = facts_for(tx, live_vote.id, "Voter 0")
         return facts.vote.state.value, facts.now > before
 
-    def watcher(tx: Transaction) -> None:
-        until(lambda: waiting(postgres) == 1)
-        may_go.set()
-
+    watcher = release_when_blocked(postgres, may_go)
     closed_at, cast_as, watched = asyncio.run(together(postgres, closer, caster, watcher))
 
     assert isinstance(closed_at, datetime)
@@ -108,72 +130,37 @@ def test_casters_do_not_wait_for_one_another(postgres: Database, live_vote: Vote
 def test_two_ballots_of_one_unit_come_one_after_the_other(postgres: Database, live_vote: Vote) -> None:
     """An older press that arrives while a newer one is being written must see that one."""
     now = datetime.now(UTC)
-    was_cast, may_go = threading.Event(), threading.Event()
 
-    def newer(tx: Transaction) -> None:
-        cast(tx, live_vote.id, "Voter 0", "no", now)
-        was_cast.set()
-        assert may_go.wait(PATIENCE)
+    last_click = run_behind(
+        postgres,
+        lambda tx: cast(tx, live_vote.id, "Voter 0", "no", now),
+        lambda tx: facts_for(tx, live_vote.id, "Voter 0").last_click,
+    )
 
-    def older(tx: Transaction) -> object:
-        assert was_cast.wait(PATIENCE)
-        return facts_for(tx, live_vote.id, "Voter 0").last_click
-
-    def watcher(tx: Transaction) -> None:
-        until(lambda: waiting(postgres) == 1)
-        may_go.set()
-
-    assert asyncio.run(together(postgres, newer, older, watcher)) == [None, now, None]
+    assert last_click == now
 
 
 def test_a_new_delegate_waits_for_the_ballot_that_the_last_one_is_casting(
     postgres: Database, live_vote: Vote
 ) -> None:
-    was_cast, may_go = threading.Event(), threading.Event()
+    choice = run_behind(
+        postgres,
+        lambda tx: cast(tx, live_vote.id, "Voter 0", "no"),
+        lambda tx: expect(facts_for(tx, live_vote.id, "New").current).choice,
+        between=lambda tx: delegate(tx, "New", "Organisation 0"),
+    )
 
-    def last(tx: Transaction) -> None:
-        cast(tx, live_vote.id, "Voter 0", "no")
-        was_cast.set()
-        assert may_go.wait(PATIENCE)
-
-    def new(tx: Transaction) -> str | None:
-        current = facts_for(tx, live_vote.id, "New").current
-        return current and current.choice
-
-    async def scene() -> list[object]:
-        casting = asyncio.create_task(postgres.store.run(last))
-        await asyncio.to_thread(was_cast.wait, PATIENCE)
-        await postgres.store.run(lambda tx: delegate(tx, "New", "Organisation 0"))
-        next_one = asyncio.create_task(postgres.store.run(new))
-        await asyncio.to_thread(until, lambda: waiting(postgres) == 1)
-        may_go.set()
-        return [await casting, await next_one]
-
-    assert asyncio.run(scene()) == [None, "no"]
+    assert choice == "no"
 
 
 def test_whoever_is_leaving_is_waited_for_and_casts_no_more(postgres: Database, live_vote: Vote) -> None:
     leaver = postgres.read(lambda tx: identity(tx, "Voter 0")).member_id
-    has_left, may_go = threading.Event(), threading.Event()
 
     def leave(tx: Transaction) -> None:
         tx.people.set(leaver, organisation_id=None)
         tx.delegations.end_all(leaver)
-        has_left.set()
-        assert may_go.wait(PATIENCE)
 
-    async def scene() -> object:
-        leaving = asyncio.create_task(postgres.store.run(leave))
-        await asyncio.to_thread(has_left.wait, PATIENCE)
-        casting = asyncio.create_task(
-            postgres.store.run(lambda tx: facts_for(tx, live_vote.id, "Voter 0").unit)
-        )
-        await asyncio.to_thread(until, lambda: waiting(postgres) == 1)
-        may_go.set()
-        await leaving
-        return await casting
-
-    assert asyncio.run(scene()) is None
+    assert run_behind(postgres, leave, lambda tx: facts_for(tx, live_vote.id, "Voter 0").unit) is None
 
 
 def test_the_clock_is_read_again_even_for_those_who_have_no_ballot(
@@ -195,30 +182,17 @@ def test_the_clock_is_read_again_even_for_those_who_have_no_ballot(
 
 def test_a_person_cannot_cast_for_two_units_at_once(postgres: Database, live_vote: Vote) -> None:
     moved = postgres.read(lambda tx: identity(tx, "Voter 0")).member_id
-    was_cast, may_go = threading.Event(), threading.Event()
-
-    def first(tx: Transaction) -> None:
-        cast(tx, live_vote.id, "Voter 0")
-        was_cast.set()
-        assert may_go.wait(PATIENCE)
 
     def move(tx: Transaction) -> None:
         tx.delegations.end_all(moved)
         tx.delegations.appoint(organisation(tx, "Organisation 1").id, moved, Rank.DELEGATE, None)
 
-    def second(tx: Transaction) -> bool:
-        return facts_for(tx, live_vote.id, "Voter 0").cast_elsewhere
-
-    async def scene() -> list[object]:
-        casting = asyncio.create_task(postgres.store.run(first))
-        await asyncio.to_thread(was_cast.wait, PATIENCE)
-        await postgres.store.run(move)
-        again = asyncio.create_task(postgres.store.run(second))
-        await asyncio.to_thread(until, lambda: waiting(postgres) == 1)
-        may_go.set()
-        return [await casting, await again]
-
-    assert asyncio.run(scene()) == [None, True]
+    assert run_behind(
+        postgres,
+        lambda tx: cast(tx, live_vote.id, "Voter 0"),
+        lambda tx: facts_for(tx, live_vote.id, "Voter 0").cast_elsewhere,
+        between=move,
+    )
 
 
 @dataclass

@@ -1,4 +1,4 @@
-"""A platform gives conversations and accounts new ids. Nothing that we know about them is lost."""
+"""Conversations, and what happens when a platform gives them new ids."""
 
 from __future__ import annotations
 
@@ -9,10 +9,9 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
-from bot.people.merging import add_account_ids
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Hints
-from tests.store.scene import Database, account, found, group_id, person
+from tests.store.scene import Database, account, group_id, person
 
 BEFORE = ConversationKey(Platform.SLACK, "T1", "G1", personal=False)
 NOW = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
@@ -34,12 +33,9 @@ def _shows(tx: Transaction, here: ConversationKey, key: str, reference: str) -> 
 
 @pytest.mark.parametrize("heard_late", [False, True])
 def test_a_conversation_goes_on_under_its_new_id(database: Database, heard_late: bool) -> None:
-    database.run(found)
     database.run(lambda tx: person(tx, "Ann"))
     database.run(lambda tx: _shows(tx, BEFORE, "vote:1", "G1:17.5"))
-    database.run(
-        lambda tx: tx.conversations.follow(_written_in(tx, BEFORE), group_id(tx), ("en",)),
-    )
+    database.run(lambda tx: tx.conversations.follow(_written_in(tx, BEFORE), group_id(tx), ("en",)))
     if heard_late:
         database.run(lambda tx: _shows(tx, NOW, "vote:2", "C1:18.5"))
 
@@ -59,7 +55,6 @@ def test_a_conversation_goes_on_under_its_new_id(database: Database, heard_late:
 def test_a_change_that_was_refused_under_the_old_id_is_made_under_the_new_one(
     database: Database, heard_first: bool
 ) -> None:
-    database.run(found)
     database.run(lambda tx: person(tx, "Ann"))
     database.run(lambda tx: _shows(tx, BEFORE, "vote:1", "G1:17.5"))
     database.run(lambda tx: tx.slots.touch("vote:1"))
@@ -77,7 +72,6 @@ def test_a_change_that_was_refused_under_the_old_id_is_made_under_the_new_one(
 
 
 def test_a_conversation_of_which_nothing_is_known_changes_nothing(database: Database) -> None:
-    database.run(found)
     database.run(lambda tx: person(tx, "Ann"))
     database.run(lambda tx: _written_in(tx, NOW))
 
@@ -86,20 +80,13 @@ def test_a_conversation_of_which_nothing_is_known_changes_nothing(database: Data
     assert database.read(lambda tx: tx.conversations.get(NOW)) is not None
 
 
-def test_people_are_who_they_were_under_either_id(database: Database) -> None:
-    database.run(found)
-    ann, ben, stranger = (database.run(lambda tx, n=n: person(tx, n)) for n in ("Ann", "Ben", "WBen"))  # type: ignore[misc]
+def test_a_conversation_follows_a_group_until_it_does_not(database: Database, training: int) -> None:
+    database.run(lambda tx: person(tx, "Ann"))
+    channel = database.run(lambda tx: _written_in(tx, NOW))
 
-    database.run(
-        lambda tx: add_account_ids(tx, Platform.SLACK, "T1", {"Ann": "WAnn", "Ben": "WBen", "Cy": "WCy"})
-    )
+    database.run(lambda tx: tx.conversations.follow(channel, training, ("fr", "en")))
+    (follower,) = database.read(lambda tx: tx.conversations.followers(training))
+    database.run(lambda tx: tx.conversations.follow(channel, None, ()))
 
-    def member(tx: Transaction, user: str) -> int | None:
-        identity = tx.accounts.get(account(user))
-        return identity and identity.member_id
-
-    assert [database.read(lambda tx, u=u: member(tx, u)) for u in ("Ann", "WAnn")] == [ann.id] * 2  # type: ignore[misc]
-    assert [database.read(lambda tx, u=u: member(tx, u)) for u in ("Ben", "WBen")] == [ben.id] * 2  # type: ignore[misc]
-    assert database.read(lambda tx: member(tx, "WCy")) is None
-    with pytest.raises(LookupError):
-        database.read(lambda tx: tx.people.member(stranger.id))
+    assert (follower.id, follower.follows, follower.languages) == (channel, training, ("fr", "en"))
+    assert database.read(lambda tx: tx.conversations.followers(training)) == []

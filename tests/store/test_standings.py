@@ -1,4 +1,4 @@
-"""Participation, changes of standing, and absences, on both databases."""
+"""The acts of organisations, their standing, and the absences that excuse them."""
 
 from __future__ import annotations
 
@@ -101,15 +101,3 @@ def test_only_the_absences_of_those_who_represent_somebody_there_count(database:
     database.run(observing)
 
     assert database.read(lambda tx: tx.absences.of_group(group_id(tx))) == []
-
-
-def test_meetings_that_ended_lately_come_oldest_first(database: Database) -> None:
-    def held(tx: Transaction) -> None:
-        for name, days in (("third", 9), ("first", 1), ("second", 5), ("to come", 20)):
-            tx.meetings.add(name, START + (days - 1) * DAY, START + days * DAY, "UTC", name)
-
-    database.run(held)
-    database.now = START + 10 * DAY
-
-    titles = [m.title for m in database.read(lambda tx: tx.meetings.list_ended(START + 5 * DAY))]
-    assert titles == ["second", "third"]

@@ -1,0 +1,87 @@
+"""Steps, reruns and lots of votes."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from sqlalchemy.exc import IntegrityError
+
+from bot.domain.votes.history import Step, StepKind
+from bot.domain.votes.votes import Vote
+from bot.ports import Transaction
+from bot.ports.votes import CommittedLot
+from tests.store.scene import (
+    RULE,
+    START,
+    Database,
+    delegate,
+    draft,
+    identity,
+    open_vote,
+    organisation,
+    unit_of,
+)
+
+
+def opened(tx: Transaction, **changes: object) -> Vote:
+    """A vote of two organisations with a delegate each."""
+    delegate(tx, "Ana", "Harbour")
+    delegate(tx, "Bo", "Ridge")
+    units = (unit_of(organisation(tx, "Harbour")), unit_of(organisation(tx, "Ridge")))
+    return open_vote(tx, *units, rule=replace(RULE, **changes))
+
+
+def test_steps_come_back_in_their_order_with_who_and_why(database: Database) -> None:
+    def live(tx: Transaction) -> tuple[Vote, int]:
+        vote = opened(tx)
+        ana = identity(tx, "Ana").member_id
+        tx.vote_history.add_step(vote.id, StepKind.OPENED, ana)
+        tx.vote_history.add_step(vote.id, StepKind.OBJECTED, ana, "o1", "It costs too much.")
+        tx.vote_history.add_step(vote.id, StepKind.CLOSED)
+        return vote, ana
+
+    vote, ana = database.run(live)
+
+    assert list(database.read(lambda tx: tx.vote_history.steps(vote.id))) == [
+        Step(StepKind.OPENED, START, ana),
+        Step(StepKind.OBJECTED, START, ana, "o1", "It costs too much."),
+        Step(StepKind.CLOSED, START),
+    ]
+
+
+def test_a_vote_is_run_again_once(database: Database) -> None:
+    first, second, third = (database.run(draft) for _ in range(3))
+    database.run(lambda tx: tx.vote_history.run_again(first.id, second.id))
+
+    assert database.read(
+        lambda tx: (tx.vote_history.rerun_as(first.id), tx.vote_history.rerun_of(second.id))
+    ) == (
+        second.id,
+        first.id,
+    )
+    assert database.read(
+        lambda tx: (tx.vote_history.rerun_of(first.id), tx.vote_history.rerun_as(second.id))
+    ) == (
+        None,
+        None,
+    )
+    with pytest.raises(IntegrityError):
+        database.run(lambda tx: tx.vote_history.run_again(first.id, third.id))
+
+
+def test_a_lot_is_committed_to_and_a_number_joined_to_it_once(database: Database) -> None:
+    vote = database.run(draft)
+    assert database.read(lambda tx: tx.vote_history.lot(vote.id)) is None
+    with pytest.raises(LookupError):
+        database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 1))
+    database.run(lambda tx: tx.vote_history.commit_lot(vote.id, 2**62 - 1))
+    assert database.read(lambda tx: tx.vote_history.lot(vote.id)) == CommittedLot(2**62 - 1)
+
+    database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 42))
+
+    lot = database.read(lambda tx: tx.vote_history.lot(vote.id))
+    assert lot == CommittedLot(2**62 - 1, 42)
+    assert lot.numbers == (2**62 - 1, 42)
+    with pytest.raises(LookupError):
+        database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 43))

@@ -1,0 +1,85 @@
+"""Webhooks and their news, on both databases."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.domain.expecting import expect
+from bot.domain.tools.webhooks import KINDS, News, Webhook
+from bot.ports import Transaction
+from bot.ports.webhooks import Call
+from store.schema.tools import NEWS
+from tests.store.scene import DAY, START, Database, person
+
+MINUTE = timedelta(minutes=1)
+
+
+def happens(database: Database, *kinds: str, subject: str = "vote:1") -> None:
+    def logged(tx: Transaction) -> None:
+        for kind in kinds:
+            tx.log.append(kind, subject, {})
+
+    database.run(logged)
+    database.run(lambda tx: tx.log.sequence(1000))
+
+
+def hook(database: Database, address: str, *news: News) -> Webhook:
+    return database.run(lambda tx: tx.webhooks.add(address, news, "sealed", person(tx, address).id))
+
+
+def claimed(database: Database, webhook: Webhook) -> Call | None:
+    return database.run(lambda tx: tx.webhooks.claim(webhook.id, MINUTE))
+
+
+def test_a_webhook_goes_through_the_news_in_their_order_from_its_beginning_on(database: Database) -> None:
+    happens(database, "vote-opened")
+    one = hook(database, "https://a.example/", News.OPENED)
+    happens(database, "vote-opened", "vote-cast", "vote-closed", "joined", "vote-certified", "note-published")
+    kinds = []
+
+    assert database.read(lambda tx: tx.webhooks.list_waiting()) == [one.id]
+    while call := claimed(database, one):
+        kinds.append(call.entry.kind)
+        database.run(lambda tx, call=call: tx.webhooks.mark_told(call, heard=False))
+
+    assert kinds == ["vote-opened", "vote-closed", "vote-certified", "note-published"]
+    assert database.read(lambda tx: tx.webhooks.list_waiting()) == []
+    assert database.read(lambda tx: tx.webhooks.all())[0].heard_at is None
+
+
+def test_one_sender_at_a_time_tells_a_webhook(database: Database) -> None:
+    one = hook(database, "https://a.example/", News.OPENED)
+    happens(database, "vote-opened")
+    first = expect(claimed(database, one))
+
+    assert claimed(database, one) is None
+    assert database.read(lambda tx: tx.webhooks.list_waiting()) == []
+    database.now = START + MINUTE
+    second = expect(claimed(database, one))
+    assert (second.entry, second.attempts) == (first.entry, 2)
+    database.run(lambda tx: tx.webhooks.mark_told(first))  # too late, because another process has taken it
+    assert claimed(database, one) is None
+    database.run(lambda tx: tx.webhooks.mark_told(second))
+    assert database.read(lambda tx: tx.webhooks.list_waiting()) == []
+
+
+def test_trouble_is_kept_until_it_hears_again(database: Database) -> None:
+    one = hook(database, "https://a.example/", News.OPENED)
+    happens(database, "vote-opened")
+    call = expect(claimed(database, one))
+    database.run(lambda tx: tx.webhooks.mark_failed(call, "500", None))
+    (paused,) = database.read(lambda tx: tx.webhooks.all())
+    assert (paused.is_paused, paused.trouble, paused.trouble_since) == (True, "500", START)
+    assert database.read(lambda tx: tx.webhooks.list_waiting()) == []
+
+    database.now = START + DAY
+    database.run(lambda tx: tx.webhooks.wake(one.id))
+    again = expect(claimed(database, one))
+    assert again.attempts == 1
+    database.run(lambda tx: tx.webhooks.mark_told(again))
+    (well,) = database.read(lambda tx: tx.webhooks.all())
+    assert (well.is_paused, well.trouble, well.heard_at) == (False, "", START + DAY)
+
+
+def test_the_index_of_news_has_every_kind_there_is() -> None:
+    assert str(NEWS) == f"kind IN ({', '.join(repr(kind) for kind in sorted(KINDS))})"
