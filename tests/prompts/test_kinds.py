@@ -15,7 +15,7 @@ from adapters.text.catalogues import languages
 from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import Group, GroupState, GroupStep
+from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.standing import Standing, StandingStep
 from bot.domain.groups.updates import ReportState, Statement, UpdateKind
 from bot.domain.meetings.meetings import Attendance, Meeting
