@@ -31,13 +31,13 @@ class MinuteBook(Subject):
         )
 
     def list_latest(self, limit: int = 20) -> Sequence[Minutes]:
-        """The latest notes, by meeting."""
+        """The latest minutes, by meeting."""
         latest = select(notes.c.meeting_id).join(meetings).order_by(meetings.c.starts_at.desc())
         meeting_ids = self._sql.execute(latest.order_by(meetings.c.id.desc()).limit(limit)).scalars().all()
         return [self._require(meeting_id) for meeting_id in meeting_ids]
 
     def add(self, meeting_id: int, content: str, member_id: int | None) -> Minutes:
-        """Adds a version of the note, or its first, and locks it until the transaction ends."""
+        """Adds a version of the minutes, or the first, and locks them until the transaction ends."""
         self._sql.insert_if_new(notes, meeting_id=meeting_id)
         self._sql.execute(select(notes).where(notes.c.meeting_id == meeting_id).with_for_update())
         number = len(self._require(meeting_id).versions) + 1
@@ -54,7 +54,7 @@ class MinuteBook(Subject):
         return None if meeting_id is None else self._require(meeting_id)
 
     def publish(self, meeting_id: int, year: int) -> Minutes:
-        """Publishes the note with the next number of the year. A lock keeps numbers unique."""
+        """Publishes the minutes with the next number of the year. A lock keeps numbers unique."""
         self._sql.execute(select(community.c.id).with_for_update())
         last = self._sql.execute(select(func.max(notes.c.place)).where(notes.c.year == year)).scalar()
         self._sql.execute(
@@ -67,5 +67,5 @@ class MinuteBook(Subject):
     def _require(self, meeting_id: int) -> Minutes:
         minutes = self.get(meeting_id)
         if minutes is None:
-            raise LookupError(f"no note of meeting {meeting_id}")
+            raise LookupError(f"no minutes of meeting {meeting_id}")
         return minutes

@@ -85,7 +85,7 @@ def _add_blocks(word: Word, blocks: Iterable[Block], depth: int = 0) -> None:
 
 
 def _add_items(word: Word, items: Iterable[Item], depth: int) -> None:
-    """Word counts on through the whole document, unless a list has a numbering of its own."""
+    """Each list gets its own numbering, because Word would continue that of the list before."""
     numbering, expected = 0, 0
     for item in items:
         style = ("List Number" if item.number else "List Bullet") + (f" {depth + 1}" if depth else "")

@@ -77,8 +77,8 @@ def _write_table(rows: list[tuple[views.Spans, ...]], document: Document) -> str
 
 def _write_paragraph(spans: views.Spans, document: Document) -> str:
     """Blank lines separate paragraphs; other line breaks stay."""
-    written = "".join(_write_span(span, document) for span in spans).strip()
-    lines = (_BEGINNING.sub(_escape_list, line.strip()) for line in written.split("\n"))
+    text = "".join(_write_span(span, document) for span in spans).strip()
+    lines = (_BEGINNING.sub(_escape_list, line.strip()) for line in text.split("\n"))
     paragraphs = re.split(r"\n\n+", "\n".join(lines))
     return "\n\n".join(paragraph.replace("\n", "\\\n") for paragraph in paragraphs)
 

@@ -31,15 +31,19 @@ def write(document: Document) -> bytes:
         return typst.compile(source, format="pdf", timestamp=at)
 
 
-def find_unwritable(letters: str) -> str:
-    """Those of some letters that no font of this machine has."""
-    if not letters or _can_write(letters):
+def find_unwritable(characters: str) -> str:
+    """The characters that no font of this machine has."""
+    if not characters or _can_write(characters):
         return ""
-    return letters if len(letters) == 1 else "".join(filter(lambda letter: not _can_write(letter), letters))
+    return (
+        characters
+        if len(characters) == 1
+        else "".join(filter(lambda character: not _can_write(character), characters))
+    )
 
 
-def _can_write(letters: str) -> bool:
-    source = f'#set document(title: "x")\n#{_quote(" ".join(letters))}'
+def _can_write(characters: str) -> bool:
+    source = f'#set document(title: "x")\n#{_quote(" ".join(characters))}'
     try:
         typst.compile(source.encode(), format="pdf", pdf_standards=[STANDARD])
     except typst.TypstError:
@@ -75,8 +79,8 @@ def _write_element(element: views.Element, document: Document) -> str:
             paragraph = f"paragraph({_quote(style.value)}, {_join_spans(spans, document)})"
             return _set_direction(spans, paragraph, document)
         case views.Prose(lines=lines):
-            written = _write_blocks(nest_blocks(lines))
-            return _set_direction((element.words,), written, document)
+            source = _write_blocks(nest_blocks(lines))
+            return _set_direction((element.words,), source, document)
         case views.Fields(pairs=pairs):
             facts = _write_list(
                 f"({_quote(label)}, {_join_spans(value, document)})" for label, value in pairs
@@ -113,16 +117,16 @@ def _write_block(block: Block) -> str:
 
 
 def _write_runs(runs: Iterable[Run]) -> str:
-    written = []
+    sources = []
     for run in runs:
         text = f"emph({_quote(run.text)})" if run.italic else f"text({_quote(run.text)})"
         text = f"strong({text})" if run.bold else text
-        written.append(f"link({_quote(run.url)}, {text})" if run.url else text)
-    return " + ".join(written)
+        sources.append(f"link({_quote(run.url)}, {text})" if run.url else text)
+    return " + ".join(sources)
 
 
-def _set_direction(spans: views.Spans, written: str, document: Document) -> str:
-    return f"leftwards({written})" if is_right_to_left(document.join_words(spans)) else written
+def _set_direction(spans: views.Spans, source: str, document: Document) -> str:
+    return f"leftwards({source})" if is_right_to_left(document.join_words(spans)) else source
 
 
 def _join_spans(spans: views.Spans, document: Document) -> str:

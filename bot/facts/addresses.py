@@ -46,9 +46,7 @@ def _list_ways(tx: Transaction, member: Member, *, mails: bool) -> Iterator[Addr
             continue
         if home := tx.conversations.get_private(identity):
             yield Address(home.key, home.reference, member.zone, identity.key)
-        elif (
-            identity.key.platform is not Platform.TEAMS
-        ):  # Teams needs a conversation that somebody has opened
+        elif identity.key.platform is not Platform.TEAMS:  # in Teams, somebody must open a conversation first
             key = ConversationKey(identity.key.platform, identity.key.tenant, "", personal=True)
             yield Address(key, "", member.zone, identity.key)
 

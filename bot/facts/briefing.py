@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from operator import attrgetter
 
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.groups.groups import LEADING, Group
@@ -17,15 +18,24 @@ from bot.facts.agenda import find_timetable, list_agenda_items
 from bot.facts.meetings import find_phases
 from bot.ports import Transaction
 
+SHORT_NOTICE = timedelta(days=2)
+"""How long before a meeting its briefing is sent, if the agenda stays open until it begins."""
+NOW = "briefing-now"
+"""The kind of the briefing for somebody who signs up late."""
+AGAIN = "briefing-again"
+"""The kind of the secretary's own copy, which also records when they sent the briefing."""
+SAME = timedelta(days=1)
+"""News whose time moves by less than this is not sent again."""
+
 
 def list_votes_to_read(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """The votes of a meeting that members may see: a draft only while it is on the agenda."""
-    listed = {item.source for item in list_agenda_items(tx, meeting)}
+    on_agenda = {item.source for item in list_agenda_items(tx, meeting)}
     return [
         vote
         for vote in tx.votes.of_meeting(meeting.id)
         if vote.state is not VoteState.VOID and tx.minutes.find_by_call(vote.id) is None
-        if vote.state is not VoteState.DRAFT or Source(SourceKind.VOTE, vote.id) in listed
+        if vote.state is not VoteState.DRAFT or Source(SourceKind.VOTE, vote.id) in on_agenda
     ]
 
 
@@ -55,16 +65,6 @@ def list_presentations(
     ]
 
 
-SHORT_NOTICE = timedelta(days=2)
-"""How long before a meeting its briefing is sent, if the agenda stays open until it begins."""
-NOW = "briefing-now"
-"""The kind of the briefing for somebody who signs up late."""
-AGAIN = "briefing-again"
-"""The kind of the secretary's own copy, which also records when they sent the briefing."""
-SAME = timedelta(days=1)
-"""News whose time moves by less than this is not sent again."""
-
-
 @dataclass(frozen=True, slots=True)
 class Round:
     """One sending of a briefing. People who have got one `since` then do not get it."""
@@ -81,11 +81,7 @@ def find_round(tx: Transaction, meeting: Meeting) -> Round | None:
     """The latest sending of the briefing; None before the first."""
     planned = find_briefing_time(tx, meeting)
     rounds = [Round(planned, planned - SAME), *(Round(at, at) for at in list_manual_briefings(tx, meeting))]
-    return max(
-        (announcement for announcement in rounds if announcement.at <= tx.now),
-        key=lambda announcement: announcement.at,
-        default=None,
-    )
+    return max((past for past in rounds if past.at <= tx.now), key=attrgetter("at"), default=None)
 
 
 def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:

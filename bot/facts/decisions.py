@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.domain.meetings.agenda import OVERRUN
-from bot.domain.meetings.decisions import Entry, EntryKind
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
 from bot.domain.votes.history import find_chair_deadline
@@ -26,7 +26,11 @@ def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
 
 
 def list_decisions(tx: Transaction, meeting: Meeting) -> list[Entry]:
-    return [entry for entry in tx.decisions.of_meeting(meeting.id) if entry.kind is EntryKind.DECISION]
+    return [entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision]
+
+
+def list_discussion(tx: Transaction, meeting: Meeting) -> list[Entry]:
+    return [entry for entry in tx.decisions.of_meeting(meeting.id) if not entry.is_decision]
 
 
 def find_outcome_time(tx: Transaction, meeting: Meeting) -> datetime:

@@ -108,7 +108,7 @@ def list_unopened_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
 
 
 def list_votes_held(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes for the note of a meeting: all that have opened, except those about the note itself."""
+    """The votes of a meeting that have opened, except the consensus calls about minutes."""
     opened = (v for v in tx.votes.of_meeting(meeting.id) if v.state not in UNOPENED_STATES and v.opened_at)
     return [vote for vote in opened if tx.minutes.find_by_call(vote.id) is None]
 

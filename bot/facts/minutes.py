@@ -61,12 +61,12 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
 
 
 def read_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
-    """The state of a note, by the result of its last consensus call."""
+    """The state of the minutes, by the result of their last consensus call."""
     return find_minutes_state(minutes, map(_find_final_result, list_minutes_calls(tx, minutes)))
 
 
 def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:
-    """The last consensus call about a note, followed by the motion made from it and its repetitions."""
+    """The last consensus call about the minutes, followed by the motion made from it and its repetitions."""
     calls: list[Vote] = []
     number = minutes.calls[-1] if minutes.calls else None
     while number is not None:

@@ -162,7 +162,7 @@ RECENT = timedelta(days=60)
 def renew_requests(
     tx: Transaction, kind: PromptKind, subject_id: int, readers: Collection[int] | None = None
 ) -> None:
-    """Has messages that still ask something say what has become of it; `readers` are all by default."""
+    """Edits the requests about a subject, so that they say what has become of it; by default for all."""
     messages = tx.messages.list_about(kind.names, subject_id, readers=readers)
     recent = (message for message in messages if message.prompts[0].deadline > tx.now - RECENT)
     tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now) for message in recent])

@@ -38,14 +38,8 @@ def load_question(stored: str) -> Question:
     if not stored:
         return Question()
     buttons, yes, no, text, form, vote = json.loads(stored)
-    return Question(
-        _load_buttons(buttons),
-        _load_buttons(yes),
-        _load_buttons(no),
-        _load_form(text),
-        _load_form(form),
-        vote,
-    )
+    answers = _load_buttons(yes), _load_buttons(no)
+    return Question(_load_buttons(buttons), *answers, _load_form(text), _load_form(form), vote)
 
 
 def _load_buttons(rows: list[Any]) -> tuple[Button, ...]:

@@ -23,7 +23,7 @@ def write_stamp(at: datetime) -> str:
 
 
 def list_readers(tx: Transaction, ids: Iterable[int], unit: str = "") -> Iterator[Recipient]:
-    """Those who belong to the community and have an account. The others hear of it when they are invited."""
+    """The members who are in the community and have an account. Others get the news with their invitation."""
     wanted = {*ids} - {member.id for member in tx.people.list_without_account()}
     tx.read_people(wanted)
     for member in map(tx.people.member, sorted(wanted)):
@@ -34,13 +34,14 @@ def list_readers(tx: Transaction, ids: Iterable[int], unit: str = "") -> Iterato
 def list_untold(
     tx: Transaction, kinds: Iterable[PromptKind], matter: Matter, since: datetime, ids: Iterable[int]
 ) -> Iterator[Recipient]:
-    told = {
+    """The readers who have got no message of these kinds `since` then, and have no briefing on its way."""
+    informed = {
         posted.prompt.member_id
         for posted in tx.deliveries.list_about([kind.name for kind in kinds], matter.subject_id)
         if (posted.sent_at or EVER) >= since
         or (posted.fate is PromptState.NEW and posted.prompt.kind in (NOW, AGAIN))
     }
-    return list_readers(tx, (member for member in ids if member not in told), write_stamp(matter.begins))
+    return list_readers(tx, (member for member in ids if member not in informed), write_stamp(matter.begins))
 
 
 def find_unmoved_meeting(tx: Transaction, prompt: Prompt) -> Meeting | None:
@@ -60,8 +61,7 @@ def explain_delegate(tx: Transaction, _: Prompt, member: Member, speech: Speech)
     return speech.text("You get this because you speak for {organisation}.", organisation=name)
 
 
-def show_to_community(tx: Transaction, *keys: str) -> None:
-    """Shows these messages in all conversations that follow the global meeting."""
+def show_to_community(tx: Transaction, key: str) -> None:
+    """Shows a message in all conversations that follow the global meeting."""
     for conversation in tx.conversations.followers(tx.groups.plenary.id):
-        for key in keys:
-            tx.slots.show(key, conversation.id)
+        tx.slots.show(key, conversation.id)

@@ -9,7 +9,7 @@ from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Matter, Prompt
-from bot.facts.briefing import AGAIN, NOW, SAME, find_briefing_time, find_round, list_manual_briefings
+from bot.facts.briefing import SAME, find_briefing_time, find_round, list_manual_briefings
 from bot.facts.meetings import list_all_delegates, list_attendees, list_coming_meetings, read_meeting
 from bot.facts.prompts import Planned, PromptKind, Recipient, is_switched_on, tell
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
@@ -89,7 +89,7 @@ BRIEFING = Planned(
     news=True,
 )
 BRIEFING_NOW = PromptKind(
-    NOW,
+    "briefing-now",
     linked=_render_briefing,
     topic=_name_briefing,
     why=explain_coming,
@@ -98,14 +98,14 @@ BRIEFING_NOW = PromptKind(
 )
 """For somebody who has just signed up, and is therefore awake."""
 BRIEFING_AGAIN = PromptKind(
-    AGAIN,
+    "briefing-again",
     linked=_render_briefing,
     topic=_name_briefing,
     why=explain_coming,
     calendar=list_meeting_events,
     by_mail=adapt_briefing,
 )
-"""The copy for the secretary who sends it."""
+"""The copy for the secretary who sends it. `bot.facts.briefing` repeats both names."""
 _BRIEFINGS = (BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN)
 
 
@@ -114,5 +114,5 @@ def send_late_briefing(tx: Transaction, meeting: Meeting, member: Member) -> Non
     is_sent = tx.now < meeting.starts_at and is_switched_on(tx, BRIEFING)
     latest = find_round(tx, meeting) if is_sent else None
     if latest and not _has_briefing(tx, meeting, member, latest.since, *_BRIEFINGS):
-        key = join_key("briefing-now", meeting.id, write_stamp(latest.at))
+        key = join_key(BRIEFING_NOW.name, meeting.id, write_stamp(latest.at))
         tell(tx, key, BRIEFING_NOW, meeting.id, [member.id], deadline=meeting.starts_at)

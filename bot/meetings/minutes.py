@@ -1,4 +1,4 @@
-"""Drafts and stores versions of a note, for commands, timers and the end of a consensus call."""
+"""Drafts and stores versions of the minutes, for commands, timers and the end of a consensus call."""
 
 from __future__ import annotations
 
@@ -23,17 +23,17 @@ from bot.votes.officers import list_certifiers
 
 
 def draft_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
-    """Drafts the note from what is recorded now. Corrections of the secretariat stay."""
+    """Drafts the minutes from what is recorded now. Corrections of the secretariat stay."""
     content = draft_content(tx, meeting, tx.minutes.get(meeting.id), map(speeches, tx.community.languages))
     return keep_version(tx, meeting.id, content, by)
 
 
 def keep_version(tx: Transaction, meeting_id: int, content: Content, by: int | None) -> Minutes:
     """Stores a version if it differs. During a consensus call, everybody on the roll gets a message."""
-    before, frozen = tx.minutes.get(meeting_id), content.to_json()
-    if before and before.latest.content == frozen:
+    before, text = tx.minutes.get(meeting_id), content.to_json()
+    if before and before.latest.content == text:
         return before
-    minutes = tx.minutes.add(meeting_id, frozen, by)
+    minutes = tx.minutes.add(meeting_id, text, by)
     tx.log.append(
         "note-drafted",
         Key.MINUTES.of(meeting_id),
@@ -59,7 +59,7 @@ def _circulate_again(tx: Transaction, minutes: Minutes, vote: Vote) -> None:
 
 
 def plan_minutes(tx: Transaction, meeting: Meeting) -> None:
-    """Plans when the note is drafted, unless somebody does it earlier. It can run again without harm."""
+    """Plans when the minutes are drafted, unless somebody does it earlier. It can run again without harm."""
     due = find_phases(tx, meeting)[Phase.RECORD]
     # Each time has its own key, because a timer that has fired cannot be set again.
     tx.timers.set(
@@ -71,23 +71,23 @@ def plan_minutes(tx: Transaction, meeting: Meeting) -> None:
 
 
 def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches: Speeches) -> None:
-    """Drafts a note, unless its deadline has moved since, and asks the secretariat to check it."""
+    """Drafts the minutes, unless their deadline has moved, and asks the secretariat to check them."""
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at is not None or find_phases(tx, meeting)[Phase.RECORD] != due_at:
         return
     if tx.minutes.get(meeting_id) is None:
         draft_minutes(tx, meeting, speeches, None)
-        ask_secretariat(tx, meeting_id, "drafted")
+        _ask_secretariat(tx, meeting_id, "drafted")
 
 
 def ask_next_step(tx: Transaction, vote: Vote) -> None:
-    """Asks the secretariat for the next step after a vote about a note has ended."""
+    """Asks the secretariat for the next step after a vote about the minutes has ended."""
     if minutes := find_minutes_of(tx, vote):
         tx.slots.touch(Key.MINUTES.of(minutes.meeting_id))
-        ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
+        _ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
 
 
-def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
+def _ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
     """Asks the secretariat for the next step, once for each occasion."""
     tell(
         tx,

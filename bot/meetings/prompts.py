@@ -1,4 +1,4 @@
-"""The messages to people about meetings, notes and actions."""
+"""The messages to people about meetings, minutes and actions."""
 
 from __future__ import annotations
 
@@ -54,23 +54,23 @@ MISSING = Planned(
 )
 
 
-def _owner(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+def _list_owner(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     action = tx.actions.get(matter.subject_id)
     if action and action.done_at is None and has_owner(tx, action):
         yield Recipient(tx.people.member(action.member_id))
 
 
-def _of_action(_: Transaction, __: Prompt, speech: Speech) -> str:
+def _name_action(_: Transaction, __: Prompt, speech: Speech) -> str:
     return speech.words("An action of yours")
 
 
-ACTION_GIVEN = PromptKind("action-given", render_due_action, topic=_of_action)
+ACTION_GIVEN = PromptKind("action-given", render_due_action, topic=_name_action)
 ACTION_DUE = Planned(
     "action-due",
     render_due_action,
-    topic=_of_action,
+    topic=_name_action,
     matters=lambda tx: (Matter(a.id, EVER, a.due_at) for a in tx.actions.list_open() if a.due_at > tx.now),
-    asked=_owner,
+    asked=_list_owner,
     whom="owner",
     why=lambda _, prompt, __, speech: speech.text(
         "Action {number} is yours and was not done.", number=prompt.subject_id

@@ -33,10 +33,8 @@ def tell_of_session(ctx: Context, before: Meeting, was: Session) -> None:
     session = ctx.tx.sessions.get(was.id) or was
     starts = before.starts_at, read_meeting(ctx.tx, before.id).starts_at
     if session.dropped_at or starts != (was.starts_at, session.starts_at):
-        key, deadline = (
-            join_key(SESSION_CHANGED.name, was.id, session.revision),
-            min(was.starts_at, session.starts_at),
-        )
+        key = join_key(SESSION_CHANGED.name, was.id, session.revision)
+        deadline = min(was.starts_at, session.starts_at)
         readers = list_attendees(ctx.tx, before).keys() - {ctx.member.id}
         tell(ctx.tx, key, SESSION_CHANGED, was.id, readers, was.starts_at.isoformat(), deadline)
 
@@ -55,12 +53,12 @@ def move_meeting(ctx: Context, meeting_id: int, starts_at: datetime) -> Meeting:
 
 def follow_sessions(ctx: Context, before: Meeting) -> Meeting:
     """Updates everything that depends on a meeting whose sessions have changed. Returns the new meeting."""
-    now = read_meeting(ctx.tx, before.id)
-    if now.starts_at == before.starts_at:
-        plan_meeting(ctx.tx, now)
-        return now
+    meeting = read_meeting(ctx.tx, before.id)
+    if meeting.starts_at == before.starts_at:
+        plan_meeting(ctx.tx, meeting)
+        return meeting
     return _move_dependants(
-        ctx, ctx.tx.meetings.add_move(now.id, before.starts_at, now.starts_at, ctx.member.id)
+        ctx, ctx.tx.meetings.add_move(meeting.id, before.starts_at, meeting.starts_at, ctx.member.id)
     )
 
 

@@ -33,7 +33,7 @@ def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None
     return Arrival(Stage.WAITS if at > tx.now else Stage.UNDER_WAY, at)
 
 
-def find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
+def _find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
     """How far the latest reminder of each member has come, among those of the last day."""
     newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
     for case in list_cases(tx):
@@ -54,8 +54,8 @@ _INVITED: Mapping[str, Stage] = {
 
 def count_recent_sendings(tx: Transaction) -> tuple[SendingProgress, SendingProgress]:
     invited = tx.deliveries.latest_by_member(MAIL_INVITATION.name).values()
-    stages = (
-        {**_INVITED, PromptState.NEW: Stage.UNREACHED} if BY_MAIL in tx.senders.list_broken() else _INVITED
-    )
+    stages = dict(_INVITED)
+    if BY_MAIL in tx.senders.list_broken():
+        stages[PromptState.NEW] = Stage.UNREACHED
     fresh = [Arrival(stages[fate], at) for at, fate in invited if fate in stages and at > tx.now - DAY]
-    return count_arrivals(find_recent_arrivals(tx).values()), count_arrivals(fresh)
+    return count_arrivals(_find_recent_arrivals(tx).values()), count_arrivals(fresh)

@@ -48,27 +48,27 @@ def _forecast_case(tx: Transaction, case: Case, until: datetime) -> Iterator[For
     """The reminders of one case, assuming that nobody acts."""
     history, rule, matter = find_history(tx, case), case.rule, case.matter
     unanswered = {member: list(sent) for member, sent in history.items()}
-    for asked, its_dues in schedule_readers(tx, case, history):
-        sent = unanswered.setdefault(asked.member.id, [])
-        sent += [due.at for due in its_dues if tx.now < due.at <= until]
-    for asked, its_dues in schedule_readers(tx, case, unanswered):
-        for due in _list_left(tx, case, its_dues, history, asked):
-            snoozed = None if due.occasion.is_opening else asked.member.snoozed_until
-            at = find_send_time(asked.member, snoozed, matter.deadline, max(due.at, tx.now))
+    for recipient, dues in schedule_readers(tx, case, history):
+        sent = unanswered.setdefault(recipient.member.id, [])
+        sent += [due.at for due in dues if tx.now < due.at <= until]
+    for recipient, dues in schedule_readers(tx, case, unanswered):
+        for due in _list_left(tx, case, dues, history, recipient):
+            snoozed = None if due.occasion.is_opening else recipient.member.snoozed_until
+            at = find_send_time(recipient.member, snoozed, matter.deadline, max(due.at, tx.now))
             if at <= until:
                 yield ForecastPrompt(
-                    at, asked.member, rule.slug, due.occasion.name, rule.about,
-                    matter.subject_id, matter.deadline, asked.unit,
+                    at, recipient.member, rule.slug, due.occasion.name, rule.about,
+                    matter.subject_id, matter.deadline, recipient.unit,
                 )  # fmt: skip
 
 
 def _list_left(
-    tx: Transaction, case: Case, its_dues: tuple[rules.Due, ...], history: History, asked: Recipient
+    tx: Transaction, case: Case, dues: tuple[rules.Due, ...], history: History, recipient: Recipient
 ) -> list[rules.Due]:
     """The latest past occasion and the coming ones, unless something was sent for them."""
-    come, sent = sum(due.at <= tx.now for due in its_dues), history.get(asked.member.id, ())
+    past, sent = sum(due.at <= tx.now for due in dues), history.get(recipient.member.id, ())
     return [
         due
-        for due in its_dues[max(come - 1, 0) :]
-        if not any(at >= due.at - TOGETHER or can_come_at(case, asked, due, at) for at in sent)
+        for due in dues[max(past - 1, 0) :]
+        if not any(at >= due.at - TOGETHER or can_come_at(case, recipient, due, at) for at in sent)
     ]

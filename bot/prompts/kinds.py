@@ -79,9 +79,9 @@ def adapt_for_mail(tx: Transaction, prompt: Prompt, member: Member, card: Card, 
 
 def join_cards(cards: Sequence[tuple[Prompt, Card]], speech: Speech, answered: Sequence[Card] = ()) -> Card:
     """One message for several prompts. If two ask the same, only the later one is shown."""
-    asked = {_identify_question(prompt): card for prompt, card in cards if prompt.kind in ASKING}
-    told = dict.fromkeys([*(card for prompt, card in cards if prompt.kind not in ASKING), *answered])
-    return gather_cards(tuple(dict.fromkeys(asked.values())), tuple(told), speech)
+    questions = {_identify_question(prompt): card for prompt, card in cards if prompt.kind in ASKING}
+    notices = dict.fromkeys([*(card for prompt, card in cards if prompt.kind not in ASKING), *answered])
+    return gather_cards(tuple(dict.fromkeys(questions.values())), tuple(notices), speech)
 
 
 def _identify_question(prompt: Prompt) -> tuple[str, int, str, datetime]:
@@ -126,8 +126,10 @@ def list_duties(
     tx: Transaction, member: Member, speech: Speech, url: str, besides: Collection[str] = ()
 ) -> list[tuple[datetime, Card]]:
     """The open questions to a member with their deadlines, the first deadline first, without some kinds."""
-    every = render_part(lambda: [*_list_prompts(tx, member)], [])
-    latest = {(prompt.kind, prompt.subject_id): prompt for prompt in every if prompt.kind not in besides}
+    all_prompts = render_part(lambda: [*_list_prompts(tx, member)], [])
+    latest = {
+        (prompt.kind, prompt.subject_id): prompt for prompt in all_prompts if prompt.kind not in besides
+    }
     prompts = sorted(latest.values(), key=lambda prompt: prompt.deadline)
     cards = (render_part(partial(render_prompt, tx, duty, member, speech, url), None) for duty in prompts)
     return [(prompt.deadline, card) for prompt, card in zip(prompts, cards, strict=True) if card]
@@ -166,8 +168,11 @@ def _list_sent(tx: Transaction, member: Member) -> Iterator[Prompt]:
     """Questions from the latest messages, and from messages that wait for the member's hours."""
     sent = tx.messages
     waiting = [posted.prompt for posted in tx.deliveries.list_waiting_for(member.id)]
-    every = (*sent.list_sent_to(member.id, LOOKED_AT), *sent.list_sent_to(member.id, LOOKED_AT, QUESTIONS))
-    for prompt in (*(prompt for prompt, _ in reversed(every)), *waiting):
+    all_prompts = (
+        *sent.list_sent_to(member.id, LOOKED_AT),
+        *sent.list_sent_to(member.id, LOOKED_AT, QUESTIONS),
+    )
+    for prompt in (*(prompt for prompt, _ in reversed(all_prompts)), *waiting):
         if prompt.kind in QUESTIONS or prompt.unit == ASKED:
             yield prompt
 

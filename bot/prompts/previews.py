@@ -44,7 +44,7 @@ def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[Message]:
     for prompt in prompts:
         if prompt.member_id not in (None, ctx.member.id):
             about.setdefault((prompt.kind, prompt.subject_id), []).append(prompt)
-    previews = ((alike, _card(ctx, alike[0])) for alike in about.values())
+    previews = ((alike, _render_card(ctx, alike[0])) for alike in about.values())
     return [
         Message(card, tuple(dict.fromkeys(p.member_id for p in alike if p.member_id is not None)))
         for alike, card in previews
@@ -52,14 +52,10 @@ def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[Message]:
     ]
 
 
-def _card(ctx: Context, prompt: Prompt) -> Card | None:
+def _render_card(ctx: Context, prompt: Prompt) -> Card | None:
     return kinds.render_prompt(
         ctx.tx, prompt, ctx.tx.people.member(expect(prompt.member_id)), ctx.speech, ctx.url
     )
-
-
-def count_readers(told: Iterable[Message]) -> int:
-    return len({reader for message in told for reader in message.readers})
 
 
 def ask_before_telling(ctx: Context) -> Reply | None:
@@ -70,8 +66,9 @@ def ask_before_telling(ctx: Context) -> Reply | None:
     args = ctx.request.args
     if not (args.pressed or ASK in args.fields or (ctx.final and not args.fields)):
         return None
-    told = preview_messages(ctx, ctx.tx.deliveries.planned)
-    if (count := count_readers(told)) < SEVERAL and not ctx.loses:
+    messages = preview_messages(ctx, ctx.tx.deliveries.planned)
+    count = len({reader for message in messages for reader in message.readers})
+    if count < SEVERAL and not ctx.loses:
         return None
     title, submit = name_form(ctx.command, ctx.speech), ctx.speech.words("I am sure")
     if count:
@@ -79,9 +76,9 @@ def ask_before_telling(ctx: Context) -> Reply | None:
         submit = ctx.speech.words("Yes, tell them")
     fields = {name: value for name, value in {**args.fields, **ctx.said}.items() if name != ASK}
     long = [param for param in ctx.command.params if len(fields.get(param.name, "")) > LONGEST_CARRIED]
-    shown = (Paragraph(p.name, ctx.speech.words(p.label), fields.pop(p.name)) for p in long)
-    intro = (*([ctx.loses] if ctx.loses else ()), *describe_messages(ctx, told, named=True))
-    return build_question(ctx, title, submit, fields, intro, *shown)
+    long_fields = (Paragraph(p.name, ctx.speech.words(p.label), fields.pop(p.name)) for p in long)
+    intro = (*([ctx.loses] if ctx.loses else ()), *describe_messages(ctx, messages, named=True))
+    return build_question(ctx, title, submit, fields, intro, *long_fields)
 
 
 def offer_sending(
@@ -89,14 +86,14 @@ def offer_sending(
     title: str,
     submit: str,
     args: Mapping[str, str],
-    told: Sequence[Message],
+    messages: Sequence[Message],
     ways: Mapping[int, str],
     notes: Iterable[Element] = (),
 ) -> Reply:
     """Asks whether to send messages, and to whom. `ways` says how each person gets theirs."""
     ticks = _build_ticks(ctx, ways) if 0 < len(ways) <= MOST_TICKS else ()
     return build_question(
-        ctx, title, submit, args, (*notes, *describe_messages(ctx, told, named=not ticks)), *ticks
+        ctx, title, submit, args, (*notes, *describe_messages(ctx, messages, named=not ticks)), *ticks
     )
 
 
@@ -106,8 +103,7 @@ def build_question(
     """Asks whether to send messages, with a form whose `args` send them."""
     note = ctx.muted("Nothing is sent yet.")
     sure = (*args.items(), (SURE, "yes"))
-    form = Form(title, ctx.command.name, inputs, submit, ctx.language, sure, (note, *intro))
-    return Reply(form)
+    return Reply(Form(title, ctx.command.name, inputs, submit, ctx.language, sure, (note, *intro)))
 
 
 def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
@@ -127,21 +123,21 @@ def list_chosen(ctx: Context, readers: Collection[int]) -> list[int]:
     return left
 
 
-def describe_messages(ctx: Context, told: Sequence[Message], *, named: bool = False) -> Iterator[Element]:
+def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool = False) -> Iterator[Element]:
     """The messages, with the names of their readers if these are not shown elsewhere."""
-    for message in told[:MOST_SHOWN]:
+    for message in messages[:MOST_SHOWN]:
         if named:
             yield ctx.speech.text("{names} read:", names=_join_readers(ctx, message.readers))
-        yield from _excerpt(ctx, message.card)
-    if rest := told[MOST_SHOWN:]:
+        yield from _render_excerpt(ctx, message.card)
+    if rest := messages[MOST_SHOWN:]:
         also = tuple((message.card.title, _join_readers(ctx, message.readers)) for message in rest)
         yield ctx.speech.fields(also)
-    languages = {ctx.speeches(ctx.tx.people.member(r).language).language for m in told for r in m.readers}
+    languages = {ctx.speeches(ctx.tx.people.member(r).language).language for m in messages for r in m.readers}
     if languages - {ctx.language}:
         yield ctx.muted("Everybody reads it in their own language.")
 
 
-def _excerpt(ctx: Context, card: Card) -> Iterator[Element]:
+def _render_excerpt(ctx: Context, card: Card) -> Iterator[Element]:
     """A message without its buttons, because pressing them here would be an answer of one's own."""
     yield ctx.speech.paragraph(Strong(card.title))
     yield from [part for part in card.body if isinstance(part, Text)][:2]
@@ -155,9 +151,9 @@ def _join_readers(ctx: Context, readers: Sequence[int]) -> str:
     return ctx.speech.join_some(names, len(readers))
 
 
-def describe_way(ctx: Context, member: Member, come: Arrival) -> str:
+def describe_way(ctx: Context, member: Member, arrival: Arrival) -> str:
     """How and when somebody gets a message: “Slack · English · now”."""
-    when = ctx.speech.words("in their daytime") if come.stage is Stage.WAITS else ctx.speech.words("now")
+    when = ctx.speech.words("in their daytime") if arrival.stage is Stage.WAITS else ctx.speech.words("now")
     return " · ".join((_name_place(ctx, member), name_language(ctx, member), when))
 
 

@@ -36,7 +36,7 @@ def _list_weeks(tx: Transaction) -> Iterator[Matter]:
             )
 
 
-def _collect(tx: Transaction, group_id: int, deadline: datetime) -> Week:
+def _collect_week(tx: Transaction, group_id: int, deadline: datetime) -> Week:
     return collect_week(tx, group_id, _add_weeks(tx, deadline, -2), _add_weeks(tx, deadline, -1))
 
 
@@ -44,20 +44,20 @@ def _list_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recip
     people = {m.member_id for m in tx.memberships.of_group(matter.subject_id) if m.since < matter.begins}
     if not people:
         return
-    week = _collect(tx, matter.subject_id, matter.deadline)
+    week = _collect_week(tx, matter.subject_id, matter.deadline)
     if week.updates or week.closed or week.joined:
         leads = people & list_lead_ids(tx, matter.subject_id)
         yield from list_available(tx, leads | list_without_channel(tx, matter.subject_id, people))
 
 
-def _render(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
-    week, leads = _collect(tx, prompt.subject_id, prompt.deadline), list_lead_ids(tx, prompt.subject_id)
+def _render_news(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    week, leads = _collect_week(tx, prompt.subject_id, prompt.deadline), list_lead_ids(tx, prompt.subject_id)
     return render_week(tx, week, member, speech, is_lead=member.id in leads)
 
 
 WEEKLY_NEWS = Planned(
     "news",
-    _render,
+    _render_news,
     topic=lambda tx, prompt, speech: speech.words(
         "{group} this week", group=tx.groups.get(prompt.subject_id)
     ),

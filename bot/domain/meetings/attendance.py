@@ -42,11 +42,10 @@ def list_coming(registrations: Iterable[Registration]) -> tuple[int, ...]:
 
 
 def group_by_session(marks: Iterable[Mark]) -> Mapping[tuple[int, int], Presence]:
-    """The presence of each organisation at each session, by (session, organisation). `marks` are in their
-    order.
+    """The presence of each organisation at each session, by (session, organisation).
 
-    A roll-call replaces everything before it. If one of several people is in the room, their organisation is
-    in the room.
+    `marks` are in their order, and a roll-call replaces everything before it. If one of several people is in
+    the room, their organisation is in the room.
     """
     by_session: dict[tuple[int, int], dict[int | None, Presence]] = {}
     for mark in marks:

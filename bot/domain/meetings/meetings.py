@@ -90,20 +90,18 @@ class Phase(StrEnum):
 def schedule_phases(
     plan: PhasePlan, meeting: Meeting, given: Mapping[Phase, datetime]
 ) -> Mapping[Phase, datetime]:
-    """When each phase is; `said` takes precedence. All but the voting window keep the hour of the meeting."""
+    """When each phase is, unless it is `given`. All but the voting window keep the hour of the meeting."""
     counted = {
-        Phase.PAPERS: _by_clock(meeting.starts_at, -plan.papers, meeting.zone),
-        Phase.FREEZE: _by_clock(meeting.starts_at, -plan.freeze, meeting.zone),
+        Phase.PAPERS: _add_by_clock(meeting.starts_at, -plan.papers, meeting.zone),
+        Phase.FREEZE: _add_by_clock(meeting.starts_at, -plan.freeze, meeting.zone),
         Phase.VOTING: meeting.starts_at + plan.voting,
-        Phase.RECORD: _by_clock(meeting.ends_at, plan.record, meeting.zone),
+        Phase.RECORD: _add_by_clock(meeting.ends_at, plan.record, meeting.zone),
     }
     return {phase: given.get(phase, at) for phase, at in counted.items()}
 
 
 def can_be_at(phase: Phase, at: datetime, meeting: Meeting) -> bool:
-    """Whether a phase may be at this time: two phases are before the meeting, the others after its start or
-    end.
-    """
+    """Whether a phase may be at this time."""
     match phase:
         case Phase.PAPERS | Phase.FREEZE:
             return at <= meeting.starts_at
@@ -113,5 +111,5 @@ def can_be_at(phase: Phase, at: datetime, meeting: Meeting) -> bool:
             return at > meeting.ends_at
 
 
-def _by_clock(at: datetime, later: timedelta, zone: str) -> datetime:
+def _add_by_clock(at: datetime, later: timedelta, zone: str) -> datetime:
     return at_wall(wall(at, zone) + later, zone)

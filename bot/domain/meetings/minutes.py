@@ -1,4 +1,4 @@
-"""The minutes of a meeting, called a note in the code: versions, state, number and hash (RULES §3)."""
+"""The minutes of a meeting: versions, state, number and hash (RULES §3)."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from enum import StrEnum
 
 
 class Part(StrEnum):
-    """The parts of a note, in the order of early versions."""
+    """The parts of the minutes, in the order of early versions."""
 
     MEETING = "meeting"
     ATTENDANCE = "attendance"
@@ -23,7 +23,7 @@ class Part(StrEnum):
 
 
 class Edition(StrEnum):
-    """Who reads a note. Only members see the names of people."""
+    """Who reads the minutes. Only members see the names of people."""
 
     MEMBERS = "members"
     PUBLIC = "public"
@@ -58,7 +58,7 @@ def can_take(step: MinutesStep, state: MinutesState) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Version:
-    """One version of a note. `content` is canonical JSON with text, and member ids instead of names."""
+    """One version of the minutes. `content` is canonical JSON with text, and member ids instead of names."""
 
     number: int
     content: str
@@ -86,7 +86,7 @@ class Version:
 
 @dataclass(frozen=True, slots=True)
 class Number:
-    """The number of a published note. Each year of meetings has its own series."""
+    """The number of published minutes. Each year of meetings has its own series."""
 
     year: int
     place: int
@@ -98,7 +98,7 @@ class Number:
 
 @dataclass(frozen=True, slots=True)
 class Minutes:
-    """The note of a meeting, with its versions and consensus calls, oldest first."""
+    """The minutes of a meeting, with their versions and consensus calls, oldest first."""
 
     meeting_id: int
     versions: tuple[Version, ...]

@@ -1,4 +1,4 @@
-"""Search in decisions, votes and outputs, ignoring case and accents."""
+"""Search in decisions, votes, outputs, updates and calls, ignoring case and accents."""
 
 from __future__ import annotations
 
@@ -83,14 +83,14 @@ def parse_terms(text: str, small: Collection[str] = ()) -> tuple[Term, ...]:
     are ignored if there are others. Text without any words finds nothing.
     """
     terms = tuple(_split_terms(text))
-    telling = tuple(t for t in terms if not t.begins or t.words[0] not in small)
-    return (telling or terms)[:MOST_TERMS] or ((Term(()),) if text.strip() else ())
+    important = tuple(t for t in terms if not t.begins or t.words[0] not in small)
+    return (important or terms)[:MOST_TERMS] or ((Term(()),) if text.strip() else ())
 
 
-def matches_name(asked: Collection[Term], names: Iterable[str]) -> bool:
+def matches_name(terms: Collection[Term], names: Iterable[str]) -> bool:
     """Whether all the terms match one of the names."""
-    return bool(asked) and any(
-        all(any(term.matches(word) for word in split_for_index(name)) for term in asked) for name in names
+    return bool(terms) and any(
+        all(any(term.matches(word) for word in split_for_index(name)) for term in terms) for name in names
     )
 
 
@@ -102,13 +102,13 @@ def _split_terms(text: str) -> Iterator[Term]:
             yield Term((word,))
 
 
-def cut_excerpt(text: str, asked: Collection[Term] = (), longest: int = EXCERPT) -> list[tuple[str, bool]]:
+def cut_excerpt(text: str, terms: Collection[Term] = (), longest: int = EXCERPT) -> list[tuple[str, bool]]:
     """A part of a text around the first match, in pieces: each with whether it matches."""
     line = " ".join(text.split())
     hits = [
         w.span()
         for w in _WORD.finditer(line)
-        if any(t.matches(p) for p in split_for_index(w[0]) for t in asked)
+        if any(t.matches(p) for p in split_for_index(w[0]) for t in terms)
     ]
     start, end = _choose_window(line, hits[0] if hits else (0, 0), longest)
     pieces, at = [("… ", False)] if start else [], start

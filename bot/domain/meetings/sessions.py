@@ -129,12 +129,9 @@ def move_sitting(sitting: Sitting, zone: str, was: datetime, becomes: datetime) 
 
 def find_nights(starts_at: datetime, ends_at: datetime, zone: str) -> tuple[Span, ...]:
     """The parts of a period that are at night (before 07:00 or after 22:00) in an IANA zone."""
-    nights: list[Span] = []
-    for begins, ends in _iterate_nights(starts_at, ends_at, zone):
-        begun, over = max(begins, starts_at), min(ends, ends_at)
-        if begun < over:
-            nights.append((begun, over))
-    return tuple(nights)
+    nights = _iterate_nights(starts_at, ends_at, zone)
+    overlaps = ((max(evening, starts_at), min(morning, ends_at)) for evening, morning in nights)
+    return tuple((begins, ends) for begins, ends in overlaps if begins < ends)
 
 
 def _iterate_nights(starts_at: datetime, ends_at: datetime, zone: str) -> Iterator[Span]:

@@ -96,7 +96,7 @@ def build_key(rule: PromptRule, occasion: Occasion, matter: Matter) -> str:
 
 
 def schedule_reader(
-    among: Sequence[Occasion],
+    occasions: Sequence[Occasion],
     matter: Matter,
     zone: str,
     hours: Hours | None,
@@ -110,17 +110,17 @@ def schedule_reader(
     moved = sorted(
         (
             (occasion, _find_decent(occasion.at, matter, zone, hours) if hours else occasion.at)
-            for occasion in among
+            for occasion in occasions
         ),
         key=lambda pair: (pair[1], pair[0].at),
     )
-    kept: list[Due] = []
+    dues: list[Due] = []
     for place, (occasion, at) in enumerate(moved):
         last = place == len(moved) - 1
-        if at < since or (kept and at - kept[-1].at < (timedelta(minutes=1) if last else apart)):
+        if at < since or (dues and at - dues[-1].at < (timedelta(minutes=1) if last else apart)):
             continue
-        kept.append(Due(occasion, at, last))
-    return tuple(kept)
+        dues.append(Due(occasion, at, last))
+    return tuple(dues)
 
 
 @lru_cache(maxsize=10_000)

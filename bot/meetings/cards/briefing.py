@@ -34,6 +34,8 @@ from bot.votes.cards.questions import name_question, name_vote, say_question
 from bot.votes.cards.results import say_outcome
 
 WORDS_A_MINUTE = 200
+MOST_NAMED = 3
+"""Votes and groups that a summary names."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -242,10 +244,6 @@ def _render_topics(heading: str, topics: Sequence[Topic], speech: Speech) -> Ite
         if topic.request:
             yield speech.paragraph(Strong(speech.words("Asks the meeting for:")), " ", topic.request)
         yield from topic.notes
-
-
-MOST_NAMED = 3
-"""Votes and groups that a summary names."""
 
 
 def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Text]:

@@ -1,4 +1,4 @@
-"""The briefing in a message: its summary, the reader's own part, and the groups' reports."""
+"""The briefing as a message or mail: its summary, the reader's own part, and the groups' reports."""
 
 from __future__ import annotations
 
@@ -29,11 +29,7 @@ MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 """What fits into one message on every platform: groups, updates of each, and characters of all texts."""
 
 
-def link_briefing(meeting: Meeting, speech: Speech, url: str) -> Text:
-    return speech.paragraph(Link(speech.words("Read the briefing"), f"{url}/meetings/{meeting.id}/briefing"))
-
-
-def render_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
+def _render_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
     """The briefing in a few lines. It always fits, because the texts are on the page."""
     if words := tx.backgrounds.get(About.MEETING, meeting.id).text:
         yield speech.prose(words).cut(lines=3, characters=300)
@@ -64,16 +60,16 @@ def render_digest(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -
         shared.setdefault(tx.groups.get(report.group_id), []).append(report)
     news, without = list_news_for(tx, meeting), list_groups_without_report(tx, meeting)
     shared |= {group: list(news[group.id]) for group in without if group.id in news and group not in shared}
-    shown = list(shared)[:MOST_GROUPS]
-    most = MOST_UPDATES if len(shown) <= MOST_GROUPS // 2 else 1
-    room = ROOM // max(sum(len(shared[group][-most:]) for group in shown), 1)
+    groups = list(shared)[:MOST_GROUPS]
+    most = MOST_UPDATES if len(groups) <= MOST_GROUPS // 2 else 1
+    room = ROOM // max(sum(len(shared[group][-most:]) for group in groups), 1)
     body: list[Element] = [
-        link_briefing(meeting, speech, url),
-        *endorsements.render_endorsed_mandates(tx, shown, speech, url),
+        speech.paragraph(Link(speech.words("Read the briefing"), f"{url}/meetings/{meeting.id}/briefing")),
+        *endorsements.render_endorsed_mandates(tx, groups, speech, url),
     ]
-    for group in shown:
+    for group in groups:
         body += _render_group(tx, group, shared[group], speech, most, room)
-    if more := [group.name_in(speech.language) for group in shared if group not in shown]:
+    if more := [group.name_in(speech.language) for group in shared if group not in groups]:
         body.append(speech.text("Also in the briefing: {groups}", groups=_join_groups(more, speech)))
     if silent := [group.name_in(speech.language) for group in without if group not in shared]:
         body.append(speech.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, speech)))
@@ -107,7 +103,7 @@ def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str)
     day = speech.weekday(wall(meeting.starts_at, meeting.zone).date())
     return speech.card(
         speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day),
-        *render_summary(tx, meeting, speech),
+        *_render_summary(tx, meeting, speech),
         build_briefing_button(meeting, speech, Style.PRIMARY),
         build_calendar_button(meeting, speech, url),
     )
@@ -124,7 +120,7 @@ def adapt_briefing(tx: Transaction, prompt: Prompt, member: Member, card: Card, 
     part = describe_own_part(tx, meeting, member, how, speech).spans if how else ()
     body: list[Element] = [
         speech.paragraph(*join_sentences((Moment(meeting.starts_at), "."), part)),
-        *render_summary(tx, meeting, speech),
+        *_render_summary(tx, meeting, speech),
     ]
     for report in [report for report in list_reports(tx, meeting) if report.text][:MOST_GROUPS]:
         group = Strong(tx.groups.get(report.group_id).name_in(speech.language))

@@ -56,38 +56,26 @@ def _list_recent(tx: Transaction) -> Iterator[Meeting]:
 def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, link: bool) -> list[Event]:
     """An event for each session, with the link for taking part if `link` is set."""
     numbers = {session.id: number for number, session in number_sessions(tx, meeting)}
-    return [
-        _build_event(tx, meeting, session, numbers.get(session.id), speech, url, link=link)
-        for session in tx.sessions.of_meeting(meeting.id, dropped=True)
-    ]
-
-
-def _build_event(
-    tx: Transaction,
-    meeting: Meeting,
-    session: Session,
-    number: int | None,
-    speech: Speech,
-    url: str,
-    *,
-    link: bool,
-) -> Event:
-    title = speech.title(meeting)
-    name = sessions.name_session(session, number, speech) if number else session.sitting.title
-    there = [site.name for site in tx.sites.of_meeting(meeting.id) if session.takes_place_at(site)]
+    title, sites = speech.title(meeting), tx.sites.of_meeting(meeting.id)
     online = meeting.link if link else ""
-    return Event(
-        session.uid,
-        session.revision,
-        session.changed_at,
-        f"{title}: {name}" if name else title,
-        session.starts_at,
-        session.ends_at,
-        ", ".join(there) or online,
-        speech.words("Join online: {link}", link=online) if online else "",
-        f"{url}/meetings/{meeting.id}",
-        session.dropped_at is not None,
-    )
+
+    def build_event(session: Session) -> Event:
+        number = numbers.get(session.id)
+        name = sessions.name_session(session, number, speech) if number else session.sitting.title
+        return Event(
+            session.uid,
+            session.revision,
+            session.changed_at,
+            f"{title}: {name}" if name else title,
+            session.starts_at,
+            session.ends_at,
+            ", ".join(site.name for site in sites if session.takes_place_at(site)) or online,
+            speech.words("Join online: {link}", link=online) if online else "",
+            f"{url}/meetings/{meeting.id}",
+            session.dropped_at is not None,
+        )
+
+    return [build_event(session) for session in tx.sessions.of_meeting(meeting.id, dropped=True)]
 
 
 def _list_votes(tx: Transaction, member: Member, speech: Speech, url: str) -> Iterator[Event]:

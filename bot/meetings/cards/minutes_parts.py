@@ -13,14 +13,14 @@ from bot.domain.groups.updates import Update
 from bot.domain.meetings import attendance
 from bot.domain.meetings.agenda import Item, Source, SourceKind
 from bot.domain.meetings.attendance import Presence
-from bot.domain.meetings.decisions import Entry, EntryKind
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Part
-from bot.domain.people.organisations import Organisation
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards import elections
 from bot.facts import elections as election_facts
 from bot.facts.agenda import list_agenda_items
+from bot.facts.decisions import list_decisions, list_discussion
 from bot.facts.elections import name_seat
 from bot.facts.hall import find_minuted_presences
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
@@ -33,8 +33,29 @@ from bot.views import Card, Element, Person, Strong, Style, Table, Text
 from bot.votes.cards import endorsements, questions, result_sheet, votes
 from bot.votes.cards.questions import name_vote
 
+TITLES = {
+    Part.MEETING: marked("The meeting"),
+    Part.ATTENDANCE: marked("Attendance"),
+    Part.AGENDA: marked("Agenda and discussion"),
+    Part.UPDATES: marked("More from the groups"),
+    Part.DECISIONS: marked("Decisions of the room"),
+    Part.VOTES: marked("Votes"),
+    Part.ELECTIONS: marked("Elections"),
+    Part.ACTIONS: marked("Actions"),
+}
+ORDER = (
+    Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,
+    Part.MEETING,
+)  # fmt: skip
+"""The order of the parts, below what was decided."""
 
-def render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+
+def render_minutes_part(tx: Transaction, meeting: Meeting, which: Part, speech: Speech) -> Card:
+    """A part of the minutes from current data; it may be empty. People are stored by id."""
+    return speech.card(speech.words(TITLES[which]), *_PARTS[which](tx, meeting, speech))
+
+
+def _render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     """The votes of a meeting that are no elections, as on their result sheets."""
     return [
         element
@@ -60,29 +81,29 @@ def _flatten_heading(element: Element) -> Element:
     return Text(tuple(Strong(s) if isinstance(s, str) else s for s in element.spans), element.language)
 
 
-def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    held = [(vote, tx.elections.of_vote(vote.id)) for vote in list_minuted_votes(tx, meeting)]
+def _render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    votes_held = [(vote, tx.elections.of_vote(vote.id)) for vote in list_minuted_votes(tx, meeting)]
     body: list[Element] = []
     for election in list_minuted_elections(tx, meeting):
         body.append(speech.paragraph(elections.name_election(tx, election, speech), style=Style.SUBHEADING))
         body.append(_render_seats(tx, election, speech))
-        counted = (vote for vote, of in held if of and of.id == election.id)
-        shown = [element for vote in counted for element in _render_vote(tx, vote, speech)]
-        body += mark_persons(shown, _list_labels(tx, election, speech))
+        counted = (vote for vote, of in votes_held if of and of.id == election.id)
+        sheets = [element for vote in counted for element in _render_vote(tx, vote, speech)]
+        body += mark_persons(sheets, _list_labels(tx, election, speech))
     return body
 
 
 def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
-    taken = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
+    holders = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
     rows: list[tuple[Cell, ...]] = []
     for slug in election.seats:
-        holder = taken.get(slug)
-        who = (
+        holder = holders.get(slug)
+        person = (
             keep_person(tx, holder.member_id, holder.organisation_id, speech)
             if holder
             else speech.words("not filled")
         )
-        rows.append((name_seat(tx, slug, speech), who))
+        rows.append((name_seat(tx, slug, speech), person))
     return speech.table((speech.words("Seat"), speech.words("Elected")), rows)
 
 
@@ -99,44 +120,21 @@ def _list_labels(tx: Transaction, election: Election, speech: Speech) -> dict[st
     return labels
 
 
-TITLES = {
-    Part.MEETING: marked("The meeting"),
-    Part.ATTENDANCE: marked("Attendance"),
-    Part.AGENDA: marked("Agenda and discussion"),
-    Part.UPDATES: marked("More from the groups"),
-    Part.DECISIONS: marked("Decisions of the room"),
-    Part.VOTES: marked("Votes"),
-    Part.ELECTIONS: marked("Elections"),
-    Part.ACTIONS: marked("Actions"),
-}
-
-
-def render_minutes_part(tx: Transaction, meeting: Meeting, which: Part, speech: Speech) -> Card:
-    """A part of the minutes from current data; it may be empty. People are stored by id."""
-    return speech.card(speech.words(TITLES[which]), *_PARTS[which](tx, meeting, speech))
-
-
 def _render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     sites = ", ".join(f"{site.name} ({site.zone})" for site in tx.sites.of_meeting(meeting.id))
-    pairs: list[tuple[str, Cell]] = [
-        (speech.words("Begins"), meeting.starts_at),
-        (speech.words("Ends"), meeting.ends_at),
-        *(((speech.words("Sites"), sites),) if sites else ()),
-    ]
+    begins, ends = speech.words("Begins"), speech.words("Ends")
+    pairs: list[tuple[str, Cell]] = [(begins, meeting.starts_at), (ends, meeting.ends_at)]
+    if sites:
+        pairs.append((speech.words("Sites"), sites))
     facts = speech.fields(pairs)
     sessions = tx.sessions.of_meeting(meeting.id)
     if len(sessions) < 2:
         return [facts]
     rows = tuple(
-        (
-            session.sitting.title or str(number),
-            session.starts_at,
-            session.ends_at,
-        )
+        (session.sitting.title or str(number), session.starts_at, session.ends_at)
         for number, session in enumerate(sessions, 1)
     )
-    header = (speech.words("Session"), speech.words("Begins"), speech.words("Ends"))
-    return [facts, speech.table(header, rows)]
+    return [facts, speech.table((speech.words("Session"), begins, ends), rows)]
 
 
 _PRESENT = {
@@ -158,32 +156,19 @@ def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> lis
     ]
     if people := attendance.list_people_present(marks):
         counts.append((speech.words("People who checked in"), str(len(people))))
-    return [
-        *(
-            []
-            if marks
-            else [speech.text("Nobody was marked as present. This is how organisations had signed up.")]
-        ),
-        speech.fields(counts),
-        _render_organisations(tx, presences, speech),
-    ]
+    body: list[Element] = [speech.fields(counts), _render_organisations(tx, presences, speech)]
+    if not marks:
+        body.insert(0, speech.text("Nobody was marked as present. This is how organisations had signed up."))
+    return body
 
 
 def _render_organisations(tx: Transaction, presences: Mapping[int, Presence | None], speech: Speech) -> Table:
-    known = sorted((tx.organisations.get(o) for o in presences), key=lambda o: (o.name.casefold(), o.id))
-    seen = [(o, presences[o.id]) for o in known]
-    rows = tuple((o.name, _name_kind(tx, o, speech), speech.words(_PRESENT[how])) for o, how in seen)
+    classes = {kind.slug: choose_name(kind.names, speech.language) for kind in tx.community.kinds}
+    names = {how: speech.words(_PRESENT[how]) for how in _PRESENT}
+    organisations = sorted(map(tx.organisations.get, presences), key=lambda o: (o.name.casefold(), o.id))
+    rows = ((o.name, classes.get(o.kind, o.kind), names[presences[o.id]]) for o in organisations)
     header = (speech.words("Organisation"), speech.words("Class"), speech.words("Attendance"))
     return speech.table(header, rows)
-
-
-def _name_kind(tx: Transaction, organisation: Organisation, speech: Speech) -> str:
-    kinds = {kind.slug: kind.names for kind in tx.community.kinds}
-    return (
-        choose_name(kinds[organisation.kind], speech.language)
-        if organisation.kind in kinds
-        else organisation.kind
-    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -195,7 +180,7 @@ class MinutedItem:
 
 
 def list_minuted_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[MinutedItem]:
-    points = [e for e in tx.decisions.of_meeting(meeting.id) if e.kind is EntryKind.DISCUSSION]
+    points = list_discussion(tx, meeting)
     items = [item for item in list_agenda_items(tx, meeting) if _is_minuted(tx, item, points)]
     reports = _list_statements(tx, meeting)
     return [
@@ -226,8 +211,7 @@ def _is_minuted(tx: Transaction, item: Item, points: Sequence[Entry]) -> bool:
 
 def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     body: list[Element] = []
-    items = list_minuted_items(tx, meeting, speech)
-    for minuted in items:
+    for minuted in list_minuted_items(tx, meeting, speech):
         purpose = speech.words("for {purpose}", purpose=speech.name("item kind", minuted.item.kind.value))
         body += _render_reports(tx, minuted.heading, purpose, minuted.reports, speech)
         body += [speech.paragraph(point.text) for point in minuted.discussion]
@@ -236,8 +220,10 @@ def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> list[El
 
 def _render_other_reports(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     """The reports that have no item on the agenda."""
-    shown = {report.id for minuted in list_minuted_items(tx, meeting, speech) for report in minuted.reports}
-    others = (report for report in _list_statements(tx, meeting) if report.id not in shown)
+    on_agenda = {
+        report.id for minuted in list_minuted_items(tx, meeting, speech) for report in minuted.reports
+    }
+    others = (report for report in _list_statements(tx, meeting) if report.id not in on_agenda)
     body: list[Element] = []
     for group_id, reports in groupby(sorted(others, key=attrgetter("group_id")), attrgetter("group_id")):
         body += _render_reports(tx, tx.groups.get(group_id).name_in(speech.language), "", [*reports], speech)
@@ -264,9 +250,9 @@ def _render_reports(
 
 
 def _render_decisions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    made = [e for e in tx.decisions.of_meeting(meeting.id) if e.kind is EntryKind.DECISION]
-    paragraphs = [speech.paragraph(Strong(decision.reference), ". ", decision.text) for decision in made]
-    return [*paragraphs, *decisions.render_worth(speech)] if made else []
+    entries = list_decisions(tx, meeting)
+    paragraphs = [speech.paragraph(Strong(decision.reference), ". ", decision.text) for decision in entries]
+    return [*paragraphs, decisions.render_worth(speech)] if entries else []
 
 
 def _render_actions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
@@ -289,13 +275,7 @@ _PARTS: Mapping[Part, Callable[[Transaction, Meeting, Speech], list[Element]]] =
     Part.AGENDA: _render_agenda,
     Part.UPDATES: _render_other_reports,
     Part.DECISIONS: _render_decisions,
-    Part.VOTES: render_votes,
-    Part.ELECTIONS: render_elections,
+    Part.VOTES: _render_votes,
+    Part.ELECTIONS: _render_elections,
     Part.ACTIONS: _render_actions,
 }
-
-
-ORDER = (
-    Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,
-    Part.MEETING,
-)  # fmt: skip

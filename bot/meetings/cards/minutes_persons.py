@@ -96,16 +96,16 @@ def _as_table(element: Element) -> Element:
 
 
 def _change_spans(element: Element, change: Change) -> Element:
-    def each(spans: Spans) -> Spans:
+    def change_all(spans: Spans) -> Spans:
         return tuple(new for span in spans for new in change(span))
 
     match element:
         case Text(spans=spans):
-            return replace(element, spans=each(spans))
+            return replace(element, spans=change_all(spans))
         case Fields(pairs=pairs):
-            return replace(element, pairs=tuple((label, each(spans)) for label, spans in pairs))
+            return replace(element, pairs=tuple((label, change_all(spans)) for label, spans in pairs))
         case Table(rows=rows):
-            return replace(element, rows=tuple(tuple(map(each, row)) for row in rows))
+            return replace(element, rows=tuple(tuple(map(change_all, row)) for row in rows))
         case Prose() | Chart() | Divider() | Actions():
             return element
         case _:

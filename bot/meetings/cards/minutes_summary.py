@@ -9,6 +9,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Result, Vote
 from bot.elections.cards.elections import name_election
+from bot.facts.decisions import list_decisions
 from bot.facts.hall import find_minuted_presences
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.reports import list_reports
@@ -34,8 +35,8 @@ PENDING = (_OPEN, _NOT_FINAL)
 def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
     """A sentence, then a table unless nothing was decided. Each result begins with its word in bold."""
     rows: list[tuple[Cell, Cell]] = [*_list_votes(tx, meeting, speech), *_list_elections(tx, meeting, speech)]
-    decisions = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision)
-    rows += [(entry.text, Strong(speech.words("Agreed in the room"))) for entry in decisions]
+    agreed = Strong(speech.words("Agreed in the room"))
+    rows += [(decision.text, agreed) for decision in list_decisions(tx, meeting)]
     table = speech.table((speech.words("Question"), speech.words("Result")), rows) if rows else None
     return speech.card(speech.words("Decided"), speech.paragraph(_write_summary(tx, meeting, speech)), table)
 
@@ -52,9 +53,8 @@ def _write_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> str:
         (votes, speech.count("{count} vote", "{count} votes", votes)),
         (actions, speech.count("{count} action", "{count} actions", actions)),
     )
-    return " · ".join(plain(words) for count, words in counts if count) or speech.words(
-        "Nothing is recorded."
-    )
+    figures = " · ".join(plain(words) for count, words in counts if count)
+    return figures or speech.words("Nothing is recorded.")
 
 
 def _list_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[Spans, Spans]]:
@@ -66,13 +66,10 @@ def _list_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[t
 def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     if vote.result is None:
         return (Strong(speech.words("Still open")),)
-    word = (
-        speech.words(_RESULTS.get(vote.result, _UNDECIDED))
-        if is_final(vote)
-        else speech.words("Not final yet")
-    )
-    details = plain(say_outcome(tx, vote, speech)).removeprefix(f"{word}.").strip()
-    return (Strong(word), " · ", details) if details else (Strong(word),)
+    word = _RESULTS.get(vote.result, _UNDECIDED) if is_final(vote) else _NOT_FINAL
+    name = speech.words(word)
+    details = plain(say_outcome(tx, vote, speech)).removeprefix(f"{name}.").strip()
+    return (Strong(name), " · ", details) if details else (Strong(name),)
 
 
 def _list_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[Spans, Spans]]:

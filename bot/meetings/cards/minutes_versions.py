@@ -86,7 +86,7 @@ def read_content(content: str) -> Content:
 def draft_content(
     tx: Transaction, meeting: Meeting, minutes: Minutes | None, speeches: Iterable[Speech]
 ) -> Content:
-    """The minutes by the present facts, in the languages of `speeches`. The note's corrections stay."""
+    """The minutes by the present facts, in the languages of `speeches`. Corrections stay."""
     spoken = tuple(speeches)
     parts = {which: [render_minutes_part(tx, meeting, which, speech) for speech in spoken] for which in Part}
     outcomes = [render_outcomes(tx, meeting, speech) for speech in spoken]

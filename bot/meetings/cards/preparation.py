@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from bot.domain.meetings.agenda import Item, ItemState, is_under_way
+from bot.domain.meetings.agenda import ItemState, is_under_way
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState, MinutesStep
 from bot.domain.votes.history import Certificate, determine_certificate
@@ -36,13 +36,13 @@ def list_tasks(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
     if meeting.dropped_at:
         return []
     if is_under_way(meeting, tx.now):
-        return [_lead_room(tx, meeting, speech), *_open_votes(tx, meeting, speech)]
+        return [_build_leading_task(tx, meeting, speech), *_list_votes_to_open(tx, meeting, speech)]
     if meeting.starts_at > tx.now:
-        return list(_prepare(tx, meeting, speech))
-    return list(_follow_up(tx, meeting, speech))
+        return list(_list_tasks_before(tx, meeting, speech))
+    return list(_list_tasks_after(tx, meeting, speech))
 
 
-def _prepare(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+def _list_tasks_before(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
     number, phases = str(meeting.id), find_phases(tx, meeting)
     is_closed, is_next = tx.agenda.get_freeze(meeting.id) is not None, is_next_meeting(tx, meeting.starts_at)
     if (
@@ -65,8 +65,11 @@ def _prepare(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task
         title = speech.count_words(
             "{count} agenda item to accept or drop", "{count} agenda items to accept or drop", len(proposed)
         )
-        yield Task(title, buttons=(_accept_all(proposed, speech),))
-    yield from _open_votes(tx, meeting, speech)
+        # The button names the items, so that it accepts nothing that was proposed after it was shown.
+        label = speech.words("Accept all") if len(proposed) > 1 else speech.words("Accept")
+        accept = Button(label, "item", (",".join(str(item.id) for item in proposed), "accept"))
+        yield Task(title, buttons=(accept,))
+    yield from _list_votes_to_open(tx, meeting, speech)
     if is_next and is_asked_for(tx, meeting, "registration") and (waiting := list_unregistered(tx, meeting)):
         title = speech.count_words(
             "{count} organisation has not said if it comes",
@@ -89,17 +92,7 @@ def _prepare(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task
         )
 
 
-def _accept_all(proposed: list[Item], speech: Speech) -> Button:
-    """The button names the items, so that it accepts nothing that was proposed after it was shown."""
-    args = ",".join(str(item.id) for item in proposed), "accept"
-    return (
-        speech.button("Accept all", "item", *args)
-        if len(proposed) > 1
-        else speech.button("Accept", "item", *args)
-    )
-
-
-def _open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+def _list_votes_to_open(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
     for vote in list_votes_to_read(tx, meeting):
         if vote.state is VoteState.DRAFT:
             see = speech.button("See the draft", "drafts", str(vote.id))
@@ -109,7 +102,7 @@ def _open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[T
             yield Task(title, (name_question(vote.rule, speech),), (see,))
 
 
-def _lead_room(tx: Transaction, meeting: Meeting, speech: Speech) -> Task:
+def _build_leading_task(tx: Transaction, meeting: Meeting, speech: Speech) -> Task:
     number = str(meeting.id)
     mark = (speech.button("Mark who is there", "attendance", number),) if meeting.starts_at <= tx.now else ()
     buttons = (
@@ -128,7 +121,7 @@ _MINUTES = {
 }
 
 
-def _follow_up(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+def _list_tasks_after(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
     votes, minutes = list_votes_held(tx, meeting), tx.minutes.get(meeting.id)
     if still_open := [vote for vote in votes if vote.state in LIVE_STATES]:
         title = speech.count_words(

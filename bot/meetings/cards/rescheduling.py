@@ -141,9 +141,9 @@ def render_dropped(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
 
 def render_open_at_move(tx: Transaction, prompt: Prompt, __: Member, speech: Speech) -> Card | None:
     _, meeting = _find_move(tx, prompt)
-    shown = render_open_votes(tx, meeting, speech)
+    open_votes = render_open_votes(tx, meeting, speech)
     title = speech.words("The meeting has moved while votes are open")
-    return speech.card(title, render_line(meeting, speech), *shown) if shown else None
+    return speech.card(title, render_line(meeting, speech), *open_votes) if open_votes else None
 
 
 def _find_move(tx: Transaction, prompt: Prompt) -> tuple[Move, Meeting]:

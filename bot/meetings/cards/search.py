@@ -26,6 +26,7 @@ from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.endorsements import find_endorsement
+from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
 from bot.phrases import Speech, Speeches
@@ -57,30 +58,30 @@ class Hit:
 def read_search(tx: Transaction, text: str, speeches: Speeches) -> Wanted:
     """The search for a question: its important words in any language of the community, or a group."""
     spoken = (speeches(code).vocabulary for code in tx.community.languages)
-    asked = parse_terms(
+    terms = parse_terms(
         text, frozenset().union(*(words.words("small", "courtesy", "asking") for words in spoken))
     )
     return Wanted(
-        asked, [group.id for group in tx.groups.all() if matches_name(asked, group.entry.list_names())]
+        terms, [group.id for group in tx.groups.all() if matches_name(terms, group.entry.list_names())]
     )
 
 
 def list_hits(
-    tx: Transaction, pieces: Iterable[Piece], speech: Speech, url: str, asked: Collection[Term] = ()
+    tx: Transaction, pieces: Iterable[Piece], speech: Speech, url: str, terms: Collection[Term] = ()
 ) -> Iterator[Hit]:
     """The search results. Questions and titles are complete, other texts are shortened."""
     for piece in pieces:
         match piece.kind:
             case PieceKind.VOTE if vote := tx.votes.get(piece.number):
-                yield _describe_vote(tx, piece, vote, speech, asked)
+                yield _describe_vote(tx, piece, vote, speech, terms)
             case PieceKind.DECISION if entry := tx.decisions.get_by_id(piece.number):
-                yield _describe_decision(tx, piece, entry, speech, asked)
+                yield _describe_decision(tx, piece, entry, speech, terms)
             case PieceKind.OUTPUT if output := tx.outputs.get(piece.number):
-                yield _describe_output(tx, piece, output, speech, url, asked)
+                yield _describe_output(tx, piece, output, speech, url, terms)
             case PieceKind.UPDATE if (update := tx.updates.get(piece.number)) and not update.withdrawn_at:
-                yield _describe_update(tx, piece, update, speech, asked)
+                yield _describe_update(tx, piece, update, speech, terms)
             case PieceKind.CALL if call := tx.calls.get(piece.number):
-                yield _describe_call(tx, piece, call, speech, asked)
+                yield _describe_call(tx, piece, call, speech, terms)
 
 
 def render_piece(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Card | None:
@@ -98,11 +99,11 @@ def render_piece(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Car
             return None
 
 
-def _mark_matches(text: str, asked: Collection[Term], longest: int = LIMIT) -> Spans:
-    return tuple(Strong(words) if hit else words for words, hit in cut_excerpt(text, asked, longest))
+def _mark_matches(text: str, terms: Collection[Term], longest: int = LIMIT) -> Spans:
+    return tuple(Strong(words) if hit else words for words, hit in cut_excerpt(text, terms, longest))
 
 
-def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, asked: Collection[Term]) -> Hit:
+def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, terms: Collection[Term]) -> Hit:
     group = tx.groups.get(vote.group_id).name_in(speech.language)
     question = plain(questions.say_question(vote.rule, speech))
     worth = _describe_result(tx, vote, speech)
@@ -114,7 +115,7 @@ def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, as
         name_vote(vote, speech),
         group,
         at,
-        _mark_matches(question, asked),
+        _mark_matches(question, terms),
         worth,
         vote.state is VoteState.CERTIFIED,
     )
@@ -148,17 +149,17 @@ def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
 
 
 def _describe_decision(
-    tx: Transaction, piece: Piece, entry: Entry, speech: Speech, asked: Collection[Term]
+    tx: Transaction, piece: Piece, entry: Entry, speech: Speech, terms: Collection[Term]
 ) -> Hit:
-    meeting = tx.meetings.get(entry.meeting_id)
-    called = speech.words("Decision {number}", number=entry.reference)
-    (worth,) = decisions.render_worth(speech)
-    says = _mark_matches(entry.text, asked, EXCERPT)
-    return Hit(piece, called, speech.title(meeting) if meeting else "", entry.at, says, worth.spans)
+    meeting = read_meeting(tx, entry.meeting_id)
+    name = speech.words("Decision {number}", number=entry.reference)
+    worth = decisions.render_worth(speech)
+    excerpt = _mark_matches(entry.text, terms, EXCERPT)
+    return Hit(piece, name, speech.title(meeting), entry.at, excerpt, worth.spans)
 
 
 def _describe_output(
-    tx: Transaction, piece: Piece, output: Output, speech: Speech, url: str, asked: Collection[Term]
+    tx: Transaction, piece: Piece, output: Output, speech: Speech, url: str, terms: Collection[Term]
 ) -> Hit:
     latest = output.latest
     endorsement = find_endorsement(tx, Subject.of_output(output))
@@ -167,24 +168,24 @@ def _describe_output(
         speech.words("Output {number}, version {version}", number=output.id, version=latest.number),
         tx.groups.get(output.group_id).name_in(speech.language),
         latest.at,
-        _mark_matches(output.title, asked),
+        _mark_matches(output.title, terms),
         endorsements.say_endorsement(tx, endorsement, speech, url),
     )
 
 
 def _describe_update(
-    tx: Transaction, piece: Piece, update: Update, speech: Speech, asked: Collection[Term]
+    tx: Transaction, piece: Piece, update: Update, speech: Speech, terms: Collection[Term]
 ) -> Hit:
     group = tx.groups.get(update.group_id).name_in(speech.language)
-    called = speech.words("Update {number}", number=update.id)
+    name = speech.words("Update {number}", number=update.id)
     if update.is_report:
-        called = speech.words("Report {number}", number=update.id)
-    says = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", asked, EXCERPT)
-    return Hit(piece, called, group, update.posted_at, says, endorsements.render_not_endorsed(speech).spans)
+        name = speech.words("Report {number}", number=update.id)
+    excerpt = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", terms, EXCERPT)
+    return Hit(piece, name, group, update.posted_at, excerpt, endorsements.render_not_endorsed(speech).spans)
 
 
-def _describe_call(tx: Transaction, piece: Piece, call: Call, speech: Speech, asked: Collection[Term]) -> Hit:
+def _describe_call(tx: Transaction, piece: Piece, call: Call, speech: Speech, terms: Collection[Term]) -> Hit:
     group = tx.groups.get(call.group_id).name_in(speech.language)
-    says = _mark_matches(call.topic or calls.name_call(tx, call, speech), asked)
+    excerpt = _mark_matches(call.topic or calls.name_call(tx, call, speech), terms)
     state = speech.say("This call is cancelled.") if call.cancelled_at else ()
-    return Hit(piece, speech.words("Call {number}", number=call.id), group, call.starts_at, says, state)
+    return Hit(piece, speech.words("Call {number}", number=call.id), group, call.starts_at, excerpt, state)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bot.domain.meetings.attendance import Presence, find_own_presence
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts import meetings as meeting_facts
@@ -18,43 +17,43 @@ from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 def render_participation(tx: Transaction, member: Member, meeting: Meeting, speech: Speech) -> list[Element]:
     if member.organisation_id is None or not meeting.is_ahead(tx.now):
         return []
-    on = [(n, s) for n, s in number_sessions(tx, meeting) if s.admits(tx.now)]
-    if not on:
+    current = [(n, s) for n, s in number_sessions(tx, meeting) if s.admits(tx.now)]
+    if not current:
         return render_registration(tx, member, meeting, speech)
     marks = tx.attendance.of_meeting(meeting.id)
     elements: list[Element] = []
-    for number, session in on:
+    for number, session in current:
         name = sessions.name_session(session, number, speech)
-        more = ("session", str(number)) if len(on) > 1 else ()
-        there = find_own_presence(marks, session.id, member.id)
+        session_args = ("session", str(number)) if len(current) > 1 else ()
+        presence = find_own_presence(marks, session.id, member.id)
         elements += [
-            _render_presence(name, there, speech),
-            _build_check_in_buttons(meeting, more, there, speech),
+            _render_presence(name, presence, speech),
+            _build_check_in_buttons(meeting, session_args, presence, speech),
         ]
     return elements
 
 
-def _render_presence(name: str, there: Presence | None, speech: Speech) -> Text:
-    if there is None:
+def _render_presence(name: str, presence: Presence | None, speech: Speech) -> Text:
+    if presence is None:
         return speech.text("{session} is on: check in.", session=Strong(name))
-    how = speech.name("presence", there.value)
+    how = speech.name("presence", presence.value)
     return speech.text("{session}: you are checked in, {how}.", session=Strong(name), how=how)
 
 
 def _build_check_in_buttons(
-    meeting: Meeting, more: tuple[str, ...], there: Presence | None, speech: Speech
+    meeting: Meeting, session_args: tuple[str, ...], presence: Presence | None, speech: Speech
 ) -> Actions:
     """Buttons for checking in, without the way in which the member is present already."""
-    style = Style.NORMAL if there else Style.PRIMARY
+    style = Style.NORMAL if presence else Style.PRIMARY
     ways = (
         (Presence.IN, speech.words("I am in the room"), style),
         (Presence.ONLINE, speech.words("I am online"), Style.NORMAL),
     )
     return Actions(
         tuple(
-            Button(label, "attend", (str(meeting.id), how.value, *more), style)
+            Button(label, "attend", (str(meeting.id), how.value, *session_args), style)
             for how, label, style in ways
-            if how is not there
+            if how is not presence
         )
     )
 
@@ -64,13 +63,13 @@ def render_registration(tx: Transaction, member: Member, meeting: Meeting, speec
     if member.organisation_id is None:
         return []
     own = find_own_answer(tx, meeting, member)
-    shown = [describe_own_answer(own, speech) if own else speech.text("Are you coming?")]
+    lines = [describe_own_answer(own, speech) if own else speech.text("Are you coming?")]
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id):
         how = speech.name("attendance", registration.attendance.value)
-        shown.append(speech.text("Your organisation said: {how}.", Style.MUTED, how=how))
+        lines.append(speech.text("Your organisation said: {how}.", Style.MUTED, how=how))
     elif tx.organisations.get(member.organisation_id).votes:
-        shown.append(speech.text("Only organisations that sign up can vote.", Style.MUTED))
-    return [*shown, build_registration_buttons(meeting, speech)]
+        lines.append(speech.text("Only organisations that sign up can vote.", Style.MUTED))
+    return [*lines, build_registration_buttons(meeting, speech)]
 
 
 def build_registration_buttons(meeting: Meeting, speech: Speech) -> Actions:
@@ -121,7 +120,10 @@ def render_answers(tx: Transaction, member: Member, meeting: Meeting, speech: Sp
     answers = [describe_own_answer(own, speech)] if own else []
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id or 0):
         organisation = tx.organisations.get(registration.organisation_id)
-        answers.append(describe_answer(organisation, registration.attendance, speech))
+        how = Strong(speech.name("attendance", registration.attendance.value))
+        answers.append(
+            speech.text("{organisation} has answered: {how}.", organisation=organisation.name, how=how)
+        )
     return answers
 
 
@@ -154,8 +156,3 @@ def describe_own_answer(how: Attendance, speech: Speech) -> Text:
             return speech.text("You join online.")
         case Attendance.NO:
             return speech.text("You are not coming.")
-
-
-def describe_answer(organisation: Organisation, how: Attendance, speech: Speech) -> Text:
-    answer = Strong(speech.name("attendance", how.value))
-    return speech.text("{organisation} has answered: {how}.", organisation=organisation.name, how=answer)

@@ -24,32 +24,6 @@ from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Text
 
-
-def begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
-    """Makes an item the current one. Starting it again does not change its start."""
-    ctx.authorise(Action.DECIDE)
-    if not rules.is_under_way(meeting, ctx.now):
-        raise Refusal(
-            "{meeting} is not under way.",
-            meeting=meeting,
-            remedy="Its items begin with its first session.",
-        ).offer("Agenda", "agenda", str(meeting.id))
-    before = rules.find_progress(list_agenda_items(ctx.tx, meeting)).now
-    if before is None or before.id != item.id:
-        if before and rules.is_slip(before, ctx.now):
-            ctx.tx.agenda.change(before.id, begun_at=None)
-        ctx.tx.agenda.change(item.id, begun_at=ctx.now)
-        ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
-        ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
-    return ctx.done(
-        "Now in the room",
-        *cards.render_progress(ctx.tx, meeting, ctx.speech),
-        *cards.build_next_buttons(ctx.tx, meeting, ctx.speech),
-        ctx.button("Record a decision", "decide", str(meeting.id)),
-        ctx.button("See agenda", "agenda", str(meeting.id)),
-    )
-
-
 router = Router()
 
 STEPS = ("accept", "order", "drop", "now")
@@ -88,7 +62,7 @@ def item(ctx: Context) -> Reply:
         if known == "accept" or (known and "," not in numbers):
             *others, last = numbers.split(",")
             for number in others:
-                _settle(ctx, *_find_to_handle(ctx, number), rules.ItemState.ACCEPTED)
+                _set_state(ctx, *_find_to_handle(ctx, number), rules.ItemState.ACCEPTED)
             return _take_step(ctx, last, known, position)
     fields = ctx.request.args.fields
     if read_number(ctx.text("title")) and ("change" in fields or (not fields and ctx.text("minutes"))):
@@ -111,11 +85,11 @@ def _propose(ctx: Context) -> Reply:
     meeting, title = _find_meeting(ctx), rules.check_item_title(ctx.text("title"))
     minutes = rules.check_minutes(ctx.text("minutes"))
     proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
-    shown = [listed.id for listed in list_agenda_items(ctx.tx, meeting)]
+    item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
     return ctx.done(
         marked("On the agenda") if proposed.state is rules.ItemState.ACCEPTED else marked("Item proposed"),
-        cards.render_item(ctx.tx, proposed, shown.index(proposed.id) + 1, ctx.speech, ctx.url),
-        *_who_accepts(ctx, proposed),
+        cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.speech, ctx.url),
+        *_say_who_accepts(ctx, proposed),
         ctx.button("Add background", "background", "item", str(proposed.id), form=True),
         ctx.button("See agenda", "agenda", str(meeting.id)),
     )
@@ -143,7 +117,7 @@ def add_item(
     return item
 
 
-def _who_accepts(ctx: Context, proposed: rules.Item) -> tuple[Text, ...]:
+def _say_who_accepts(ctx: Context, proposed: rules.Item) -> tuple[Text, ...]:
     if proposed.state is rules.ItemState.ACCEPTED:
         return ()
     if proposed.group_id is None:
@@ -184,12 +158,14 @@ def _read_kind(ctx: Context) -> rules.ItemKind:
 def _take_step(ctx: Context, number: str, step: str, position: str | None) -> Reply:
     """Accepts, orders, drops or starts an item. Repeating a step does no harm."""
     if step == "now":
-        return begin_item(ctx, *_find_with_meeting(ctx, number, find_current_meeting(ctx.tx)))
+        return _begin_item(ctx, *_find_with_meeting(ctx, number, find_current_meeting(ctx.tx)))
     item, meeting = _find_to_handle(ctx, number)
     if step == "order":
-        _order(ctx, item, meeting, position)
+        _move_item(ctx, item, meeting, position)
     else:
-        _settle(ctx, item, meeting, rules.ItemState.ACCEPTED if step == "accept" else rules.ItemState.DROPPED)
+        _set_state(
+            ctx, item, meeting, rules.ItemState.ACCEPTED if step == "accept" else rules.ItemState.DROPPED
+        )
     ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     if step == "drop":
         return ctx.done(
@@ -203,6 +179,31 @@ def _take_step(ctx: Context, number: str, step: str, position: str | None) -> Re
     if ctx.request.args.fields:
         return _confirm_change(ctx, item)
     return show_agenda(ctx, meeting, whole=step == "order")
+
+
+def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
+    """Makes an item the current one. Starting it again does not change its start."""
+    ctx.authorise(Action.DECIDE)
+    if not rules.is_under_way(meeting, ctx.now):
+        raise Refusal(
+            "{meeting} is not under way.",
+            meeting=meeting,
+            remedy="Its items begin with its first session.",
+        ).offer("Agenda", "agenda", str(meeting.id))
+    before = rules.find_progress(list_agenda_items(ctx.tx, meeting)).now
+    if before is None or before.id != item.id:
+        if before and rules.is_slip(before, ctx.now):
+            ctx.tx.agenda.change(before.id, begun_at=None)
+        ctx.tx.agenda.change(item.id, begun_at=ctx.now)
+        ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
+        ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
+    return ctx.done(
+        "Now in the room",
+        *cards.render_progress(ctx.tx, meeting, ctx.speech),
+        *cards.build_next_buttons(ctx.tx, meeting, ctx.speech),
+        ctx.button("Record a decision", "decide", str(meeting.id)),
+        ctx.button("See agenda", "agenda", str(meeting.id)),
+    )
 
 
 def _confirm_change(ctx: Context, item: rules.Item) -> Reply:
@@ -227,19 +228,19 @@ def _find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tu
     return item, read_meeting(ctx.tx, item.meeting_id)
 
 
-def _settle(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
+def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
     """Accepts or drops an item. A dropped one comes back at the end."""
     if item.state is state:
         return
     if item.state is rules.ItemState.DROPPED:
-        ctx.tx.agenda.set_order([*(listed.id for listed in list_agenda_items(ctx.tx, meeting)), item.id])
+        ctx.tx.agenda.set_order([*(other.id for other in list_agenda_items(ctx.tx, meeting)), item.id])
     ctx.tx.agenda.change(item.id, state=state.value)
     ctx.log(f"item-{state.value}", Key.ITEM.of(item.id), meeting=meeting.id)
 
 
-def _order(ctx: Context, item: rules.Item, meeting: Meeting, position: str | None) -> None:
-    shown = list_agenda_items(ctx.tx, meeting)
-    if item.id not in {listed.id for listed in shown}:
+def _move_item(ctx: Context, item: rules.Item, meeting: Meeting, position: str | None) -> None:
+    items = list_agenda_items(ctx.tx, meeting)
+    if item.id not in {other.id for other in items}:
         raise Refusal(
             "It is not on the agenda: {title}",
             title=cards.name_item(ctx.tx, item, ctx.speech),
@@ -251,8 +252,8 @@ def _order(ctx: Context, item: rules.Item, meeting: Meeting, position: str | Non
             title=cards.name_item(ctx.tx, item, ctx.speech),
             remedy="Write the place after the word, counted from 1.",
         )
-    order = rules.place_item(shown, item, int(position))
-    if order != tuple(listed.id for listed in shown):
+    order = rules.place_item(items, item, int(position))
+    if order != tuple(other.id for other in items):
         ctx.tx.agenda.set_order(order)
         ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=int(position))
 
@@ -261,8 +262,8 @@ def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
     """Typed numbers are places on the agenda of `meeting`. Buttons and forms send the item's id."""
     number = read_number(words)
     if ctx.request.args.line:
-        shown = list_agenda_items(ctx.tx, meeting) if meeting else []
-        item = shown[number - 1] if 0 < number <= len(shown) else None
+        items = list_agenda_items(ctx.tx, meeting) if meeting else []
+        item = items[number - 1] if 0 < number <= len(items) else None
     else:
         item = ctx.tx.agenda.get(number)
     if item is None:

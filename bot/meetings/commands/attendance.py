@@ -17,12 +17,7 @@ from bot.domain.spelling import fold_text
 from bot.facts.meetings import find_session_number
 from bot.meetings.cards.attendance import render_roll
 from bot.meetings.cards.sessions import name_session
-from bot.meetings.meeting_choice import (
-    ANY_MEETING,
-    SESSION,
-    choose_session,
-    find_meeting,
-)
+from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
 from bot.requests import Reply
 from bot.views import Choice, Element, Form, Several, Strong, Style
 
@@ -48,7 +43,7 @@ def attendance(ctx: Context) -> Reply:
     meeting = find_meeting(ctx)
     session = _find_session(ctx, meeting)
     if ctx.means("choice", "form", ctx.text("called")):
-        return _form(ctx, meeting, session)
+        return _ask_for_marks(ctx, meeting, session)
     if not ctx.text("called"):
         return _show_roll(ctx, meeting, session, [])
     names, how = _read_marks(ctx)
@@ -80,12 +75,12 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
     return choose_session(ctx, meeting, [s for s in begun if s.admits(ctx.now)] or begun[-1:])
 
 
-def _show_roll(ctx: Context, meeting: Meeting, session: Session, noted: list[Element]) -> Reply:
+def _show_roll(ctx: Context, meeting: Meeting, session: Session, lines: list[Element]) -> Reply:
     number = find_session_number(ctx.tx, session)
     args = (str(meeting.id), ctx.speech.name("choice", "form"), "session", str(number))
     return ctx.show(
         ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
-        *noted,
+        *lines,
         *render_roll(ctx.tx, meeting, session, ctx.speech),
         ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
         ctx.button("Mark who is here", "attendance", *args, style=Style.PRIMARY),
@@ -93,7 +88,7 @@ def _show_roll(ctx: Context, meeting: Meeting, session: Session, noted: list[Ele
     )
 
 
-def _form(ctx: Context, meeting: Meeting, session: Session) -> Reply:
+def _ask_for_marks(ctx: Context, meeting: Meeting, session: Session) -> Reply:
     """A form for marking organisations. Those without a mark come first."""
     number = find_session_number(ctx.tx, session)
     answers = ctx.tx.sign_ups.registrations(meeting.id)

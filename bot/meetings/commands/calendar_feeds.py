@@ -27,16 +27,16 @@ def calendar(ctx: Context) -> Reply:
     """Shows the calendars. “new” gives the private one a new address, “stop” ends it."""
     word = ctx.text("answer")
     if ctx.means("choice", "new", word):
-        return _new(ctx)
+        return _give_address(ctx)
     if ctx.means("choice", "stop", word):
-        return _off(ctx)
+        return _switch_off(ctx)
     if fold_text(word):
         raise Refusal("I do not understand “{word}” here.", word=word).offer("See calendars", "calendar")
-    public = ctx.speech.text("The meetings, for everybody:"), _address(ctx, "/calendar/meetings.ics")
+    public = ctx.speech.text("The meetings, for everybody:"), _render_address(ctx, "/calendar/meetings.ics")
     return ctx.done("Calendars", *public, *_render_own(ctx))
 
 
-def _address(ctx: Context, path: str) -> Text:
+def _render_address(ctx: Context, path: str) -> Text:
     return ctx.speech.paragraph(ctx.page(path))
 
 
@@ -55,7 +55,7 @@ def _render_own(ctx: Context) -> list[Element | Button]:
     return [ctx.speech.text("Your own calendar, with your votes and actions, has no address yet."), new]
 
 
-def _new(ctx: Context) -> Reply:
+def _give_address(ctx: Context) -> Reply:
     ctx.secret, token = True, secrets.token_urlsafe(32)
     ctx.tx.feeds.set_token(ctx.member.id, token)
     ctx.log("calendar-given", Key.MEMBER.of(ctx.member.id))
@@ -65,7 +65,7 @@ def _new(ctx: Context) -> Reply:
             "Subscribe to this address in your calendar. It shows the meetings, the closes of your votes and "
             "your actions:"
         ),
-        _address(ctx, f"/calendar/own/{token}.ics"),
+        _render_address(ctx, f"/calendar/own/{token}.ics"),
         ctx.speech.text(
             "Anybody with this address can read your calendar: keep it to yourself. I show it "
             "only once. Earlier ones no longer work.",
@@ -75,7 +75,7 @@ def _new(ctx: Context) -> Reply:
     )
 
 
-def _off(ctx: Context) -> Reply:
+def _switch_off(ctx: Context) -> Reply:
     if ctx.tx.feeds.delete(ctx.member.id):
         ctx.log("calendar-ended", Key.MEMBER.of(ctx.member.id))
     return ctx.done(

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from zoneinfo import ZoneInfo
 
 from bot.commands.context import Context, Param, Takes
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
+from bot.domain.instants import wall
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep
@@ -65,22 +65,22 @@ def handle_minutes(ctx: Context) -> Reply:
     return _STEPS[ctx.choose("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
 
 
-def _show_minutes(ctx: Context, shown: Minutes, *before: Text) -> Reply:
-    card = cards.render_summary(ctx.tx, shown, ctx.speech, ctx.url)
+def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
+    card = cards.render_summary(ctx.tx, minutes, ctx.speech, ctx.url)
     private = ctx.muted("Names are in the members’ edition only: sign in to read it.")
-    buttons = build_step_buttons(ctx.tx, shown, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
+    buttons = build_step_buttons(ctx.tx, minutes, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
     return ctx.show(card.title, *before, *card.body, private, *buttons, ctx.button("Private link", "web"))
 
 
 def _find_latest(ctx: Context) -> Minutes:
-    listed = ctx.tx.minutes.list_latest(1)
-    if not listed:
+    latest = ctx.tx.minutes.list_latest(1)
+    if not latest:
         raise Refusal(
             "{note}: not written yet.",
             note=cards.name_minutes(ctx.tx, ctx.speech),
             remedy="You can draft it after the meeting.",
         )
-    return listed[0]
+    return latest[0]
 
 
 def find_minutes(ctx: Context) -> Minutes:
@@ -98,7 +98,7 @@ def find_minutes(ctx: Context) -> Minutes:
 
 
 def _draft(ctx: Context) -> Reply:
-    """Drafts the note from what is recorded now. This can be repeated until it is agreed."""
+    """Drafts the minutes from what is recorded now. This can be repeated until they are agreed."""
     meeting = find_meeting(ctx, or_cancelled=False)
     if ctx.now < meeting.starts_at:
         raise Refusal(
@@ -109,38 +109,38 @@ def _draft(ctx: Context) -> Reply:
     before = ctx.tx.minutes.get(meeting.id)
     if before:
         refuse_settled(ctx, before, may_follow=True)
-    made = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
+    minutes = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
     headline = (
-        ctx.speech.text("Nothing has changed since version {number}.", number=made.latest.number)
-        if before and made.latest == before.latest
-        else ctx.speech.text("Drafted from what is recorded: version {number}.", number=made.latest.number)
+        ctx.speech.text("Nothing has changed since version {number}.", number=minutes.latest.number)
+        if before and minutes.latest == before.latest
+        else ctx.speech.text("Drafted from what is recorded: version {number}.", number=minutes.latest.number)
     )
-    return _show_minutes(ctx, made, headline)
+    return _show_minutes(ctx, minutes, headline)
 
 
-def refuse_settled(ctx: Context, settled: Minutes, *, may_follow: bool = False) -> None:
-    """Refuses to change an agreed note, unless it `may_follow` a result that has changed.
+def refuse_settled(ctx: Context, minutes: Minutes, *, may_follow: bool = False) -> None:
+    """Refuses to change agreed minutes, unless they `may_follow` a result that has changed.
 
-    Locks the last call about it until the change is stored.
+    Locks the last call about them until the change is stored.
     """
-    for number in settled.calls[-1:]:
+    for number in minutes.calls[-1:]:
         ctx.tx.votes.lock(number)
-    stands = read_minutes_state(ctx.tx, settled)
-    if stands is MinutesState.PUBLISHED:
+    state = read_minutes_state(ctx.tx, minutes)
+    if state is MinutesState.PUBLISHED:
         raise Refusal(
             "It is published as {number} and cannot change.",
-            number=cards.write_number(ctx.tx, settled),
+            number=cards.write_number(ctx.tx, minutes),
             remedy="The next meeting can record a correction.",
         )
-    if stands is MinutesState.AGREED and not may_follow:
-        _refuse_changed_result(ctx, settled)
-    if stands is MinutesState.AGREED and not has_changed_result(ctx.tx, settled):
+    if state is MinutesState.AGREED and not may_follow:
+        _refuse_changed_result(ctx, minutes)
+    if state is MinutesState.AGREED and not has_changed_result(ctx.tx, minutes):
         raise Refusal(
             "It is agreed as it is: version {number}.",
-            number=settled.latest.number,
+            number=minutes.latest.number,
             remedy="Publish it. The next meeting can record a correction.",
-        ).offer("Publish", "note", str(settled.meeting_id), MinutesStep.PUBLISH.value)
-    for vote in list_minutes_calls(ctx.tx, settled)[1:]:
+        ).offer("Publish", "note", str(minutes.meeting_id), MinutesStep.PUBLISH.value)
+    for vote in list_minutes_calls(ctx.tx, minutes)[1:]:
         if vote.state is VoteState.OPEN:
             raise Refusal(
                 "It is being voted on as it is: vote {number}.",
@@ -169,7 +169,7 @@ def _refuse_open_vote(ctx: Context, meeting: Meeting) -> None:
 
 
 def _circulate(ctx: Context) -> Reply:
-    """Opens a consensus call about the note among the organisations registered for its meeting."""
+    """Opens a consensus call about the minutes among the organisations that signed up for the meeting."""
     plenary = _lock_plenary(ctx)
     draft = find_minutes(ctx)
     refuse_settled(ctx, draft)
@@ -224,17 +224,15 @@ def _find_profile(ctx: Context) -> Profile:
 def _publish(ctx: Context) -> Reply:
     _lock_plenary(ctx)
     agreed = find_minutes(ctx)
-    match read_minutes_state(ctx.tx, agreed):
-        case MinutesState.PUBLISHED:
-            refuse_settled(ctx, agreed)
-        case MinutesState.DRAFT | MinutesState.CIRCULATED:
-            raise Refusal("It is not agreed yet, so it cannot be published.", remedy="Send it round first.")
-        case MinutesState.AGREED:
-            pass
+    state = read_minutes_state(ctx.tx, agreed)
+    if state is MinutesState.PUBLISHED:
+        refuse_settled(ctx, agreed)
+    if state is not MinutesState.AGREED:
+        raise Refusal("It is not agreed yet, so it cannot be published.", remedy="Send it round first.")
     meeting = read_meeting(ctx.tx, agreed.meeting_id)
     _refuse_open_vote(ctx, meeting)
     _refuse_changed_result(ctx, agreed)
-    published = ctx.tx.minutes.publish(meeting.id, meeting.starts_at.astimezone(ZoneInfo(meeting.zone)).year)
+    published = ctx.tx.minutes.publish(meeting.id, wall(meeting.starts_at, meeting.zone).year)
     key, numbered = Key.MINUTES.of(meeting.id), cards.write_number(ctx.tx, published)
     ctx.log("note-published", key, number=numbered, hash=published.latest.hash)
     show_to_community(ctx.tx, key)

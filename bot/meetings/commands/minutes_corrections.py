@@ -53,11 +53,11 @@ def correct(ctx: Context) -> Reply:
     refuse_settled(ctx, minutes)
     unknown = marked("The minutes have no part called “{word}”.")
     part = ctx.choose("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
-    language, content = _read_language(ctx), _read_present(ctx, minutes)
+    language, content = _read_language(ctx), _read_current_content(ctx, minutes)
     if part and ctx.text("text"):
-        return _keep(ctx, minutes, content, language, {part: ctx.text("text")})
+        return _save_corrections(ctx, minutes, content, language, {part: ctx.text("text")})
     if any(f"text-{which}" in ctx.request.args.fields for which in Part):
-        return _keep(ctx, minutes, content, language, _read_changes(ctx, content, language))
+        return _save_corrections(ctx, minutes, content, language, _read_changes(ctx, content, language))
     return Reply(_build_form(ctx, minutes, content, language, part))
 
 
@@ -74,7 +74,7 @@ def _read_language(ctx: Context) -> str:
     )
 
 
-def _read_present(ctx: Context, minutes: Minutes) -> Content:
+def _read_current_content(ctx: Context, minutes: Minutes) -> Content:
     if read_minutes_state(ctx.tx, minutes) is not MinutesState.DRAFT:
         return read_content(minutes.latest.content)
     speeches = map(ctx.speeches, ctx.tx.community.languages)
@@ -132,7 +132,7 @@ def _read_changes(ctx: Context, content: Content, language: str) -> dict[Part, s
     return changes
 
 
-def _keep(
+def _save_corrections(
     ctx: Context, minutes: Minutes, content: Content, language: str, changes: Mapping[Part, str]
 ) -> Reply:
     if not changes:
@@ -143,20 +143,20 @@ def _keep(
         drafted = write_part(replace(content, corrections={}).part(part, language))
         corrections[part, language] = check_length(text, _find_limit(drafted), too_long)
     content = replace(content, corrections={k: text for k, text in corrections.items() if text != AS_DRAFTED})
-    kept = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
-    shown: list[Element] = []
+    corrected = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
+    new_text: list[Element] = []
     if ctx.text("text"):  # a typed correction is shown as it reads now
-        typed = content.part(next(iter(changes)), language)
-        shown = [
-            ctx.speech.paragraph(typed.title, style=Style.HEADING),
-            *minutes_persons.name_persons(ctx.tx, typed.body),
+        card = content.part(next(iter(changes)), language)
+        new_text = [
+            ctx.speech.paragraph(card.title, style=Style.HEADING),
+            *minutes_persons.name_persons(ctx.tx, card.body),
         ]
     others = {code: name for code, name in list_languages(ctx) if code != language}
     rest, number = ", ".join(others.values()), str(minutes.meeting_id)
     return ctx.done(
         "Corrected",
-        ctx.speech.text("This is version {number}.", number=kept.latest.number),
-        *shown,
+        ctx.speech.text("This is version {number}.", number=corrected.latest.number),
+        *new_text,
         ctx.muted("It says the same as before in: {languages}.", languages=rest) if rest else None,
         ctx.button("Read it", "note", number),
         *(

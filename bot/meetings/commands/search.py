@@ -30,33 +30,33 @@ LONGEST, LONGEST_IN_LINK = 40, 200
     title="Find",
 )
 def find(ctx: Context) -> Reply:
-    asked = ctx.request.args.source or ctx.text("text")  # as typed, with quotation marks
-    shown = shorten(ctx.text("text"), LONGEST, placeholder=" …")
-    wanted = read_search(ctx.tx, asked, ctx.speeches)
-    number = ctx.tx.archive.count(wanted)
-    if not number:
+    typed = ctx.request.args.source or ctx.text("text")  # as typed, with quotation marks
+    short_text = shorten(ctx.text("text"), LONGEST, placeholder=" …")
+    wanted = read_search(ctx.tx, typed, ctx.speeches)
+    count = ctx.tx.archive.count(wanted)
+    if not count:
         return ctx.show(
-            ctx.speech.words("Nothing found for “{text}”", text=shown),
+            ctx.speech.words("Nothing found for “{text}”", text=short_text),
             ctx.speech.text("Try fewer words, or only how they begin."),
             ctx.button("Decisions", "decisions"),
         )
     pieces = ctx.tx.archive.find(wanted, BEST)
-    listed = [
+    lines = [
         line
         for hit in list_hits(ctx.tx, pieces, ctx.speech, ctx.url, wanted.terms)
-        for line in _lines(ctx, hit)
+        for line in _render_hit(ctx, hit)
     ]
-    every = Link(
+    page_link = Link(
         ctx.speech.words("See all on one page"),
-        f"{ctx.url}/decisions?{urlencode({'q': asked[:LONGEST_IN_LINK]})}",
+        f"{ctx.url}/decisions?{urlencode({'q': typed[:LONGEST_IN_LINK]})}",
     )
     title = ctx.speech.count_words(
-        "{count} found for “{text}”", "{count} found for “{text}”", number, text=shown
+        "{count} found for “{text}”", "{count} found for “{text}”", count, text=short_text
     )
-    return ctx.show(title, *listed, ctx.speech.paragraph(every))
+    return ctx.show(title, *lines, ctx.speech.paragraph(page_link))
 
 
-def _lines(ctx: Context, hit: Hit) -> tuple[Element, ...]:
+def _render_hit(ctx: Context, hit: Hit) -> tuple[Element, ...]:
     at = ctx.speech.say("{at}", at=hit.at)
     return (
         ctx.speech.paragraph(Link(plain(hit.says), f"{ctx.url}{hit.path}")),

@@ -17,7 +17,7 @@ from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.spelling import read_number
-from bot.facts.meetings import find_session_number, is_signed_up, list_attendees
+from bot.facts.meetings import find_session_number, is_signed_up, list_attendees, list_delegates
 from bot.facts.organisations import list_related
 from bot.facts.prompts import renew_requests, tell
 from bot.meetings.announcements import follow_answer
@@ -25,12 +25,7 @@ from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import render_answers
-from bot.meetings.meeting_choice import (
-    MEETING,
-    SESSION,
-    choose_session,
-    find_coming_meeting,
-)
+from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting
 from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
@@ -44,7 +39,7 @@ SURE = "sure"
 """The form field that says that the reader has seen the consequence."""
 
 
-def _own_people(ctx: Context) -> list[tuple[str, str]]:
+def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
     """The people of the reader's organisation. Its current delegate is marked."""
     if ctx.member.organisation_id is None:
         return []
@@ -79,7 +74,7 @@ def _find_answer(ctx: Context) -> str:
             optional=True,
             after="delegate",
             hint="If you leave it out, it stays as it is. Your delegate or the secretariat can name another.",
-            options=_own_people,
+            options=_list_own_people,
         ),
         replace(SESSION, rare=True),
     ),
@@ -91,25 +86,26 @@ def attend(ctx: Context) -> Reply:
     meeting, how, organisation = find_coming_meeting(ctx), _read_attendance(ctx), ctx.own_organisation()
     if "person" in ctx.values:
         _name_delegate(ctx, organisation)
-    on = [session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.admits(ctx.now)]
-    if on and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
-        return _check_in(ctx, meeting, choose_session(ctx, meeting, on), how)
-    _answer(ctx, meeting, organisation, how)
+    current = [session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.admits(ctx.now)]
+    if current and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
+        return _check_in(ctx, meeting, choose_session(ctx, meeting, current), how)
+    _store_answer(ctx, meeting, organisation, how)
     own, *others = render_answers(ctx.tx, ctx.member, meeting, ctx.speech)
     return ctx.show(
         plain(own.spans),
         *others,
         meetings.render_line(meeting, ctx.speech),
         *(_offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else ()),
-        *_who_votes(ctx, organisation),
+        *_say_who_votes(ctx, organisation),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )
 
 
-def _answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
+def _store_answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
     """Stores the reader's own answer, and what follows from it for their organisation."""
     store = ctx.tx.sign_ups
-    registration, answers = store.registration(meeting.id, organisation.id), _read_answers(ctx, meeting)
+    registration = store.registration(meeting.id, organisation.id)
+    answers = dict(store.answers(meeting.id, organisation.id))
     if registration and registration.member_id in answers:  # earlier versions stored it nowhere else
         store.answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
     store.answer(meeting.id, organisation.id, how, ctx.member.id)
@@ -124,10 +120,6 @@ def _answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Att
     else:
         renew_requests(ctx.tx, REGISTRATION, meeting.id, {ctx.member.id})
     follow_answer(ctx.tx, meeting, ctx.member)
-
-
-def _read_answers(ctx: Context, meeting: Meeting) -> dict[int, Attendance]:
-    return dict(ctx.tx.sign_ups.answers(meeting.id, ctx.own_organisation().id))
 
 
 def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: set[int]) -> bool:
@@ -161,7 +153,7 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
 
 
 def _build_target(ctx: Context, organisation: Organisation) -> Target:
-    own = (d.member_id for d in ctx.tx.delegations.of_organisation(organisation.id) if d.group_id is None)
+    own = list_delegates(ctx.tx, organisation.id, *Rank)
     return Target(voters=frozenset((*own, *_list_voters(ctx, organisation))))
 
 
@@ -226,26 +218,25 @@ def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
 
 
 def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
-    organisation, there = ctx.own_organisation(), PRESENCES[how]
+    organisation, presence = ctx.own_organisation(), PRESENCES[how]
     is_new = how is not Attendance.NO and not is_signed_up(ctx.tx, meeting, organisation.id)
-    if is_new or (
-        how is not Attendance.NO and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)
-    ):
-        _answer(ctx, meeting, organisation, how)
-    ctx.tx.attendance.mark(session.id, organisation.id, there, ctx.member.id, member_id=ctx.member.id)
+    is_expected = ctx.member.id in list_attendees(ctx.tx, meeting, organisation.id)
+    if is_new or (how is not Attendance.NO and not is_expected):
+        _store_answer(ctx, meeting, organisation, how)
+    ctx.tx.attendance.mark(session.id, organisation.id, presence, ctx.member.id, member_id=ctx.member.id)
     ctx.log(
         "checked-in",
         Key.MEETING.of(meeting.id),
         organisation=organisation.id,
         session=session.id,
-        how=there.value,
+        how=presence.value,
     )
     lines: list[Element] = [
         ctx.speech.text(
             "You are checked in: {session}, {meeting}, {how}.",
             session=Strong(name_session(session, find_session_number(ctx.tx, session), ctx.speech)),
             meeting=meeting,
-            how=ctx.speech.name("presence", there.value),
+            how=ctx.speech.name("presence", presence.value),
         ),
         ctx.muted("Your organisation counts once, however many of you are there."),
     ]
@@ -259,7 +250,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
     return ctx.done(
         "Noted",
         *lines,
-        *_who_votes(ctx, organisation),
+        *_say_who_votes(ctx, organisation),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )
 
@@ -278,7 +269,7 @@ def _name_delegate(ctx: Context, organisation: Organisation) -> None:
         name_delegate(ctx, organisation, Rank.DELEGATE)
 
 
-def _who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
+def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
     if not any(related.votes for related in list_related(ctx.tx, organisation)):
         return [render_limited_vote(ctx.tx, organisation, ctx.speech)]
     names = [ctx.tx.people.member(member).name for member in _list_voters(ctx, organisation)]

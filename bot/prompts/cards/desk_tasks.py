@@ -72,7 +72,7 @@ def list_needs(
     return tuple(sorted(needs, key=lambda line: rank_need(line.need, line.until, tx.now)))
 
 
-def join_names(names: Sequence[str], speech: Speech, most: int = MOST_NAMES) -> str:
+def _join_names(names: Sequence[str], speech: Speech, most: int = MOST_NAMES) -> str:
     return speech.join_some(names[:most], len(names))
 
 
@@ -89,7 +89,7 @@ def _list_short_votes(tx: Transaction, voting: Sequence[Vote], speech: Speech) -
     )
     questions = [plain(say_numbered_question(vote, speech)) for vote in short]
     remind = speech.button("Remind them", "nudge", "for", "vote")
-    yield NeedLine(Need.VOTES, line, (join_names(questions, speech, 2),), short[0].closes_at, remind)
+    yield NeedLine(Need.VOTES, line, (_join_names(questions, speech, 2),), short[0].closes_at, remind)
 
 
 def _list_waiting(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
@@ -99,12 +99,12 @@ def _list_waiting(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
         line = speech.count_words(
             "{count} person waits to be let in", "{count} people wait to be let in", len(waiting)
         )
-        shown = tuple(
+        entries = tuple(
             part for claim in waiting[:MOST_CLAIMS] for part in claims.render_claim(tx, claim, speech)
         )
         everybody = speech.button("People to confirm", "claims")
         yield NeedLine(
-            Need.ADMISSION, line, button=everybody if len(waiting) > MOST_CLAIMS else None, more=shown
+            Need.ADMISSION, line, button=everybody if len(waiting) > MOST_CLAIMS else None, more=entries
         )
     for tenant in tx.tenants.list_waiting():
         name = workspaces.name_workspace(tenant, tenant.platform, speech)
@@ -122,10 +122,10 @@ def _list_cuts(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
         yield NeedLine(Need.UNREACHED, speech.words("My mail does not go out"), more=more)
     if cut:
         line = speech.count_words("{count} workspace is cut off", "{count} workspaces are cut off", len(cut))
-        called = [
+        titles = [
             workspaces.name_workspace(tx.tenants.get(*workspace), workspace[0], speech) for workspace in cut
         ]
-        names = join_names(called, speech)
+        names = _join_names(titles, speech)
         more = workspaces.explain_repair(*next(iter(cut.items())), speech)
         yield NeedLine(Need.UNREACHED, line, (names,), more=more)
 
@@ -165,7 +165,7 @@ def _list_absent(
     line = speech.count_words(
         "{count} person is not here yet", "{count} people are not here yet", len(absent)
     )
-    names = join_names([describe_member(tx, member) for member in absent], speech)
+    names = _join_names([describe_member(tx, member) for member in absent], speech)
     if mails:
         button = speech.button("Invite them all", "invitations")
         yield NeedLine(Need.ABSENT, line, (names,), button=button)
@@ -184,7 +184,7 @@ def _list_missing(tx: Transaction, meeting: Meeting | None, speech: Speech) -> I
         return
     for gap in list_gaps(tx, meeting, speech):
         need = Need.MEETING if gap.until else Need.ROLES
-        names = join_names(gap.missing, speech, 2 if gap.command in ("agenda", "drafts") else MOST_NAMES)
+        names = _join_names(gap.missing, speech, 2 if gap.command in ("agenda", "drafts") else MOST_NAMES)
         yield NeedLine(need, gap.title, (names,), gap.until, _build_help(tx, meeting, gap, speech))
 
 
@@ -215,7 +215,7 @@ def _list_results(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
         line = speech.count_words("{count} result to make final", "{count} results to make final", len(ready))
         questions = [plain(say_numbered_question(vote, speech)) for vote in ready]
         certify = speech.button("Make vote {number} final", "certify", str(ready[0].id), number=ready[0].id)
-        yield NeedLine(Need.RESULTS, line, (join_names(questions, speech, 2),), button=certify)
+        yield NeedLine(Need.RESULTS, line, (_join_names(questions, speech, 2),), button=certify)
 
 
 def _list_minutes(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
@@ -240,19 +240,19 @@ def _list_minutes(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
 
 
 def _list_tool_needs(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
-    for webhook in (tool for tool in tx.webhooks.all() if tool.is_paused):
+    for webhook in (webhook for webhook in tx.webhooks.all() if webhook.is_paused):
         line = speech.words("{host} no longer gets news", host=webhook.host)
         trouble = tools.explain_trouble(webhook, speech)
         yield NeedLine(Need.TOOLS, line, (trouble,), button=tools.build_retry_button(webhook, speech))
     tokens = tx.tokens.list_since(tx.now - SHOWN)
     see = speech.button("See tools", "tools")
-    if ending := [tool for tool in tokens if tool.needs_successor(tx.now)]:
+    if ending := [token for token in tokens if token.needs_successor(tx.now)]:
         line = speech.count_words("{count} token ends soon", "{count} tokens end soon", len(ending))
-        names = join_names([tool.name for tool in ending], speech)
-        yield NeedLine(Need.TOOLS, line, (names,), min(tool.ends_at for tool in ending), see)
-    if orphaned := [tool.name for tool in tokens if tools.has_left(tx, tool)]:
+        names = _join_names([token.name for token in ending], speech)
+        yield NeedLine(Need.TOOLS, line, (names,), min(token.ends_at for token in ending), see)
+    if orphaned := [token.name for token in tokens if tools.has_left(tx, token)]:
         line = speech.words("The person who created a token has left the secretariat")
-        yield NeedLine(Need.TOOLS, line, (join_names(orphaned, speech),), button=see)
+        yield NeedLine(Need.TOOLS, line, (_join_names(orphaned, speech),), button=see)
 
 
 def _list_outdated_mandates(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
@@ -263,7 +263,7 @@ def _list_outdated_mandates(tx: Transaction, speech: Speech) -> Iterator[NeedLin
             "{count} mandates had ended before they were loaded",
             len(groups),
         )
-        names = join_names([group.name_in(speech.language) for group in groups], speech)
+        names = _join_names([group.name_in(speech.language) for group in groups], speech)
         year = (tx.now + EXPIRES_SOON).year
         extend = speech.button(
             "Extend to the end of {year}", "prolong", "until", f"{year}-12-31", year=str(year)
@@ -273,10 +273,10 @@ def _list_outdated_mandates(tx: Transaction, speech: Speech) -> Iterator[NeedLin
 
 
 def _list_late_actions(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
-    late = [action for action in tx.actions.list_open() if action.due_at <= tx.now]
+    late = [action for action in tx.actions.list_open() if action.is_overdue(tx.now)]
     if late:
         line = speech.count_words("{count} action is late", "{count} actions are late", len(late))
-        texts = join_names([action.text for action in late], speech, 2)
+        texts = _join_names([action.text for action in late], speech, 2)
         yield NeedLine(Need.ACTIONS, line, (texts,), button=speech.button("Actions", "actions"))
 
 
@@ -285,6 +285,6 @@ def _list_ownerless_actions(tx: Transaction, speech: Speech) -> Iterator[NeedLin
         line = speech.count_words(
             "{count} action has no owner", "{count} actions have no owner", len(actions)
         )
-        texts = join_names([action.text for action in actions], speech, 2)
+        texts = _join_names([action.text for action in actions], speech, 2)
         give = speech.button("Give it to somebody", "reassign", str(actions[0].id), form=True)
         yield NeedLine(Need.ACTIONS, line, (texts,), button=give)

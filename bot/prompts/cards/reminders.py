@@ -17,18 +17,20 @@ MOST_PARTS = 6
 """How many cards fit one message. Further ones get a message of their own."""
 
 
-def gather_cards(asked: Sequence[Card], told: Sequence[Card], speech: Speech) -> Card:
+def gather_cards(questions: Sequence[Card], notices: Sequence[Card], speech: Speech) -> Card:
     """One message with the questions first and then the news. Each keeps its own buttons."""
-    first, *others = cards = (*asked, *told)
+    first, *others = cards = (*questions, *notices)
     body = list(first.body)
     for card in others[: MOST_PARTS - 1]:
-        new = [part for part in card.body if not (isinstance(part, Text) and part in body and card in told)]
+        new = [
+            part for part in card.body if not (isinstance(part, Text) and part in body and card in notices)
+        ]
         body += [Divider(), speech.paragraph(Strong(card.title), style=Style.HEADING), *new]
     if len(cards) > MOST_PARTS:  # a message of an earlier version
         body += [Divider(), Actions((speech.button("Show all", "home"),))]
     meanings = [card.asks for card in cards if card.asks]
     gathered = replace(first, body=tuple(body), asks=meanings[0] if len(meanings) == 1 else None)
-    return _add_menu(gathered, speech) if asked else gathered
+    return _add_menu(gathered, speech) if questions else gathered
 
 
 def _add_menu(card: Card, speech: Speech) -> Card:
@@ -86,12 +88,7 @@ def render_lost(tx: Transaction, lost: unreachable.Lost, speech: Speech) -> list
 def render_settings(member: Member, now: datetime, speech: Speech) -> tuple[tuple[str, Spans], ...]:
     hours = f"{member.hours.start:%H:%M}-{member.hours.end:%H:%M}"
     when = hours if member.hours.weekends else speech.words("{hours}, not at weekends", hours=hours)
-    snoozed = member.snoozed_until
-    return (
-        (speech.words("Reminders between"), (when,)),
-        *(
-            ((speech.words("No reminders until"), speech.say("{at}", at=snoozed)),)
-            if snoozed and snoozed > now
-            else ()
-        ),
-    )
+    pairs: list[tuple[str, Spans]] = [(speech.words("Reminders between"), (when,))]
+    if member.snoozed_until and member.snoozed_until > now:
+        pairs.append((speech.words("No reminders until"), speech.say("{at}", at=member.snoozed_until)))
+    return tuple(pairs)

@@ -39,7 +39,7 @@ def invitations(ctx: Context) -> Reply:
         ).offer("Invite a person", "invite")
     progress = _find_progress(ctx)
     if "send" in ctx.values:
-        _send(ctx, previews.list_chosen(ctx, [member.id for member in progress.ready]))
+        _send_invitations(ctx, previews.list_chosen(ctx, [member.id for member in progress.ready]))
         progress = _find_progress(ctx)
     elif progress.ready:
         return _offer_invitations(ctx, progress)
@@ -54,22 +54,22 @@ def invitations(ctx: Context) -> Reply:
 def _offer_invitations(ctx: Context, progress: InvitationProgress) -> Reply:
     title = ctx.speech.count("Invite {count} person?", "Invite {count} people?", len(progress.ready))
     until, first = ctx.now + INVITATION, progress.ready[0]
-    letter = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.speech)
-    told = [previews.Message(letter, tuple(member.id for member in progress.ready))]
+    invitation = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.speech)
+    messages = [previews.Message(invitation, tuple(member.id for member in progress.ready))]
     ways = {member.id: f"{member.mail} · {previews.name_language(ctx, member)}" for member in progress.ready}
     notes = mail_cards.render_progress(ctx.tx, progress, ctx.speech)
     args = {"send": "send"}
     return previews.offer_sending(
-        ctx, plain(title), ctx.speech.words("Send invitations"), args, told, ways, notes
+        ctx, plain(title), ctx.speech.words("Send invitations"), args, messages, ways, notes
     )
 
 
 def _find_progress(ctx: Context) -> InvitationProgress:
-    written = ctx.tx.deliveries.latest_by_member(MAIL_INVITATION.name)
-    return sort_invitations(ctx.tx.people.list_without_account(), written, ctx.now)
+    invited = ctx.tx.deliveries.latest_by_member(MAIL_INVITATION.name)
+    return sort_invitations(ctx.tx.people.list_without_account(), invited, ctx.now)
 
 
-def _send(ctx: Context, chosen: Collection[int]) -> None:
+def _send_invitations(ctx: Context, chosen: Collection[int]) -> None:
     for member in map(ctx.tx.people.member, chosen):
         send_invitation(ctx.tx, member.id, ctx.member.id)
         ctx.log("invited", Key.MEMBER.of(member.id), organisation=member.organisation_id or 0)

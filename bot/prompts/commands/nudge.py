@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.params import I_AM_SURE
 from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.domain.prompts.arrivals import Arrival
@@ -50,7 +51,7 @@ def _prepare_nudge(ctx: Context) -> Nudge | None:
     example="nudge",
     params=(
         Param("vote", Takes.NUMBER, "Only of this vote", optional=True),
-        Param("yes", Takes.FLAG, "I am sure", optional=True, after="yes"),
+        I_AM_SURE,
         Param("about", Takes.WORD, "Only of this", optional=True, after="for"),
     ),
     writes_if=_prepare_nudge,
@@ -76,8 +77,8 @@ def _calculate_nudge(ctx: Context) -> Nudge:
         why = ctx.speech.text("Everybody is done, or was reminded in the last 24 hours.")
         return Nudge(ctx.done("Nobody to remind", why, ctx.button("See what is missing", "desk")))
     readers = _foresee_arrivals(ctx, prompts)
-    lost = [(ctx.tx.people.member(member), came.why) for member, came in readers.items() if came.why]
-    reached = {member: came for member, came in readers.items() if not came.why}
+    lost = [(ctx.tx.people.member(member), arrival.why) for member, arrival in readers.items() if arrival.why]
+    reached = {member: arrival for member, arrival in readers.items() if not arrival.why}
     if not reached:
         return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, lost, ctx.speech)))
     if "yes" not in ctx.values:
@@ -99,11 +100,11 @@ def _offer_reminders(
     ctx: Context, prompts: list[Prompt], reached: Mapping[int, Arrival], lost: Lost
 ) -> Reply:
     title = ctx.speech.count("Remind {count} person?", "Remind {count} people?", len(reached))
-    told = previews.preview_messages(ctx, prompts)
+    messages = previews.preview_messages(ctx, prompts)
     listed = reached.items() if len(reached) <= previews.MOST_TICKS else ()
     ways = {reader: previews.describe_way(ctx, ctx.tx.people.member(reader), c) for reader, c in listed}
     args = {"yes": "yes", "about": ctx.text("about"), "vote": ctx.text("vote")}
     notes = reminders.render_lost(ctx.tx, lost, ctx.speech)
     return previews.offer_sending(
-        ctx, plain(title), ctx.speech.words("Send reminders"), args, told, ways, notes
+        ctx, plain(title), ctx.speech.words("Send reminders"), args, messages, ways, notes
     )

@@ -10,6 +10,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.briefing import list_manual_briefings
 from bot.facts.prompts import is_switched_on, replan_prompts, tell
+from bot.meetings.audience import write_stamp
 from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, list_briefed
 from bot.meetings.cards.briefing_message import render_briefing
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
@@ -47,7 +48,7 @@ def brief(ctx: Context) -> Reply:
         title, args = ctx.speech.words("Send the briefing?"), {"meeting": str(meeting.id), "yes": "yes"}
         return previews.build_question(ctx, title, ctx.speech.words("Send it"), args, intro)
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
-        key = join_key("briefing-again", meeting.id, f"{ctx.now:%Y%m%dT%H%M}")
+        key = join_key(BRIEFING_AGAIN.name, meeting.id, write_stamp(ctx.now))
         tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)
         replan_prompts(tx)
     return ctx.done(

@@ -52,7 +52,7 @@ class Step(StrEnum):
 def tools(ctx: Context) -> Reply:
     """Shows the list, or takes a step: “stop token 3”, “keep token 3”, “try webhook 2”."""
     if "step" not in ctx.values:
-        return show_tools(ctx)
+        return _show_tools(ctx)
     number, step = ctx.number("number"), ctx.find_spelled("tool step", Step, ctx.text("step"))
     match step, ctx.find_spelled("verb", ("token", "webhook"), ctx.text("what")):
         case (Step.STOP | Step.KEEP, "token"):
@@ -63,12 +63,12 @@ def tools(ctx: Context) -> Reply:
             raise Refusal("I do not understand this here.").offer("See tools", "tools")
 
 
-def show_tools(ctx: Context) -> Reply:
-    listed = tuple(cards.list_tools(ctx.tx, ctx.speech))
+def _show_tools(ctx: Context) -> Reply:
+    lines = tuple(cards.list_tools(ctx.tx, ctx.speech))
     none = ctx.speech.text("No other tool reads data or gets news from here.")
     return ctx.done(
         "Other tools",
-        *(listed or (none,)),
+        *(lines or (none,)),
         ctx.button("New token", "token", form=True),
         ctx.button("New webhook", "webhook", form=True),
     )
@@ -81,7 +81,7 @@ def _change_token(ctx: Context, number: int, step: Step) -> Reply:
     if step is Step.KEEP:
         ctx.tx.tokens.set_owner(token.id, ctx.member.id)
         ctx.log("token-kept", Key.TOKEN.of(token.id))
-        return show_tools(ctx)
+        return _show_tools(ctx)
     ctx.tx.tokens.delete(token.id)
     ctx.log("token-ended", Key.TOKEN.of(token.id))
     headline = ctx.speech.text("{name} reads nothing here any more.", name=Strong(token.name))
@@ -146,8 +146,8 @@ def token(ctx: Context) -> Reply:
     """Makes a token. Its secret is shown only here."""
     name, sees, ends_at = _read_token_name(ctx), _read_scope(ctx), _read_end(ctx)
     ctx.secret, secret = True, PREFIX + secrets.token_urlsafe(32)
-    made = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at)
-    ctx.log("token-made", Key.TOKEN.of(made.id), sees=sees.value)
+    added = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at)
+    ctx.log("token-made", Key.TOKEN.of(added.id), sees=sees.value)
     return ctx.done(
         "New token",
         ctx.speech.text("Pass this on privately, for {name}:", name=Strong(name)),
@@ -206,14 +206,14 @@ def _read_end(ctx: Context) -> datetime:
 def webhook(ctx: Context) -> Reply:
     address, news = _read_address(ctx), _read_news(ctx)
     ctx.secret, secret = True, SECRET + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
-    made = ctx.tx.webhooks.add(address, news, expect(ctx.caller).seal(secret, address), ctx.member.id)
-    ctx.log("webhook-made", Key.WEBHOOK.of(made.id), host=made.host)
+    added = ctx.tx.webhooks.add(address, news, expect(ctx.caller).seal(secret, address), ctx.member.id)
+    ctx.log("webhook-made", Key.WEBHOOK.of(added.id), host=added.host)
     return ctx.done(
         "New webhook",
-        ctx.speech.text("I now send news to {host}, signed with this secret:", host=Strong(made.host)),
+        ctx.speech.text("I now send news to {host}, signed with this secret:", host=Strong(added.host)),
         ctx.speech.paragraph(Code(secret)),
         ctx.speech.text("I show it only once.", Style.NOTICE),
-        ctx.button("Send a test", "tools", "try", "webhook", str(made.id)),
+        ctx.button("Send a test", "tools", "try", "webhook", str(added.id)),
         ctx.button("See tools", "tools"),
     )
 
@@ -233,8 +233,8 @@ def _read_address(ctx: Context) -> str:
                 remedy=phrase("The operator, {operator}, can allow it in the settings.", operator=operator),
             )
         case _:
-            well = phrase("It must begin with https:// and have no blanks.")
-            raise Refusal("I cannot write to this address.", remedy=well)
+            remedy = phrase("It must begin with https:// and have no blanks.")
+            raise Refusal("I cannot write to this address.", remedy=remedy)
     if any(webhook.address == address for webhook in ctx.tx.webhooks.all()):
         raise Refusal("This address already gets the news.").offer("See tools", "tools")
     return address
