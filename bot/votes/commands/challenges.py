@@ -138,7 +138,6 @@ def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None
     example="make final 12",
     params=(VOTE,),
     title="Make a result final",
-    tells=True,
 )
 def certify(ctx: Context) -> Reply:
     """Makes a result final. Only now does a plenary vote endorse something."""
