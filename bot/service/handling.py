@@ -68,7 +68,7 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
         if reply is None:
             ctx.authorise_command()
             reply = _call_handler(ctx)
-    if (ctx.command.tells or ctx.loses) and (preview := ask_before_telling(ctx)):
+    if ctx.command.tells and (preview := ask_before_telling(ctx)):
         raise Unchanged(preview)
     if runs_once and not ctx.secret:
         ctx.tx.requests.store_answer(key, encode_reply(reply))

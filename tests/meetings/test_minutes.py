@@ -19,7 +19,7 @@ from bot.ports import Transaction
 from bot.views import Button
 from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, read
-from tests.rigs.office import WORDS, as_card, as_form
+from tests.rigs.office import WORDS
 
 
 def state(held: HeldMeeting) -> MinutesState:
@@ -378,25 +378,3 @@ def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new
     assert "Publish the minutes" in held.says("clerk", "secretariat")
     assert "Published as NFR 2026/1." in held.says("clerk", "note 1 publish")
     assert "Minutes: Rome" not in held.says("clerk", "secretariat")
-
-
-@pytest.mark.parametrize("is_typed", [False, True])
-def test_the_button_that_makes_a_result_final_asks_first_and_the_typed_command_does_not(
-    held: HeldMeeting, *, is_typed: bool
-) -> None:
-    def is_final() -> bool:
-        return held.office.do(lambda tx: expect(tx.votes.get(1)).state) is VoteState.CERTIFIED
-
-    held.passes(days=6)
-    held.says("clerk", "note 1 draft")
-    card = as_card(held.office.chats_form("clerk", "note 1"))
-
-    question = as_form(held.office.presses("clerk", card, "Make it final"))
-
-    assert "A final result can no longer be challenged or changed." in str(question)
-    assert not is_final()
-    if is_typed:
-        held.office.chats_form("clerk", "certify 1")
-    else:
-        held.office.fills("clerk", question.command, dict(question.args))
-    assert is_final()

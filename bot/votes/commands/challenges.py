@@ -154,8 +154,6 @@ def certify(ctx: Context) -> Reply:
     certified = read_vote(ctx.tx, vote.id)
     announce(ctx.tx, certified, ctx.after)
     finalise(ctx.tx, certified, ctx.seals, ctx.after)
-    if ctx.in_chat:  # a page has said it next to the button
-        ctx.loses = ctx.speech.text("A final result can no longer be challenged or changed.")
     return show_outcome(ctx, vote)
 
 
