@@ -220,10 +220,10 @@ def test_a_server_that_is_slow_before_the_message_has_taken_nothing(
     assert host.received == []
 
 
-def test_a_server_that_is_not_there_is_tried_later(host: MailHost, mail_port: int) -> None:
+def test_a_server_that_is_not_there_is_tried_later(mail_port: int, closed_port: int) -> None:
     with pytest.raises(Throttled):
-        post(sender(1))
-    assert "1" in run(sender(1).check())
+        post(sender(closed_port))
+    assert str(closed_port) in run(sender(closed_port).check())
     assert run(sender(mail_port).check()) == ""
 
 

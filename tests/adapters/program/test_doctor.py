@@ -41,7 +41,9 @@ def test_beside_a_bot_that_runs_all_is_well(settings: Settings, open_database: D
     assert diagnosis.epoch == 1
 
 
-def test_a_database_that_is_not_there_or_does_not_fit_is_told(settings: Settings, tmp_path: Path) -> None:
+def test_a_database_that_is_not_there_or_does_not_fit_is_told(
+    settings: Settings, tmp_path: Path, closed_port: int
+) -> None:
     assert codes(settings) == ["database"]
     assert not (tmp_path / "plenary.sqlite").exists()
     assert not settings.keys_folder.exists()
@@ -55,7 +57,8 @@ def test_a_database_that_is_not_there_or_does_not_fit_is_told(settings: Settings
         older.execute("UPDATE alembic_version SET version_num = '0001'")
     assert codes(settings) == ["schema"]
 
-    unreachable = settings.model_copy(update={"database_url": "postgresql://nobody:secret@127.0.0.1:1/none"})
+    url = f"postgresql://nobody:secret@127.0.0.1:{closed_port}/none"
+    unreachable = settings.model_copy(update={"database_url": url})
     (problem,) = asyncio.run(diagnose(unreachable)).problems
     assert problem.code == "database"
     assert "secret" not in problem.what
@@ -142,7 +145,7 @@ def test_a_wrong_clock_is_told_by_the_answers_of_a_platform(
 
 
 @pytest.mark.usefixtures("open_database")
-def test_connections_are_asked_and_nothing_is_sent(settings: Settings) -> None:
+def test_connections_are_asked_and_nothing_is_sent(settings: Settings, closed_port: int) -> None:
     with FakeSlack() as slack:
         slack.add_workspace("T1", "xoxb-right", app_token="xapp-right")
         given = {"signing_secret": "s", "api_url": slack.api_url}
@@ -152,7 +155,7 @@ def test_connections_are_asked_and_nothing_is_sent(settings: Settings) -> None:
             Credentials(bot_token="xoxb-wrong", **given),
             Credentials(bot_token="xoxb-right", team="T2", **given),
         )
-        nobody = "https://127.0.0.1:1/"
+        nobody = f"https://127.0.0.1:{closed_port}/"
         teams = TeamsConnection(app_id="a", app_password="p", tenant="t", login_url=nobody, openid_url=nobody)
         problems = asyncio.run(
             diagnose(settings.model_copy(update={"slack": connections, "teams": (teams,)}))

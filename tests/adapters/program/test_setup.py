@@ -155,9 +155,9 @@ def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path
 
 
 def test_for_a_trial_it_names_the_port_and_offers_no_sender_that_mail_refuses(
-    hatchery: Nursery, tmp_path: Path
+    hatchery: Nursery, tmp_path: Path, closed_port: int
 ) -> None:
-    given = (SECRETARY, "--url=http://127.0.0.1:4100", "--smtp-url=smtp://127.0.0.1:9", "--yes")
+    given = (SECRETARY, "--url=http://127.0.0.1:4100", f"--smtp-url=smtp://127.0.0.1:{closed_port}", "--yes")
     code, said = run_setup(hatchery, tmp_path, *given)
 
     assert code == 2

@@ -102,7 +102,8 @@ def scene(
     """Serves the application for that workspace, with `changes` to its connection, or for `connections`."""
     with serve_workspace() as slack:
         core, usual = Core(), replace(CONNECTION, api_url=slack.api_url, **changes)
-        with in_background(_serve(connections or (usual,), core, limits or Limits(), warm=warm)) as url:
+        served = [replace(connection, api_url=slack.api_url) for connection in connections]
+        with in_background(_serve(served or (usual,), core, limits or Limits(), warm=warm)) as url:
             yield Scene(slack, core, slack.client("T1", url))
         until(lambda: slack.sockets == 0)  # the stand-in answers first and then updates its counter
 

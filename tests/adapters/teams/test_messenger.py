@@ -173,7 +173,8 @@ def test_where_only_the_chat_could_not_be_made_nothing_was_said(world: World) ->
 
 
 def test_a_stored_reference_to_another_host_gets_nothing(world: World) -> None:
-    for trap in (world.fake.trap_url, "http://127.0.0.1@evil.example/", "https://evil.example/", ""):
+    url = world.fake.trap_url
+    for trap in (url, url.replace("//", "//127.0.0.1@"), url.replace("http:", "https:"), ""):
         tampered = world.channel(service_url=trap)
         with pytest.raises(Gone):
             world.messenger.post(tampered)
