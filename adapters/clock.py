@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from dateutil.rrule import rrulestr
 
 from bot.domain.community import CalendarRule, Community, choose_name
-from bot.domain.instants import at_wall
+from bot.domain.instants import from_local
 from bot.domain.meetings.sessions import PLANNED, Occurrence, Sitting
 
 
@@ -48,5 +48,5 @@ def list_occurrences(community: Community, after: datetime) -> Iterator[Occurren
 
 
 def _plan_sitting(rule: CalendarRule, day: datetime) -> Sitting:
-    starts_at = at_wall(day, rule.zone)
+    starts_at = from_local(day, rule.zone)
     return Sitting(starts_at, starts_at + rule.lasts, rule.zone)

@@ -16,7 +16,7 @@ from typing import Protocol
 from bot import views
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import Lines, read_plain
 from bot.domain.refusal import Phrase, ToType
@@ -74,7 +74,7 @@ class Speech:
         """
         if not meeting.names:
             return meeting.title
-        name, begins = choose_name(meeting.names, self.language), wall(meeting.starts_at, meeting.zone)
+        name, begins = choose_name(meeting.names, self.language), to_local(meeting.starts_at, meeting.zone)
         if is_dated:
             return name
         message = marked("{meeting} {month} {year}")

@@ -10,9 +10,7 @@ from typing import Any
 
 from adapters.community.document import Document, list_mappings, parse_document
 from adapters.file_problems import Problem
-from bot.domain.community import (
-    GroupKind,
-)
+from bot.domain.community import GroupKind
 from bot.domain.profiles import Body
 from bot.domain.spelling import LANGUAGE
 

@@ -11,17 +11,7 @@ from pydantic import Field, PlainValidator
 from adapters.community import values
 from adapters.community.values import Duration, Entry, Fault, Name
 from bot.domain.community import GroupKind
-from bot.domain.profiles import (
-    BallotForm,
-    Base,
-    Body,
-    Electorate,
-    Kind,
-    QuorumOf,
-    Secrecy,
-    Share,
-    Unopposed,
-)
+from bot.domain.profiles import BallotForm, Base, Body, Electorate, Kind, QuorumOf, Secrecy, Share, Unopposed
 
 SHORTEST_CALL = timedelta(days=5)
 """The shortest time for a consensus call."""

@@ -12,14 +12,7 @@ from adapters.slack.pickers import write_missing_errors
 from adapters.slack.render import render_blocks
 from adapters.slack.shortening import VIEW, Room
 from adapters.slack.spans import Json, Place, render_plain
-from bot.views import (
-    Actions,
-    Button,
-    Card,
-    Form,
-    Style,
-    View,
-)
+from bot.views import Actions, Button, Card, Form, Style, View
 
 LONGEST_TITLE = 24
 MOST_JSON = 240_000  # characters of blocks; Slack accepts 250 KB per view

@@ -9,19 +9,7 @@ from typing import TypeVar, assert_never
 
 from adapters.slack.button_data import write_button
 from adapters.text.card_text import cut_text
-from bot.views import (
-    Actions,
-    Button,
-    Chart,
-    Divider,
-    Element,
-    Fields,
-    Prose,
-    Spans,
-    Table,
-    Text,
-    plain,
-)
+from bot.views import Actions, Button, Chart, Divider, Element, Fields, Prose, Spans, Table, Text, plain
 
 BUTTONS_A_BLOCK = 8
 """Slack accepts 25; these are three buttons and a menu with five more."""

@@ -10,7 +10,7 @@ from functools import cached_property
 from itertools import chain
 
 from bot.commands.context import Command, Context, Param, Takes
-from bot.commands.parsing import Longest, place_words
+from bot.commands.parsing import NameLengths, place_words
 from bot.commands.registry import Registry
 from bot.commands.unused_words import split_leftovers
 from bot.commands.values import measure_names
@@ -19,7 +19,7 @@ from bot.domain.groups.groups import find_group
 from bot.domain.instants import is_exact
 from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_texts
-from bot.domain.zones import zones_called
+from bot.domain.zones import find_zones
 from bot.requests import Args, Meant, split_command
 
 _ONLY_SHOW = frozenset({"vote", "meeting", "my data", "note", "left"})
@@ -66,14 +66,14 @@ class Attempt:
 
 
 @dataclass(frozen=True)
-class Sense:
+class Fitter:
     """Checks words for one person in one transaction."""
 
     ctx: Context
     registry: Registry
 
     @cached_property
-    def names(self) -> Longest:
+    def names(self) -> NameLengths:
         """Measures the names that any command takes."""
         return measure_names(self.ctx, (p for c in self.registry.commands.values() for p in c.params))
 
@@ -136,7 +136,7 @@ class Sense:
                 return bool(read_hours(words, ctx.speech.vocabulary))
             case Takes.ZONE:
                 dated = any(map(self.find_dates, words.split()))  # “I'm in Paris tomorrow”
-                return not dated and bool(zones_called(words, ctx.now, ctx.speech.zones_of))
+                return not dated and bool(find_zones(words, ctx.now, ctx.speech.zones_of))
             case _ if param.options and (command.reads or (param.takes is Takes.WORD and not param.after)):
                 # An option can be typed in any language of the community.
                 readers = (replace(ctx, speech=ctx.speeches(code)) for code in ctx.tx.community.languages)

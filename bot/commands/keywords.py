@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.commands.context import Command, Param, Takes
-from bot.domain.instants import begins
+from bot.domain.instants import find_instant_start
 from bot.domain.item_lists import announces_items, drop_marks
 from bot.domain.spelling import fold_text
 from bot.requests import Args
@@ -165,7 +165,7 @@ def _fits(param: Param, words: Sequence[str], is_plain: bool) -> bool:
         case Takes.FLAG:
             return not words
         case Takes.MOMENT | Takes.WHEN:
-            return begins([word for word in words if word]) < len(words)
+            return find_instant_start([word for word in words if word]) < len(words)
         case Takes.WORD:
             return len(words) == 1 and (is_plain or not words[0].isalpha())
         case _:

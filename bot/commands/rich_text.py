@@ -90,7 +90,7 @@ def note_files(ctx: Context, reply: Reply) -> Reply:
     written, card = ctx.request.written, reply.view
     if not (written and written.files and isinstance(card, Card)) or ctx.request.unasked:
         return reply
-    has_text = any(param.shaped and param.name in ctx.said for param in ctx.command.params)
+    has_text = any(param.shaped and param.name in ctx.words for param in ctx.command.params)
     linked = [file.text for file in written.files if file.url and has_text]
     lost = [
         file.text or ctx.speech.words("an attachment")

@@ -10,7 +10,7 @@ from bot.commands.context import Command, Context, Takes
 from bot.domain.groups.groups import find_group
 from bot.domain.people.mail import split_address
 from bot.domain.typed_words import split_texts
-from bot.domain.zones import zones_called
+from bot.domain.zones import find_zones
 
 T = TypeVar("T")
 Split = tuple[str, str]
@@ -74,10 +74,10 @@ def _split_person(ctx: Context, words: str) -> Split:
 def _split_zone(ctx: Context, words: str) -> Split:
     """After a city there may only be its country: “Nairobi, Kenya”."""
     tokens, zones_of = words.split(), ctx.speech.zones_of
-    meant = zones_called(words, ctx.now, zones_of)
+    meant = find_zones(words, ctx.now, zones_of)
     for length in range(1, len(tokens) if len(meant) == 1 else 0):
         city, rest = " ".join(tokens[:length]).rstrip(","), " ".join(tokens[length:]).strip("(). ")
-        if zones_called(city, ctx.now, zones_of) == meant:
+        if find_zones(city, ctx.now, zones_of) == meant:
             around = ctx.speech.vocabulary.words("clock").issuperset(split_texts(rest))
             is_part = around or zones_of(rest) or rest.casefold() in meant[0].casefold()
             return (words, "") if is_part else (city, rest)

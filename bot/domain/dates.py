@@ -8,10 +8,18 @@ from datetime import UTC, date, datetime
 from itertools import chain, pairwise
 
 from bot.domain.date_grammar import HOUR, ISO_DATE, UNIT_LETTERS, DateReading, to_24_hours
-from bot.domain.instants import instant, wall
+from bot.domain.instants import read_instant, to_local
 from bot.domain.typed_words import Word, split_texts, split_words
 from bot.domain.vocabulary import Vocabulary
-from bot.domain.zones import OFFSET, ZonesOf, clocks, is_known, offset, zones_abbreviated, zones_beside
+from bot.domain.zones import (
+    OFFSET,
+    ZonesOf,
+    find_abbreviated_zones,
+    find_zones_after_hour,
+    is_known,
+    load_zone,
+    read_offset,
+)
 
 _ZONE = re.compile(
     rf"(?:\s|\()+(?:in\s+)?({OFFSET}|[A-Z]\w+/[\w/-]+|(?<=\d\s)\+\d\d?(?::?[0-5]\d)?)\)?\s*$", re.IGNORECASE
@@ -59,7 +67,7 @@ def read_date(
         lines = [f"{dates[0][:10]} {hour.rstrip(' )')}" for hour in again]
         others = [_read_with_place(line, now, zone, vocabulary, zones_of, planned) for line in lines]
         every = [*dates, *chain(*others)]
-        hours = {instant(meant, datetime.min.replace(tzinfo=UTC), zone).time() for meant in every}
+        hours = {read_instant(meant, datetime.min.replace(tzinfo=UTC), zone).time() for meant in every}
         is_same = len(hours) == 1 and all(len(meant) == 1 for meant in others)
         return dates if is_same else tuple(dict.fromkeys(every)) if all(others) else (), ""
     if dates or remark is None or not _is_aside(words[remark.end() :], vocabulary):
@@ -71,7 +79,7 @@ def read_date(
     )
     has_hour = any(meant[-3:-2] == ":" for meant in dates)
     if name and (has_hour or any(map(ISO_DATE.fullmatch, dates))):
-        places = zones_beside(name, zone, zones_of, now)
+        places = find_zones_after_hour(name, zone, zones_of, now)
         if places or all(word[0].isupper() for word in name.split()):  # “Bonn time”, but not “study time”
             return _read_at(words, places, now, zone, vocabulary, planned), ""
     is_reason = not vocabulary.words("no place").isdisjoint(split_texts(aside)[:2])
@@ -97,9 +105,11 @@ def _find_places(remark: str, now: datetime, zone: str, zones_of: ZonesOf) -> tu
     ends = ((word, last) for at, word in enumerate(words) for last in reversed(words[at : at + _MOST_WORDS]))
     names = (remark[word.start : last.end] for word, last in ends)
     known = (
-        name for name in names if name.isupper() or not zones_abbreviated(name) or len(name) > len("CEST")
+        name
+        for name in names
+        if name.isupper() or not find_abbreviated_zones(name) or len(name) > len("CEST")
     )
-    return next(filter(None, (zones_beside(name, zone, zones_of, now) for name in known)), ())
+    return next(filter(None, (find_zones_after_hour(name, zone, zones_of, now) for name in known)), ())
 
 
 def _drop_thanks(words: str, vocabulary: Vocabulary) -> str:
@@ -140,11 +150,11 @@ def _read_at(
     """The dates that a line means by the clocks of each place. "" is the speaker's own."""
     line, dates = _write_24_hours(line, vocabulary), []
     for place in places:
-        named = place and (is_known(place) or offset(place) is not None)
-        clock = clocks(place if named else zone)
+        named = place and (is_known(place) or read_offset(place) is not None)
+        clock = load_zone(place if named else zone)
         there = now.astimezone(clock).replace(tzinfo=None)
         moved = planned.astimezone(clock).date() if planned else None
-        reading = DateReading(line, wall(now, zone), there, vocabulary, bool(place), moved)
+        reading = DateReading(line, to_local(now, zone), there, vocabulary, bool(place), moved)
         dates += [
             f"{meant} {place}".strip() if meant[0].isdecimal() else meant for meant in reading.list_dates()
         ]
@@ -160,7 +170,7 @@ def _split_zone(
     """
     if named := _ZONE.search(line):
         called = "".join(named[1].split())
-        return line[: named.start()], zones_beside(called, zone, zones_of, now) or (called,)
+        return line[: named.start()], find_zones_after_hour(called, zone, zones_of, now) or (called,)
     line = _WORD_AS_ZONE.sub(lambda word: word[1] + {"AT": "ADT", "LA": "PT"}[word[2]], line)
     words, around = split_words(line), vocabulary.words("clock")
     texts = [word.text for word in words]
@@ -177,11 +187,13 @@ def _split_zone(
             if rest < len(words) and called == "et" and vocabulary.find_number("units", texts[after - 1]):
                 continue  # French “2 heures et 30 minutes”
             is_other = end == start + 1 and texts[start] in vocabulary.words("no place")
-            places = () if is_own or is_other else zones_beside(called, zone, zones_of, now)
+            places = () if is_own or is_other else find_zones_after_hour(called, zone, zones_of, now)
             if places or is_own:
                 return f"{line[: words[after - 1].end]} {line[words[rest - 1].end :].lstrip(')')}", places
     last = line[words[-1].start : words[-1].end] if len(words) > 1 else ""
-    if last.isupper() and not line.isupper() and (places := zones_abbreviated(last, zone)):  # “Friday EOD ET”
+    if (
+        last.isupper() and not line.isupper() and (places := find_abbreviated_zones(last, zone))
+    ):  # “Friday EOD ET”
         return line[: words[-2].end], places
     return line, ()
 
@@ -201,7 +213,7 @@ def read_hours(words: str, vocabulary: Vocabulary) -> str:
     left = [word.text for word in split_words(_CLOCK.sub(" ", words))]
     if len(matches) != 2 or any((word,) not in vocabulary.values.get("around", {}) for word in left):
         return ""
-    if any(word.isupper() and zones_abbreviated(word) for word in _CLOCK.sub(" ", words).split()):
+    if any(word.isupper() and find_abbreviated_zones(word) for word in _CLOCK.sub(" ", words).split()):
         return ""  # “8pm to 7am ET”, but quiet hours are by one's own clock
     hours = [int(m[1]) % 12 + 12 * (m[3][0] in "pP") if m[3] else int(m[1]) for m in matches]
     ends = (f"{hour:02}:{m[2] or '00'}" for hour, m in zip(hours, matches, strict=True))

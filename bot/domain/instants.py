@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.domain.expecting import expect
 from bot.domain.refusal import Refusal
-from bot.domain.zones import clocks, is_known, offset, zones_abbreviated
+from bot.domain.zones import find_abbreviated_zones, is_known, load_zone, read_offset
 
 _SPAN = re.compile(
     r"(?:in|dans|by)?\s*((?:(?<=by )-)?\d{1,4})\s*"
@@ -35,29 +35,29 @@ _UNITS = {
 
 END_OF_DAY = time(17)
 LONGEST = timedelta(days=1)
-"""The longest time that `length` accepts."""
+"""The longest time that `read_length` accepts."""
 
 
-def at_wall(local: datetime, zone: str) -> datetime:
+def from_local(local: datetime, zone: str) -> datetime:
     """The instant (aware UTC) at which the clocks of an IANA zone show `local`, which has no zone.
 
     A time that the clocks skip becomes later by the skipped hour. If they show a time twice, the first is
     meant, unless `fold` is set in `local`.
     """
-    return local.replace(tzinfo=clocks(zone)).astimezone(UTC)
+    return local.replace(tzinfo=load_zone(zone)).astimezone(UTC)
 
 
-def wall(at: datetime, zone: str) -> datetime:
+def to_local(at: datetime, zone: str) -> datetime:
     """The local time in an IANA zone at an instant, without the zone."""
     return at.astimezone(ZoneInfo(zone)).replace(tzinfo=None)
 
 
 def write_moment(at: datetime, zone: str) -> str:
     """An instant as somebody in the zone would type it."""
-    return f"{wall(at, zone):%Y-%m-%d %H:%M}"
+    return f"{to_local(at, zone):%Y-%m-%d %H:%M}"
 
 
-def instant(words: str, now: datetime, zone: str, hour: time | None = None) -> datetime:
+def read_instant(words: str, now: datetime, zone: str, hour: time | None = None) -> datetime:
     """The instant (aware UTC) that `words` mean to somebody in `zone`.
 
     A date alone, or a number of whole days, means that `hour` there. Without an `hour`, a date means five
@@ -80,10 +80,12 @@ def _refuse_past(at: datetime, now: datetime) -> datetime:
 
 
 def is_exact(words: str) -> bool:
-    """Whether `words` have a form that `instant` understands."""
+    """Whether `words` have a form that `read_instant` understands."""
     dated = _DATE.fullmatch(words.strip())
     zone = dated and (dated[5] or "UTC")
-    is_clear = zone and (len(zones_abbreviated(zone)) == 1 or is_known(zone) or offset(zone) is not None)
+    is_clear = zone and (
+        len(find_abbreviated_zones(zone)) == 1 or is_known(zone) or read_offset(zone) is not None
+    )
     return bool(is_clear or _SPAN.fullmatch(words.strip()))
 
 
@@ -95,7 +97,7 @@ def is_by(words: str) -> bool:
 def shift(words: str, planned: datetime, now: datetime, zone: str, hour: time | None = None) -> datetime:
     """The new time of something `planned`: “by 2 days” counts from that time, everything else from now."""
     if not is_by(words):
-        return instant(words, now, zone, hour)
+        return read_instant(words, now, zone, hour)
     moved = expect(_span(words, planned, zone))
     return _refuse_past(moved, now)
 
@@ -108,11 +110,11 @@ def put_off(words: str, planned: datetime, now: datetime, zone: str, hour: time 
     if is_by(words):
         return shift(words, planned, now, zone, hour)
     tokens = words.split()
-    rest = " ".join(tokens[begins(tokens) :])
+    rest = " ".join(tokens[find_instant_start(tokens) :])
     return shift(f"by {rest}" if is_by(f"by {rest}") else rest or words, planned, now, zone, hour)
 
 
-def length(words: str) -> timedelta:
+def read_length(words: str) -> timedelta:
     """Reads a length of time, such as "4h" or "90 min", up to a day. Refuses anything else."""
     match = _SPAN.fullmatch(words.strip())
     is_short = match is not None and not _is_month(match[2])
@@ -126,7 +128,7 @@ def length(words: str) -> timedelta:
     return duration
 
 
-def begins(words: Sequence[str]) -> int:
+def find_instant_start(words: Sequence[str]) -> int:
     """The index of the word with which an instant begins; the number of words if there is none."""
     for index, word in enumerate(words):
         if word[0].isdecimal() or _SPAN.match(word):
@@ -140,14 +142,14 @@ def _span(words: str, start: datetime, zone: str, hour: time | None = None) -> d
     if match is None:
         return None
     lasts, unit = int(match[1]), _UNITS[match[2][0].casefold()]
-    there = start.astimezone(clocks(zone)).replace(tzinfo=None)
+    there = start.astimezone(load_zone(zone)).replace(tzinfo=None)
     if _is_month(match[2]):
         there = datetime.combine(add_months(there.date(), lasts), there.time())
     elif unit < LONGEST or not lasts:
         return start + lasts * unit
     else:
         there += lasts * unit
-    return at_wall(datetime.combine(there.date(), hour) if hour else there, zone)
+    return from_local(datetime.combine(there.date(), hour) if hour else there, zone)
 
 
 def _is_month(unit: str) -> bool:
@@ -168,16 +170,16 @@ def _date(words: str, zone: str, usual: time) -> datetime | None:
     day, _, hour, minute, named = match.groups()
     try:
         at = time(int(hour), int(minute)) if hour else usual
-        places = zones_abbreviated(named, zone) if named else ()
+        places = find_abbreviated_zones(named, zone) if named else ()
         if len(places) > 1:
             return None
         there = places[0] if places else named or zone
-        return at_wall(datetime.combine(date.fromisoformat(day), at), there)
+        return from_local(datetime.combine(date.fromisoformat(day), at), there)
     except (ValueError, KeyError, OSError, OverflowError):  # a folder of zones is an OSError
         return None
 
 
-def end_of(day: date, zone: str) -> datetime:
+def find_end_of_day(day: date, zone: str) -> datetime:
     """The end of a day in an IANA zone. Raises OverflowError for the last day of the calendar."""
     midnight = datetime.combine(day + timedelta(days=1), time(), ZoneInfo(zone))
     return midnight.astimezone(UTC)

@@ -10,7 +10,7 @@ from datetime import date, datetime, timedelta
 from itertools import groupby
 
 from bot.domain.dates import find_dates, read_hours
-from bot.domain.instants import instant, wall
+from bot.domain.instants import read_instant, to_local
 from bot.domain.refusal import Refusal
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.zones import ZonesOf
@@ -88,13 +88,13 @@ class PeriodReader:
         """A length counts from the first day. On a Tuesday, “Monday to Friday” ends in the next week."""
         if not last.is_length and first.day <= last.day:
             return last
-        shift = first.day - wall(self.now, self.zone).date() if last.is_length else timedelta(weeks=1)
+        shift = first.day - to_local(self.now, self.zone).date() if last.is_length else timedelta(weeks=1)
         return Day(last.day + shift, (last.day + shift).isoformat())
 
     def _read_day(self, words: str) -> Day | None:
         """None if the words are no date, or if it is past."""
         with suppress(Refusal):
             if meant := find_dates(words, self.now, self.zone, self.vocabulary, self.zones_of):
-                day = wall(instant(meant[0], self.now, self.zone), self.zone).date()
+                day = to_local(read_instant(meant[0], self.now, self.zone), self.zone).date()
                 return Day(day, meant[0] if len(meant) == 1 else words)
         return None

@@ -122,9 +122,9 @@ class Vocabulary:
         classes = (phrases for name, phrases in self.classes.items() if name not in _NEVER_MENDED)
         phrases = chain(*classes, *self.values.values())
         wishes = (entry for _, several in (*self.wants, *self.tells) for entry in several)
-        said = (word for phrase in phrases for word in phrase)
+        words = (word for phrase in phrases for word in phrase)
         asked = (word for wish in wishes for words in wish for word in words)
-        return frozenset(chain(said, asked))
+        return frozenset(chain(words, asked))
 
     @cached_property
     def _in_examples(self) -> frozenset[str]:

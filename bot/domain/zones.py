@@ -79,13 +79,13 @@ _LONG = {
 """Words before “time”."""
 
 
-def clocks(zone: str) -> tzinfo:
+def load_zone(zone: str) -> tzinfo:
     """The time zone for an IANA name, or for a fixed number of hours ahead of UTC."""
-    ahead = offset(zone)
+    ahead = read_offset(zone)
     return ZoneInfo(zone) if ahead is None else timezone(ahead)
 
 
-def offset(words: str) -> timedelta | None:
+def read_offset(words: str) -> timedelta | None:
     """The offset of “GMT+3” or “UTC-4:30” from UTC. None for anything else."""
     match = _OFFSET.fullmatch(words.strip())
     if match is None or int(match[2]) > _FARTHEST:
@@ -94,7 +94,7 @@ def offset(words: str) -> timedelta | None:
     return ahead if match[1] == "+" else -ahead
 
 
-def zones_abbreviated(words: str, own: str = "") -> tuple[str, ...]:
+def find_abbreviated_zones(words: str, own: str = "") -> tuple[str, ...]:
     """The IANA zones that “EST” or “Eastern” can mean. If the speaker's `own` zone fits, only that one."""
     short = _LONG.get(fold_text(words), words).upper()
     zones = _ABBREVIATED.get(short, ())
@@ -104,24 +104,24 @@ def zones_abbreviated(words: str, own: str = "") -> tuple[str, ...]:
     return zones
 
 
-def zones_beside(words: str, own: str, zones_of: ZonesOf, now: datetime) -> tuple[str, ...]:
+def find_zones_after_hour(words: str, own: str, zones_of: ZonesOf, now: datetime) -> tuple[str, ...]:
     """The IANA zones that the words after an hour can mean: “CEST”, “Nairobi” or a country."""
-    if short := zones_abbreviated(words, own):
+    if short := find_abbreviated_zones(words, own):
         return short
     named = _zone("_".join(words.split()))
     return (named,) if named else _drop_same_times(zones_of(words), now)
 
 
-def zones_called(words: str, now: datetime, zones_of: ZonesOf = lambda _: ()) -> tuple[str, ...]:
+def find_zones(words: str, now: datetime, zones_of: ZonesOf = lambda _: ()) -> tuple[str, ...]:
     """The IANA zones that `words` can mean. `zones_of` finds the zones of countries.
 
     Hours ahead of UTC match many places, because these change their clocks on different days.
     """
     words = words.strip(" :")
-    ahead = offset(words)
+    ahead = read_offset(words)
     if ahead is not None:
         return tuple(z for z in _WELL_KNOWN.split() if now.astimezone(ZoneInfo(z)).utcoffset() == ahead)
-    if several := zones_abbreviated(words):
+    if several := find_abbreviated_zones(words):
         return several
     if named := _zone("_".join(words.split())):
         return (named,)
@@ -139,9 +139,9 @@ def _drop_same_times(zones: Sequence[str], now: datetime) -> tuple[str, ...]:
     return tuple(clocks[ahead] for ahead in sorted(clocks, key=int))
 
 
-def zone_called(words: str) -> str:
+def read_zone(words: str) -> str:
     """The IANA zone that `words` name. A city is enough. Refuses anything else."""
-    several = zones_abbreviated(words)
+    several = find_abbreviated_zones(words)
     zone = several[0] if len(several) == 1 else _zone("_".join(words.split()))
     if zone is None or len(several) > 1:
         raise Refusal(
@@ -168,4 +168,4 @@ def _list_zones() -> tuple[dict[str, str], dict[str, str]]:
     """All zones by their names, and by their cities."""
     zones = {zone.casefold(): zone for zone in sorted(available_timezones())}
     places = {name.rpartition("/")[2]: zone for name, zone in reversed(zones.items()) if "/" in name}
-    return zones, {place: zone for place, zone in places.items() if offset(place) is None}
+    return zones, {place: zone for place, zone in places.items() if read_offset(place) is None}

@@ -5,12 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.commands.context import Steps
-from bot.domain.groups.groups import (
-    JOINABLE,
-    Group,
-    GroupState,
-    GroupStep,
-)
+from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import ENDINGS
 from bot.domain.keys import Key, join_key
 from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_ids

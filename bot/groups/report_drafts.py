@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.domain.groups.groups import Group, Membership
 from bot.domain.groups.reports import LONGEST_REPORT, MOST_UPDATES
 from bot.domain.groups.updates import Statement, Update
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import BULLET, DEEPEST, Run, write_markdown
 from bot.facts.reports import find_period_start, list_silent
@@ -26,7 +26,7 @@ def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) 
     if report and report.text:
         return report.statement, speech.words("You can change it until the meeting begins.")
     since = find_period_start(tx, group, meeting)
-    month = speech.month(wall(since, tx.community.zone))
+    month = speech.month(to_local(since, tx.community.zone))
     news = tx.updates.list_news(group.id, since, MOST_UPDATES)
     items: list[str] = []
     for update in news:

@@ -5,12 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.domain import zones
-from bot.domain.people.people import (
-    Likeness,
-    Platform,
-    compare_members,
-    find_profile_changes,
-)
+from bot.domain.people.people import Likeness, Platform, compare_members, find_profile_changes
 from bot.domain.refusal import Refusal
 from bot.facts.people import find_account_owner
 from bot.people.merging import ask_whether_same, join_members

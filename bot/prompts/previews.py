@@ -74,7 +74,7 @@ def ask_before_telling(ctx: Context) -> Reply | None:
     if count:
         title = ctx.speech.count_words("Tell {count} person?", "Tell {count} people?", count)
         submit = ctx.speech.words("Yes, tell them")
-    fields = {name: value for name, value in {**args.fields, **ctx.said}.items() if name != ASK}
+    fields = {name: value for name, value in {**args.fields, **ctx.words}.items() if name != ASK}
     long = [param for param in ctx.command.params if len(fields.get(param.name, "")) > LONGEST_CARRIED]
     long_fields = (Paragraph(p.name, ctx.speech.words(p.label), fields.pop(p.name)) for p in long)
     intro = (*([ctx.loses] if ctx.loses else ()), *describe_messages(ctx, messages, named=True))

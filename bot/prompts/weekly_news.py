@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import datetime, time, timedelta
 
-from bot.domain.instants import at_wall, wall
+from bot.domain.instants import from_local, to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.prompts.prompts import Matter, Prompt
@@ -21,14 +21,14 @@ WEEK = timedelta(weeks=1)
 
 
 def _add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
-    return at_wall(wall(at, tx.community.zone) + weeks * WEEK, tx.community.zone)
+    return from_local(to_local(at, tx.community.zone) + weeks * WEEK, tx.community.zone)
 
 
 def _list_weeks(tx: Transaction) -> Iterator[Matter]:
     """A week ends when Friday begins, and its news can be sent until the next one ends."""
-    today = wall(tx.now, tx.community.zone).date()
+    today = to_local(tx.now, tx.community.zone).date()
     friday = today - timedelta(days=(today.weekday() - FRIDAY) % 7)
-    ended = at_wall(datetime.combine(friday, time()), tx.community.zone)
+    ended = from_local(datetime.combine(friday, time()), tx.community.zone)
     for group in tx.groups.all():
         if group.id != tx.groups.plenary.id:
             yield from (

@@ -23,9 +23,9 @@ def read_courtesy(line: Line, question: Question) -> Meant | None:
     is_noted = line.ctx.request.conversation.personal or not line.ctx.request.answers
     if words and not (is_noted and known.is_phrase("acknowledging", words)):
         return None
-    if known.is_phrase("declining", line.said) and (meant := read_answer(Line("no", line.sense), question)):
+    if known.is_phrase("declining", line.texts) and (meant := read_answer(Line("no", line.fitter), question)):
         return meant
-    greets = None in known.blank_phrases("greeting", line.said)
+    greets = None in known.blank_phrases("greeting", line.texts)
     return ("thanks" if _SAYS_SOMETHING.search(line.text) and not greets else "home"), Args()
 
 

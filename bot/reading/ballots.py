@@ -23,7 +23,7 @@ def read_ballot(line: Line) -> Meant | None:
     """A ballot, if its vote is clear and every other word belongs to one choice."""
     if line.is_unclear or line.has_odd_number or "?" in line.text or _begins_a_text(line):
         return None
-    if line.vote and not line.said[line.vote.places.start].isdecimal():
+    if line.vote and not line.texts[line.vote.places.start].isdecimal():
         return None  # “vote one no” may count something else
     if line.vote is None:
         return None if line.numbers else _read_unnumbered(line)
@@ -37,7 +37,7 @@ def read_ballot(line: Line) -> Meant | None:
 def _begins_a_text(line: Line) -> bool:
     """Whether it begins like a command with a text for others: “decide “We approve 12””."""
     attempt = line.attempt
-    if attempt is None or attempt.command.casts or line.said[0] in line.vocabulary.words("vote"):
+    if attempt is None or attempt.command.casts or line.texts[0] in line.vocabulary.words("vote"):
         return False
     return bool(attempt.args.tokens) and any(p.takes in FREE and not p.after for p in attempt.command.params)
 

@@ -15,7 +15,7 @@ def read_command(line: Line) -> Attempt | None:
     """The command, if every word fits. Polite words around it and one wrong letter are ignored."""
     plain = _strip_courtesy(line)
     for text in dict.fromkeys((line.text, plain)):
-        attempt = line.sense.try_command(text) or _try_mended(text, line)
+        attempt = line.fitter.try_command(text) or _try_mended(text, line)
         if attempt and attempt.fits:
             # “find pumps please”; the name of one's own organisation is no courtesy there
             is_search = attempt.command.reads and attempt.takes_text and not line.organisations
@@ -26,10 +26,10 @@ def read_command(line: Line) -> Attempt | None:
 
 def _try_mended(text: str, line: Line) -> Attempt | None:
     """The command with one wrong letter, unless any words would fit it: “tomen nota …” makes no token."""
-    (word, args), registry = split_command(text), line.sense.registry
+    (word, args), registry = split_command(text), line.fitter.registry
     near = [] if line.vocabulary.is_word(word) else sorted(registry.verbs.find_near(word.strip(".,:;!?")))
     is_clear = len({registry.resolve(verb, Args())[0] for verb in near}) == 1
-    attempt = line.sense.try_command(f"{near[0]} {args.source}") if is_clear else None
+    attempt = line.fitter.try_command(f"{near[0]} {args.source}") if is_clear else None
     return None if attempt and attempt.is_only_text and not attempt.command.reads else attempt
 
 
@@ -40,7 +40,7 @@ def _strip_courtesy(line: Line) -> str:
         return line.text
     start, end = len(line.before(kept[0]).rstrip(f"{OPENING}#@<")), len(line.text)
     if kept[-1] + 1 < len(line.words) and end <= LONGEST_READ:
-        attempt = line.sense.try_command(line.text[start:])
+        attempt = line.fitter.try_command(line.text[start:])
         if not attempt or attempt.command.reads or not attempt.takes_text:
             end = line.words[kept[-1] + 1].start
     return line.text[start:end].strip(" ,;–-")
@@ -48,7 +48,7 @@ def _strip_courtesy(line: Line) -> str:
 
 def read_invitation(line: Line) -> Meant | None:
     """An invitation in which the organisation does not come first: “invite Ana Reyes from Harbour Aid”."""
-    attempt = line.sense.try_command(_strip_courtesy(line))
+    attempt = line.fitter.try_command(_strip_courtesy(line))
     if attempt is None or attempt.command.name != "invite" or len(line.organisations) != 1:
         return None
     organisation, small = line.organisations[0], line.vocabulary.words("small")
@@ -83,7 +83,7 @@ def read_wrong_word(line: Line) -> Meant | None:
     attempt = line.attempt
     if attempt is None or attempt.left or attempt.command.reads or attempt.command.casts or not attempt.given:
         return None
-    has_number = "".join(line.vocabulary.write_digits(line.said)[1:2]).isdecimal()
+    has_number = "".join(line.vocabulary.write_digits(line.texts)[1:2]).isdecimal()
     is_numbered = has_number and attempt.given[0].takes in (Takes.NUMBER, Takes.MEETING, Takes.WORD)
     texts = (attempt.values[param.name] for param in attempt.given if param.takes in FREE)
     is_set_off = line.has_quotes or all(text[:1].isupper() for text in texts)
@@ -98,9 +98,9 @@ def read_refusable(line: Line) -> Meant | None:
     if attempt is None or attempt.fits or any(param.name in NUMBERED for param in attempt.wrong):
         return None
     values, rest = split_leftovers(line.ctx, attempt.command, attempt.values, attempt.left)
-    wrong = [p for p in attempt.wrong if not line.sense.accepts(attempt.command, p, values[p.name])]
+    wrong = [p for p in attempt.wrong if not line.fitter.accepts(attempt.command, p, values[p.name])]
     is_long = len(line.words) > 3 and not line.has_quotes
-    is_plain = attempt.command.reads and all(map(line.vocabulary.is_word, line.said))  # “briefing pack”
+    is_plain = attempt.command.reads and all(map(line.vocabulary.is_word, line.texts))  # “briefing pack”
     kinds = (*FREE, Takes.MOMENT, *[Takes.MEETING] * is_plain)
     is_sentence = any(not param.after and (is_long or param.takes in kinds) for param in wrong)
     return None if is_sentence or (rest and (wrong or not attempt.given)) else attempt.meant

@@ -26,7 +26,7 @@ def put_deadline_last(line: Line) -> Line:
                 first = _find_sentence(line, settings.start, ends)
                 before, rest = line.before(first), line.text[line.words[when[-1]].end :]
                 text = f"{before.rstrip(' ,(')}{rest}".rstrip(" .!)")
-                return Line(f"{text} closes {line.between(when)}", line.sense)
+                return Line(f"{text} closes {line.between(when)}", line.fitter)
     return line
 
 
@@ -44,15 +44,15 @@ def _list_settings(line: Line) -> Iterator[range]:
     """Where a line can say when a vote ends: before the colon, and after the question and its options."""
     marks = [mark.start() for mark in _ASKED.finditer(line.text)] or [len(line.text)]
     first, last = (sum(word.start < mark for word in line.words) for mark in (marks[0], marks[-1]))
-    parted = (at for at in range(1, first) if line.is_separated(at) and not line.said[at].isdecimal())
+    parted = (at for at in range(1, first) if line.is_separated(at) and not line.texts[at].isdecimal())
     yield range(next(parted, 0))
     yield range(last, len(line.words))
 
 
 def _find_sentence(line: Line, start: int, at: int) -> int:
     """Where the words before a deadline begin: “It ends on Friday”, but not “as choice closes on Friday”."""
-    words, own = line.said[start:at], line.vocabulary.words("small", "it", "vote", "deadline")
-    has_rules = any(line.sense.registry.keywords.get(word) == "as" for word in words)
+    words, own = line.texts[start:at], line.vocabulary.words("small", "it", "vote", "deadline")
+    has_rules = any(line.fitter.registry.keywords.get(word) == "as" for word in words)
     return start if own.issuperset(words) and not has_rules else at
 
 
@@ -60,7 +60,7 @@ def _find_deadline_word(line: Line, at: int) -> int:
     """The place of “deadline” in “the deadline is Friday”, or of the word before the date."""
     known, at = line.vocabulary, at - 1
     ends = known.words("deadline", "lasting")
-    while at > 1 and line.said[at] not in ends and line.said[at] in known.words("small", "it"):
+    while at > 1 and line.texts[at] not in ends and line.texts[at] in known.words("small", "it"):
         at -= 1
     return at
 
@@ -70,10 +70,10 @@ def _is_deadline(line: Line, at: int, places: range) -> bool:
     known, when, before = line.vocabulary, line.between(places), line.before(at).rstrip()
     if line.before(places.start).endswith(("-", "−")):
         return False  # “in -3 days”
-    if line.said[at] in known.words("lasting") and "?" not in before:
+    if line.texts[at] in known.words("lasting") and "?" not in before:
         return is_exact(shorten_units(when, known))
-    if "?" in before and (before.endswith(",") or line.said[at - 1] in known.words("or", "and")):
+    if "?" in before and (before.endswith(",") or line.texts[at - 1] in known.words("or", "and")):
         return False
     ends = known.words("deadline")
-    single = line.said[at] in ends and ends.isdisjoint(line.said[places.start : places.stop])
-    return single and line.sense.is_date(when)
+    single = line.texts[at] in ends and ends.isdisjoint(line.texts[places.start : places.stop])
+    return single and line.fitter.is_date(when)

@@ -93,9 +93,9 @@ class Guess:
         """The command with a group or a language that does not exist, so that its refusal can say so."""
         line, known, name = self._line, self._line.vocabulary, self.sure
         param = {"join": "group", "language": "language"}.get(name)
-        before_kind = {at - 1 for at, word in enumerate(line.said) if word in known.words("group")}
-        unknown = (at for at, word in enumerate(line.said) if word.isalpha() and not known.is_known(word))
-        odd = [at for at in unknown if at in before_kind or not known.is_word(line.said[at])]
+        before_kind = {at - 1 for at, word in enumerate(line.texts) if word in known.words("group")}
+        unknown = (at for at, word in enumerate(line.texts) if word.isalpha() and not known.is_known(word))
+        odd = [at for at in unknown if at in before_kind or not known.is_word(line.texts[at])]
         if not param or param in self._particulars.values or len(odd) != 1 or line.is_unclear:
             return None
         group = find_group([line.between(odd)], self._ctx.tx.groups.all()).group
@@ -118,7 +118,7 @@ class Guess:
         values, line = self._particulars.values, self._line
         needed = {"person"} if "somebody" in values and not line.has("personal") else set()  # “Ana is away”
         needed |= {"organisation"} if len(line.organisations) > len(line.own) else set()
-        is_hedged = None in line.vocabulary.blank_phrases("hedging", line.said)
+        is_hedged = None in line.vocabulary.blank_phrases("hedging", line.texts)
         is_quoting = line.has_quotes and intention not in TELLING
         may_end = intention == self.sure and not (is_hedged or is_quoting)
         if (intention in ENDING and not may_end) or (intention == "news" and not self.may_be_news):
@@ -128,7 +128,7 @@ class Guess:
             offer
             for offer in list_offers(intention, self._ctx.commands)
             if values.keys() >= offer.placeholders and self._is_allowed(offer)
-            if not offer.acts or (may_act and ("told" in offer.placeholders or needed <= offer.placeholders))
+            if not offer.acts or (may_act and ("text" in offer.placeholders or needed <= offer.placeholders))
         ]
         return fitting[:1] + [offer for offer in fitting[1:] if offer.accompanies]
 

@@ -7,12 +7,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from bot.commands.fitting import Attempt, Sense
+from bot.commands.fitting import Attempt, Fitter
 from bot.commands.values import name_meetings
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
 from bot.domain.typed_words import Names, begins_a_word, cache_names, split_texts
-from bot.domain.zones import zones_called
+from bot.domain.zones import find_zones
 
 LONGEST_READ = 500
 """How many characters to read as plain words. Longer lines end with a text for other people."""
@@ -39,13 +39,13 @@ class Named:
 class Line:
     """A typed line. `mended`, its spelling is corrected. Names are looked up when they are first needed."""
 
-    def __init__(self, text: str, sense: Sense, *, mended: bool = False) -> None:
-        self.text, self.sense, self.ctx = text, sense, sense.ctx
+    def __init__(self, text: str, fitter: Fitter, *, mended: bool = False) -> None:
+        self.text, self.fitter, self.ctx = text, fitter, fitter.ctx
         self.vocabulary = self.ctx.speech.vocabulary
         self.words = self.vocabulary.split_line(text[:LONGEST_READ])
         self._typed = [word.text for word in self.words]
-        self.said = [*map(self._correct, self._typed)] if mended else self._typed
-        left = self.vocabulary.blank_phrases("courtesy", self.said, "request")
+        self.texts = [*map(self._correct, self._typed)] if mended else self._typed
+        left = self.vocabulary.blank_phrases("courtesy", self.texts, "request")
         for own in self.own:
             left[own.start : own.stop] = [None] * len(own)
         self.plain = [word if word and (word.isalnum() or word[0] == "<") else None for word in left]
@@ -62,7 +62,7 @@ class Line:
 
     def has(self, *kinds: str) -> bool:
         """Whether it has a word of these classes of the vocabulary."""
-        return not self.vocabulary.words(*kinds).isdisjoint(self.said)
+        return not self.vocabulary.words(*kinds).isdisjoint(self.texts)
 
     def between(self, places: Iterable[int]) -> str:
         """The text from the first to the last of some words."""
@@ -91,7 +91,7 @@ class Line:
     @cached_property
     def attempt(self) -> Attempt | None:
         """The line as the command that it begins with."""
-        return self.sense.try_command(self.text)
+        return self.fitter.try_command(self.text)
 
     @cached_property
     def has_quotes(self) -> bool:
@@ -106,10 +106,10 @@ class Line:
     def is_unclear(self) -> bool:
         """Whether it asks or tells something, or only looks like a choice. “Can you add us?” is a request."""
         find, plain = self.vocabulary.blank_phrases, [*filter(None, self.plain)]
-        if any(None in find("asking", words)[:1] for words in (plain, self.said)):
+        if any(None in find("asking", words)[:1] for words in (plain, self.texts)):
             return True
-        is_question = self.text.rstrip(' "”»').endswith("?") and None not in find("request", self.said)
-        return is_question or None in find("unclear", self.said)
+        is_question = self.text.rstrip(' "”»').endswith("?") and None not in find("request", self.texts)
+        return is_question or None in find("unclear", self.texts)
 
     @property
     def ballot(self) -> str:
@@ -123,14 +123,14 @@ class Line:
     @cached_property
     def answer(self) -> str:
         """The same without words that only acknowledge a message, such as “ok”."""
-        text, left = self.ballot, self.vocabulary.blank_phrases("acknowledging", self.said)
+        text, left = self.ballot, self.vocabulary.blank_phrases("acknowledging", self.texts)
         for word, kept in zip(self.words, left, strict=True):
             text = text if kept else _blank(text, word.start, word.end)
         return text
 
     def find_named(self, names: Names, words: Sequence[str] = ()) -> list[Named]:
         """The things that the line names clearly."""
-        mentions = names.find_mentions(words or self.said)
+        mentions = names.find_mentions(words or self.texts)
         return [Named(next(iter(m.keys)), range(m.start, m.end)) for m in mentions if len(m.keys) == 1]
 
     def find_spelled(self, context: str, keys: Iterable[str]) -> list[Named]:
@@ -180,8 +180,8 @@ class Line:
         return [
             Named(" ".join(zones), span)
             for span in spans
-            if (zones := zones_called(self.between(span), self.ctx.now, self.ctx.speech.zones_of))
-            and not zones_called(self.between(span[:-1]), self.ctx.now)
+            if (zones := find_zones(self.between(span), self.ctx.now, self.ctx.speech.zones_of))
+            and not find_zones(self.between(span[:-1]), self.ctx.now)
         ]
 
     @cached_property
@@ -191,7 +191,7 @@ class Line:
             return [Named(mention.group(), self.locate(*mention.span())) for mention in mentions]
         starts = [at for at in range(len(self.words)) if self.before(at).endswith("@")]
         if not starts and (self.roles or self.has("staff")):
-            starts = [at for at, word in enumerate(self.said) if word not in self.vocabulary.known]
+            starts = [at for at, word in enumerate(self.texts) if word not in self.vocabulary.known]
         for at in starts[:_MOST_NAMES]:
             for end in range(min(at + _MOST_NAMES, len(self.words)), at, -1):
                 people = self.ctx.tx.people.find_by_name(name := self.between(range(at, end)))
@@ -203,8 +203,8 @@ class Line:
     def numbers(self) -> Sequence[Named]:
         """Numbers, except in “3 days”, “3pm” and “May 3”. They are only spelt after a word such as “vote”."""
         known, numbers = self.vocabulary, []
-        for at, (word, digits) in enumerate(zip(self.plain, known.write_digits(self.said), strict=True)):
-            before, after = self.said[at - 1] if at else "", "".join(self.said[at + 1 : at + 2])
+        for at, (word, digits) in enumerate(zip(self.plain, known.write_digits(self.texts), strict=True)):
+            before, after = self.texts[at - 1] if at else "", "".join(self.texts[at + 1 : at + 2])
             number = digits if before in known.words("vote") and word not in known.words("single") else word
             units = (known.find_number(kind, after) for kind in ("units", "halves") if len(after) > 1)
             is_date = known.find_number("months", before) or any(unit is not None for unit in units)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 from bot.commands.context import Context
-from bot.commands.fitting import Sense
+from bot.commands.fitting import Fitter
 from bot.commands.registry import Registry
 from bot.commands.rich_text import refuse_edit
 from bot.domain.refusal import Refusal
@@ -40,7 +40,7 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Meant:
 
 def read_overheard(typed: str, ctx: Context, registry: Registry) -> Meant | None:
     """An edit of a comment, a ballot or a comment. Other messages mean nothing to Plenary."""
-    place, line = find_place(ctx), Line(typed, Sense(ctx, registry))
+    place, line = find_place(ctx), Line(typed, Fitter(ctx, registry))
     if remark := ctx.tx.remarks.find_by_message(place) if place else None:
         text = [shorten_comment(typed)] if typed.strip() else []
         return "reword" if text else "unsay", Args.from_button(str(remark.id), *text)
@@ -52,7 +52,7 @@ def _read_ballot(line: Line) -> Meant | None:
     is_answer = not line.numbers and is_awaited(find_answered_vote(line.ctx), line.ctx)
     if len(line.words) > _LONGEST_BALLOT or not (is_answer or (line.votes and line.vote)):
         return None
-    name, args = _try_to_read(line.text, line.ctx, line.sense.registry)
+    name, args = _try_to_read(line.text, line.ctx, line.fitter.registry)
     return (name, args) if name == "vote" and len(args.tokens) > 1 else None
 
 

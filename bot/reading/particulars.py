@@ -23,20 +23,20 @@ class Particulars:
 
     def __init__(self, line: Line, typed: str, *, tells: bool) -> None:
         self._line, ctx = line, line.ctx
-        self._words = [word or "" for word in line.vocabulary.blank_phrases("greeting", line.said)]
+        self._words = [word or "" for word in line.vocabulary.blank_phrases("greeting", line.texts)]
         self.values: dict[str, str] = {}
         """by placeholder, what the sentence names or leaves no doubt about"""
         self.shown: dict[str, str] = {}
         """the same in words for a button"""
         self.is_ambiguous = False
         """whether a value may be the wrong one: “from Geneva to Nairobi”, “I speak no French”"""
-        at, told = line.split_text()
+        at, text = line.split_text()
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
         if len(text := shape_words(ctx, typed)) <= LONGEST_ARGUMENT:
             self.values["text"] = text
-            if tells and at <= _LONGEST_OPENING and is_opened and len(told.split()) > 2:
-                self._words[at:] = line.said[at:]
-                self._take("told", range(at, len(line.words)), shape_words(ctx, told))
+            if tells and at <= _LONGEST_OPENING and is_opened and len(text.split()) > 2:
+                self._words[at:] = line.texts[at:]
+                self._take("text", range(at, len(line.words)), shape_words(ctx, text))
         self._take_names()
         periods = PeriodReader(ctx.now, ctx.member.zone, line.vocabulary, ctx.speech.zones_of)
         for period in periods.find([*self._words], line.between):
@@ -44,17 +44,17 @@ class Particulars:
         for number in line.numbers:
             self._take("number", number.places, number.value)
         self.is_ambiguous |= self.values.keys() >= {"number", "date"}  # “off tomorrow, back on 21”
-        for at, word in enumerate(line.said):  # a long first word is more often a verb than a name
+        for at, word in enumerate(line.texts):  # a long first word is more often a verb than a name
             if line.between([at]).istitle() and (at or len(word) < 7) and not line.vocabulary.is_word(word):
                 self._take("name" if at else "somebody", [at], word)
         self._add_context()
-        mark = "?" if "?" in typed and "told" not in self.values else ""
+        mark = "?" if "?" in typed and "text" not in self.values else ""
         self.sentence = " ".join(filter(None, self._words)) + mark
-        self.ranked = line.sense.registry.examples.rank(self.sentence)
+        self.ranked = line.fitter.registry.examples.rank(self.sentence)
 
     def _take(self, name: str, places: Sequence[int], value: str, shown: str = "") -> None:
         """Replaces words with a placeholder, unless they are part of something else."""
-        if places and all(self._words[at] == self._line.said[at] for at in places):
+        if places and all(self._words[at] == self._line.texts[at] for at in places):
             is_second = self.values.setdefault(name, value) != value
             self.is_ambiguous |= is_second and name in ("group", "language", "place", "person")
             self.shown.setdefault(name, shown or value)
@@ -83,7 +83,7 @@ class Particulars:
             for named in every:
                 self._take(kind, named.places, named.value)
         titles = {group.slug: group.name_in(speech.language) for group in self._line.ctx.tx.groups.all()}
-        for group in line.groups or Line(line.text, line.sense, mended=True).groups:
+        for group in line.groups or Line(line.text, line.fitter, mended=True).groups:
             self._take("group", group.places, group.value, titles[group.value])
         for named in line.languages:
             if len(line.between(named.places)) > 2:  # “en” is also French
@@ -92,7 +92,7 @@ class Particulars:
         for role in line.roles[:1]:
             self.values["role"], self.shown["role"] = role.value, speech.name("role", role.value)
         for zone in line.zones:
-            last = line.said[zone.places[-1]]
+            last = line.texts[zone.places[-1]]
             if " " not in zone.value and len(last) > 3 and not line.vocabulary.is_known(last):
                 self._take("place", zone.places, zone.value, line.between(zone.places))
 
@@ -101,9 +101,9 @@ class Particulars:
         if period.hours:
             self._take("hours", places, period.hours)
         elif last:
-            around = line.said[max(places[0] - 1, 0) : places[-1] + 1]
+            around = line.texts[max(places[0] - 1, 0) : places[-1] + 1]
             is_end = period.first or last.is_length or not known.words("ending", "lasting").isdisjoint(around)
             for name, day in (("since", period.first), ("until", last if is_end else None)):
                 if day and name not in self.values:
                     self.values[name], self.shown[name] = day.typed, day.write(known)
-            self._take("date", places[line.said[places[0]] in _AFTER :], last.typed, last.write(known))
+            self._take("date", places[line.texts[places[0]] in _AFTER :], last.typed, last.write(known))

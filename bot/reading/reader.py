@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 
 from bot.commands.context import Context
-from bot.commands.fitting import FREE, Attempt, Sense
+from bot.commands.fitting import FREE, Attempt, Fitter
 from bot.commands.registry import Registry
 from bot.domain.policy import can_be_allowed
 from bot.domain.typed_words import split_texts
@@ -34,7 +34,7 @@ _PLAIN_WORDS = (ballots.read_ballot, commands.read_invitation, wishes.read_text,
 
 def read_line(typed: str, ctx: Context, registry: Registry) -> Meant:
     """The command and its arguments. Raises a refusal that asks if they are not certain."""
-    line = put_deadline_last(Line(_STRAW.sub("", typed), Sense(ctx, registry)))
+    line = put_deadline_last(Line(_STRAW.sub("", typed), Fitter(ctx, registry)))
     question, guess = ctx.question, Guess(line, typed)
     if meant := answers.read_courtesy(line, question):
         return meant
@@ -53,21 +53,21 @@ def _read_certain(typed: str, line: Line, question: Question, guess: Guess) -> M
     exact = commands.read_command(line)
     if exact and _is_doubtful(exact, line, guess) and guess.contradicts(exact.command.name):
         return wishes.read_text(line) or answers.read_text_answer(typed, line, question)
-    told = None if line.has_quotes and exact else wishes.read_text(line)
-    if exact and exact.is_only_text and (told or _is_sentence(typed, line, exact, question, guess)):
-        return told or wishes.read_wish(line) or answers.read_text_answer(typed, line, question)
+    wish = None if line.has_quotes and exact else wishes.read_text(line)
+    if exact and exact.is_only_text and (wish or _is_sentence(typed, line, exact, question, guess)):
+        return wish or wishes.read_wish(line) or answers.read_text_answer(typed, line, question)
     if not (exact and (exact.args.tokens or not exact.command.params)) and (
         answer := answers.read_answer(line, question) or ballots.read_asked_ballot(line, question.vote)
     ):
         return answer
     if exact and not _may_ask_plenary(line, exact):
-        return told if told and told[0] == exact.command.name else exact.meant  # “poll in Training: …”
+        return wish if wish and wish[0] == exact.command.name else exact.meant  # “poll in Training: …”
     mistaken = commands.read_wrong_value(line) or wishes.read_question(line)
     if mistaken and not question.text:
         return mistaken
     # Spelling mistakes are corrected only if the words make no sense as they are.
-    lines = (line, Line(line.text, line.sense, mended=True)) if len(typed) <= LONGEST_READ else ()
-    meant = next(filter(None, (read(words) for words in lines for read in _PLAIN_WORDS)), told)
+    lines = (line, Line(line.text, line.fitter, mended=True)) if len(typed) <= LONGEST_READ else ()
+    meant = next(filter(None, (read(words) for words in lines for read in _PLAIN_WORDS)), wish)
     if meant and meant[0] == "find" and sum(map(bool, line.plain)) > 3 and guess.sure != "find":
         return None  # “I am looking for the report of Training”
     meant = meant or answers.read_text_answer(typed, line, question) or mistaken
@@ -105,8 +105,8 @@ def _is_sentence(typed: str, line: Line, exact: Attempt, question: Question, gue
     is_set_off = typed[0].islower() and has_capital and (name == "contact" or not line.has("personal"))
     if len(line.words) <= 1 + exact.command.reads or line.is_separated(1) or is_set_off or "\n" in typed:
         return False
-    is_foreign = {*line.said}.isdisjoint(split_texts(" ".join((name, *line.ctx.speech.names("verb", name)))))
-    if is_foreign and len(line.vocabulary.own & {*line.said}) > 3 and name not in ("update", guess.certain):
+    is_foreign = {*line.texts}.isdisjoint(split_texts(" ".join((name, *line.ctx.speech.names("verb", name)))))
+    if is_foreign and len(line.vocabulary.own & {*line.texts}) > 3 and name not in ("update", guess.certain):
         return True  # “would you point me to …” has the French word for an item
     is_outweighed = len(line.words) <= _LONGEST_WISH and guess.outweighs(name, fits=True)
     return is_outweighed and not (name in ("update", "contact", "decide") and guess.sure == "news")
@@ -128,7 +128,7 @@ def _read_uncertain(typed: str, line: Line, guess: Guess) -> Meant:
         return meant
     if guess.may_be_news and (guess.certain == "news" or len(typed) > LONGEST_READ):
         return "preview-update", Args.from_form({"text": typed})
-    is_known = line.attempt or line.people or any(map(line.vocabulary.is_word, line.said))
+    is_known = line.attempt or line.people or any(map(line.vocabulary.is_word, line.texts))
     if is_short and not is_known and not guess.sure:
         return split_command(typed)  # the answer offers similar commands
     raise guess.ask()

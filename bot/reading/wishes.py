@@ -30,7 +30,7 @@ _SIGNS: Mapping[str, Callable[[Line], object]] = {
 
 def find_wished(line: Line, commands: Sequence[tuple[str, Sequence[Wish]]]) -> dict[str, list[set[int]]]:
     """The commands that the line may ask for, each with the places of the words that do."""
-    forms, wished = [*map(line.vocabulary.list_forms, line.said)], dict[str, list[set[int]]]()
+    forms, wished = [*map(line.vocabulary.list_forms, line.texts)], dict[str, list[set[int]]]()
     present = frozenset[str]().union(*forms)
     for name, wishes in commands:
         for wish in wishes:
@@ -51,7 +51,7 @@ def read_wish(line: Line, likely: str = "") -> Meant | None:
     wishes = ((line.ctx.commands[name], places) for name, several in wished for places in several)
     for command, places in sorted(wishes, key=lambda wish: -len(wish[1])):
         values, left = _fill_params(line, command, places)
-        shows = line.sense.only_shows(command) and command.name != "find"  # “where do I find …”
+        shows = line.fitter.only_shows(command) and command.name != "find"  # “where do I find …”
         is_hidden = command.reads and not any(map(line.ctx.is_allowed, command.actions))
         if is_hidden or len(left) > (_MOST_LEFT if likely and shows else 0):
             continue
@@ -68,7 +68,7 @@ def ask_to_move(line: Line) -> None:
         return
     wishes = [pair for pair in known.wants if pair[0] == "meeting"]
     named = find_wished(line, wishes).get("meeting", [set()])[0]
-    moving = {at for at, word in enumerate(line.said) if word in known.words("postponing")}
+    moving = {at for at, word in enumerate(line.texts) if word in known.words("postponing")}
     numbers = [number for number in line.numbers if number.places.start - 1 in named]
     if not (named and (moving or numbers)):
         return
@@ -77,9 +77,9 @@ def ask_to_move(line: Line) -> None:
     others = {line.plain[at] for at in range(start) if at not in taken} - known.words("small")
     when = line.between(at for at in range(start, len(line.words)) if line.plain[at])
     number = numbers[0].value if numbers else str(meeting.id) if meeting else ""
-    if number and others <= {None} and line.sense.is_date(when, moves=True):
-        later = line.sense.find_dates(f"by {when}")  # “postpone it a week” counts from its date
-        needs_by = later and is_by(later[0]) and later != line.sense.find_dates(when)
+    if number and others <= {None} and line.fitter.is_date(when, moves=True):
+        later = line.fitter.find_dates(f"by {when}")  # “postpone it a week” counts from its date
+        needs_by = later and is_by(later[0]) and later != line.fitter.find_dates(when)
         when, label = f"by {when}" if needs_by else when, phrase("Move it: {when}", when=when)
         asked = Refusal("Shall I move the meeting?").offer(label, "meeting", number, "date", when)
         raise asked.offer("See the meeting", "meeting", number)
@@ -109,13 +109,13 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
 
 def _is_small(line: Line, at: int, command: Command) -> bool:
     """Whether a word never changes what the command means."""
-    known, word = line.vocabulary, line.said[at]
-    asks = word in known.words("it") or not known.blank_phrases("asking", line.said)[at]
+    known, word = line.vocabulary, line.texts[at]
+    asks = word in known.words("it") or not known.blank_phrases("asking", line.texts)[at]
     is_dated = any(param.takes is Takes.MOMENT and not param.after for param in command.params)
     if is_dated and word in known.words("beginning") and not line.has("ending"):
         return False  # “away from Friday” has no last day
     is_filler = word in known.words("small", "us", *(param.name for param in command.params))
-    return is_filler or (asks and line.sense.only_shows(command))
+    return is_filler or (asks and line.fitter.only_shows(command))
 
 
 def _find_parsed(line: Line, command: Command, values: dict[str, str], left: Sequence[int]) -> Sequence[int]:
@@ -124,12 +124,12 @@ def _find_parsed(line: Line, command: Command, values: dict[str, str], left: Seq
     # Values after a keyword change something, but “is the meeting on Friday” only asks.
     param = next((param for param in command.params if param.takes in kinds and not param.after), None)
     for at in range(max(len(left) - _LONGEST_VALUE, 0), len(left)):
-        words, first = line.between(left[at:]), line.said[left[at]]
+        words, first = line.between(left[at:]), line.texts[left[at]]
         is_small = first in line.vocabulary.words("small", "it")
         if (
             param
             and (param.takes is Takes.MOMENT or not is_small)
-            and line.sense.accepts(command, param, words)
+            and line.fitter.accepts(command, param, words)
         ):
             values[param.name] = words
             return left[:at]
@@ -160,13 +160,13 @@ def _list_named(line: Line, param: Param) -> Sequence[Named]:
 
 def read_text(line: Line) -> Meant | None:
     """A command with a text for others, which follows a colon, a dash, a quotation mark or “that”."""
-    at, told = line.split_text()
-    opening, small = Line(line.before(at), line.sense), line.vocabulary.words("small", "group", "that")
+    at, text = line.split_text()
+    opening, small = Line(line.before(at), line.fitter), line.vocabulary.words("small", "group", "that")
     group = opening.groups[0] if opening.groups else Named("", range(0))
-    for name, several in find_wished(opening, line.vocabulary.tells).items() if told else ():
+    for name, several in find_wished(opening, line.vocabulary.tells).items() if text else ():
         taken = set(group.places).union(*several)
         if all(not word or at in taken or word in small for at, word in enumerate(opening.plain)):
-            return name, Args.from_form({"group": group.value, **line.sense.place_text(name, told)})
+            return name, Args.from_form({"group": group.value, **line.fitter.place_text(name, text)})
     return None
 
 
@@ -175,4 +175,4 @@ def read_question(line: Line) -> Meant | None:
     if not line.attempt or not line.attempt.command.takes_question or line.groups or len(line.words) < 2:
         return None
     name = line.attempt.command.name
-    return name, Args.from_form(line.sense.place_text(name, line.text[line.words[1].start :]))
+    return name, Args.from_form(line.fitter.place_text(name, line.text[line.words[1].start :]))

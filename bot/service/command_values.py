@@ -40,14 +40,14 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     if raw and [p.takes for p in missing] == [Takes.GROUP] and (only := _find_only_group(ctx, missing[0])):
         raw[missing.pop().name] = only
     try:
-        ctx.said = raw = shape_values(ctx, raw)
+        ctx.words = raw = shape_values(ctx, raw)
     except Refusal as refusal:
         return _ask_to_shorten(ctx, raw, refusal)
     if not missing and not left:
         ctx.values = resolve_values(ctx, raw)
         if ctx.request.args.line and not ctx.command.casts:
             used: set[str] = set()
-            ctx.values, ctx.said = Watched(ctx.values, used), Watched(raw, used)
+            ctx.values, ctx.words = Watched(ctx.values, used), Watched(raw, used)
         return None
     _refuse_form(ctx)
     return _show_form(ctx, raw, left)
@@ -55,11 +55,11 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
 
 def ask_about_unused(ctx: Context) -> Reply | None:
     """The form, if a handler has changed something without a look at one of the typed values."""
-    if not isinstance(ctx.said, Watched):
+    if not isinstance(ctx.words, Watched):
         return None
-    unused = {p.name for p in ctx.command.params if p.takes is not Takes.FLAG} & {*ctx.said} - ctx.said.used
-    left = " ".join(words for name, words in ctx.said.items() if name in unused)
-    kept = {name: words for name, words in ctx.said.items() if name not in unused}
+    unused = {p.name for p in ctx.command.params if p.takes is not Takes.FLAG} & {*ctx.words} - ctx.words.used
+    left = " ".join(words for name, words in ctx.words.items() if name in unused)
+    kept = {name: words for name, words in ctx.words.items() if name not in unused}
     return _show_form(ctx, kept, left) if left else None
 
 
@@ -79,7 +79,7 @@ def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> 
     if not (ctx.in_chat and fields) or len(raw[too_long.about]) > LONGEST_SHAPE:
         raise too_long
     _refuse_form(ctx)
-    ctx.said = raw
+    ctx.words = raw
     form = build_form(
         ctx,
         ctx.command,

@@ -29,12 +29,7 @@ from bot.requests import LONGEST_LINE, Args, Reply, Request, decode_reply, split
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
-from bot.service.refusals import (
-    answer_failure,
-    answer_too_long,
-    answer_unknown,
-    answer_unsure,
-)
+from bot.service.refusals import answer_failure, answer_too_long, answer_unknown, answer_unsure
 from bot.views import Form
 
 STORE_SECONDS = 20.0

@@ -17,9 +17,7 @@ from bot.meetings.cards.briefing_message import render_briefing
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.service.bilingual_cards import join_languages
-from bot.views import (
-    Card,
-)
+from bot.views import Card
 from bot.votes.cards import channel_message, quick_polls, receipts, remarks
 
 T = TypeVar("T")

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.commands.context import AGAIN, Context
 from bot.domain.groups.groups import Group
-from bot.domain.instants import instant, wall
+from bot.domain.instants import read_instant, to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.policy import Actor, Target
@@ -89,7 +89,7 @@ def _read_close(
         if window and opens_at and may_close_after(profile, opens_at, window):
             return window
         return None
-    closes_at = instant(words, ctx.now, ctx.member.zone)
+    closes_at = read_instant(words, ctx.now, ctx.member.zone)
     opening = opens_at or ctx.now
     if closes_at - opening < profile.shortest <= _read_clock(closes_at, ctx) - _read_clock(opening, ctx):
         return opening + profile.shortest  # clocks go forward in between: “2 days” are 47 hours
@@ -104,7 +104,7 @@ def _read_close(
 
 
 def _read_clock(at: datetime, ctx: Context) -> datetime:
-    return wall(at, ctx.member.zone)
+    return to_local(at, ctx.member.zone)
 
 
 def preview_draft(ctx: Context, vote: Vote, profile: Profile) -> Reply:

@@ -11,7 +11,7 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.parsing import write_tokens
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
-from bot.domain.instants import end_of
+from bot.domain.instants import find_end_of_day
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action
 from bot.domain.profiles import Profile
@@ -74,7 +74,7 @@ def refresh_endorsement(tx: Transaction, vote: Vote) -> None:
     if subject.kind is SubjectKind.MANDATE:
         refresh_mandate(tx, next(g for g in tx.groups.all() if g.slug == subject.key))
     last = vote.rule.last_day
-    if last and (ends := end_of(last, tx.community.zone)) > tx.now:
+    if last and (ends := find_end_of_day(last, tx.community.zone)) > tx.now:
         tx.timers.set(join_key("endorsement", vote.id, "end"), TimerKind.ENDORSEMENT_END, vote.id, ends)
 
 
@@ -248,7 +248,7 @@ def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
         raise Refusal("A vote that withdraws an endorsement sets no end.", remedy="Leave “until” out.")
     try:
         day = date.fromisoformat(words)
-        ends = end_of(day, ctx.tx.community.zone)
+        ends = find_end_of_day(day, ctx.tx.community.zone)
     except (ValueError, OverflowError):
         raise Refusal(
             "I cannot read “{words}” as a date.", words=words, remedy="Write it like this: 2028-12-31."

@@ -9,9 +9,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.instants import at_wall, begins, instant, length, shift, wall
+from bot.domain.instants import find_instant_start, from_local, read_instant, read_length, shift, to_local
 from bot.domain.refusal import Refusal
-from bot.domain.zones import zone_called, zones_abbreviated
+from bot.domain.zones import find_abbreviated_zones, read_zone
 from tests.domain.clocks import SECOND, read_by_hand, shows, transitions
 from tests.domain.refusals import refusal_of
 
@@ -39,8 +39,8 @@ def test_a_length_counts_from_now_in_both_languages(
     words = f"{before}{number}{between}{unit[1].upper() if upper else unit[1]} "
 
     days = unit[0] >= 24 * HOUR
-    later = at_wall(wall(NOW, ROME) + number * unit[0], ROME) if days else NOW + number * unit[0]
-    assert instant(words, NOW, ROME) == later
+    later = from_local(to_local(NOW, ROME) + number * unit[0], ROME) if days else NOW + number * unit[0]
+    assert read_instant(words, NOW, ROME) == later
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_by_counts_from_what_is_moved_and_days_keep_the_hour_over_a_change_of_cl
 ) -> None:
     now, planned = datetime(2026, 10, 20, 7, 30, tzinfo=UTC), datetime(2026, 10, 24, 15, tzinfo=UTC)
 
-    assert f"{wall(shift(words, planned, now, ROME), ROME):%Y-%m-%d %H:%M}" == moved_to
+    assert f"{to_local(shift(words, planned, now, ROME), ROME):%Y-%m-%d %H:%M}" == moved_to
 
 
 def test_a_month_ends_with_the_last_day_of_a_shorter_one() -> None:
@@ -73,19 +73,19 @@ def test_a_month_ends_with_the_last_day_of_a_shorter_one() -> None:
 def test_whole_days_end_at_a_usual_hour_and_hours_do_not() -> None:
     night = datetime(2026, 4, 21, 1, 2, tzinfo=UTC)
 
-    assert instant("in 3 days", night, ROME, time(9)) == datetime(2026, 4, 24, 7, tzinfo=UTC)
-    assert instant("in 3 hours", night, ROME, time(9)) == night + 3 * HOUR
+    assert read_instant("in 3 days", night, ROME, time(9)) == datetime(2026, 4, 24, 7, tzinfo=UTC)
+    assert read_instant("in 3 hours", night, ROME, time(9)) == night + 3 * HOUR
 
 
 @given(
     st.datetimes(datetime(2026, 4, 23), datetime(2199, 12, 31)),  # noqa: DTZ001 - wall times
-    st.sampled_from(sorted(zone for zone in available_timezones() if not zones_abbreviated(zone))),
+    st.sampled_from(sorted(zone for zone in available_timezones() if not find_abbreviated_zones(zone))),
 )
 def test_a_date_with_a_time_is_that_wall_time_in_the_zone(local: datetime, zone: str) -> None:
     local = local.replace(second=0, microsecond=0)
 
-    named = instant(f"{local:%Y-%m-%d %H:%M} {zone}", NOW, ROME)
-    own = instant(f"{local:%Y-%m-%dT%H:%M}", NOW, zone)
+    named = read_instant(f"{local:%Y-%m-%d %H:%M} {zone}", NOW, ROME)
+    own = read_instant(f"{local:%Y-%m-%dT%H:%M}", NOW, zone)
 
     assert named == own
     assert own.tzinfo is UTC
@@ -115,17 +115,17 @@ def test_a_date_with_a_time_is_that_wall_time_in_the_zone(local: datetime, zone:
     ],
 )
 def test_a_date_alone_ends_at_five_and_a_zone_may_be_named(words: str, expected: datetime) -> None:
-    assert instant(words, NOW, ROME) == expected
+    assert read_instant(words, NOW, ROME) == expected
 
 
 def test_in_a_gap_the_later_reading_and_in_a_fold_the_first() -> None:
-    assert instant("2027-03-28 02:30", NOW, ROME) == datetime(2027, 3, 28, 1, 30, tzinfo=UTC)
-    assert instant("2026-10-25 02:30", NOW, ROME) == datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
+    assert read_instant("2027-03-28 02:30", NOW, ROME) == datetime(2027, 3, 28, 1, 30, tzinfo=UTC)
+    assert read_instant("2026-10-25 02:30", NOW, ROME) == datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
 
 
 @pytest.mark.parametrize("words", ["2026-04-21 14:00", "2026-04-21 13:59", "2026-04-20", "0d", "1999-01-01"])
 def test_what_has_passed_is_refused_with_its_instant(words: str) -> None:
-    refusal = refusal_of(instant, words, NOW, ROME)
+    refusal = refusal_of(read_instant, words, NOW, ROME)
 
     assert refusal.phrase.message == "This time is in the past. I read {at}."
     assert refusal.remedy is not None
@@ -133,7 +133,7 @@ def test_what_has_passed_is_refused_with_its_instant(words: str) -> None:
 
 
 def test_a_minute_ahead_is_not_the_past() -> None:
-    assert instant("2026-04-21 14:01", NOW, ROME) == NOW + timedelta(minutes=1)
+    assert read_instant("2026-04-21 14:01", NOW, ROME) == NOW + timedelta(minutes=1)
 
 
 @pytest.mark.parametrize(
@@ -148,7 +148,7 @@ def test_a_minute_ahead_is_not_the_past() -> None:
     ],
 )  # fmt: skip
 def test_what_is_no_time_is_refused_with_what_to_write(words: str) -> None:
-    refusal = refusal_of(instant, words, NOW, ROME)
+    refusal = refusal_of(read_instant, words, NOW, ROME)
 
     assert refusal.phrase.values == {"words": words}
     assert refusal.remedy is not None
@@ -160,7 +160,7 @@ def test_what_is_no_time_is_refused_with_what_to_write(words: str) -> None:
 )
 def test_whatever_is_typed_gives_a_later_instant_or_a_refusal(words: str, zone: str) -> None:
     try:
-        at = instant(words, NOW, zone)
+        at = read_instant(words, NOW, zone)
     except Refusal:
         return
     assert at > NOW
@@ -174,15 +174,15 @@ def test_wall_times_are_read_as_by_hand_around_every_change_of_every_zones_clock
     for zone in sorted(available_timezones()):
         for change in transitions(zone, year):
             local = shows(zone, change - SECOND).replace(second=0) + minutes * MINUTE
-            assert at_wall(local, zone) == read_by_hand(local, zone), (zone, local)
-            assert wall(change, zone) == shows(zone, change)
+            assert from_local(local, zone) == read_by_hand(local, zone), (zone, local)
+            assert to_local(change, zone) == shows(zone, change)
 
 
 def test_the_second_of_two_readings_is_meant_where_it_is_asked_for() -> None:
     twice = datetime(2026, 10, 25, 2, 30)  # noqa: DTZ001 - what clocks show
 
-    assert at_wall(twice, ROME) == datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
-    assert at_wall(twice.replace(fold=1), ROME) == datetime(2026, 10, 25, 1, 30, tzinfo=UTC)
+    assert from_local(twice, ROME) == datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
+    assert from_local(twice.replace(fold=1), ROME) == datetime(2026, 10, 25, 1, 30, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(
@@ -200,7 +200,7 @@ def test_the_second_of_two_readings_is_meant_where_it_is_asked_for() -> None:
     ],
 )
 def test_an_instant_begins_with_a_number_or_the_word_before_it(words: str, index: int) -> None:
-    assert begins(words.split()) == index
+    assert find_instant_start(words.split()) == index
 
 
 @pytest.mark.parametrize(
@@ -214,12 +214,12 @@ def test_an_instant_begins_with_a_number_or_the_word_before_it(words: str, index
     ],
 )
 def test_a_length_is_a_span_of_up_to_a_day(words: str, lasts: timedelta) -> None:
-    assert length(words) == lasts
+    assert read_length(words) == lasts
 
 
 @pytest.mark.parametrize("words", ["", "long", "0h", "25h", "1441 min", "2d", "-1h", "4"])
 def test_any_other_length_is_refused_with_what_to_write(words: str) -> None:
-    refusal = refusal_of(length, words)
+    refusal = refusal_of(read_length, words)
 
     assert refusal.phrase.values == {"words": words}
     assert refusal.remedy is not None
@@ -237,12 +237,12 @@ def test_any_other_length_is_refused_with_what_to_write(words: str) -> None:
     ],
 )
 def test_a_zone_is_named_by_area_and_city_or_by_the_city_alone(words: str, zone: str) -> None:
-    assert zone_called(words) == zone
+    assert read_zone(words) == zone
 
 
 @pytest.mark.parametrize("words", ["", "Atlantis", "Europe", "Rome/Europe", "+02:00", "../../etc/passwd"])
 def test_any_other_zone_is_refused_with_what_to_write(words: str) -> None:
-    refusal = refusal_of(zone_called, words)
+    refusal = refusal_of(read_zone, words)
 
     assert refusal.phrase.values == {"zone": words}
     assert refusal.remedy is not None

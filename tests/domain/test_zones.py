@@ -8,8 +8,8 @@ from zoneinfo import available_timezones
 import pytest
 
 from adapters.text.catalogues import load_speeches
-from bot.domain.instants import instant
-from bot.domain.zones import is_known, offset, zone_called, zones_called
+from bot.domain.instants import read_instant
+from bot.domain.zones import find_zones, is_known, read_offset, read_zone
 
 SUMMER = datetime(2026, 7, 1, 9, tzinfo=UTC)
 WINTER = datetime(2026, 12, 1, 9, tzinfo=UTC)
@@ -28,11 +28,13 @@ WINTER = datetime(2026, 12, 1, 9, tzinfo=UTC)
     ],
 )
 def test_hours_ahead_of_utc_are_counted_as_people_count_them(words: str, hours: float | None) -> None:
-    assert offset(words) == (None if hours is None else timedelta(hours=hours))
+    assert read_offset(words) == (None if hours is None else timedelta(hours=hours))
 
 
 def test_an_instant_may_name_them() -> None:
-    assert instant("2027-05-14 17:00 GMT+3", SUMMER, "Europe/Rome") == datetime(2027, 5, 14, 14, tzinfo=UTC)
+    assert read_instant("2027-05-14 17:00 GMT+3", SUMMER, "Europe/Rome") == datetime(
+        2027, 5, 14, 14, tzinfo=UTC
+    )
 
 
 @pytest.mark.parametrize(
@@ -48,7 +50,7 @@ def test_an_instant_may_name_them() -> None:
     ],
 )
 def test_a_city_is_enough(words: str, zone: str) -> None:
-    assert zones_called(words, SUMMER) == (zone,)
+    assert find_zones(words, SUMMER) == (zone,)
 
 
 @pytest.mark.parametrize(
@@ -65,24 +67,24 @@ def test_a_city_is_enough(words: str, zone: str) -> None:
     ],
 )
 def test_a_country_has_a_zone_for_each_of_its_times(country: str, zones: list[str]) -> None:
-    assert list(zones_called(country, SUMMER, load_speeches()("en").zones_of)) == zones
+    assert list(find_zones(country, SUMMER, load_speeches()("en").zones_of)) == zones
 
 
 def test_hours_ahead_of_utc_are_the_time_of_several_places_by_the_season() -> None:
-    assert {"Africa/Nairobi", "Europe/Istanbul"} <= set(zones_called("GMT+3", SUMMER))
-    assert "Europe/Paris" in zones_called("UTC+1", WINTER)
-    assert "Europe/Paris" not in zones_called("UTC+1", SUMMER)
+    assert {"Africa/Nairobi", "Europe/Istanbul"} <= set(find_zones("GMT+3", SUMMER))
+    assert "Europe/Paris" in find_zones("UTC+1", WINTER)
+    assert "Europe/Paris" not in find_zones("UTC+1", SUMMER)
 
 
 def test_an_abbreviation_means_the_clocks_of_a_place_with_its_summer_time() -> None:
-    assert zones_called("EST", SUMMER) == zones_called("et", SUMMER) == ("America/New_York",)
-    assert len(zones_called("IST", SUMMER)) > 1
-    assert zone_called("MST") == "America/Denver"
+    assert find_zones("EST", SUMMER) == find_zones("et", SUMMER) == ("America/New_York",)
+    assert len(find_zones("IST", SUMMER)) > 1
+    assert read_zone("MST") == "America/Denver"
 
 
 @pytest.mark.parametrize("words", ["", "what time is it in Nairobi", "Atlantis"])
 def test_other_words_name_none(words: str) -> None:
-    assert zones_called(words, SUMMER) == ()
+    assert find_zones(words, SUMMER) == ()
 
 
 def test_a_platform_names_a_zone_as_iana_does_or_not_at_all() -> None:

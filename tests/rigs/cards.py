@@ -4,18 +4,7 @@ from __future__ import annotations
 
 from hypothesis import strategies as st
 
-from bot.views import (
-    Actions,
-    Button,
-    Card,
-    Chart,
-    Code,
-    Divider,
-    Fields,
-    Strong,
-    Table,
-    Text,
-)
+from bot.views import Actions, Button, Card, Chart, Code, Divider, Fields, Strong, Table, Text
 
 WORD = st.text("abcdefgé ", min_size=1, max_size=5)
 SPANS = st.lists(WORD | st.builds(Strong, WORD) | st.builds(Code, WORD), min_size=1, max_size=2).map(tuple)

@@ -17,11 +17,7 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.ports import Transaction
 from bot.views import Element, Spans, Style, Text
 from bot.votes import drafting
-from bot.votes.cards import (
-    backgrounds,
-    drafts,
-    questions,
-)
+from bot.votes.cards import backgrounds, drafts, questions
 from bot.votes.cards.ballots import name_with_letter
 from bot.votes.cards.endorsements import render_subject
 from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy, say_straw

@@ -15,14 +15,8 @@ from adapters.web.parts.hall import build_hall, fingerprint_hall, list_decided, 
 from adapters.web.parts.preparation import build_preparation
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
-from bot.domain.instants import wall
-from bot.domain.meetings.agenda import (
-    Item,
-    ItemState,
-    Progress,
-    find_progress,
-    is_under_way,
-)
+from bot.domain.instants import to_local
+from bot.domain.meetings.agenda import Item, ItemState, Progress, find_progress, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.sessions import Room, Session, Span, find_nights
 from bot.facts.agenda import list_agenda_items, read_background
@@ -133,9 +127,9 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
     is_safe = is_signed_up(tx, meeting, member.organisation_id) and answer not in (None, Attendance.NO)
     tasks = describe_tasks(tx, meeting, member, speech) if answer is not Attendance.NO else ()
     clocks = [speech.words("Local time: {place}", place=visit.clock)]
-    if wall(meeting.starts_at, meeting.zone) != wall(meeting.starts_at, visit.zone):
+    if to_local(meeting.starts_at, meeting.zone) != to_local(meeting.starts_at, visit.zone):
         place = replace(visit, zone=meeting.zone).clock
-        clocks.append(f"{place} {wall(meeting.starts_at, meeting.zone):%H:%M}")
+        clocks.append(f"{place} {to_local(meeting.starts_at, meeting.zone):%H:%M}")
     return {
         "begins": visit.reader.time(meeting.starts_at),
         "clocks": " · ".join(clocks),
@@ -219,7 +213,7 @@ def _format_period(session: Session, visit: Visit) -> str:
     """The start and end in the reader's zone. The date appears once if the session is short."""
     ends = session.ends_at
     short = ends - session.starts_at < DAY
-    until = f"{wall(ends, visit.zone):%H:%M}" if short else visit.reader.time(ends)
+    until = f"{to_local(ends, visit.zone):%H:%M}" if short else visit.reader.time(ends)
     return f"{visit.reader.time(session.starts_at)}–{until}"
 
 

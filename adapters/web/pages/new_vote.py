@@ -19,7 +19,7 @@ from adapters.web.visits import Content, Visit
 from bot.commands.access import build_refusal
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING
-from bot.domain.instants import instant, wall
+from bot.domain.instants import read_instant, to_local
 from bot.domain.people.people import Member
 from bot.domain.policy import ANYTHING, Action
 from bot.domain.refusal import Refusal
@@ -185,6 +185,6 @@ def _fill_pickers(form: Form, now: datetime, visit: Visit) -> Form:
 
 def _localise_time(words: str, now: datetime, zone: str) -> str:
     try:
-        return f"{wall(instant(words, now, zone), zone):%Y-%m-%dT%H:%M}"
+        return f"{to_local(read_instant(words, now, zone), zone):%Y-%m-%dT%H:%M}"
     except Refusal:
         return words

@@ -13,7 +13,7 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group, find_represented
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT
 from bot.domain.groups.updates import ReportState, Update
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_roles
@@ -66,7 +66,7 @@ def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | 
 
 
 def _name_month(meeting: Meeting, speech: Speech) -> str:
-    return speech.month(wall(meeting.starts_at, meeting.zone))
+    return speech.month(to_local(meeting.starts_at, meeting.zone))
 
 
 def _name_progress(report: Update | None, speech: Speech) -> str:

@@ -14,7 +14,7 @@ from adapters.web.parts.hall import build_hall, fingerprint_hall
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
@@ -53,7 +53,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "away": format_distance(meeting.starts_at, tx.now, visit.speech.language) if is_coming else "",
         "hall": hall,
         "fingerprint": fingerprint_hall(tx, meeting),
-        "clock": f"{wall(tx.now, meeting.zone):%H:%M}",
+        "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": _describe_time_left(tx, item, visit) if item else "",
         "topic": _build_topic(tx, meeting, item, visit) if item else None,
         "result": _build_result(tx, counted, visit) if counted else None,

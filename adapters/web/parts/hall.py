@@ -11,7 +11,7 @@ from adapters.text.times import format_length
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Meeting
@@ -83,7 +83,7 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
     return {
         "session": " · ".join(sessions.name_session(session, number, speech) for number, session in running),
         "now": agenda.name_item(tx, progress.now, speech) if progress.now else "",
-        "since": f"{wall(progress.now.begun_at, visit.zone):%H:%M}"
+        "since": f"{to_local(progress.now.begun_at, visit.zone):%H:%M}"
         if progress.now and progress.now.begun_at
         else "",
         "next": agenda.name_item(tx, progress.next, speech) if progress.next else "",

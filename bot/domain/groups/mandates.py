@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.community import Charter, Deliverable
 from bot.domain.groups.updates import Update
-from bot.domain.instants import end_of
+from bot.domain.instants import find_end_of_day
 
 EXPIRES_SOON = timedelta(weeks=26)
 """Ask to renew a mandate this long before its end, because meetings are only twice a year."""
@@ -43,7 +43,7 @@ class MandateDraft:
 
 def find_mandate_end(charter: Charter, zone: str) -> datetime:
     """The end of the last day in the community's time zone."""
-    return end_of(charter.end, zone)
+    return find_end_of_day(charter.end, zone)
 
 
 def is_outdated(mandate: Mandate, zone: str) -> bool:
@@ -68,7 +68,7 @@ def sort_deliverables(mandate: Mandate, now: datetime, zone: str) -> Deliverable
     """The progress now; a deliverable is overdue after the end of its day in the community's time zone."""
     deliverables = sorted(mandate.charter.deliverables, key=lambda d: (d.due, d.number))
     undelivered = [d for d in deliverables if d.number not in mandate.delivered]
-    late = [d for d in undelivered if now >= end_of(d.due, zone)]
+    late = [d for d in undelivered if now >= find_end_of_day(d.due, zone)]
     return DeliverableProgress(
         done=tuple(d for d in deliverables if d.number in mandate.delivered),
         overdue=tuple(late),

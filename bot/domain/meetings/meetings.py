@@ -9,7 +9,7 @@ from enum import StrEnum
 from zoneinfo import ZoneInfo
 
 from bot.domain.community import Names, PhasePlan
-from bot.domain.instants import at_wall, wall
+from bot.domain.instants import from_local, to_local
 
 
 class Attendance(StrEnum):
@@ -39,7 +39,7 @@ class Meeting:
 
     def move_to(self, starts_at: datetime) -> Meeting:
         """The meeting at another time. The month at the end of a title from the calendar rule changes too."""
-        was, becomes = (f"{wall(at, self.zone):%Y-%m}" for at in (self.starts_at, starts_at))
+        was, becomes = (f"{to_local(at, self.zone):%Y-%m}" for at in (self.starts_at, starts_at))
         title = self.title.removesuffix(was) + becomes if self.title.endswith(was) else self.title
         ends_at = shift_instant(self.ends_at, self.zone, self.starts_at, starts_at)
         return replace(self, title=title, starts_at=starts_at, ends_at=ends_at)
@@ -48,8 +48,8 @@ class Meeting:
 def shift_instant(at: datetime, zone: str, was: datetime, becomes: datetime) -> datetime:
     """Moves an instant with the start of its meeting, at the same distance by the clocks of `zone`."""
     begins = becomes.astimezone(ZoneInfo(zone))
-    local = begins.replace(tzinfo=None) + (wall(at, zone) - wall(was, zone))
-    return at_wall(local.replace(fold=begins.fold), zone)
+    local = begins.replace(tzinfo=None) + (to_local(at, zone) - to_local(was, zone))
+    return from_local(local.replace(fold=begins.fold), zone)
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,4 +112,4 @@ def can_be_at(phase: Phase, at: datetime, meeting: Meeting) -> bool:
 
 
 def _add_by_clock(at: datetime, later: timedelta, zone: str) -> datetime:
-    return at_wall(wall(at, zone) + later, zone)
+    return from_local(to_local(at, zone) + later, zone)

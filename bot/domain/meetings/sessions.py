@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
 
-from bot.domain.instants import at_wall, wall
+from bot.domain.instants import from_local, to_local
 from bot.domain.meetings.meetings import Meeting, shift_instant
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import check_length
@@ -45,7 +45,7 @@ class Room:
 def list_rooms(meeting: Meeting, sites: Sequence[Site], homes: Mapping[str, int]) -> tuple[Room, ...]:
     """The zones of a meeting or its sites, then `homes` (with the organisations there) from west to east."""
     places = dict.fromkeys([site.zone for site in sites] or [meeting.zone])
-    others = sorted(homes.keys() - places.keys(), key=lambda zone: (wall(meeting.starts_at, zone), zone))
+    others = sorted(homes.keys() - places.keys(), key=lambda zone: (to_local(meeting.starts_at, zone), zone))
     return tuple(
         Room(zone, tuple(s for s in sites if s.zone == zone), homes.get(zone, 0))
         for zone in (*places, *others)
@@ -136,9 +136,9 @@ def find_nights(starts_at: datetime, ends_at: datetime, zone: str) -> tuple[Span
 
 def _iterate_nights(starts_at: datetime, ends_at: datetime, zone: str) -> Iterator[Span]:
     """The nights around a period, each from evening to morning."""
-    evening = datetime.combine(wall(starts_at, zone).date() - _DAY, NIGHT)
-    last = wall(ends_at, zone)
+    evening = datetime.combine(to_local(starts_at, zone).date() - _DAY, NIGHT)
+    last = to_local(ends_at, zone)
     while evening <= last:
         morning = datetime.combine(evening.date() + _DAY, MORNING)
-        yield at_wall(evening, zone), at_wall(morning, zone)
+        yield from_local(evening, zone), from_local(morning, zone)
         evening += _DAY

@@ -9,7 +9,7 @@ from enum import StrEnum
 
 from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
-from bot.domain.instants import end_of
+from bot.domain.instants import find_end_of_day
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
 
@@ -108,7 +108,7 @@ def _apply_vote(before: Endorsement, vote: Vote, now: datetime, zone: str) -> En
     match vote.result:
         case Result.PASSED if not withdraws:
             last = vote.rule.last_day
-            over = last is not None and now >= end_of(last, zone)
+            over = last is not None and now >= find_end_of_day(last, zone)
             return Endorsement(EndorsementState.EXPIRED if over else EndorsementState.ENDORSED, vote)
         case Result.PASSED if is_endorsed:
             return Endorsement(EndorsementState.WITHDRAWN, vote)

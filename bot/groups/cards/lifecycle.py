@@ -13,8 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import find_group_life, find_mandate_life, list_vacant_roles
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Card, Element, Spans, Strong, Style, Text
-from bot.votes.cards.rule_words import join_facts
+from bot.views import Card, Element, Spans, Strong, Style, Text, join_facts
 
 MOST_STEPS = 8
 """Maximum number of steps to show, the latest ones."""

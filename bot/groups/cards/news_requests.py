@@ -15,8 +15,7 @@ from bot.facts.meetings import find_meeting_at
 from bot.facts.people import mention
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Card, TextAnswer
-from bot.votes.cards.rule_words import join_sentences
+from bot.views import Asks, Card, TextAnswer, join_sentences
 
 
 def render_planned_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:

@@ -4,17 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from bot.domain.groups.groups import (
-    IN_CHARGE,
-    Group,
-    Membership,
-    find_represented,
-)
+from bot.domain.groups.groups import IN_CHARGE, Group, Membership, find_represented
 from bot.domain.groups.mandates import sort_deliverables
 from bot.domain.votes.endorsements import Subject
-from bot.facts.groups import (
-    list_last_representatives,
-)
+from bot.facts.groups import list_last_representatives
 from bot.groups.cards.lifecycle import render_gaps
 from bot.groups.cards.mandates import build_progress_chart, choose_text, render_objective
 from bot.phrases import Speech

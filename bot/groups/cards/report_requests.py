@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.domain.groups.groups import Group, Role
 from bot.domain.groups.reports import MOST_UPDATES, TROUBLED
 from bot.domain.groups.updates import UpdateDraft
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import MOST_UNANSWERED, Prompt
@@ -46,7 +46,7 @@ def render_report_request(
 def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, speech: Speech) -> str:
     """When a report is due: with the papers of the meeting."""
     due = find_phases(tx, meeting)[Phase.PAPERS]
-    day = speech.weekday(wall(due, zone).date())
+    day = speech.weekday(to_local(due, zone).date())
     if due < tx.now:
         return speech.words("{group}’s report was due on {day}", group=group, day=day)
     return speech.words("{group}’s report is due on {day}", group=group, day=day)

@@ -8,7 +8,7 @@ from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import LONGEST_REPORT, LONGEST_REQUEST
 from bot.domain.groups.updates import ReportState, Statement, Update, UpdateKind
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.reports import GroupFacts, collect_facts
 from bot.phrases import Speech, marked
@@ -68,7 +68,7 @@ def render_facts(tx: Transaction, group: Group, meeting: Meeting, speech: Speech
 
 def name_period(tx: Transaction, facts: GroupFacts, speech: Speech) -> str:
     """The month since which the facts are collected."""
-    return speech.month(wall(facts.since, tx.community.zone))
+    return speech.month(to_local(facts.since, tx.community.zone))
 
 
 def describe_facts(tx: Transaction, facts: GroupFacts, speech: Speech, url: str) -> Iterator[Spans]:

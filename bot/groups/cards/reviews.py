@@ -5,10 +5,7 @@ from __future__ import annotations
 from bot.domain.groups.groups import ACTIVE_STATES, Group, Role
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.groups import (
-    find_group_life,
-    list_roles,
-)
+from bot.facts.groups import find_group_life, list_roles
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Strong, Style

@@ -16,7 +16,7 @@ from bot.domain.community import GroupKind
 from bot.domain.dates import shorten_units
 from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call, check_topic
 from bot.domain.groups.groups import Group, GroupState, require_active
-from bot.domain.instants import instant, is_exact, length, shift, wall, write_moment
+from bot.domain.instants import is_exact, read_instant, read_length, shift, to_local, write_moment
 from bot.domain.keys import Key
 from bot.domain.links import check_link
 from bot.domain.policy import Action, Target
@@ -75,7 +75,7 @@ def plan_call(ctx: Context) -> Reply:
     any_led = min(ctx.actor.leads, default=None)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id if group else any_led))
     if not ctx.request.args.fields:
-        ctx.values = ctx.said = _sort_words(ctx.said)
+        ctx.values = ctx.words = _sort_words(ctx.words)
     starts_at = _read_start(ctx) if ctx.text("date") else None
     if not (group and starts_at) or (ctx.request.args.pressed and not ctx.text("link")):
         return _ask_for_plan(ctx, group, starts_at)
@@ -112,7 +112,7 @@ def _guess_group(ctx: Context) -> Group | None:
 def _ask_for_plan(ctx: Context, group: Group | None, starts_at: datetime | None) -> Reply:
     """The form, which begins with the link of the group's latest call."""
     held = ctx.tx.calls.list_held(group.id, group.founded_at) if group else ()
-    values = {"link": held[-1].link if held else "", "lasts": "1h", **ctx.said}
+    values = {"link": held[-1].link if held else "", "lasts": "1h", **ctx.words}
     if group:
         values["group"] = group.slug
     if starts_at:
@@ -130,12 +130,14 @@ def _read_start(ctx: Context) -> datetime:
         ).offer("Plan a call", "call")
     if not _HAS_HOUR.search(words):
         raise Refusal("At what time does the call begin?", remedy=DATE.hint)
-    return instant(words, ctx.now, ctx.member.zone)
+    return read_instant(words, ctx.now, ctx.member.zone)
 
 
 @name_parameter("lasts")
 def _read_length(ctx: Context, usual: timedelta) -> timedelta:
-    return length(shorten_units(ctx.text("lasts"), ctx.speech.vocabulary)) if ctx.text("lasts") else usual
+    return (
+        read_length(shorten_units(ctx.text("lasts"), ctx.speech.vocabulary)) if ctx.text("lasts") else usual
+    )
 
 
 def _add_call(
@@ -231,10 +233,10 @@ def _lock_coming(ctx: Context) -> Call:
 )
 def move_call(ctx: Context) -> Reply:
     before, zone = _lock_coming(ctx), ctx.member.zone
-    if ctx.said.keys() == {"call"}:
+    if ctx.words.keys() == {"call"}:
         stored = {"date": write_moment(before.starts_at, zone), "link": before.link, "topic": before.topic}
         lasts = f"{before.length // timedelta(minutes=1)} min"
-        return show_form(ctx, {**ctx.said, **stored, "lasts": lasts})
+        return show_form(ctx, {**ctx.words, **stored, "lasts": lasts})
     wanted = _read_change(ctx, before)
     call = _change_call(ctx, before, wanted)
     if call.starts_at == before.starts_at:
@@ -251,9 +253,9 @@ def _read_change(ctx: Context, before: Call) -> Call:
     if ctx.text("date") not in ("", write_moment(starts_at, zone)):
         with name_parameter("date"):
             words = read_move(ctx, "date", starts_at, zone)
-            starts_at = shift(words, starts_at, ctx.now, zone, wall(starts_at, zone).time())
+            starts_at = shift(words, starts_at, ctx.now, zone, to_local(starts_at, zone).time())
     link, topic = (
-        ctx.text(name) if name in ctx.said or name in fields else kept
+        ctx.text(name) if name in ctx.words or name in fields else kept
         for name, kept in (("link", before.link), ("topic", before.topic))
     )
     with name_parameter("link"):

@@ -14,7 +14,7 @@ from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import ENDINGS, GroupMove, can_take
 from bot.domain.groups.mandate_text import read_day
 from bot.domain.groups.mandates import find_mandate_end
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
@@ -114,7 +114,7 @@ def _extend(ctx: Context, group: Group, move: GroupMove) -> Reply:
 
 def _read_later_day(ctx: Context, than: date) -> date:
     day = read_day(ctx.text("until").strip())
-    today = wall(ctx.now, ctx.tx.community.zone).date()
+    today = to_local(ctx.now, ctx.tx.community.zone).date()
     if day <= max(than, today):
         raise Refusal("An extension until {day} adds nothing.", day=day, remedy="Choose a later day.")
     return day

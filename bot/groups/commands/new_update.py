@@ -41,7 +41,7 @@ _OBJECTIVE = re.compile(r"#([1-9][0-9]?)[:.,)–-]*\s+")
 
 
 def _list_objectives(ctx: Context) -> list[tuple[str, str]]:
-    group = find_group(ctx.said.get("group", "").split(), ctx.tx.groups.all()).group
+    group = find_group(ctx.words.get("group", "").split(), ctx.tx.groups.all()).group
     stated = find_objectives(ctx.tx, group, ctx.now) if group else {}
     return [(str(n), f"{n}. {choose_name(goal.texts, ctx.language)}") for n, goal in stated.items()]
 
@@ -93,7 +93,7 @@ def _split_group(ctx: Context) -> tuple[Group | None, str, str]:
     """The group, the words that were typed for it, and the text. The beginning of a name is enough."""
     text, is_typed = ctx.text("text"), bool(ctx.request.args.line)
     if group := ctx.optional_group():
-        return group, ctx.said["group"] if is_typed else "", text
+        return group, ctx.words["group"] if is_typed else "", text
     word, *rest = text.split(maxsplit=1) or [""]
     is_slight = ctx.speech.vocabulary.is_slight(fold_text(word), in_text="".join(rest)[:1].islower())
     if not is_typed or ctx.text("objective") or is_slight:
@@ -180,10 +180,10 @@ def _list_asked_groups(ctx: Context) -> Sequence[Group]:
 
 def _show_form(ctx: Context, group: Group | None, values: dict[str, str], *args: tuple[str, str]) -> Reply:
     _require_group(ctx, group)
-    ctx.said = {**values, "group": group.slug if group else ""}
+    ctx.words = {**values, "group": group.slug if group else ""}
     objective = (OBJECTIVE,) if values.get("objective") or _list_objectives(ctx) else ()
     command = replace(ctx.commands["update"], params=(OWN_GROUP, TEXT, *objective))
-    return Reply(replace(build_form(ctx, command, ctx.said), args=args))
+    return Reply(replace(build_form(ctx, command, ctx.words), args=args))
 
 
 def _require_group(ctx: Context, group: Group | None) -> None:

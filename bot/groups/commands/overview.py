@@ -6,13 +6,7 @@ from bot.commands.context import Context, Effect
 from bot.commands.params import EVERYTHING, GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import (
-    ACTIVE_STATES,
-    IN_CHARGE,
-    JOINABLE,
-    Group,
-    can_be_joined,
-)
+from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, Group, can_be_joined
 from bot.domain.groups.standing import has_standing
 from bot.domain.policy import Action, Target
 from bot.elections.cards import seats

@@ -14,7 +14,7 @@ from bot.commands.registry import Router
 from bot.domain.community import Charter, GroupEntry, GroupKind, Names
 from bot.domain.groups.groups import Group, GroupState
 from bot.domain.groups.mandate_text import EMPTY, revise_charter
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
@@ -126,7 +126,7 @@ def _make_slug(names: Names, taken: Container[str]) -> str:
 
 
 def _read_charter(ctx: Context) -> Charter:
-    today = wall(ctx.now, ctx.tx.community.zone).date()
+    today = to_local(ctx.now, ctx.tx.community.zone).date()
     fields = {
         p.name: ctx.text(p.name) for p in (OBJECTIVES, PURPOSE, END, DELIVERABLES) if p.name in ctx.values
     }

@@ -11,7 +11,7 @@ from bot.commands.forms import show_form
 from bot.commands.params import list_own_groups, shorten_name, write_example
 from bot.commands.registry import Router
 from bot.domain.groups.groups import LEADING, Group, can_be_joined
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
@@ -122,7 +122,7 @@ def _advise_voter(ctx: Context) -> Iterator[Text]:
     for vote in list_waiting_votes(ctx.tx, ctx.member)[:1]:
         yield speech.text("Vote: {command}", command=Typed(write_example_ballot(vote, speech)))
     yield speech.text("See all votes: {command}", command=to_type("votes"))
-    until = (speech.name("keyword", "until"), wall(ctx.now + SOON, ctx.member.zone).date().isoformat())
+    until = (speech.name("keyword", "until"), to_local(ctx.now + SOON, ctx.member.zone).date().isoformat())
     yield speech.text(
         "Say that you are away, so that your alternate votes: {command}", command=to_type("away", *until)
     )

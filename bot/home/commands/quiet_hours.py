@@ -9,7 +9,7 @@ from datetime import datetime, time
 from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import show_form
 from bot.commands.registry import Router
-from bot.domain.instants import instant, write_moment
+from bot.domain.instants import read_instant, write_moment
 from bot.domain.keys import Key
 from bot.domain.people.hours import Hours
 from bot.domain.policy import Action
@@ -126,7 +126,7 @@ def snooze(ctx: Context) -> Reply:
     if ctx.means("choice", "back", ctx.text("until")):
         _set_snooze(ctx, None)
         return ctx.done("Reminders are on again.")
-    until = instant(ctx.text("until"), ctx.now, ctx.member.zone)
+    until = read_instant(ctx.text("until"), ctx.now, ctx.member.zone)
     _set_snooze(ctx, until)
     return ctx.done(
         "Reminders are paused",

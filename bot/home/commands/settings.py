@@ -13,7 +13,7 @@ from bot.domain.keys import Key
 from bot.domain.people.codes import SIGN_IN
 from bot.domain.people.people import check_name
 from bot.domain.policy import Action
-from bot.domain.zones import zone_called
+from bot.domain.zones import read_zone
 from bot.facts.organisations import name_voting_rights
 from bot.facts.people import name_account
 from bot.people.cards import absences, delegates
@@ -142,7 +142,7 @@ def set_language(ctx: Context) -> Reply:
 )
 def set_zone(ctx: Context) -> Reply:
     """Sets the reader's time zone. A city is enough if it names one zone."""
-    zone = zone_called(ctx.text("zone"))
+    zone = read_zone(ctx.text("zone"))
     ctx.tx.people.correct(ctx.member.id, zone=zone)
     return ctx.done(
         "Time zone",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, datetime
 
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
@@ -27,10 +27,9 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Button, Card, Strong, Style, Text, link_button
+from bot.views import Button, Card, Strong, Style, Text, join_sentences, link_button
 from bot.votes.cards import endorsements, questions
 from bot.votes.cards.results import say_outcome
-from bot.votes.cards.rule_words import join_sentences
 
 MOST_OUTCOMES = 5
 """How many results and decisions to name. The others are behind the button."""
@@ -48,7 +47,7 @@ def _count_days(tx: Transaction, at: datetime, member: Member) -> int:
 
 
 def _find_day(at: datetime, member: Member) -> date:
-    return wall(at, member.zone).date()
+    return to_local(at, member.zone).date()
 
 
 def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
@@ -88,7 +87,7 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
         _BEGINS.get(days, _BEGINS_LATER),
         meeting=tx.groups.plenary.title_in(speech.language),
         day=speech.day(_find_day(meeting.starts_at, member)),
-        hour=f"{wall(meeting.starts_at, member.zone):%H:%M}",
+        hour=f"{to_local(meeting.starts_at, member.zone):%H:%M}",
     )
     return speech.card(
         title,
@@ -110,7 +109,7 @@ def render_session(tx: Transaction, session: Session, reader: Member | None, spe
         return speech.card(speech.words("{session} is over", session=name), see_agenda)
     zone = reader.zone if reader else session.sitting.zone
     place = "" if reader else f" ({zone.rpartition('/')[2].replace('_', ' ')})"
-    hour = f"{wall(session.starts_at, zone):%H:%M}{place}"
+    hour = f"{to_local(session.starts_at, zone):%H:%M}{place}"
     coming = [item for item in list_agenda_items(tx, meeting) if item.begun_at is None][:2]
     is_known = number == 1 or any(item.begun_at for item in list_agenda_items(tx, meeting))
     titles = "; ".join(agenda.name_item(tx, item, speech) for item in coming) if is_known else ""

@@ -12,7 +12,7 @@ from bot.domain.elections.elections import Election
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import TROUBLED
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
@@ -89,9 +89,11 @@ class Briefing:
         """The agenda by days, with the hour of each item. One without an hour stays with the one before."""
         days: list[tuple[datetime, list[tuple[str, Slot]]]] = []
         for slot in self.agenda:
-            if slot.at and not (days and wall(days[-1][0], zone).date() == wall(slot.at, zone).date()):
+            if slot.at and not (
+                days and to_local(days[-1][0], zone).date() == to_local(slot.at, zone).date()
+            ):
                 days.append((slot.at, []))
-            days[-1][1].append((f"{wall(slot.at, zone):%H:%M}" if slot.at else "", slot))
+            days[-1][1].append((f"{to_local(slot.at, zone):%H:%M}" if slot.at else "", slot))
         return days
 
 
@@ -226,7 +228,7 @@ def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech
         *_render_topics(speech.words("Background and papers"), briefing.items, speech),
     ]
     for at, lines in briefing.list_days(zone):
-        day = speech.day(wall(at, zone).date())
+        day = speech.day(to_local(at, zone).date())
         body.append(speech.paragraph(f"{speech.words('Agenda')} · {day}", style=Style.HEADING))
         body += (speech.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
     return speech.card(speech.words("Briefing: {meeting}", meeting=meeting), *body)

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.domain.backgrounds import About
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
@@ -21,9 +21,20 @@ from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Button, Card, Element, Link, Moment, Prose, Strong, Style, Text, link_button
+from bot.views import (
+    Button,
+    Card,
+    Element,
+    Link,
+    Moment,
+    Prose,
+    Strong,
+    Style,
+    Text,
+    join_sentences,
+    link_button,
+)
 from bot.votes.cards import endorsements
-from bot.votes.cards.rule_words import join_sentences
 
 MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 """What fits into one message on every platform: groups, updates of each, and characters of all texts."""
@@ -100,7 +111,7 @@ def build_briefing_button(meeting: Meeting, speech: Speech, style: Style = Style
 
 
 def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
-    day = speech.weekday(wall(meeting.starts_at, meeting.zone).date())
+    day = speech.weekday(to_local(meeting.starts_at, meeting.zone).date())
     return speech.card(
         speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day),
         *_render_summary(tx, meeting, speech),

@@ -9,7 +9,7 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep
@@ -232,7 +232,7 @@ def _publish(ctx: Context) -> Reply:
     meeting = read_meeting(ctx.tx, agreed.meeting_id)
     _refuse_open_vote(ctx, meeting)
     _refuse_changed_result(ctx, agreed)
-    published = ctx.tx.minutes.publish(meeting.id, wall(meeting.starts_at, meeting.zone).year)
+    published = ctx.tx.minutes.publish(meeting.id, to_local(meeting.starts_at, meeting.zone).year)
     key, numbered = Key.MINUTES.of(meeting.id), cards.write_number(ctx.tx, published)
     ctx.log("note-published", key, number=numbered, hash=published.latest.hash)
     show_to_community(ctx.tx, key)

@@ -54,7 +54,7 @@ def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
 def _find_answer(ctx: Context) -> str:
     """What the reader has answered for the meeting in the form."""
     coming = ctx.tx.meetings.upcoming()
-    number = read_number(ctx.said.get("meeting", "")) or (coming[0].id if len(coming) == 1 else 0)
+    number = read_number(ctx.words.get("meeting", "")) or (coming[0].id if len(coming) == 1 else 0)
     return ctx.tx.sign_ups.answers(number, ctx.member.organisation_id or 0).get(ctx.member.id, "")
 
 

@@ -11,7 +11,7 @@ from bot.domain.date_grammar import ISO_DATE
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
 from bot.domain.groups.standing import Absence
-from bot.domain.instants import instant, put_off, wall
+from bot.domain.instants import put_off, read_instant, to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.people.absences import change_absence, plan_absence
@@ -53,11 +53,11 @@ def set_absence(ctx: Context) -> Reply:
         plan_absence(ctx.tx, ctx.member.id, since, _read_last_day(ctx, words, since))
         return _show_plan(ctx, expect(_find_plan(ctx)), before)
     if words:
-        _change(ctx, instant(words, ctx.now, ctx.member.zone))
+        _change(ctx, read_instant(words, ctx.now, ctx.member.zone))
     end, planned = ctx.member.find_absence_end(ctx.now), _find_plan(ctx)
     if (words or not ctx.text("since")) and (end or planned):
         return _show_absence(ctx, end) if end else _show_plan(ctx, expect(planned))
-    return show_form(ctx, ctx.said, ctx.command.params[1:])
+    return show_form(ctx, ctx.words, ctx.command.params[1:])
 
 
 def _find_plan(ctx: Context) -> Absence | None:
@@ -69,8 +69,8 @@ def _read_last_day(ctx: Context, words: str, since: datetime) -> datetime:
     """A length counts from the first day, and a weekday is the one after it: “from Monday until Friday”."""
     zone, known = ctx.member.zone, ctx.speech.vocabulary
     until = put_off(words, since, ctx.now, zone)
-    later = find_dates(ctx.said.get("until", ""), since, zone, known) if until <= since else ()
-    if later and (meant := instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):
+    later = find_dates(ctx.words.get("until", ""), since, zone, known) if until <= since else ()
+    if later and (meant := read_instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):
         until = meant
     if until <= since:
         raise Refusal("The last day is before the first.")
@@ -80,9 +80,9 @@ def _read_last_day(ctx: Context, words: str, since: datetime) -> datetime:
 def _read_first_day(ctx: Context) -> datetime | None:
     """When the absence begins; None if it does at once."""
     words, zone = ctx.text("since"), ctx.member.zone
-    if not words or (ISO_DATE.match(words) and words <= wall(ctx.now, zone).date().isoformat()):
+    if not words or (ISO_DATE.match(words) and words <= to_local(ctx.now, zone).date().isoformat()):
         return None
-    return instant(words, ctx.now, zone, time.min)
+    return read_instant(words, ctx.now, zone, time.min)
 
 
 def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) -> Reply:

@@ -13,7 +13,7 @@ from bot.domain.people.mail import check_address
 from bot.domain.people.people import check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.zones import zone_called
+from bot.domain.zones import read_zone
 from bot.people.cards import corrections as cards
 from bot.people.code_mails import move_mail
 from bot.people.merging import join_members
@@ -63,7 +63,7 @@ def correct_entry(ctx: Context) -> Reply:
 
 
 def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
-    read = {"name": check_name, "mail": check_address, "zone": zone_called}
+    read = {"name": check_name, "mail": check_address, "zone": read_zone}
     return {field: read[field](words) for field, words in given.items()}
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.tools.tokens import SHOWN, Token, TokenScope
 from bot.domain.tools.webhooks import Trouble, Webhook
 from bot.phrases import Speech, marked
@@ -59,7 +59,7 @@ def _render_token(tx: Transaction, token: Token, speech: Speech) -> Iterator[Ele
         else speech.say("Ended {at}", at=token.ends_at)
     )
     used = (
-        speech.say("Last used on {day}", day=wall(token.used_at, tx.community.zone).date())
+        speech.say("Last used on {day}", day=to_local(token.used_at, tx.community.zone).date())
         if token.used_at
         else speech.say("Never used")
     )

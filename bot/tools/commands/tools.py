@@ -12,7 +12,7 @@ from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
-from bot.domain.instants import instant
+from bot.domain.instants import read_instant
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter, phrase
@@ -178,7 +178,7 @@ def _read_scope(ctx: Context) -> TokenScope:
 @name_parameter("until")
 def _read_end(ctx: Context) -> datetime:
     words, latest = ctx.text("until"), ctx.now + LONGEST_LIFE
-    ends_at = instant(words, ctx.now, ctx.member.zone) if words else ctx.now + USUAL
+    ends_at = read_instant(words, ctx.now, ctx.member.zone) if words else ctx.now + USUAL
     if ends_at > latest:
         raise Refusal("A token lasts a year at most.", remedy=phrase("Choose a day before {at}.", at=latest))
     return ends_at

@@ -12,12 +12,12 @@ from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, Vot
 from bot.facts import votes as facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Actions, Card, Chart, Element, Link, Own, Style, plain
+from bot.views import Actions, Card, Chart, Element, Link, Own, Style, join_facts, join_sentences, plain
 from bot.votes.cards import endorsements, questions, votes
 from bot.votes.cards.ballots import build_ballot_buttons, render_option_line
 from bot.votes.cards.quick_polls import offer_call_after_vote
 from bot.votes.cards.results import render_running_tally, render_winners, say_outcome
-from bot.votes.cards.rule_words import join_facts, join_sentences, say_one_vote, say_short_secrecy
+from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
 
 
 def render_notice(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:

@@ -14,9 +14,8 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.votes import calculate_figures, find_counted_ballots
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Code, Element, Moment, Spans, Strong, Style, Text
+from bot.views import Code, Element, Moment, Spans, Strong, Style, Text, join_facts
 from bot.votes.cards.ballots import name_option
-from bot.votes.cards.rule_words import join_facts
 
 _STEPS = {
     history.StepKind.DRAFTED: marked("drafted"),

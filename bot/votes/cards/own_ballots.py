@@ -9,11 +9,11 @@ from bot.domain.votes.votes import Ballot, Unit, Vote
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Element, Spans, Strong, Style, Text
+from bot.views import Card, Element, Spans, Strong, Style, Text, join_sentences
 from bot.votes.cards import receipts
 from bot.votes.cards.ballots import build_ballot_buttons, name_choice, render_option_line
 from bot.votes.cards.questions import build_details_button, name_question, render_context
-from bot.votes.cards.rule_words import join_sentences, say_voting_for
+from bot.votes.cards.rule_words import say_voting_for
 
 
 def render_own_ballot(

@@ -10,13 +10,13 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card
+from bot.views import Card, join_sentences
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import name_choice
 from bot.votes.cards.own_ballots import render_request, say_not_voted, say_voted
 from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.results import say_outcome
-from bot.votes.cards.rule_words import join_sentences, say_short_secrecy
+from bot.votes.cards.rule_words import say_short_secrecy
 
 
 def render_reminder(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:

@@ -11,11 +11,11 @@ from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
 from bot.phrases import Cell, Speech
 from bot.ports import Transaction
-from bot.views import Card, Code, Element, Style, Table
+from bot.views import Card, Code, Element, Style, Table, join_sentences
 from bot.votes.cards import channel_message, count_stages, history, remarks
 from bot.votes.cards.ballots import name_choice
 from bot.votes.cards.results import say_arithmetic
-from bot.votes.cards.rule_words import join_sentences, name_unit_kind, say_rule, say_secrecy
+from bot.votes.cards.rule_words import name_unit_kind, say_rule, say_secrecy
 
 
 def render_sheet(tx: Transaction, vote: Vote, speech: Speech, url: str = "") -> Card:

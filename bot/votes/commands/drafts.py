@@ -143,13 +143,13 @@ def redraft(ctx: Context) -> Reply:
         raise Refusal("Vote {number} repeats another, so its text stays as it was.", number=vote.id)
     group, form = ctx.tx.groups.get(vote.group_id), ctx.request.args.fields
     before = new_votes.build_draft_form(ctx.tx, vote, ctx.speech, ctx.member.zone)
-    if len(ctx.said) < 2 or (form and not ctx.text("question")):
+    if len(ctx.words) < 2 or (form and not ctx.text("question")):
         return Reply(before)
     stays = {field.name: getattr(field, "value", "") for field in before.inputs} if not form else {}
     ctx.values = {"profile": vote.rule.profile, "group": group, **stays, **ctx.values}
     profile = motions.find_profile(ctx, group)
     ctx.authorise(MAY_DRAFT[profile.body], Target(group_id=group.id))
-    if "closes" in ctx.said:
+    if "closes" in ctx.words:
         ctx.values["closes"] = read_move(ctx, "closes", vote.closes_at, ctx.member.zone)
     if is_by(ctx.text("closes")):
         later = shift(ctx.text("closes"), vote.closes_at, ctx.now, ctx.member.zone)

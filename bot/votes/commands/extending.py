@@ -9,7 +9,7 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.params import VOTE
 from bot.commands.registry import Router
 from bot.commands.values import read_move
-from bot.domain.instants import end_of, put_off, write_moment
+from bot.domain.instants import find_end_of_day, put_off, write_moment
 from bot.domain.keys import Key, join_key
 from bot.domain.refusal import Refusal
 from bot.domain.votes.history import StepKind, check_reason
@@ -38,7 +38,7 @@ def _list_extendable(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _write_close(ctx: Context) -> str:
-    vote = ctx.tx.votes.get(parse_vote_number(ctx.said.get("vote", "")))
+    vote = ctx.tx.votes.get(parse_vote_number(ctx.words.get("vote", "")))
     if vote is None or not may_see(ctx.tx, ctx.actor, vote):
         return ""
     _refuse_stopped(ctx, vote)  # otherwise the form would show this question and offer only other votes
@@ -113,7 +113,7 @@ def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
             remedy="Choose a later time.",
         )
     last = vote.rule.last_day
-    if last and end_of(last, ctx.tx.community.zone) <= closes_at:
+    if last and find_end_of_day(last, ctx.tx.community.zone) <= closes_at:
         raise Refusal(
             "An endorsement until {day} would end before the vote closes.",
             day=last,

@@ -72,7 +72,7 @@ def put_vote(ctx: Context) -> Reply:
 
 def _read_message(ctx: Context) -> str:
     """The message on one line, with names instead of mentions."""
-    named = replace_ids(replace_mentions(ctx, ctx.said.get("question", "")))
+    named = replace_ids(replace_mentions(ctx, ctx.words.get("question", "")))
     return " ".join(_UNNAMED.sub("…", named).split())
 
 

@@ -14,7 +14,7 @@ from bot.domain.counting.motion import NO, YES
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, require_active
-from bot.domain.instants import instant
+from bot.domain.instants import read_instant
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase, to_type
@@ -94,7 +94,7 @@ def _read_close(ctx: Context) -> datetime:
     words = ctx.text("closes")
     if not words:
         return ctx.now + OPEN_FOR
-    closes_at = instant(words, ctx.now, ctx.member.zone)
+    closes_at = read_instant(words, ctx.now, ctx.member.zone)
     if not SHORTEST <= closes_at - ctx.now <= LONGEST:
         raise Refusal(
             "A poll is open for at least a minute and at most {days} days.",
@@ -111,7 +111,7 @@ def _read_dates(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
         readings = find_dates(option, ctx.now, ctx.member.zone, ctx.speech.vocabulary)
         if len(readings) != 1 or ":" not in readings[0]:
             return ()
-        dates.append(instant(readings[0], ctx.now, ctx.member.zone).astimezone(UTC).isoformat())
+        dates.append(read_instant(readings[0], ctx.now, ctx.member.zone).astimezone(UTC).isoformat())
     return tuple(dates)
 
 
@@ -146,7 +146,7 @@ def poll(ctx: Context) -> Reply:
             return _choose_group(ctx, group)
     if not ctx.text("question"):
         inputs = (QUESTION, OPTIONS, CLOSES)
-        return show_form(ctx, ctx.said, (GROUP, *inputs) if group else (*inputs, SEVERAL, ANONYMOUS))
+        return show_form(ctx, ctx.words, (GROUP, *inputs) if group else (*inputs, SEVERAL, ANONYMOUS))
     question, options = read_question(ctx)
     if group is None:
         return ask_people(ctx, question, options or name_yes_no(ctx))
@@ -158,7 +158,7 @@ def poll(ctx: Context) -> Reply:
         options = name_yes_no(ctx)
     if not options:
         params = (GROUP, QUESTION, replace(OPTIONS, optional=False), CLOSES)
-        return show_form(ctx, {**ctx.said, "group": group.slug}, params)
+        return show_form(ctx, {**ctx.words, "group": group.slug}, params)
     rule = draft_rule(profile, ((ctx.language, question),), build_options(ctx, profile, options))
     return preview_draft(ctx, create_draft(ctx, group, profile, limit_to_one_answer(ctx, rule)), profile)
 
@@ -213,7 +213,7 @@ def _choose_group(ctx: Context, group: Group | None) -> Reply:
     if not groups:
         raise build_alone_refusal()
     question, options = read_question(ctx)
-    fields = {**ctx.said, "question": question, "options": "\n".join(options)}
+    fields = {**ctx.words, "question": question, "options": "\n".join(options)}
     if group:
         fields["group"] = group.slug
     return Reply(build_poll_form(groups, fields, ctx.speech))

@@ -22,11 +22,7 @@ from bot.domain.profiles import Kind
 from bot.ports import Transaction
 from manifest import verify
 from store.schema.record import events
-from tests.adapters.record.changes import (
-    CHANGES,
-    Exported,
-    told_again,
-)
+from tests.adapters.record.changes import CHANGES, Exported, told_again
 from tests.adapters.record.years import SIGNER, Years
 from tests.rigs.server import ROOT
 

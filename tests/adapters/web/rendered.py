@@ -7,11 +7,7 @@ from datetime import UTC, datetime
 from adapters.text.catalogues import load_speeches
 from adapters.web.render import Keys, Reader, Renderer
 from adapters.web.templating import make_environment
-from bot.views import (
-    Card,
-    Element,
-    Form,
-)
+from bot.views import Card, Element, Form
 from tests.adapters.web.rig import Elements
 
 ENVIRONMENT = make_environment()

@@ -13,16 +13,7 @@ from bot.domain.counting.choices import write_option_key
 from bot.domain.counting.count import Ballots, Count, Ranking, gather_ballots
 from bot.domain.counting.lots import Lot
 from bot.domain.counting.methods import Method, count_ballots
-from bot.domain.profiles import (
-    Body,
-    Kind,
-    Profile,
-    Quorum,
-    QuorumOf,
-    Secrecy,
-    Share,
-    Threshold,
-)
+from bot.domain.profiles import Body, Kind, Profile, Quorum, QuorumOf, Secrecy, Share, Threshold
 from bot.domain.votes.rule import Option, Rule, draft_rule
 
 HALF = Share(Fraction(1, 2), at_least=False)

@@ -10,14 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.counting.count import (
-    Ballots,
-    Ranking,
-    SettledBy,
-    TieOver,
-    build_ranking,
-    gather_ballots,
-)
+from bot.domain.counting.count import Ballots, Ranking, SettledBy, TieOver, build_ranking, gather_ballots
 from bot.domain.counting.methods import Method
 from tests.domain.counting.profiles import LOT, counted, profiles, reordered
 

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
-from bot.domain.instants import wall
+from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting, Move
 from bot.domain.votes.meetings import ends_too_early, move_with_meeting
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
@@ -40,11 +40,14 @@ def test_a_meeting_is_ahead_until_its_last_instant_unless_it_is_dropped() -> Non
 
 @given(INSTANTS)
 def test_a_meeting_keeps_its_length_by_its_own_clock_wherever_it_moves(at: datetime) -> None:
-    assume(wall(at, MEETING.zone).hour >= CLOCKS_CHANGED)
+    assume(to_local(at, MEETING.zone).hour >= CLOCKS_CHANGED)
     moved = MEETING.move_to(at)
 
     assert moved.starts_at == at
-    assert wall(moved.ends_at, MEETING.zone) - wall(at, MEETING.zone) == MEETING.ends_at - MEETING.starts_at
+    assert (
+        to_local(moved.ends_at, MEETING.zone) - to_local(at, MEETING.zone)
+        == MEETING.ends_at - MEETING.starts_at
+    )
     assert moved.move_to(START) == MEETING
 
 

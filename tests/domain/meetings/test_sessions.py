@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.instants import at_wall, wall
+from bot.domain.instants import from_local, to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import (
     LONGEST_TITLE,
@@ -82,13 +82,13 @@ def test_sessions_keep_their_hour_where_the_clocks_have_changed() -> None:
         datetime(2026, 12, 2, 13, tzinfo=UTC), datetime(2026, 12, 2, 17, tzinfo=UTC),
     )  # fmt: skip
     across = move_sitting(second_day, ROME, START, datetime(2026, 10, 24, 12, tzinfo=UTC))
-    assert wall(across.starts_at, ROME) == datetime(2026, 10, 25, 14)  # noqa: DTZ001 - what clocks show
+    assert to_local(across.starts_at, ROME) == datetime(2026, 10, 25, 14)  # noqa: DTZ001 - what clocks show
 
 
 @pytest.mark.parametrize("lasts", [HOUR / 2, HOUR])
 def test_a_session_keeps_its_length_where_clocks_jump_over_its_beginning(lasts: timedelta) -> None:
     def at(day: int, hour: int, minute: int = 0) -> datetime:
-        return at_wall(datetime(2027, 3, day, hour, minute), ROME)  # noqa: DTZ001 - what clocks show
+        return from_local(datetime(2027, 3, day, hour, minute), ROME)  # noqa: DTZ001 - what clocks show
 
     early = at(21, 2, 30)
 
@@ -119,7 +119,7 @@ def test_wherever_a_meeting_moves_its_first_session_begins_then_and_each_has_a_l
 
 def test_the_night_is_before_seven_and_from_ten_in_the_evening() -> None:
     def at(hour: int) -> datetime:
-        return at_wall(datetime(2026, 10, 20, hour), "America/Lima")  # noqa: DTZ001 - what clocks show
+        return from_local(datetime(2026, 10, 20, hour), "America/Lima")  # noqa: DTZ001 - what clocks show
 
     assert find_nights(at(7), at(22), "America/Lima") == ()
     assert find_nights(at(6), at(8), "America/Lima") == ((at(6), at(7)),)

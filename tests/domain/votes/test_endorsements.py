@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.instants import end_of
+from bot.domain.instants import find_end_of_day
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.endorsements import (
     Endorsement,
@@ -189,15 +189,17 @@ def test_an_endorsement_expires_with_the_end_of_its_day_in_the_communitys_zone()
     dated = vote(1, rule=replace(RULE, expires="2028-12-31"))
     midnight_in_rome = datetime(2028, 12, 31, 23, tzinfo=UTC)
 
-    assert end_of(date(2028, 12, 31), ZONE) == midnight_in_rome
-    assert end_of(date(2028, 12, 31), ZONE).tzinfo is UTC
+    assert find_end_of_day(date(2028, 12, 31), ZONE) == midnight_in_rome
+    assert find_end_of_day(date(2028, 12, 31), ZONE).tzinfo is UTC
     assert found(dated, now=midnight_in_rome - timedelta(microseconds=1)).state is ENDORSED
     assert found(dated, now=midnight_in_rome) == Endorsement(EXPIRED, dated)
 
 
 def test_the_last_day_is_whole_where_the_clocks_are_put_back() -> None:
-    assert end_of(date(2027, 10, 31), ZONE) - end_of(date(2027, 10, 30), ZONE) == timedelta(hours=25)
-    assert end_of(date(2027, 10, 31), "America/Panama") == datetime(2027, 11, 1, 5, tzinfo=UTC)
+    assert find_end_of_day(date(2027, 10, 31), ZONE) - find_end_of_day(date(2027, 10, 30), ZONE) == timedelta(
+        hours=25
+    )
+    assert find_end_of_day(date(2027, 10, 31), "America/Panama") == datetime(2027, 11, 1, 5, tzinfo=UTC)
 
 
 def test_what_has_expired_can_be_sought_and_declined_but_not_withdrawn() -> None:
@@ -210,7 +212,7 @@ def test_what_has_expired_can_be_sought_and_declined_but_not_withdrawn() -> None
 
 def test_the_last_day_of_the_calendar_has_no_end() -> None:
     with pytest.raises(OverflowError):
-        end_of(date.max, ZONE)
+        find_end_of_day(date.max, ZONE)
 
 
 # Versions
@@ -293,7 +295,7 @@ def test_without_a_certified_passed_motion_of_the_plenary_nothing_is_ever_endors
     if reached.state is ENDORSED:
         assert reached.vote is not None
         assert endorses(reached.vote)
-        assert not (last := reached.vote.rule.last_day) or end_of(last, ZONE) > NOW
+        assert not (last := reached.vote.rule.last_day) or find_end_of_day(last, ZONE) > NOW
 
 
 @given(HISTORIES, st.randoms(use_true_random=False))

@@ -34,7 +34,7 @@ from adapters.community.schema import CommunityShape
 from adapters.program import startup
 from adapters.program.settings import SettingsErrors, read_settings
 from bot.commands.context import Context
-from bot.domain.instants import instant
+from bot.domain.instants import read_instant
 from bot.domain.refusal import Refusal
 from bot.requests import ConversationKey, IdentityKey, Platform, Request, split_command
 
@@ -122,7 +122,7 @@ def _words() -> Tree:
 
 def _time(words: str) -> str:
     """The instant for a text typed in Paris at `NOW`."""
-    return instant(words, NOW, "Europe/Paris").isoformat()
+    return read_instant(words, NOW, "Europe/Paris").isoformat()
 
 
 def _settings(line: str) -> Tree:
