@@ -55,7 +55,7 @@ class CheckedResolver(AbstractResolver):
 
 
 class Webhooks:
-    """Implements `bot.ports.people.Caller`."""
+    """Implements `bot.ports.webhooks.Caller`."""
 
     def __init__(self, hosts: Collection[str], vault: Vault) -> None:
         self.hosts = frozenset(hosts)

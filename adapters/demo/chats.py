@@ -51,7 +51,7 @@ class Message:
 
 
 class Chats:
-    """The latest messages of each conversation, and open forms. Implements `bot.ports.Messenger`."""
+    """The latest messages of each conversation, and open forms. Implements `Messenger`."""
 
     def __init__(self, dispatch: Dispatch, speeches: Speeches, now: Callable[[], datetime]) -> None:
         self._dispatch = dispatch

@@ -51,7 +51,7 @@ log = logging.getLogger("plenary.mail")
 
 
 class MailMessenger:
-    """Implements `bot.ports.Messenger` for mail addresses. `url` is the address of our pages.
+    """Implements `bot.ports.messenger.Messenger` for mail addresses. `url` is the address of our pages.
 
     `origin` identifies our database. Without it, two databases could use the same Message-ID, and recipients
     might see only one of the two mails.

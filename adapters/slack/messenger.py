@@ -34,7 +34,7 @@ Send = Callable[[Json], Awaitable[AsyncSlackResponse]]
 
 
 class SlackMessenger:
-    """Implements `bot.ports.Messenger`. References have the form "channel:ts"."""
+    """Implements `bot.ports.messenger.Messenger`. References have the form "channel:ts"."""
 
     def __init__(self, connection: SlackConnection, client: AsyncWebClient, speeches: Speeches) -> None:
         self._connection = connection

@@ -178,7 +178,7 @@ def _read_id(answer: Mapping[str, Any]) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Bots:
-    """Implements `bot.ports.Messenger` for the tenants of all bots. `messengers` are by app id."""
+    """Implements `bot.ports.messenger.Messenger` for the tenants of all bots. `messengers` are by app id."""
 
     messengers: Mapping[str, TeamsMessenger]
 

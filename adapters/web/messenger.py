@@ -7,7 +7,7 @@ from bot.views import Card
 
 
 class WebMessenger:
-    """Implements `bot.ports.Messenger`. Sends nothing, because pages read messages from the store."""
+    """Implements `Messenger`. Sends nothing, because pages read messages from the store."""
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
         return mark

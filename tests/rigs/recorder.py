@@ -33,7 +33,7 @@ class Sent:
 
 @dataclass
 class Recorder:
-    """Implements `bot.ports.Messenger` with the test's clock."""
+    """Implements `bot.ports.messenger.Messenger` with the test's clock."""
 
     now: Callable[[], datetime]
     finds: bool = True

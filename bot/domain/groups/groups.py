@@ -137,6 +137,9 @@ class Membership:
         return None if self.until is None else self.until + UNREPRESENTED
 
 
+MOST_LINKS = 5
+
+
 @dataclass(frozen=True, slots=True)
 class GroupLink:
     """A link that the leads keep for their group, such as its shared folder."""

@@ -9,7 +9,7 @@ from bot.commands.context import Context, Param, Takes
 from bot.commands.forms import show_form
 from bot.commands.params import GROUP
 from bot.commands.registry import Router
-from bot.domain.groups.groups import Group, GroupLink
+from bot.domain.groups.groups import MOST_LINKS, Group, GroupLink
 from bot.domain.groups.outputs import check_output_title
 from bot.domain.keys import Key
 from bot.domain.links import check_link
@@ -19,8 +19,6 @@ from bot.groups.cards.overview import render_links
 from bot.requests import Args, Reply
 
 router = Router()
-
-MOST_LINKS = 5
 
 EDIT = "edit"
 """This word instead of a link opens the form. As a field, it marks a form that contains all links."""
