@@ -9,7 +9,8 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam, func, select, update
 
-from bot.domain.groups.groups import Membership, Role
+from bot.domain.groups.groups import Role
+from bot.domain.groups.memberships import Membership
 from store.schema.groups import memberships
 from store.statements.queries import among, read_row
 from store.statements.subject import Subject

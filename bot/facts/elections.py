@@ -8,13 +8,8 @@ from collections.abc import Collection, Iterable
 from bot.domain.community import choose_name
 from bot.domain.elections import candidates
 from bot.domain.elections.candidates import Consent, list_runners_up
-from bot.domain.elections.elections import (
-    Election,
-    ElectionState,
-    can_change_candidates,
-    find_runner_up_deadline,
-)
-from bot.domain.elections.seats import Cap, is_elected, is_in_constituency
+from bot.domain.elections.elections import Election, ElectionState, can_change_candidates
+from bot.domain.elections.seats import Cap, find_runner_up_deadline, is_elected, is_in_constituency
 from bot.domain.groups.groups import Group
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Seat

@@ -7,20 +7,15 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.community import GroupKind, Objective
-from bot.domain.groups.groups import (
-    ACTIVE_STATES,
-    ENDED_STATES,
-    IN_CHARGE,
-    LEADING,
+from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, IN_CHARGE, LEADING, Group, Role
+from bot.domain.groups.lifecycle import IDLE_FOR, GroupLife
+from bot.domain.groups.mandates import find_mandate_end, find_version_at, is_outdated
+from bot.domain.groups.memberships import (
     UNREPRESENTED,
-    Group,
     Membership,
-    Role,
     find_last_representatives,
     find_vacant_roles,
 )
-from bot.domain.groups.lifecycle import IDLE_FOR, GroupLife
-from bot.domain.groups.mandates import find_mandate_end, find_version_at, is_outdated
 from bot.domain.meetings.attendance import list_present
 from bot.domain.people.people import Member
 from bot.facts.prompts import list_secretary_ids

@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.domain.groups.groups import Group, Membership
+from bot.domain.groups.groups import Group
+from bot.domain.groups.memberships import Membership
 from bot.domain.groups.updates import Update
 from bot.domain.meetings.actions import ActionPoint, sort_own_first
 from bot.domain.meetings.decisions import Entry

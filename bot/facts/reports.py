@@ -7,8 +7,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.community import Deliverable
-from bot.domain.groups.groups import ACTIVE_STATES, LEADING, Group, Membership, Role, find_represented
+from bot.domain.groups.groups import ACTIVE_STATES, LEADING, Group, Role
 from bot.domain.groups.mandates import find_version_at, sort_deliverables
+from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.reports import sort_by_need
 from bot.domain.groups.updates import Update

@@ -9,7 +9,8 @@ from datetime import datetime
 from typing import TypeVar
 
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import Group, Membership, Role
+from bot.domain.groups.groups import Group, Role
+from bot.domain.groups.memberships import Membership
 from bot.domain.groups.standing import (
     Absence,
     Act,

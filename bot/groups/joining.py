@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bot.domain.groups.groups import ENDED_STATES, JOINABLE, LEADING, Group, Membership, Role, can_be_joined
+from bot.domain.groups.groups import ENDED_STATES, JOINABLE, LEADING, Group, Role, can_be_joined
+from bot.domain.groups.memberships import Membership
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.facts.prompts import tell

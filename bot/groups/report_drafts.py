@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from bot.domain.groups.groups import Group, Membership
+from bot.domain.groups.groups import Group
+from bot.domain.groups.memberships import Membership
 from bot.domain.groups.reports import LONGEST_REPORT, MOST_UPDATES
 from bot.domain.groups.updates import Statement, Update
 from bot.domain.instants import to_local

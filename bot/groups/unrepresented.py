@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.domain.groups.groups import LEADING, UNREPRESENTED, Group, Membership, find_last_representatives
+from bot.domain.groups.groups import LEADING, Group
+from bot.domain.groups.memberships import UNREPRESENTED, Membership, find_last_representatives
 from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import organisation_unit
 from bot.facts.groups import list_last_representatives

@@ -11,7 +11,8 @@ from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
 from bot.domain.groups.calls import Call
-from bot.domain.groups.groups import Group, find_represented
+from bot.domain.groups.groups import Group
+from bot.domain.groups.memberships import find_represented
 from bot.domain.groups.updates import Update
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting

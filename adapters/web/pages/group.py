@@ -15,16 +15,9 @@ from adapters.web.pages.report import TONES, describe_progress, find_working_gro
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
-from bot.domain.groups.groups import (
-    ACTIVE_STATES,
-    IN_CHARGE,
-    LEADING,
-    Group,
-    Membership,
-    can_be_joined,
-    find_represented,
-)
+from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, LEADING, Group, can_be_joined
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
+from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
 from bot.domain.spelling import read_number

@@ -7,7 +7,8 @@ from starlette.routing import Route
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, can_be_joined, find_represented
+from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, can_be_joined
+from bot.domain.groups.memberships import find_represented
 from bot.elections.cards.seats import render_seats
 from bot.facts.groups import find_lead
 from bot.groups.cards.joining import find_purpose

@@ -10,8 +10,8 @@ from adapters.web.pages.people import PER_PAGE
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.spelling import read_number
+from bot.facts.directory import list_entries
 from bot.people.cards import directory
-from bot.people.directory import list_entries
 from bot.ports import Transaction
 
 

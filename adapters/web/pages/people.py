@@ -14,10 +14,10 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.domain.spelling import read_number
+from bot.facts.directory import Entry, list_entries, search_entries
 from bot.facts.organisations import name_voting_rights
 from bot.people.cards import claims, directory
 from bot.people.delegates import find_delegate
-from bot.people.directory import Entry, list_entries, search_entries
 from bot.ports import Transaction
 from bot.views import plain
 

@@ -10,7 +10,8 @@ from adapters.text.times import format_weekday
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import Group, find_represented
+from bot.domain.groups.groups import Group
+from bot.domain.groups.memberships import find_represented
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT
 from bot.domain.groups.updates import ReportState, Update
 from bot.domain.instants import to_local

@@ -8,12 +8,9 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.domain.community import Names
-from bot.domain.expecting import expect
 from bot.domain.profiles import ElectionRules
 from bot.domain.votes.votes import UNOPENED_STATES, VoteState
 
-RUNNERS_UP_FOR = timedelta(days=183)
-"""For this long after an election, runners-up fill vacant seats."""
 REOPENED_FOR = timedelta(days=5)
 """Voting period if an election is repeated after a missed quorum."""
 RUN_OFF_FOR = timedelta(days=7)
@@ -60,8 +57,3 @@ def can_change_candidates(election: Election, votes: Iterable[VoteState]) -> boo
     if election.state is ElectionState.VOTING:
         return all(state in UNOPENED_STATES for state in votes)
     return election.state is ElectionState.NOMINATING
-
-
-def find_runner_up_deadline(election: Election) -> datetime:
-    """The time until which runners-up fill vacant seats of a settled election."""
-    return expect(election.settled_at) + RUNNERS_UP_FOR

@@ -10,9 +10,14 @@ from enum import StrEnum
 
 from bot.domain.community import SeatEntry
 from bot.domain.counting.count import Count, SettledBy
+from bot.domain.elections.elections import Election
+from bot.domain.expecting import expect
 from bot.domain.people.delegations import Seat
 from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import ElectionRules, Unopposed
+
+RUNNERS_UP_FOR = timedelta(days=183)
+"""For this long after an election, runners-up fill vacant seats."""
 
 ENDING = timedelta(days=90)
 """A term counts as ending this long before its end, because meeting dates vary by weeks."""
@@ -138,3 +143,8 @@ def fill_seats(places: Places, seats: int, cap: Cap) -> Filling:
         elected += within_cap
         seats_won += wanted
     return Filling(tuple(elected), (), seats - len(elected), tuple(passed_over))
+
+
+def find_runner_up_deadline(election: Election) -> datetime:
+    """The time until which runners-up fill vacant seats of a settled election."""
+    return expect(election.settled_at) + RUNNERS_UP_FOR

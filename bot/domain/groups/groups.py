@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from difflib import get_close_matches
 from enum import StrEnum
 
@@ -118,25 +118,6 @@ def require_active(group: Group, language: str) -> None:
         raise Refusal("{group} is dormant.", group=name, remedy="An update of a member wakes it.")
 
 
-@dataclass(frozen=True, slots=True)
-class Membership:
-    """The role of a member in a group. `founder` is exempt from the waiting time of the roll."""
-
-    id: int
-    group_id: int
-    member_id: int
-    organisation_id: int
-    role: Role
-    since: datetime
-    founder: bool = False
-    until: datetime | None = None
-
-    @property
-    def unrepresented_until(self) -> datetime | None:
-        """When the organisation leaves the group if nobody else represents it."""
-        return None if self.until is None else self.until + UNREPRESENTED
-
-
 MOST_LINKS = 5
 
 
@@ -148,34 +129,8 @@ class GroupLink:
     url: str
 
 
-LONGEST_NAME = 20
+MOST_NAME_WORDS = 20
 """Maximum number of words in a group's name."""
-UNREPRESENTED = timedelta(weeks=4)
-"""An organisation without a representative leaves the group after this time."""
-
-
-def find_vacant_roles(group: Group, memberships: Iterable[Membership]) -> tuple[Role, ...]:
-    """Lead and focal point, if nobody has that role now. A co-lead counts as a lead."""
-    if group.kind is not GroupKind.WORKING or group.state not in ACTIVE_STATES:
-        return ()
-    held = {m.role for m in memberships}
-    needed = ((Role.LEAD, LEADING), (Role.FOCAL_POINT, {Role.FOCAL_POINT}))
-    return tuple(role for role, by in needed if not held & by)
-
-
-def find_represented(memberships: Iterable[Membership]) -> frozenset[int]:
-    return frozenset(
-        m.organisation_id for m in memberships if m.role is Role.REPRESENTATIVE and m.until is None
-    )
-
-
-def find_last_representatives(memberships: Iterable[Membership], now: datetime) -> tuple[Membership, ...]:
-    """The last of the former representatives of each organisation that is still in the group without one."""
-    known = tuple(memberships)
-    present = find_represented(known)
-    ended = sorted((m.until, m.id, m) for m in known if m.role is Role.REPRESENTATIVE and m.until is not None)
-    last = {m.organisation_id: m for until, _, m in ended if now < until + UNREPRESENTED}
-    return tuple(m for organisation, m in last.items() if organisation not in present)
 
 
 @dataclass(frozen=True, slots=True)
@@ -196,7 +151,7 @@ def find_group(words: Sequence[str], groups: Iterable[Group]) -> Match:
         names = map(fold_text, group.entry.list_names())
         by_name.update((written, group) for name in names for written in (name, name.replace(" ", "")))
     folded_words = [fold_text(word) for word in words]
-    for length in range(min(len(words), LONGEST_NAME), 0, -1):
+    for length in range(min(len(words), MOST_NAME_WORDS), 0, -1):
         named = by_name.get(fold_text(" ".join(words[:length])))
         if named:
             return Match(named, length)

@@ -12,6 +12,9 @@ from bot.domain.groups.groups import ACTIVE_STATES, Group
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 
+OVERRIDDEN_FOR = timedelta(weeks=26)
+"""Default duration of an override."""
+
 
 class Standing(StrEnum):
     """The standing of an organisation. Inactive ones are not on the group's roll."""

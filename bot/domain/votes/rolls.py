@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
 
-from bot.domain.groups.groups import Membership, Role
+from bot.domain.groups.groups import Role
+from bot.domain.groups.memberships import Membership
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Registration
 from bot.domain.people.delegations import organisation_unit, represent_self

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from bot.domain.groups.groups import IN_CHARGE, Group, Membership, find_represented
+from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.mandates import sort_deliverables
+from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.votes.endorsements import Subject
 from bot.facts.groups import list_last_representatives
 from bot.groups.cards.lifecycle import render_gaps

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import timedelta
 
-from bot.domain.groups.groups import IN_CHARGE, Group, Role, find_represented
+from bot.domain.groups.groups import IN_CHARGE, Group, Role
+from bot.domain.groups.memberships import find_represented
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt

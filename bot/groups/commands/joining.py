@@ -8,15 +8,8 @@ from dataclasses import replace
 from bot.commands.context import Context, Effect, Param, Takes
 from bot.commands.params import EVERYTHING, I_AM_SURE, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
 from bot.commands.registry import Router
-from bot.domain.groups.groups import (
-    IN_CHARGE,
-    JOINABLE,
-    LEADING,
-    Group,
-    Role,
-    find_represented,
-    require_active,
-)
+from bot.domain.groups.groups import IN_CHARGE, JOINABLE, LEADING, Group, Role, require_active
+from bot.domain.groups.memberships import find_represented
 from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.policy import Action

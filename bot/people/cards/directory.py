@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from bot.domain.groups.groups import Group, Role
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
+from bot.facts.directory import Entry
 from bot.facts.organisations import describe_class
-from bot.people.directory import Entry
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Element, Strong, Style, Text

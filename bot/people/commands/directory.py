@@ -16,10 +16,10 @@ from bot.domain.people.organisations import Organisation, check_organisation_nam
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
+from bot.facts.directory import Entry, list_entries, search_entries
 from bot.facts.organisations import describe_class, list_votes_open_to
 from bot.facts.votes import find_voting_unit
 from bot.people.cards import directory as cards
-from bot.people.directory import Entry, list_entries, search_entries
 from bot.people.leaving import end_organisation, refuse_ending
 from bot.people.organisation_import import load_organisations
 from bot.requests import Reply

@@ -20,19 +20,19 @@ from bot.domain.elections.candidates import (
 from bot.domain.elections.elections import (
     REOPENED_FOR,
     RUN_OFF_FOR,
-    RUNNERS_UP_FOR,
     ElectionState,
     can_change_candidates,
-    find_runner_up_deadline,
     is_nominating,
 )
 from bot.domain.elections.seats import (
     ENDING,
+    RUNNERS_UP_FOR,
     SeatingMethod,
     Term,
     calculate_term_end,
     choose_method,
     count_terms_in_a_row,
+    find_runner_up_deadline,
     is_elected,
     is_in_constituency,
     is_up_for_election,

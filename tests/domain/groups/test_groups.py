@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from bot.domain.community import GroupEntry, GroupKind, choose_name
 from bot.domain.groups.groups import (
     ACTIVE_STATES,
-    LONGEST_NAME,
+    MOST_NAME_WORDS,
     Group,
     GroupState,
     Match,
@@ -132,7 +132,7 @@ def test_of_many_names_that_are_near_five_are_given() -> None:
     assert len(find_group(["rejion"], alike).nearest) == 5
 
 
-@pytest.mark.parametrize("words", [9, LONGEST_NAME])
+@pytest.mark.parametrize("words", [9, MOST_NAME_WORDS])
 def test_a_name_may_have_many_words(words: int) -> None:
     name = " ".join(f"word{number}" for number in range(words))
     long = group(8, "long", name, "Long")

@@ -9,13 +9,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.community import GroupEntry, GroupKind
-from bot.domain.groups.groups import (
-    ACTIVE_STATES,
+from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
+from bot.domain.groups.memberships import (
     UNREPRESENTED,
-    Group,
-    GroupState,
     Membership,
-    Role,
     find_last_representatives,
     find_represented,
     find_vacant_roles,

@@ -9,7 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.groups.groups import Membership, Role
+from bot.domain.groups.groups import Role
+from bot.domain.groups.memberships import Membership
 from bot.domain.meetings.meetings import Attendance, Registration
 from bot.domain.people.organisations import Organisation
 from bot.domain.votes import rolls
