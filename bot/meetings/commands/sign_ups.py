@@ -219,9 +219,9 @@ def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
 
 def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
     organisation, presence = ctx.own_organisation(), PRESENCES[how]
-    is_new = how is not Attendance.NO and not is_signed_up(ctx.tx, meeting, organisation.id)
-    is_expected = ctx.member.id in list_attendees(ctx.tx, meeting, organisation.id)
-    if is_new or (how is not Attendance.NO and not is_expected):
+    comes = how is not Attendance.NO
+    is_new = comes and not is_signed_up(ctx.tx, meeting, organisation.id)
+    if is_new or (comes and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)):
         _store_answer(ctx, meeting, organisation, how)
     ctx.tx.attendance.mark(session.id, organisation.id, presence, ctx.member.id, member_id=ctx.member.id)
     ctx.log(
