@@ -128,7 +128,7 @@ class Guess:
             offer
             for offer in list_offers(intention, self._ctx.commands)
             if values.keys() >= offer.placeholders and self._is_allowed(offer)
-            if not offer.acts or (may_act and ("text" in offer.placeholders or needed <= offer.placeholders))
+            if not offer.acts or (may_act and ("told" in offer.placeholders or needed <= offer.placeholders))
         ]
         return fitting[:1] + [offer for offer in fitting[1:] if offer.accompanies]
 

@@ -36,7 +36,7 @@ class Particulars:
             self.values["text"] = text
             if tells and at <= _LONGEST_OPENING and is_opened and len(text.split()) > 2:
                 self._words[at:] = line.texts[at:]
-                self._take("text", range(at, len(line.words)), shape_words(ctx, text))
+                self._take("told", range(at, len(line.words)), shape_words(ctx, text))
         self._take_names()
         periods = PeriodReader(ctx.now, ctx.member.zone, line.vocabulary, ctx.speech.zones_of)
         for period in periods.find([*self._words], line.between):
@@ -48,7 +48,7 @@ class Particulars:
             if line.between([at]).istitle() and (at or len(word) < 7) and not line.vocabulary.is_word(word):
                 self._take("name" if at else "somebody", [at], word)
         self._add_context()
-        mark = "?" if "?" in typed and "text" not in self.values else ""
+        mark = "?" if "?" in typed and "told" not in self.values else ""
         self.sentence = " ".join(filter(None, self._words)) + mark
         self.ranked = line.fitter.registry.examples.rank(self.sentence)
 
