@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
 from bot.domain.votes.endorsements import Endorsement, Subject, determine_endorsement
+from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
 
 
@@ -14,6 +15,14 @@ def find_endorsement(tx: Transaction, subject: Subject) -> Endorsement:
     return determine_endorsement(
         subject, tx.votes.about_subject(subject.unversioned), tx.now, tx.community.zone
     )
+
+
+def is_endorsing(tx: Transaction, vote: Vote) -> bool:
+    """Whether an endorsement that holds now is based on this vote."""
+    if not vote.rule.subject:
+        return False
+    endorsement = find_endorsement(tx, Subject.parse(vote.rule.subject))
+    return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
 
 
 def list_endorsed_versions(tx: Transaction) -> list[Subject]:

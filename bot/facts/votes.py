@@ -20,7 +20,7 @@ from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.prompts.prompts import LAST_DAY
 from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.consensus import ConsensusCall, replay_call
-from bot.domain.votes.history import Step, StepKind, awaits_lot
+from bot.domain.votes.history import Certificate, Step, StepKind, awaits_lot, determine_certificate
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.quorum import Gathering, count_ballots_to_quorum, count_needed
 from bot.domain.votes.rolls import as_unit, build_plenary_roll, find_top_organisation
@@ -52,6 +52,10 @@ def is_open(tx: Transaction, vote: Vote) -> bool:
 def find_open_vote(tx: Transaction, vote_id: int) -> Vote | None:
     vote = tx.votes.get(vote_id)
     return vote if vote and is_open(tx, vote) else None
+
+
+def is_ready_to_certify(tx: Transaction, vote: Vote) -> bool:
+    return determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY
 
 
 def list_open_votes(tx: Transaction) -> Sequence[Vote]:

@@ -18,7 +18,7 @@ from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
 from bot.domain.tools.tokens import TokenScope
-from bot.domain.votes.endorsements import Subject, gives_endorsement
+from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import endorsements
@@ -71,13 +71,7 @@ class Reader:
             return schemas.Worth.SHARED
         if not is_final(vote):
             return schemas.Worth.PENDING
-        return schemas.Worth.ENDORSED if self._endorses(vote) else schemas.Worth.DECIDED
-
-    def _endorses(self, vote: Vote) -> bool:
-        if not gives_endorsement(vote):
-            return False
-        endorsement = endorsements.find_endorsement(self.tx, Subject.parse(vote.rule.subject))
-        return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
+        return schemas.Worth.ENDORSED if endorsements.is_endorsing(self.tx, vote) else schemas.Worth.DECIDED
 
 
 def describe_group(reader: Reader, group: Group) -> schemas.Group:

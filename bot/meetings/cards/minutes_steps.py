@@ -8,10 +8,10 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, can_take
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.votes.history import Certificate, determine_certificate
 from bot.facts import minutes as facts
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import list_minutes_calls, read_minutes_state
+from bot.facts.votes import is_ready_to_certify
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Spans, Style
@@ -65,7 +65,7 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
 
 def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
     for vote in facts.list_minuted_votes(tx, meeting):
-        if determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY:
+        if is_ready_to_certify(tx, vote):
             then = speech.say("Then you can send the minutes round.")
             return NextStep(
                 speech.words("Make vote {number} final", number=vote.id),

@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from bot.domain.meetings.agenda import ItemState, is_under_way
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState, MinutesStep
-from bot.domain.votes.history import Certificate, determine_certificate
 from bot.domain.votes.votes import LIVE_STATES, VoteState
 from bot.facts.agenda import list_agenda_items, waits_for_meeting
 from bot.facts.briefing import list_votes_to_read
@@ -16,6 +15,7 @@ from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import find_phases, is_asked_for, is_next_meeting, list_unregistered, list_votes_held
 from bot.facts.minutes import read_minutes_state
 from bot.facts.reports import list_groups_without_report
+from bot.facts.votes import is_ready_to_certify
 from bot.meetings.cards import agenda
 from bot.meetings.cards.minutes_steps import build_step_buttons
 from bot.phrases import Speech, marked
@@ -130,7 +130,7 @@ def _list_tasks_after(tx: Transaction, meeting: Meeting, speech: Speech) -> Iter
         text = speech.say("The minutes can go round after {at}.", at=max(v.closes_at for v in still_open))
         yield Task(title, text, (speech.button("Remind them now", "nudge", str(still_open[0].id)),))
     for vote in votes:
-        if determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY:
+        if is_ready_to_certify(tx, vote):
             final = speech.button("Make it final", "certify", str(vote.id))
             yield Task(
                 speech.words("A result is not final yet"), (name_question(vote.rule, speech),), (final,)

@@ -25,7 +25,7 @@ from bot.domain.text_limits import LIMIT
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.endorsements import find_endorsement
+from bot.facts.endorsements import find_endorsement, is_endorsing
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
@@ -107,7 +107,7 @@ def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, te
     group = tx.groups.get(vote.group_id).name_in(speech.language)
     question = plain(questions.say_question(vote.rule, speech))
     worth = _describe_result(tx, vote, speech)
-    if _endorses(tx, vote):
+    if is_endorsing(tx, vote):
         worth = (Strong(speech.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *worth)
     at = vote.ended_at if vote.state in COUNTED_STATES else vote.opened_at or vote.drafted_at
     return Hit(
@@ -119,14 +119,6 @@ def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, te
         worth,
         vote.state is VoteState.CERTIFIED,
     )
-
-
-def _endorses(tx: Transaction, vote: Vote) -> bool:
-    """Whether an endorsement is based on this vote."""
-    if not vote.rule.subject:
-        return False
-    endorsement = find_endorsement(tx, Subject.parse(vote.rule.subject))
-    return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
 
 
 def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:

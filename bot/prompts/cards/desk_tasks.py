@@ -10,7 +10,6 @@ from bot.domain.groups.mandates import EXPIRES_SOON
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prompts.desk import CLOSING_SOON, Need, rank_need
 from bot.domain.tools.tokens import SHOWN
-from bot.domain.votes.history import Certificate, determine_certificate
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.client_secrets import list_expiring_secrets
@@ -19,6 +18,7 @@ from bot.facts.meetings import read_meeting
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_member
 from bot.facts.to_do import has_owner
+from bot.facts.votes import is_ready_to_certify
 from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.minutes_steps import find_next_step
 from bot.meetings.cards.missing import Gap, list_gaps
@@ -206,11 +206,7 @@ def _build_help(tx: Transaction, meeting: Meeting, gap: Gap, speech: Speech) -> 
 def _list_results(tx: Transaction, speech: Speech) -> Iterator[NeedLine]:
     """Results that can no longer be challenged."""
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
-    ready = [
-        v
-        for v in closed
-        if determine_certificate(v, tx.vote_history.steps(v.id), tx.now) is Certificate.READY
-    ]
+    ready = [vote for vote in closed if is_ready_to_certify(tx, vote)]
     if ready:
         line = speech.count_words("{count} result to make final", "{count} results to make final", len(ready))
         questions = [plain(say_numbered_question(vote, speech)) for vote in ready]

@@ -7,12 +7,10 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.domain.votes.history import (
     WITHOUT_RESULT,
-    Certificate,
     Step,
     StepKind,
     awaits_chair,
     awaits_lot,
-    determine_certificate,
     list_open_challenges,
     may_run_again,
 )
@@ -61,10 +59,7 @@ def render_no_result(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
 
 def render_certify(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if (
-        vote is None
-        or determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now) is not Certificate.READY
-    ):
+    if vote is None or not facts.is_ready_to_certify(tx, vote):
         return None
     button = speech.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
     title = speech.words("Result to make final: vote {number}", number=vote.id)
