@@ -13,7 +13,6 @@ from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
-from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, is_allowed
 from bot.domain.spelling import read_number
@@ -21,6 +20,7 @@ from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
 from bot.facts.agenda import list_agenda_items
+from bot.facts.decisions import list_decisions
 from bot.facts.hall import is_complete, is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_votes_held, number_sessions
 from bot.meetings.cards import agenda, sessions
@@ -41,10 +41,9 @@ Decided = tuple[Spans, Spans, int]
 def list_decided(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Decided]:
     """The decisions of a meeting so far: first by vote, then in the room."""
     in_the_room = visit.speech.say("Decided in the room, without a vote")
-    entries = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.kind is EntryKind.DECISION)
     return [
         *(_describe_result(vote, visit) for vote in _list_counted(tx, meeting)),
-        *((in_the_room, (entry.text,), 0) for entry in entries),
+        *((in_the_room, (entry.text,), 0) for entry in list_decisions(tx, meeting)),
     ]
 
 

@@ -20,10 +20,11 @@ from bot.elections.cards.elections import (
     render_overview,
 )
 from bot.elections.cards.seats import name_seats
-from bot.facts.elections import find_voting_units, list_current_votes, name_candidate, name_seat
+from bot.facts.elections import find_voting_units, list_current_votes, name_seat
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style
+from bot.votes.cards.results import render_winner
 
 
 def _read_election(tx: Transaction, candidate: Candidate) -> Election:
@@ -142,15 +143,7 @@ def render_settled(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     if election is None or election.state is not ElectionState.SETTLED:
         return None
     candidates = tx.elections.candidates(election.id)
-    body: list[Element] = [
-        speech.text(
-            "{candidate} takes the seat {seat}.",
-            candidate=Strong(name_candidate(tx, candidate)),
-            seat=name_seat(tx, candidate.seat, speech),
-        )
-        for candidate in candidates
-        if candidate.seat
-    ]
+    body: list[Element] = [render_winner(tx, candidate, speech) for candidate in candidates if candidate.seat]
     buttons = [build_see_button(election, speech)]
     if empty := list_unfilled_seats(election, candidates):
         body.append(speech.text("Not filled: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, speech)))

@@ -149,11 +149,7 @@ def _render_waiting(
         fill = speech.button("Vote on all", "fill", style=Style.PRIMARY, form=True)
         elements.append(Actions((fill,)))
     for vote in waiting[:MOST_VOTES]:
-        elements.append(
-            speech.paragraph(
-                *questions.say_numbered_question(vote, speech), " — ", *votes.say_closing(tx, vote, speech)
-            )
-        )
+        elements.append(questions.render_vote_line(vote, votes.say_closing(tx, vote, speech), speech))
         elements += [
             *endorsements.render_subject(tx, vote, speech, url),
             ballot_cards.build_ballot_buttons(vote, speech),

@@ -41,6 +41,11 @@ def say_numbered_question(vote: Vote, speech: Speech) -> Spans:
     )
 
 
+def render_vote_line(vote: Vote, state: Spans, speech: Speech) -> Text:
+    """A vote in a list: its number, its question and its state."""
+    return speech.paragraph(*say_numbered_question(vote, speech), " — ", *state)
+
+
 def render_link(question: str, speech: Speech) -> tuple[Text, ...]:
     """The link at the end of a question, by the name of its site."""
     url = split_link(question)[1]
