@@ -49,6 +49,10 @@ class Memberships(Subject):
         """A member's memberships in force now, oldest first."""
         return [_read_membership(row) for row in self._sql.rows(_groups_of, member_id=member_id)]
 
+    def list_group_ids(self, member_id: int) -> set[int]:
+        """The groups in which a member has any role now."""
+        return {held.group_id for held in self.of_member(member_id)}
+
     def join(
         self, group_id: int, member_id: int, organisation_id: int, role: Role, *, founder: bool = False
     ) -> Membership:

@@ -11,6 +11,7 @@ from adapters.demo.cast import CHANNELS, LEAD, NEWCOMER, Persona
 from adapters.demo.chats import Chat
 from adapters.demo.stage import Stage
 from adapters.demo.story import PRESENT, Line
+from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportState
 from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Member
@@ -47,7 +48,7 @@ def _write_news(speech: Speech) -> str:
 
 
 def _find_group_id(tx: Transaction) -> int:
-    return next(group.id for group in tx.groups.all() if group.slug == GROUP)
+    return expect(tx.groups.find_by_slug(GROUP)).id
 
 
 def _has_voted(tx: Transaction, member: Member) -> bool:
@@ -58,7 +59,7 @@ JOIN = Task(
     NEWCOMER,
     ("join", GROUP),
     lambda _: f"join {GROUP}",
-    lambda tx, member: _find_group_id(tx) in {held.group_id for held in tx.memberships.of_member(member.id)},
+    lambda tx, member: _find_group_id(tx) in tx.memberships.list_group_ids(member.id),
 )
 POST = Task(
     NEWCOMER,

@@ -46,7 +46,7 @@ def list_roles(tx: Transaction, group: Group, member: Member) -> frozenset[str]:
 
 def list_groups_of(tx: Transaction, member: Member) -> list[Group]:
     """The groups to which somebody belongs. Everybody with an organisation belongs to the global meeting."""
-    own = {m.group_id for m in tx.memberships.of_member(member.id)}
+    own = tx.memberships.list_group_ids(member.id)
     own |= {seat.group_id for seat in tx.seats.of_member(member.id)}
     everywhere = member.organisation_id is not None
     return [g for g in tx.groups.all() if g.id in own or (everywhere and g.kind is GroupKind.PLENARY)]

@@ -67,7 +67,7 @@ class News:
 
 
 def collect_news(tx: Transaction, member: Member, at: datetime) -> News:
-    groups = {tx.groups.plenary.id, *(m.group_id for m in tx.memberships.of_member(member.id))}
+    groups = {tx.groups.plenary.id, *tx.memberships.list_group_ids(member.id)}
     under_way = tx.votes.list_in_state(states=(VoteState.OPEN,))
     over = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
     return News(

@@ -29,13 +29,13 @@ LONGEST_QUOTE = 90
 def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     """Fills the context's values. Returns a form if one is missing, or if typed words have no place."""
     names = measure_names(ctx, ctx.command.params)
-    here = _find_followed_group(ctx) if Takes.GROUP in names else None
+    here = ctx.followed_group() if Takes.GROUP in names else None
     raw, unplaced = place_words(ctx.command, ctx.request.args, keywords, names, here=here is not None)
     left = ""
     if ctx.request.args.line:
         raw, left = split_leftovers(ctx, ctx.command, raw, unplaced)
     if here and any(p.name == "group" and not p.optional for p in ctx.command.params):
-        raw.setdefault("group", here)
+        raw.setdefault("group", here.slug)
     missing = [p for p in ctx.command.required if not raw.get(p.name, "").strip()]
     if raw and [p.takes for p in missing] == [Takes.GROUP] and (only := _find_only_group(ctx, missing[0])):
         raw[missing.pop().name] = only
@@ -110,8 +110,3 @@ def _find_only_group(ctx: Context, param: Param) -> str | None:
     offered = {slug for slug, _ in param.options(ctx)} if param.options else set()
     mine = [slug for slug in groups if slug in offered] or list(offered)
     return mine[0] if len(mine) == 1 else None
-
-
-def _find_followed_group(ctx: Context) -> str | None:
-    conversation = ctx.tx.conversations.get(ctx.request.conversation)
-    return ctx.tx.groups.get(conversation.follows).slug if conversation and conversation.follows else None

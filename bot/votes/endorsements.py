@@ -10,6 +10,7 @@ from difflib import get_close_matches
 from bot.commands.context import Context, Param, Takes
 from bot.commands.parsing import write_tokens
 from bot.domain.community import choose_name
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.instants import find_end_of_day
 from bot.domain.keys import Key, join_key
@@ -72,7 +73,7 @@ def refresh_endorsement(tx: Transaction, vote: Vote) -> None:
         for key in ("vote", "result"):
             tx.slots.touch(join_key(key, other.id))
     if subject.kind is SubjectKind.MANDATE:
-        refresh_mandate(tx, next(g for g in tx.groups.all() if g.slug == subject.key))
+        refresh_mandate(tx, expect(tx.groups.find_by_slug(subject.key)))
     last = vote.rule.last_day
     if last and (ends := find_end_of_day(last, tx.community.zone)) > tx.now:
         tx.timers.set(join_key("endorsement", vote.id, "end"), TimerKind.ENDORSEMENT_END, vote.id, ends)

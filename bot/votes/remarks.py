@@ -25,7 +25,7 @@ def find_who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
     concerned = (
         everybody
         or member.id == vote.mover_id
-        or any(m.group_id == vote.group_id for m in tx.memberships.of_member(member.id))
+        or vote.group_id in tx.memberships.list_group_ids(member.id)
         or tx.voters.find_unit_of(vote, member.id) is not None
     )
     return Target(voters=frozenset({member.id}) if concerned else frozenset())

@@ -94,7 +94,7 @@ def _list_groups(reader: Reader, params: Paging) -> Found[schemas.Group]:
 
 
 def _get_group(reader: Reader, key: str) -> schemas.Group | None:
-    group = next((group for group in reader.tx.groups.all() if group.slug == key), None)
+    group = reader.tx.groups.find_by_slug(key)
     return converters.describe_group(reader, group) if group else None
 
 

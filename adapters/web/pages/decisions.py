@@ -132,7 +132,7 @@ def _read_search(tx: Transaction, query: Query, visit: Visit, speeches: Speeches
     wanted = replace(search.read_search(tx, query.q, speeches), only=only)
     if query.kind:
         wanted = replace(wanted, kinds=(PieceKind(query.kind),))
-    if group := next((g for g in tx.groups.all() if g.slug == query.group), None):
+    if group := tx.groups.find_by_slug(query.group):
         room = (NO_GROUP,) if group.kind is GroupKind.PLENARY else ()
         wanted = replace(wanted, groups=(group.id, *room))
     if query.when.startswith("m"):

@@ -140,7 +140,7 @@ def _explain_who_may_start(tx: Transaction, visit: Visit) -> Spans:
 
 
 def _list_leads(tx: Transaction, member: Member, speech: Speech) -> Iterator[tuple[str, Spans]]:
-    for group_id in sorted({membership.group_id for membership in tx.memberships.of_member(member.id)}):
+    for group_id in sorted(tx.memberships.list_group_ids(member.id)):
         leading = (held.member_id for held in tx.memberships.of_group(group_id) if held.role in LEADING)
         if names := [tx.people.member(lead).name for lead in dict.fromkeys(leading)]:
             yield tx.groups.get(group_id).name_in(speech.language), (", ".join(names),)

@@ -23,7 +23,7 @@ def routes(site: Site) -> list[Route]:
 
 def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None:
     """A group's chart; None if participation does not matter in this group."""
-    group = next((g for g in tx.groups.all() if g.slug == slug), None)
+    group = tx.groups.find_by_slug(slug)
     if group is None or visit.member is None or not has_standing(group):
         return None
     title = visit.speech.words("Taking part: {group}", group=group.name_in(visit.speech.language))

@@ -19,7 +19,7 @@ def routes(site: Site) -> list[Route]:
 def _build_page(tx: Transaction, visit: Visit) -> Content:
     """The member's profile without its heading, and the names of their groups by address."""
     member = expect(visit.member)
-    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
+    mine = tx.memberships.list_group_ids(member.id)
     groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
     return {
         "about": start.render_profile(tx, member, visit.speech)[1:],

@@ -46,7 +46,7 @@ def routes(site: Site) -> list[Route]:
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
     member = expect(visit.member)
-    mine = {membership.group_id for membership in tx.memberships.of_member(member.id)}
+    mine = tx.memberships.list_group_ids(member.id)
     groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in mine)
     return {
         "about": explain_plenary(tx, visit.speech).spans,

@@ -104,9 +104,9 @@ def _sort_words(fields: Mapping[str, str]) -> dict[str, str]:
 
 def _guess_group(ctx: Context) -> Group | None:
     """The group of this channel, or the only one that the reader leads."""
-    here = ctx.tx.conversations.get(ctx.request.conversation)
-    candidates = [here.follows] if here and here.follows else [*ctx.actor.leads]
-    return ctx.tx.groups.get(candidates[0]) if len(candidates) == 1 else None
+    if followed := ctx.followed_group():
+        return followed
+    return ctx.tx.groups.get(*ctx.actor.leads) if len(ctx.actor.leads) == 1 else None
 
 
 def _ask_for_plan(ctx: Context, group: Group | None, starts_at: datetime | None) -> Reply:

@@ -154,9 +154,9 @@ def list_postable(ctx: Context) -> list[Group]:
 
 def _find_usual_group(ctx: Context) -> Group | None:
     """The channel's group, the reader's only group, or the one that they were asked about."""
-    conversation, own = ctx.tx.conversations.get(ctx.request.conversation), list_postable(ctx)
-    if conversation and conversation.follows and conversation.follows != ctx.tx.groups.plenary.id:
-        return ctx.tx.groups.get(conversation.follows)
+    followed, own = ctx.followed_group(), list_postable(ctx)
+    if followed and followed.id != ctx.tx.groups.plenary.id:
+        return followed
     candidates = own if len(own) == 1 else [group for group in _list_asked_groups(ctx) if group in own]
     return candidates[0] if len(candidates) == 1 else None
 

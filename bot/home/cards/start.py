@@ -67,7 +67,7 @@ def render_start(
 
 def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
     """The button for an update, and how the latest ones of the member's groups begin."""
-    groups = {held.group_id for held in tx.memberships.of_member(member.id)}
+    groups = tx.memberships.list_group_ids(member.id)
     if not groups:
         return []
     news = (update for group_id in groups for update in tx.updates.list_news(group_id, EVER, MOST_NEWS))
@@ -201,7 +201,7 @@ def _name_organisation(tx: Transaction, member: Member, speech: Speech) -> str:
 
 
 def _render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Element]:
-    mine = {m.group_id for m in tx.memberships.of_member(member.id)}
+    mine = tx.memberships.list_group_ids(member.id)
     joinable = joining.list_open_groups(tx, mine)
     states = speech.words("open to you"), speech.words("you are in it")
     lines: list[Element] = [

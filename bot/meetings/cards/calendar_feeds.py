@@ -42,7 +42,7 @@ def list_own(tx: Transaction, member: Member, speech: Speech, url: str, *, sees:
         if not has_declined(tx, meeting, member)
         for event in list_events(tx, meeting, speech, url, link=True)
     ]
-    groups = {membership.group_id for membership in tx.memberships.of_member(member.id)}
+    groups = tx.memberships.list_group_ids(member.id)
     events += [
         calls.build_event(tx, call, speech, url) for call in tx.calls.list_recent(groups, tx.now - KEPT)
     ]

@@ -64,7 +64,7 @@ def put_vote(ctx: Context) -> Reply:
     ctx.values = {**ctx.values, "question": f"{question} {link}".strip(), "options": options}
     if whom == HERE:
         return ask_people(ctx, check_question(ctx), names or usual)
-    group = next((group for group in ctx.tx.groups.all() if group.slug == whom), None)
+    group = ctx.tx.groups.find_by_slug(whom)
     if group is None:
         raise Refusal("I find no group called “{words}”.", words=whom)
     return draft_motion(ctx, group)

@@ -194,11 +194,9 @@ def _find_group_asked_here(ctx: Context) -> Group | None:
             and any(profile.straw for profile in list_usable_profiles(ctx, [group]))
         ]
         return own[0] if len(own) == 1 else None
-    conversation = ctx.tx.conversations.get(ctx.request.conversation)
-    if conversation is None or conversation.follows is None:
-        return None
-    may = ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=conversation.follows))
-    return ctx.tx.groups.get(conversation.follows) if may else None
+    followed = ctx.followed_group()
+    may_ask = followed and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=followed.id))
+    return followed if may_ask else None
 
 
 def _asks_as_member(ctx: Context, group: Group) -> bool:
