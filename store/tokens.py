@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Sequence
 from datetime import datetime
 from functools import partial
 
 from sqlalchemy import delete, select
 
+from bot.domain.spelling import hash_text
 from bot.domain.tools.tokens import Token, TokenScope
 from store.schema.tools import tokens
 from store.statements.queries import read_row
@@ -19,7 +19,7 @@ class Tokens(Subject):
     """Tokens, stored by the hashes of their secrets."""
 
     def add(self, name: str, sees: TokenScope, secret: str, member_id: int, ends_at: datetime) -> Token:
-        new = {"name": name, "sees": sees, "hash": hash_secret(secret), "member_id": member_id}
+        new = {"name": name, "sees": sees, "hash": hash_text(secret), "member_id": member_id}
         return _read_token(self._sql.add(tokens, **new, made_at=self._sql.now, ends_at=ends_at))
 
     def list_since(self, since: datetime) -> Sequence[Token]:
@@ -31,7 +31,7 @@ class Tokens(Subject):
 
     def find_by_secret(self, secret: str) -> Token | None:
         """The unexpired token with this secret."""
-        good = (tokens.c.hash == hash_secret(secret), tokens.c.ends_at > self._sql.now)
+        good = (tokens.c.hash == hash_text(secret), tokens.c.ends_at > self._sql.now)
         return self._first(_read_token, select(tokens).where(*good))
 
     def delete(self, token_id: int) -> None:
@@ -42,10 +42,6 @@ class Tokens(Subject):
 
     def mark_used(self, token_id: int) -> None:
         self._sql.update(tokens, token_id, used_at=self._sql.now)
-
-
-def hash_secret(secret: str) -> str:
-    return hashlib.sha256(secret.encode()).hexdigest()
 
 
 _read_token = partial(read_row, Token)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import hashlib
 import logging
 import re
 import ssl
@@ -25,6 +24,7 @@ from adapters.mail.render import Writer
 from adapters.microsoft import Login
 from adapters.text.card_text import mark_repeated
 from bot.domain.people.people import Unreachable
+from bot.domain.spelling import hash_text
 from bot.phrases import Speeches
 from bot.ports import Address, Barred, Deferred, Gone, Severed, Throttled, Uncertain, Undelivered
 from bot.views import Card
@@ -147,7 +147,7 @@ class MailMessenger:
     def _make_message_id(self, address: Address, mark: str) -> str:
         identity = f"{self._origin}\n{address.conversation.id}\n{mark}"
         domain = self._server.address.rpartition("@")[2]
-        return f"<{hashlib.sha256(identity.encode()).hexdigest()[:40]}@{domain}>"
+        return f"<{hash_text(identity)[:40]}@{domain}>"
 
     @asynccontextmanager
     async def _connect(self) -> AsyncIterator[aiosmtplib.SMTP]:

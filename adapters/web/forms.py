@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import re
 from collections.abc import Mapping
@@ -12,6 +11,7 @@ from starlette.requests import Request as HttpRequest
 
 from adapters.chat.asgi import Refused, read_body
 from adapters.text.emoji_names import replace_emoji_names
+from bot.domain.spelling import hash_text
 from bot.requests import Args, split_command
 
 LARGEST = 512 * 1024
@@ -106,4 +106,4 @@ def request_id(form: Mapping[str, str]) -> str:
     if not _ONCE.fullmatch(once):
         raise Refused(400, "unknown form")
     content = json.dumps(sorted(form.items()), ensure_ascii=True)
-    return f"{once}{hashlib.sha256(content.encode()).hexdigest()[:24]}"
+    return f"{once}{hash_text(content)[:24]}"

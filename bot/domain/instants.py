@@ -52,6 +52,11 @@ def to_local(at: datetime, zone: str) -> datetime:
     return at.astimezone(ZoneInfo(zone)).replace(tzinfo=None)
 
 
+def add_by_clock(at: datetime, later: timedelta, zone: str) -> datetime:
+    """A later instant by the clocks of a zone: whole days keep the hour, even if the clocks change."""
+    return from_local(to_local(at, zone) + later, zone)
+
+
 def write_moment(at: datetime, zone: str) -> str:
     """An instant as somebody in the zone would type it."""
     return f"{to_local(at, zone):%Y-%m-%d %H:%M}"

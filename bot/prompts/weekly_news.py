@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import datetime, time, timedelta
 
-from bot.domain.instants import from_local, to_local
+from bot.domain.instants import add_by_clock, from_local, to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.prompts.prompts import Matter, Prompt
@@ -21,7 +21,7 @@ WEEK = timedelta(weeks=1)
 
 
 def _add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
-    return from_local(to_local(at, tx.community.zone) + weeks * WEEK, tx.community.zone)
+    return add_by_clock(at, weeks * WEEK, tx.community.zone)
 
 
 def _list_weeks(tx: Transaction) -> Iterator[Matter]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -11,6 +10,7 @@ from dataclasses import dataclass
 from bot.commands.context import Command, Context, Effect
 from bot.commands.rich_text import note_files
 from bot.domain.refusal import Refusal
+from bot.domain.spelling import hash_text
 from bot.facts.questions import Question, find_question
 from bot.home.commands.start import add_introduction
 from bot.prompts.previews import ask_before_telling
@@ -93,4 +93,4 @@ def _identify_request(ctx: Context) -> str:
     if not request.form:
         return ctx.request_key
     values = json.dumps((request.command, sorted(request.args.fields.items())))
-    return f"{ctx.identity.id}:{request.form}:{hashlib.sha256(values.encode()).hexdigest()[:24]}"
+    return f"{ctx.identity.id}:{request.form}:{hash_text(values)[:24]}"

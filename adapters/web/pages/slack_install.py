@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
-
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
@@ -13,6 +11,7 @@ from adapters.web import session
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.people.people import Platform
+from bot.domain.spelling import hash_text
 from bot.phrases import marked
 
 BACK = "/slack/oauth_redirect"
@@ -62,7 +61,7 @@ async def _show_link(
     """Shows the link to Slack. It works once, in this browser and for a limited time."""
     state = session.new_token()
     await site.store.run(
-        lambda tx: tx.codes.issue(state, _KIND, {"browser": _hash(visit.token)}, tx.now + WAITS)
+        lambda tx: tx.codes.issue(state, _KIND, {"browser": hash_text(visit.token)}, tx.now + WAITS)
     )
     agree = installing.installers[Platform.SLACK].page(state, site.url + BACK)
     return await site.page(
@@ -74,9 +73,5 @@ async def _show_link(
 async def _check_state(site: Site, state: str, visit: Visit) -> None:
     """Refuses links that were made for another browser, used before or have expired."""
     known = await site.store.run(lambda tx: tx.codes.use(state, _KIND)) if state else None
-    if known is None or known["browser"] != _hash(visit.token):
+    if known is None or known["browser"] != hash_text(visit.token):
         raise NotInstalled(Failure.EXPIRED)
-
-
-def _hash(token: str) -> str:
-    return hashlib.sha256(token.encode()).hexdigest()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
@@ -15,7 +14,7 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, is_allowed
-from bot.domain.spelling import read_number
+from bot.domain.spelling import hash_text, read_number
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
@@ -176,7 +175,7 @@ def fingerprint_hall(tx: Transaction, meeting: Meeting) -> str:
         [(entry.id, entry.version) for entry in tx.decisions.of_meeting(meeting.id)],
         _count_present(tx, meeting) if is_under_way(meeting, tx.now) else None,
     )
-    return f"{meeting.id}.{hashlib.sha256(repr(parts).encode()).hexdigest()[:12]}"
+    return f"{meeting.id}.{hash_text(repr(parts))[:12]}"
 
 
 def find_meeting_of(tx: Transaction, fingerprint: str) -> Meeting | None:

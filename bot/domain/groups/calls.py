@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.domain.instants import from_local, to_local
+from bot.domain.instants import add_by_clock
 from bot.domain.refusal import phrase
 from bot.domain.text_limits import check_length
 
@@ -45,7 +45,7 @@ class Call:
     @property
     def repeated_at(self) -> datetime:
         """The same day and hour four weeks later, even if the clocks change."""
-        return from_local(to_local(self.starts_at, self.zone) + REPEATED_AFTER, self.zone)
+        return add_by_clock(self.starts_at, REPEATED_AFTER, self.zone)
 
     def is_ahead(self, now: datetime) -> bool:
         """Whether it is neither over nor cancelled."""

@@ -9,7 +9,7 @@ from enum import StrEnum
 from zoneinfo import ZoneInfo
 
 from bot.domain.community import Names, PhasePlan
-from bot.domain.instants import from_local, to_local
+from bot.domain.instants import add_by_clock, from_local, to_local
 
 
 class Attendance(StrEnum):
@@ -92,10 +92,10 @@ def schedule_phases(
 ) -> Mapping[Phase, datetime]:
     """When each phase is, unless it is `given`. All but the voting window keep the hour of the meeting."""
     counted = {
-        Phase.PAPERS: _add_by_clock(meeting.starts_at, -plan.papers, meeting.zone),
-        Phase.FREEZE: _add_by_clock(meeting.starts_at, -plan.freeze, meeting.zone),
+        Phase.PAPERS: add_by_clock(meeting.starts_at, -plan.papers, meeting.zone),
+        Phase.FREEZE: add_by_clock(meeting.starts_at, -plan.freeze, meeting.zone),
         Phase.VOTING: meeting.starts_at + plan.voting,
-        Phase.RECORD: _add_by_clock(meeting.ends_at, plan.record, meeting.zone),
+        Phase.RECORD: add_by_clock(meeting.ends_at, plan.record, meeting.zone),
     }
     return {phase: given.get(phase, at) for phase, at in counted.items()}
 
@@ -109,7 +109,3 @@ def can_be_at(phase: Phase, at: datetime, meeting: Meeting) -> bool:
             return at > meeting.starts_at
         case Phase.RECORD:
             return at > meeting.ends_at
-
-
-def _add_by_clock(at: datetime, later: timedelta, zone: str) -> datetime:
-    return from_local(to_local(at, zone) + later, zone)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+
+from bot.domain.spelling import hash_text
 
 
 class Part(StrEnum):
@@ -69,7 +70,7 @@ class Version:
     @property
     def hash(self) -> str:
         """SHA-256 of the content in hexadecimal. It is the same in all editions, languages and formats."""
-        return hashlib.sha256(self.content.encode()).hexdigest()
+        return hash_text(self.content)
 
     @property
     def results(self) -> list[str] | None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from collections.abc import Mapping
 from dataclasses import MISSING, dataclass, fields, replace
@@ -10,9 +9,9 @@ from datetime import date, timedelta
 from fractions import Fraction
 from typing import Any
 
-from bot.domain.community import Names
+from bot.domain.community import Names, read_names
 from bot.domain.profiles import Base, Body, Kind, Profile, Quorum, QuorumOf, Secrecy, Share, Threshold
-from bot.domain.spelling import canonical_json, hash_salted
+from bot.domain.spelling import canonical_json, hash_salted, hash_text
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,7 +136,7 @@ class Rule:
 
     def code(self) -> str:
         """A short code from the rule's hash, shown with the ballot and with the result."""
-        digest = hashlib.sha256(self.canonical().encode()).hexdigest().upper()
+        digest = hash_text(self.canonical()).upper()
         return f"{digest[:4]}-{digest[4:8]}-{digest[8:12]}"
 
 
@@ -190,8 +189,8 @@ def read_rule(stored: str) -> Rule:
     if "veils" in later:
         later["veils"] = tuple(Veil(**veil) for veil in later["veils"])
     return Rule(
-        question=_read_names(data["question"]),
-        options=tuple(Option(o["key"], _read_names(o["names"])) for o in data["options"]),
+        question=read_names(data["question"]),
+        options=tuple(Option(o["key"], read_names(o["names"])) for o in data["options"]),
         kind=Kind(data["kind"]),
         body=data["body"],
         quorum=Quorum(
@@ -214,10 +213,6 @@ def read_rule(stored: str) -> Rule:
         units=tuple(data["units"]),
         **later,
     )
-
-
-def _read_names(pairs: list[list[str]]) -> Names:
-    return tuple((language, text) for language, text in pairs)
 
 
 def _read_optional_share(data: dict[str, Any] | None) -> Share | None:

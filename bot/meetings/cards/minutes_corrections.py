@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 from difflib import SequenceMatcher
-from hashlib import sha256
 
+from bot.domain.spelling import hash_text
 from bot.meetings.cards.minutes_persons import hide_persons
 from bot.views import Card, Element, Prose, Style, Text, plain
 
@@ -21,7 +21,7 @@ def tidy_lines(text: str) -> str:
 
 def digest_text(text: str) -> str:
     """What a form carries to say with which text it began."""
-    return sha256(tidy_lines(text).encode()).hexdigest()[:12]
+    return hash_text(tidy_lines(text))[:12]
 
 
 def apply_correction(drafted: Card, correction: str) -> Card:
