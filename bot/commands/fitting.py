@@ -122,7 +122,7 @@ class Fitter:
                 return bool(is_named) or number.isdecimal() or fold_text(words) in others
             case Takes.MOMENT:
                 is_first = not param.after and self.is_first_day(words)
-                back = fold_text(words) in ctx.list_spellings("choice", "back")
+                back = ctx.means("choice", "back", words)
                 is_call = command.name == "call" and bool(_CLOCK.search(words))  # it sorts its own words
                 return is_call or (not is_first and (back or self.is_date(words, moves=param.moves)))
             case Takes.PERSON:

@@ -9,8 +9,7 @@ from starlette.routing import Route
 from adapters.text.times import format_length, format_near
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit, own_path
-from bot.domain.policy import Target, is_allowed
-from bot.domain.profiles import Body, Profile
+from bot.domain.profiles import Profile
 from bot.domain.votes.drafts import calculate_close
 from bot.domain.votes.rights import MAY_OPEN
 from bot.domain.votes.votes import Vote, VoteState
@@ -21,7 +20,7 @@ from bot.votes.cards import backgrounds, drafts, questions
 from bot.votes.cards.ballots import name_with_letter
 from bot.votes.cards.endorsements import render_subject
 from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy, say_straw
-from bot.votes.lookup import can_be_handed_in, may_change
+from bot.votes.lookup import can_be_handed_in, has_right, may_change
 from bot.votes.opening import build_roll, list_units_without_voter
 
 
@@ -44,7 +43,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
         return None
     units = build_roll(tx, vote, profile)
     group = tx.groups.get(vote.group_id)
-    opens = is_allowed(reader, MAY_OPEN[Body(vote.rule.body)], Target(group_id=vote.group_id))
+    opens = has_right(reader, MAY_OPEN, vote)
     remarks = (
         *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), speech),
         *drafts.render_left_off(tx, vote, speech),

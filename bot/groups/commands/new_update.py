@@ -125,7 +125,7 @@ def _may_be_a_wish(ctx: Context, text: str) -> bool:
     words = text.split()
     if not ctx.request.args.line or text[0].isupper() or is_nothing(ctx, text):
         return False
-    return len(words) < FEWEST_WORDS or fold_text(words[0]) in ctx.list_spellings("update", "my")
+    return len(words) < FEWEST_WORDS or ctx.means("update", "my", words[0])
 
 
 def _may_misname_group(ctx: Context, text: str) -> bool:
@@ -200,7 +200,7 @@ def _require_group(ctx: Context, group: Group | None) -> None:
 
 def is_nothing(ctx: Context, text: str) -> bool:
     """Whether a text says “nothing to report” in any language."""
-    return fold_text(text) in ctx.list_spellings("update", "nothing to report")
+    return ctx.means("update", "nothing to report", text)
 
 
 def read_update(ctx: Context, group: Group, text: str, objective: str) -> tuple[str, int | None]:

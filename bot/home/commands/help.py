@@ -199,9 +199,7 @@ def _explain(ctx: Context, commands: Iterable[Command]) -> Fields:
 
 
 def _show_command(ctx: Context, about: str) -> Reply:
-    command = next(
-        (c for c in ctx.commands.values() if fold_text(about) in ctx.list_spellings("verb", c.name)), None
-    )
+    command = next((c for c in ctx.commands.values() if ctx.means("verb", c.name, about)), None)
     if command is None:
         return _search(ctx, about)
     example = Typed(write_example(ctx.speech, command, ctx.tx.community))

@@ -91,7 +91,7 @@ def _render_ballot(
     if acting is None:
         return
     title = questions.name_question(vote.rule, speech)
-    yield speech.card(title, speech.button("Details", "vote", str(vote.id)))
+    yield speech.card(title, questions.build_details_button(vote, speech))
     buttons = [
         replace(button, label=_name_ballot(vote, button, acting[0].name, speech))
         if _is_same(button, pressed) and not button.form

@@ -61,7 +61,7 @@ def name_choice(rule: Rule, choice: str, speech: Speech) -> str:
     order = " > ".join(places)
     if not ranking.no_opinion:
         return order
-    without = ", ".join(name_option(rule, k, speech.language) for k in sorted(ranking.no_opinion))
+    without = name_options(rule, sorted(ranking.no_opinion), speech)
     return speech.words("{order} (no opinion: {options})", order=order, options=without)
 
 
