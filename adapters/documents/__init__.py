@@ -31,8 +31,7 @@ class Document:
     at: datetime
     """date of the file; with a fixed date, the same document always has the same bytes"""
     author: str
-    mark: str
-    """text at the foot of every page"""
+    footer: str
     annex: Element | None = None
     """the element that begins a new page"""
 

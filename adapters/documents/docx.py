@@ -198,7 +198,7 @@ def _set_up(word: Word, document: Document) -> None:
         for attribute in ("val", "eastAsia", "bidi"):
             lang.set(qn(f"w:{attribute}"), document.language)
     foot = section.footer.paragraphs[0]
-    foot.text = f"{make_printable(document.mark)}\t"
+    foot.text = f"{make_printable(document.footer)}\t"
     foot.paragraph_format.tab_stops.add_tab_stop(WIDTH, WD_TAB_ALIGNMENT.RIGHT)
     _add_page_numbers(foot)
     about = word.core_properties

@@ -22,7 +22,7 @@ def write(document: Document) -> bytes:
         *(_write_element(e, document) for e in document.card.body),
     ]
     return (
-        "\n\n".join([*filter(None, parts), f"*{_write_line((document.mark,), document)}*"]) + "\n"
+        "\n\n".join([*filter(None, parts), f"*{_write_line((document.footer,), document)}*"]) + "\n"
     ).encode()
 
 

@@ -57,7 +57,7 @@ def _write_source(document: Document) -> str:
         "title": _quote(document.card.title),
         "subtitle": _join_spans(document.subtitle, document),
         "author": _quote(document.author),
-        "mark": _quote(document.mark),
+        "footer": _quote(document.footer),
         "language": _quote(document.language),
         "at": f"datetime(year: {at.year}, month: {at.month}, day: {at.day})",
     }

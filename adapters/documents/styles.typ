@@ -5,7 +5,7 @@
 
 #let broken(it) = it.text.clusters().join("\u{200b}")
 
-#let written(title: "", subtitle: none, author: "", mark: "", language: "en", at: none, body) = {
+#let written(title: "", subtitle: none, author: "", footer: "", language: "en", at: none, body) = {
   set document(title: title, author: author, date: at)
   set text(lang: language, size: 11pt, fill: ink, hyphenate: true)
   set par(leading: 0.68em, spacing: 1em)
@@ -14,7 +14,7 @@
     margin: (x: 2.4cm, top: 2.4cm, bottom: 2.6cm),
     footer: context {
       set text(size: 8.5pt, fill: rail)
-      grid(columns: (1fr, auto), mark, counter(page).display("1 / 1", both: true))
+      grid(columns: (1fr, auto), footer, counter(page).display("1 / 1", both: true))
     },
   )
   show heading.where(level: 1): set text(size: 15pt, fill: green)

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from adapters.program import setup_questions
+from adapters.program import setup_options
 from bot.domain.counting import lots
 from bot.domain.counting.methods import Method
 from manifest import verify
@@ -67,7 +67,7 @@ def build(program: Program) -> typer.Typer:
                       rich_markup_mode=None,  # loading Rich takes longer than everything else in --help
                       help="Working groups and formal votes across Slack, Teams and the web.")  # fmt: skip
     _add_about(app)
-    setup_questions.add_command(app, lambda file: program.set_up(file))  # noqa: PLW0108 - loads the bot only when the command runs
+    setup_options.add_command(app, lambda file: program.set_up(file))  # noqa: PLW0108 - loads the bot only when the command runs
     _add_running(app, program)
     _add_data(app, program)
     _add_people(app, program)

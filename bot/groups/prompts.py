@@ -29,7 +29,7 @@ from bot.groups.cards import (
     lifecycle,
     mandates,
     news_requests,
-    report_requests,
+    report_messages,
     reviews,
     standing,
     updates,
@@ -88,8 +88,8 @@ def _list_late(tx: Transaction, matter: Matter, rule: PromptRule, history: Histo
 
 UPDATE = Planned(
     "update",
-    linked=report_requests.render_report_request,
-    answered=report_requests.render_sent_report,
+    linked=report_messages.render_report_request,
+    answered=report_messages.render_sent_report,
     topic=lambda tx, prompt, speech: speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id)),
     matters=_list_due_reports,
     asked=_list_late,
@@ -131,7 +131,7 @@ NEWS_DUE = Planned(
     ),
 )
 NEWS_ASKED = PromptKind("news-asked", news_requests.render_lead_request, topic=NEWS_DUE.topic, waits=True)
-REPORT_TROUBLE = PromptKind("report-trouble", linked=report_requests.render_trouble, waits=True)
+REPORT_TROUBLE = PromptKind("report-trouble", linked=report_messages.render_trouble, waits=True)
 UPDATE_HIDDEN = PromptKind("update-hidden", updates.render_hidden)
 
 

@@ -20,7 +20,7 @@ from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.prompts import tell
 from bot.groups import prompts, publishing, report_drafts
-from bot.groups.cards import report_requests
+from bot.groups.cards import report_messages
 from bot.groups.cards.reports import build_report_form, name_state
 from bot.groups.cards.updates import render_update
 from bot.groups.commands.new_update import DRAFT, find_draft, is_nothing, list_postable, show_posted
@@ -212,7 +212,7 @@ def preview_report(ctx: Context) -> Reply:
         ctx.member.id, check_text(ctx.text("text"), LONGEST_REPORT), ctx.request.origin or None
     )
     return Reply(
-        report_requests.offer_as_report(draft, group, ctx.speech, can_post=group in list_postable(ctx))
+        report_messages.offer_as_report(draft, group, ctx.speech, can_post=group in list_postable(ctx))
     )
 
 

@@ -85,8 +85,8 @@ def _find_latest(ctx: Context) -> Minutes:
 
 def find_minutes(ctx: Context) -> Minutes:
     meeting = find_meeting(ctx, or_cancelled=False)
-    handle_minutes = ctx.tx.minutes.get(meeting.id)
-    if handle_minutes is None:
+    minutes = ctx.tx.minutes.get(meeting.id)
+    if minutes is None:
         refusal = Refusal(
             "{note}, {meeting}: not written yet.",
             note=cards.name_minutes(ctx.tx, ctx.speech),
@@ -94,7 +94,7 @@ def find_minutes(ctx: Context) -> Minutes:
             remedy="You can draft it after the meeting.",
         )
         raise refusal.offer("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
-    return handle_minutes
+    return minutes
 
 
 def _draft(ctx: Context) -> Reply:
@@ -149,13 +149,13 @@ def refuse_settled(ctx: Context, minutes: Minutes, *, may_follow: bool = False) 
             ).offer("See the vote", "vote", str(vote.id))
 
 
-def _refuse_changed_result(ctx: Context, handle_minutes: Minutes) -> None:
-    if has_changed_result(ctx.tx, handle_minutes):
+def _refuse_changed_result(ctx: Context, minutes: Minutes) -> None:
+    if has_changed_result(ctx.tx, minutes):
         raise Refusal(
             "A result has changed since version {number}.",
-            number=handle_minutes.latest.number,
+            number=minutes.latest.number,
             remedy="The minutes need a new version.",
-        ).offer("Draft it again", "note", str(handle_minutes.meeting_id), MinutesStep.DRAFT.value)
+        ).offer("Draft it again", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
 
 
 def _refuse_open_vote(ctx: Context, meeting: Meeting) -> None:

@@ -133,7 +133,7 @@ def test_the_same_card_is_the_same_bytes_whenever_it_is_written(write: Callable[
     time.sleep(2.1)  # times in a zip file have a resolution of two seconds
 
     assert write(FULL) == first
-    assert write(replace(FULL, mark="NFR 2027/2")) != first
+    assert write(replace(FULL, footer="NFR 2027/2")) != first
 
 
 @pytest.mark.parametrize("hostile", HOSTILE)

@@ -21,7 +21,7 @@ from adapters.program.settings import (
     strip_quotes,
     write_settings_file,
 )
-from adapters.program.setup_questions import QUESTIONS, Question, SetUp
+from adapters.program.setup_options import QUESTIONS, Question, SetUp
 from bot.service.diagnosis import Diagnosis
 from manifest import list_communities
 

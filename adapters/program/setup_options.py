@@ -1,4 +1,4 @@
-"""The questions and options of `plenary setup`. `adapters.program.setup_steps` carries it out."""
+"""The questions and options of `plenary setup`. `adapters.program.setup_dialogue` carries it out."""
 
 from __future__ import annotations
 
@@ -136,8 +136,8 @@ def add_command(app: typer.Typer, set_up: SetUp) -> None:
             community, url, secretary, smtp_url, mail_from, slack_signing_secret, slack_bot_token,
             teams_app_id, teams_password, teams_tenant,
         )  # fmt: skip
-        from adapters.program import setup_steps  # noqa: PLC0415 - only this command needs it
+        from adapters.program import setup_dialogue  # noqa: PLC0415 - only this command needs it
 
         variables = (question.variable for question in QUESTIONS.values())
         options = dict(zip(variables, given, strict=True))
-        setup_steps.run(options, file.absolute(), set_up, yes=yes)
+        setup_dialogue.run(options, file.absolute(), set_up, yes=yes)

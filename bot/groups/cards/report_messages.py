@@ -1,4 +1,4 @@
-"""Asks the leads for their group's report, and says what has become of it."""
+"""Messages about a group's report: it is due, it is sent, or it asks for help."""
 
 from __future__ import annotations
 
