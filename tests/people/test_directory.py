@@ -11,6 +11,7 @@ from bot.requests import Args, split_command
 from bot.views import Card, Form
 from tests.rigs.office import HOME, as_card
 from tests.rigs.timely import Timely
+from tests.store.scene import branch
 
 
 def _listed(directory: Timely) -> list[str]:
@@ -115,7 +116,7 @@ def test_ending_a_membership_asks_first_and_keeps_what_was_voted(directory: Time
 
 
 def test_a_membership_on_which_others_depend_is_not_ended(directory: Timely) -> None:
-    directory.do(lambda tx: tx.organisations.add("Branch", "ngo", True, directory.home(tx).id))
+    directory.do(lambda tx: branch(tx, "Branch", directory.home(tx)))
     assert "End their membership first: Branch" in directory.reads("clerk", f"end membership {HOME} yes")
 
     directory.says("clerk", "end membership Branch yes")
