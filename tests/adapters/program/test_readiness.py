@@ -164,7 +164,7 @@ def test_messages_are_counted_by_what_came_of_them() -> None:
 
 def test_errors_in_the_log_are_counted_by_part() -> None:
     logger = logging.getLogger("plenary.duties.of.a.test")
-    logger.addHandler(metrics._Errors(logging.ERROR))
+    logger.addHandler(metrics._ErrorCounter(logging.ERROR))
     before = sample("plenary_errors_total", part="plenary.duties")
 
     logger.warning("not this")
