@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Container, Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -163,14 +163,3 @@ def determine_certificate(vote: Vote, steps: Sequence[Step], now: datetime) -> C
     if list_open_challenges(steps):
         return Certificate.CHALLENGED
     return Certificate.READY if now >= until else Certificate.CHALLENGEABLE
-
-
-OPEN_AT_LEAST = timedelta(hours=72)
-"""Minimum time before a vote may close early."""
-
-
-def may_close_early(vote: Vote, delegated: Collection[str], voted: Collection[str], now: datetime) -> bool:
-    """Whether a vote may close early: all `delegated` units, which have a delegate, must have `voted`."""
-    if not vote.rule.early_close or vote.opened_at is None or now < vote.opened_at + OPEN_AT_LEAST:
-        return False
-    return bool(delegated) and set(delegated) <= set(voted)

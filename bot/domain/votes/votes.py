@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -9,6 +10,9 @@ from enum import StrEnum
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.votes.rule import Rule
+
+OPEN_AT_LEAST = timedelta(hours=72)
+"""Minimum time before a vote may close early."""
 
 
 class VoteState(StrEnum):
@@ -147,3 +151,10 @@ def determine_disclosure(secrecy: Secrecy, cast: int) -> Disclosure:
     if secrecy is Secrecy.OPEN or cast >= FULL_FROM:
         return Disclosure.FULL
     return Disclosure.OUTCOME if cast >= OUTCOME_FROM else Disclosure.NOTHING
+
+
+def may_close_early(vote: Vote, delegated: Collection[str], voted: Collection[str], now: datetime) -> bool:
+    """Whether a vote may close early: all `delegated` units, which have a delegate, must have `voted`."""
+    if not vote.rule.early_close or vote.opened_at is None or now < vote.opened_at + OPEN_AT_LEAST:
+        return False
+    return bool(delegated) and set(delegated) <= set(voted)

@@ -10,16 +10,9 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.history import (
-    OPEN_AT_LEAST,
-    StepKind,
-    check_reason,
-    is_final,
-    may_close_early,
-    may_run_again,
-)
+from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_again
 from bot.domain.votes.rights import OPENING
-from bot.domain.votes.votes import Vote, VoteState
+from bot.domain.votes.votes import OPEN_AT_LEAST, Vote, VoteState, may_close_early
 from bot.facts.agenda import suggest_items
 from bot.facts.hall import count_silent, is_complete, is_show_of_hands
 from bot.facts.prompts import renew_requests

@@ -8,8 +8,7 @@ from datetime import timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.votes.history import may_close_early
-from bot.domain.votes.votes import VoteState
+from bot.domain.votes.votes import VoteState, may_close_early
 from tests.domain.votes.examples import CLOSED, INSTANT, OPENED, RULE, VOTE
 
 EARLY = timedelta(hours=72)
