@@ -40,12 +40,12 @@ class Remarks(Subject):
         """Sets the reason of a ballot, and replaces the earlier one of this unit and rank."""
         new = self._new(vote_id, RemarkKind.REASON, member_id, organisation_id, text)
         ballot = {"unit": given.unit, "rank": given.rank.value, "choice": given.choice}
-        shown = {"withdrawn_at": None, "hidden": "", "edited_at": self._sql.now}
+        visible = {"withdrawn_at": None, "hidden": "", "edited_at": self._sql.now}
         changed = {name: new[name] for name in ("member_id", "organisation_id", "text")}
         put = insert_or(remarks).values(**new, **ballot)
         put = put.on_conflict_do_update(
             index_elements=["vote_id", "unit", "rank"],
-            set_={**changed, **shown, "choice": given.choice},
+            set_={**changed, **visible, "choice": given.choice},
         )
         return _read_remark(self._sql.execute(put.returning(remarks)).one())
 
@@ -62,8 +62,8 @@ class Remarks(Subject):
 
     def reword(self, remark_id: int, text: str) -> None:
         """Changes the text, and shows the remark again if it was withdrawn or hidden."""
-        shown = {"withdrawn_at": None, "hidden": ""}
-        self._sql.update(remarks, remark_id, text=text, edited_at=self._sql.now, **shown)
+        visible = {"withdrawn_at": None, "hidden": ""}
+        self._sql.update(remarks, remark_id, text=text, edited_at=self._sql.now, **visible)
 
     def withdraw(self, remark_id: int) -> None:
         self._sql.update(remarks, remark_id, withdrawn_at=self._sql.now)

@@ -43,7 +43,7 @@ def build_form(
 ) -> Form:
     """A form with an input for each parameter. Known values are filled in."""
     vote = values.get("vote", "")
-    shown = {name: replace_mentions(ctx, value) for name, value in values.items()} | {
+    prefilled = {name: replace_mentions(ctx, value) for name, value in values.items()} | {
         "vote": stamps.drop_stamp(vote)
     }
     asks = ((ASK, "first"),) if command.tells else ()
@@ -52,10 +52,10 @@ def build_form(
     return Form(
         name_form(command, ctx.speech),
         command.name,
-        tuple(_build_input(ctx, param, _fill(ctx, param, shown)) for param in params),
+        tuple(_build_input(ctx, param, _fill(ctx, param, prefilled)) for param in params),
         ctx.speech.words("Send"),
         ctx.language,
-        args=(*asks, *(((stamps.FIELD, vote),) if vote != shown["vote"] else ())),
+        args=(*asks, *(((stamps.FIELD, vote),) if vote != prefilled["vote"] else ())),
         intro=intro,
     )
 

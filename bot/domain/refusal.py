@@ -51,10 +51,10 @@ class Refusal(Exception):
         **values: Any,  # noqa: ANN401
     ) -> None:
         super().__init__(message)
-        shown = {
+        placeholders = {
             name: replace_ids(value) if isinstance(value, str) else value for name, value in values.items()
         }
-        self.phrase = Phrase(message, shown)
+        self.phrase = Phrase(message, placeholders)
         self.remedy = Phrase(remedy, {}) if isinstance(remedy, str) else remedy
         self.buttons: tuple[tuple[Phrase, str, tuple[str, ...]], ...] = ()
         self.about = ""
