@@ -150,6 +150,13 @@ class Sql:
         touched: int = self._cursor.execute(prepared.text, prepared.parameters(values)).rowcount
         return touched
 
+    def run_each(self, build: Build, several: Sequence[Mapping[str, Any]]) -> None:
+        """Runs a prepared change for each set of values. This does not work in a batch."""
+        self._read.clear()
+        prepared = self._statements[build]
+        cursor = self._connection.connection.cursor()
+        cursor.executemany(prepared.text, [prepared.parameters(values) for values in several])
+
     def execute(self, statement: Executable, parameters: Any = None) -> Result[Any]:  # noqa: ANN401 - Core's own
         """Runs a statement with SQLAlchemy."""
         if not statement.is_select:
