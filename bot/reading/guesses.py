@@ -110,8 +110,8 @@ class Guess:
         if self.sure not in ("other", "contact"):  # the last of three, unless it is a better guess
             offers[2:2] = self._choose_offers("news")
         offers = offers or [*OFFERS["help"] * (best != "contact")]
-        values, names = self._particulars.values, self._particulars.names
-        return ask_what_is_meant(offers, values, names, self._typed, self._ctx.speech)
+        values, labels = self._particulars.values, self._particulars.labels
+        return ask_what_is_meant(offers, values, labels, self._typed, self._ctx.speech)
 
     def _choose_offers(self, intention: str) -> list[Offer]:
         """The first that the reader may use and that the sentence has the values for, and its companions."""

@@ -26,7 +26,7 @@ class Particulars:
         self._words = [word or "" for word in line.vocabulary.blank_phrases("greeting", line.texts)]
         self.values: dict[str, str] = {}
         """by placeholder, what the sentence names or leaves no doubt about"""
-        self.names: dict[str, str] = {}
+        self.labels: dict[str, str] = {}
         """the same in words for a button"""
         self.is_ambiguous = False
         """whether a value may be the wrong one: “from Geneva to Nairobi”, “I speak no French”"""
@@ -57,7 +57,7 @@ class Particulars:
         if places and all(self._words[at] == self._line.texts[at] for at in places):
             is_second = self.values.setdefault(name, value) != value
             self.is_ambiguous |= is_second and name in ("group", "language", "place", "person")
-            self.names.setdefault(name, label or value)
+            self.labels.setdefault(name, label or value)
             self._words[places[0] : places[-1] + 1] = [f"{{{name}}}", *[""] * (len(places) - 1)]
 
     def _add_context(self) -> None:
@@ -68,7 +68,7 @@ class Particulars:
         if re.match(r"[^<]+@", values.get("person", "")) and ctx.mails:
             values["address"] = values["person"]
         if vote := find_likely_vote(self._line):
-            values["vote"] = self.names["number"] = str(vote.id)
+            values["vote"] = self.labels["number"] = str(vote.id)
         if meeting := ctx.tx.meetings.next():
             values["meeting"] = str(meeting.id)
         latest = ctx.tx.updates.list_latest(None, _LATEST_UPDATES)
@@ -90,7 +90,7 @@ class Particulars:
                 self._take("language", named.places, named.value, speech.name("language", named.value))
                 self.is_ambiguous |= line.has("negating")
         for role in line.roles[:1]:
-            self.values["role"], self.names["role"] = role.value, speech.name("role", role.value)
+            self.values["role"], self.labels["role"] = role.value, speech.name("role", role.value)
         for zone in line.zones:
             last = line.texts[zone.places[-1]]
             if " " not in zone.value and len(last) > 3 and not line.vocabulary.is_known(last):
@@ -105,5 +105,5 @@ class Particulars:
             is_end = period.first or last.is_length or not known.words("ending", "lasting").isdisjoint(around)
             for name, day in (("since", period.first), ("until", last if is_end else None)):
                 if day and name not in self.values:
-                    self.values[name], self.names[name] = day.typed, day.write(known)
+                    self.values[name], self.labels[name] = day.typed, day.write(known)
             self._take("date", places[line.texts[places[0]] in _AFTER :], last.typed, last.write(known))

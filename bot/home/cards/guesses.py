@@ -271,13 +271,13 @@ def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer,
 
 
 def ask_what_is_meant(
-    offers: Iterable[Offer], values: Mapping[str, str], names: Mapping[str, str], typed: str, speech: Speech
+    offers: Iterable[Offer], values: Mapping[str, str], labels: Mapping[str, str], typed: str, speech: Speech
 ) -> Refusal:
     """The first offers as buttons with the sentence's values, and a way to reach a person."""
     question = Refusal("What would you like to do?")
     labelled: dict[str, Offer] = {}
     for offer in offers:
-        labelled.setdefault(speech.words(offer.label, **names), offer)
+        labelled.setdefault(speech.words(offer.label, **labels), offer)
     for label, offer in [*labelled.items()][:_MOST_GUESSES]:
         args = (word.format_map(values) for word in offer.args.split())
         question.offer(phrase("{name}", name=label), offer.command, *args)
