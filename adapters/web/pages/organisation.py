@@ -20,7 +20,7 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    organisation = tx.organisations.by_id().get(number)
+    organisation = tx.organisations.find_listed(number)
     if organisation is None:
         return None
     start = read_number(visit.query.get("after", ""))

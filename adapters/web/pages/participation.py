@@ -33,7 +33,7 @@ def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None
 
 def _render_organisation_chart(tx: Transaction, number: int, visit: Visit) -> Card | None:
     """An organisation's chart; None if there is no such organisation."""
-    organisation = tx.organisations.by_id().get(number)
+    organisation = tx.organisations.find_listed(number)
     if organisation is None or visit.member is None:
         return None
     title = visit.speech.words("Taking part: {organisation}", organisation=organisation.name)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from adapters.web.pages.people import PER_PAGE
 from bot.domain.community import OrganisationRow
 from bot.domain.people.organisations import Unlisted
@@ -63,3 +65,17 @@ def test_a_long_list_has_pages_that_stay_small(site: Website) -> None:
     assert f"Zebra {PER_PAGE:03}" not in first.text
     assert f"Zebra {PER_PAGE:03}" in member.get(following).text
     assert member.get("/people?after=x&q=%00").status == 200
+
+
+@pytest.mark.parametrize("reason", Unlisted)
+def test_an_organisation_that_is_not_on_the_list_has_no_pages(site: Website, reason: Unlisted) -> None:
+    number = site.run(lambda tx: tx.organisations.add("Atlas", "ngo", votes=False).id)
+    member, paths = (
+        site.member("Ana Reyes"),
+        (f"/organisations/{number}", f"/organisations/{number}/standing"),
+    )
+    assert [member.get(path).status for path in paths] == [200, 200]
+
+    site.run(lambda tx: tx.organisations.unlist(number, reason))
+
+    assert [member.get(path).status for path in paths] == [404, 404]
