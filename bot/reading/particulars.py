@@ -30,13 +30,13 @@ class Particulars:
         """the same in words for a button"""
         self.is_ambiguous = False
         """whether a value may be the wrong one: “from Geneva to Nairobi”, “I speak no French”"""
-        at, text = line.split_text()
+        at, news = line.split_text()
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
         if len(text := shape_words(ctx, typed)) <= LONGEST_ARGUMENT:
             self.values["text"] = text
-            if tells and at <= _LONGEST_OPENING and is_opened and len(text.split()) > 2:
+            if tells and at <= _LONGEST_OPENING and is_opened and len(news.split()) > 2:
                 self._words[at:] = line.texts[at:]
-                self._take("told", range(at, len(line.words)), shape_words(ctx, text))
+                self._take("told", range(at, len(line.words)), shape_words(ctx, news))
         self._take_names()
         periods = PeriodReader(ctx.now, ctx.member.zone, line.vocabulary, ctx.speech.zones_of)
         for period in periods.find([*self._words], line.between):
