@@ -169,7 +169,10 @@ class ResponseUrl:
 
 @dataclass(frozen=True)
 class Call:
-    """A request of the product, with `ok` or the returned error."""
+    """A request of the product, with `ok` or the returned error.
+
+    `url` is the name of the response_url, or empty for a method.
+    """
 
     method: str
     team: str
@@ -177,6 +180,7 @@ class Call:
     outcome: str
     at: float
     took_effect: bool
+    url: str = ""
 
 
 @dataclass(frozen=True)
