@@ -3,7 +3,7 @@
 import threading
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from sqlalchemy import CompoundSelect, NullPool, and_, create_engine, exists, func, or_, select, union_all
@@ -12,6 +12,9 @@ from bot.ports.timers import TimerKind
 from bot.service.duties import RETRY
 from store.schema.outgoing import deliveries, senders, slots, timers
 from tests.rigs.waiting import until
+
+LAG = timedelta(seconds=5)
+"""The bot may begin to plan between our look at the clock and our query."""
 
 
 def until_done(database_url: str, now: Callable[[], datetime]) -> None:
@@ -35,7 +38,7 @@ def _due(now: datetime) -> CompoundSelect[Any]:
 
     Messages that wait because of a platform's problem are not due.
     """
-    planning = and_(timers.c.kind == TimerKind.PROMPTS, timers.c.due_at <= now + RETRY)
+    planning = and_(timers.c.kind == TimerKind.PROMPTS, timers.c.due_at <= now + RETRY + LAG)
     through = and_(senders.c.platform == deliveries.c.platform, senders.c.tenant == deliveries.c.tenant)
     return union_all(
         select(timers.c.key).where(timers.c.fired_at.is_(None), or_(timers.c.due_at <= now, planning)),
