@@ -182,10 +182,10 @@ def test_a_deleted_message_is_posted_anew_once(database: Database, chat_id: int)
         database.run(lambda tx: tx.slots.touch("vote:1", urgency=0))
         (slot,) = claim(database)
         database.run(lambda tx: tx.slots.repost_once(slot))
-        anew = claim(database)
-        for one in anew:
+        reclaimed = claim(database)
+        for one in reclaimed:
             sent(database, one, "m2")
-        return [one.reference for one in anew]
+        return [one.reference for one in reclaimed]
 
     show(database, chat_id)
     (first,) = claim(database)
