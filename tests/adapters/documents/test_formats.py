@@ -13,7 +13,7 @@ from zipfile import ZipFile
 import docx
 import pytest
 from docx.oxml.ns import qn
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from adapters.documents import Document, markdown, pdf
@@ -120,6 +120,7 @@ def paragraphs(content: bytes) -> list[str]:
     return [p.text for p in docx.Document(BytesIO(content)).paragraphs]
 
 
+@settings(max_examples=min(settings().max_examples, 40))  # each example is typeset, often twice
 @given(documents)
 def test_any_card_makes_a_document_of_every_format(made: Document) -> None:
     markdown.write(made).decode()
