@@ -30,22 +30,16 @@ class Messages(Subject):
         )
 
     def list_about(
-        self,
-        kinds: Collection[str],
-        subject_id: int,
-        units: Collection[str] | None = None,
-        readers: Collection[int] | None = None,
+        self, kinds: Collection[str], subject_id: int, units: Collection[str] | None = None
     ) -> Sequence[Message]:
-        """Private messages of these kinds about a subject; only for certain units or readers, if given."""
-        about = [deliveries.c.subject_id == subject_id]
-        if units is not None:
-            about.append(deliveries.c.unit.in_(units))
-        if readers is None:
-            return self._list_messages(
-                *about, deliveries.c.kind.in_(kinds), deliveries.c.sent_to.is_not(None)
-            )
-        # With the kinds in the query, SQLite would walk through the messages to everybody.
-        rows = self._sql.execute(_select_messages(*about, deliveries.c.sent_to.in_(readers)))
+        """Private messages of these kinds about a subject; only for certain units, if given."""
+        about = deliveries.c.kind.in_(kinds), deliveries.c.subject_id == subject_id
+        of_units = () if units is None else (deliveries.c.unit.in_(units),)
+        return self._list_messages(*about, *of_units, deliveries.c.sent_to.is_not(None))
+
+    def list_to(self, readers: Collection[int], kinds: Collection[str], subject_id: int) -> Sequence[Message]:
+        """Private messages of these kinds about a subject to certain readers."""
+        rows = self._sql.rows(_messages_to, readers=tuple(readers), subject=subject_id)
         return _group_by_message([row for row in rows if row.kind in kinds])
 
     def get(self, number: int, reader_id: int) -> Message | None:
@@ -114,6 +108,13 @@ def _select_messages(*which: ColumnElement[bool]) -> Select[Any]:
 def _message_to() -> Select[Any]:
     return _select_messages(
         bindparam("message_number") == _NUMBER, deliveries.c.sent_to == bindparam("reader")
+    )
+
+
+def _messages_to() -> Select[Any]:
+    """Without the kinds, for which SQLite would walk through the messages to everybody."""
+    return _select_messages(
+        among(deliveries.c.sent_to, "readers"), deliveries.c.subject_id == bindparam("subject")
     )
 
 

@@ -163,7 +163,10 @@ def renew_requests(
     tx: Transaction, kind: PromptKind, subject_id: int, readers: Collection[int] | None = None
 ) -> None:
     """Edits the requests about a subject, so that they say what has become of it; by default for all."""
-    messages = tx.messages.list_about(kind.names, subject_id, readers=readers)
+    if readers is None:
+        messages = tx.messages.list_about(kind.names, subject_id)
+    else:
+        messages = tx.messages.list_to(readers, kind.names, subject_id)
     recent = (message for message in messages if message.prompts[0].deadline > tx.now - RECENT)
     tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now) for message in recent])
 

@@ -1,8 +1,8 @@
 """SQLAlchemy statements that are compiled once and run on the driver's cursor, which is much faster.
 
 Prepare only what a hall presses at once (a ballot, an answer to a poll, a check-in, and the request under
-them), and queries that run in a loop over people, organisations, groups or votes. Write every other statement
-into the method that uses it.
+them), and queries that run in a loop: over people, organisations, groups or votes, or while a sender waits.
+Write every other statement into the method that uses it.
 """
 
 from __future__ import annotations
