@@ -38,7 +38,7 @@ def format_moment(at: datetime, zone: str, language: Language, *, own: bool = Fa
     `year` is left out.
     """
     local = at.astimezone(_find_zone(zone))
-    moment = _format_local(local, language, has_year=at.year != year)
+    moment = _format_local(local, language, has_year=local.year != year)
     offset = f"{local:%z}"
     if offset == "+0000":
         return f"{moment} (UTC)"

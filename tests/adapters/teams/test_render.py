@@ -377,6 +377,13 @@ def test_offsets_are_written_as_they_are_and_unknown_zones_as_utc(zone: str, sho
     assert format_moment(CLOSES, zone, "en").endswith(shown)
 
 
+def test_an_instant_names_its_year_if_the_next_one_has_begun_in_the_readers_zone() -> None:
+    at = datetime(2026, 12, 31, 22, tzinfo=UTC)
+
+    assert "2027" in format_moment(at, "Asia/Manila", "en", year=2026)
+    assert "2026" not in format_moment(at, "Europe/Rome", "en", year=2026)
+
+
 def test_an_instant_across_summer_time_changes_its_offset() -> None:
     assert "(UTC+01:00)" in format_moment(CLOSES - timedelta(days=180), "Europe/Paris", "fr")
     assert "(UTC+02:00)" in format_moment(CLOSES, "Europe/Paris", "fr")
