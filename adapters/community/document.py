@@ -32,7 +32,7 @@ _BOOL, _NULL, _MERGE = (f"tag:yaml.org,2002:{tag}" for tag in ("bool", "null", "
 _NO_BREAK = re.compile("[\u00a0\u2007\u202f]")
 _BEFORE_VALUE = re.compile(r"^[^\S\n]*(?:-[^\S\n]+)*(?:[\w-]+:[^\S\n])?", re.MULTILINE)
 """What comes before a value. Copied from a web page, its blanks are no-break spaces, which YAML refuses."""
-_CURLY = re.compile(r"[“”„]([^“”„]*[^“”„\\s][^“”„]*)[“”]")
+_CURLY = re.compile(r"[“”„]([^“”„]*[^“”„\s][^“”„]*)[“”]")
 
 
 class CommunityErrors(Problems):
