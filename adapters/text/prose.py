@@ -19,11 +19,13 @@ from bot.domain.prose import BULLET, DEEPEST, Lines, ProseLine, Run, join_lines
 if TYPE_CHECKING:
     from linkify_it import LinkifyIt
     from markdown_it import MarkdownIt
+    from markdown_it.rules_inline import StateInline
 
 LONGEST_URL = 3000  # Slack takes no more
 _ITEM = re.compile(r"([ \t]*)(?:[-+*]|([1-9]\d{0,2})[.)])[ \t]+(?=\S)")
 _FOLLOWABLE = re.compile(r"https?://[\w.:\[\]-]+(?:[/?#][^\s<>\\]*)?|mailto:[^\s<>\\]+", re.IGNORECASE)
 _AFTER_ADDRESS = re.compile(r"[\s“”«»…]")
+_ASTERISK_IN_WORD = re.compile(r"(?<=[^\W_])\*(?=[^\W_])")
 _MARKUP = re.compile(r"[\\*_\[<]")
 
 
@@ -56,9 +58,19 @@ def _load_parser() -> MarkdownIt:
 
     parser = MarkdownIt("zero", {"linkify": True}).enable(["escape", "emphasis", "link", "autolink"])
     parser.inline.ruler.enable("linkify")  # an underscore or asterisk in an address is no emphasis
+    parser.inline.ruler.before("emphasis", "asterisk", _keep_asterisk)
     parser.linkify = _load_linkify()
     vars(parser).update(validateLink=is_followable, normalizeLink=str, normalizeLinkText=str)
     return parser
+
+
+def _keep_asterisk(state: StateInline, silent: bool) -> bool:
+    """An asterisk inside a word is text. Markdown would turn “3*4 and 5*6” into “34 and 56”."""
+    if not _ASTERISK_IN_WORD.match(state.src, state.pos):
+        return False
+    state.pending += "" if silent else "*"
+    state.pos += 1
+    return True
 
 
 def find_addresses(text: str) -> Iterator[tuple[str, bool]]:

@@ -32,6 +32,7 @@ def as_html(markdown: str) -> str:
         ("•\tA\r\no\tB\r\n·      C\n\uf0b7\tD", "<ul><li>A<ul><li>B</li></ul></li><li>C</li><li>D</li></ul>"),
         ("3)\tA\n7. B", '<ol><li value="3">A</li><li value="7">B</li></ol>'),
         ("1. Mai is a holiday", "<p>1. Mai is a holiday</p>"),
+        ("3*4 m, 2*3*4, Leiter*innen, *5*6*", "<p>3*4 m, 2*3*4, Leiter*innen, <em>5*6</em></p>"),
         ("o bien mañana\n-5 degrees", "<p>o bien mañana<br>-5 degrees</p>"),
         ("# <b>A</b> `b` &amp; report.md", "<p># &lt;b&gt;A&lt;/b&gt; `b` &amp;amp; report.md</p>"),
         ("[a](javascript:x) [b](/chat)", "<p>[a](javascript:x) [b](/chat)</p>"),
