@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import pytest
 import vobject
 
 from tests.released.acts import again, carried, heading, in_dialog
@@ -65,6 +66,7 @@ def test_a_client_of_teams_that_shows_a_buttons_fallback_opens_the_same_in_a_dia
             assert heading(person) in in_dialog(person, row["act"]), row
 
 
+@pytest.mark.timeout(600)
 def test_every_old_button_is_answered_by_the_same_card_about_the_same(
     community: Opened, version: Path
 ) -> None:

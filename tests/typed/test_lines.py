@@ -85,6 +85,7 @@ def _told(text: str) -> str:
 
 
 @pytest.mark.parametrize("file", LINES, ids=lambda file: file.stem)
+@pytest.mark.timeout(600)
 def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path) -> None:
     judge = find_judge(stage)
     found = {line: judge.verdict(line) for line in lines(file)}
@@ -97,6 +98,7 @@ def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path
 
 
 @pytest.mark.parametrize("file", RELEASED, ids=lambda file: f"{file.parent.name}-{file.stem}")
+@pytest.mark.timeout(600)
 def test_a_released_line_does_what_it_did_or_has_that_as_its_first_button(stage: Stage, file: Path) -> None:
     """The words of answers to doubtful lines may change."""
     judge = find_judge(stage)

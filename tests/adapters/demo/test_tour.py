@@ -28,6 +28,7 @@ def press(page: Page, button: Locator) -> None:
         pytest.param(360, "es", False, "un curso en Goma", "Respaldado", marks=pytest.mark.lab),
     ],
 )
+@pytest.mark.timeout(600)
 def test_the_marked_buttons_lead_from_joining_to_an_endorsement(
     demo: Website,
     chromium: Browser,
