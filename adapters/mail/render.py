@@ -7,9 +7,9 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from types import ModuleType
-from typing import Any, assert_never
+from typing import Any, TypeGuard, assert_never
 from urllib.parse import quote
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
@@ -69,8 +69,14 @@ class Writer:
             reasons=[self._render_spans(reason.spans, reason.language) for reason in envelope.reasons],
             links=links,
         )
-        subject = cut_title(card.title, LONGEST_SUBJECT)
-        return Mail(subject, f"{text}\n", html)
+        return Mail(self._write_subject(card), f"{text}\n", html)
+
+    def _write_subject(self, card: views.Card) -> str:
+        """The title. A mail with several parts also names the second one, and counts the others."""
+        parts = [b for a, b in pairwise(card.body) if isinstance(a, views.Divider) and _is_heading(b)]
+        named = (*parts[:1], *self.speeches(card.language).count_more(len(parts) - 1))
+        titles = [card.title, *(views.plain(part.spans) for part in named)]
+        return " · ".join(cut_title(title, LONGEST_SUBJECT // len(titles)) for title in titles)
 
     @property
     def unsubscribe(self) -> str:
@@ -189,7 +195,7 @@ def _is_text(element: views.Element) -> bool:
     return isinstance(element, views.Text)
 
 
-def _is_heading(element: views.Element) -> bool:
+def _is_heading(element: views.Element) -> TypeGuard[views.Text]:
     """A card that begins with a heading uses its title only as the subject."""
     return isinstance(element, views.Text) and element.style is views.Style.HEADING
 

@@ -46,7 +46,7 @@ class PromptKind:
     """explains why its reader gets it, under a mail and on request"""
     calendar: Callable[[Transaction, Prompt, Speech, str], Sequence[Event]] | None = None
     """lists the events that are attached to a mail"""
-    by_mail: Callable[[Transaction, Prompt, Member, Card, Speech], Card] | None = None
+    by_mail: Callable[[Transaction, Prompt, Member, Card, Speech, str], Card] | None = None
     """adapts its card for a mail, which has a subject and more room"""
 
     @property

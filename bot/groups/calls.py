@@ -95,7 +95,9 @@ def _name_topic(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
 
 
 def _explain(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
-    return speech.text("You are in the group of this call: {name}.", name=_name_topic(tx, prompt, speech))
+    call = tx.calls.get(prompt.subject_id)
+    group = tx.groups.get(call.group_id) if call else tx.groups.plenary
+    return speech.text("You get this because you take part in {community}.", community=group)
 
 
 CALL_NEWS = PromptKind(

@@ -72,13 +72,16 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     return card
 
 
-def adapt_for_mail(tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech) -> Card:
+def adapt_for_mail(
+    tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech, url: str
+) -> Card:
     adapt = KINDS[prompt.kind].by_mail
-    return adapt(tx, prompt, member, card, speech) if adapt else card
+    return adapt(tx, prompt, member, card, speech, url) if adapt else card
 
 
 def join_cards(cards: Sequence[tuple[Prompt, Card]], speech: Speech, answered: Sequence[Card] = ()) -> Card:
     """One message for several prompts. If two ask the same, only the later one is shown."""
+    cards = sorted(cards, key=lambda pair: pair[0].kind == weekly_news.WEEKLY_NEWS.name)  # the least urgent
     questions = {_identify_question(prompt): card for prompt, card in cards if prompt.kind in ASKING}
     notices = dict.fromkeys([*(card for prompt, card in cards if prompt.kind not in ASKING), *answered])
     return gather_cards(tuple(dict.fromkeys(questions.values())), tuple(notices), speech)

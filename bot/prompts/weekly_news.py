@@ -15,7 +15,7 @@ from bot.facts.prompts import Planned, Recipient, list_available
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.news import render_week
-from bot.views import Card
+from bot.views import Card, Text
 
 WEEK = timedelta(weeks=1)
 
@@ -55,6 +55,13 @@ def _render_news(tx: Transaction, prompt: Prompt, member: Member, speech: Speech
     return render_week(tx, week, member, speech, is_lead=member.id in leads)
 
 
+def _explain(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
+    group = tx.groups.get(prompt.subject_id)
+    if member.id in list_lead_ids(tx, group.id):
+        return speech.text("You get this because you lead {group}.", group=group)
+    return speech.text("You get this because you take part in {community}.", community=group)
+
+
 WEEKLY_NEWS = Planned(
     "news",
     _render_news,
@@ -64,9 +71,7 @@ WEEKLY_NEWS = Planned(
     matters=_list_weeks,
     asked=_list_readers,
     whom="members",
-    why=lambda tx, prompt, _, speech: speech.text(
-        "You lead {group}, or its channel does not reach you.", group=tx.groups.get(prompt.subject_id)
-    ),
+    why=_explain,
     begins=True,
     news=True,
     optional=True,

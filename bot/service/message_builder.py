@@ -119,7 +119,8 @@ class MessageBuilder:
         speech, cards = self.speeches(member.language), [(delivery.prompt, card) for delivery, card in asking]
         if address.connection == BY_MAIL:
             cards = [
-                (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech)) for prompt, card in cards
+                (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech, self.url))
+                for prompt, card in cards
             ]
             address = self._add_envelope(tx, address, sent, member)
         return PreparedMessage(

@@ -75,10 +75,7 @@ VOTE = Planned(
     ),
     asked=_list_voters,
     whom="voters",
-    why=lambda _, prompt, __, speech: speech.text(
-        "You are in vote {number}, and nobody had voted yet for you or your organisation.",
-        number=prompt.subject_id,
-    ),
+    why=mails.explain_reminder,
     begins=True,
     opening=OPENING,
     by_mail=mails.adapt_request,

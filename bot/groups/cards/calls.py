@@ -52,8 +52,11 @@ def render_call(tx: Transaction, call: Call, speech: Speech, *more: Text | None)
 
 def render_reminder(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
     call = tx.calls.get(prompt.subject_id)
-    is_due = call and call.starts_at == prompt.deadline and call.is_ahead(tx.now)
-    return render_call(tx, call, speech) if call and is_due else None
+    if call is None or call.starts_at != prompt.deadline or not call.is_ahead(tx.now):
+        return None
+    card = render_call(tx, call, speech)
+    title = speech.words("Reminder: {group} call", group=tx.groups.get(call.group_id))
+    return card if call.is_live(tx.now) else replace(card, title=title)
 
 
 def render_news(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:

@@ -124,7 +124,9 @@ def build_calendar_button(meeting: Meeting, speech: Speech, url: str) -> Button:
     return link_button(speech.words("Add to calendar"), f"{url}/calendar/meetings/{meeting.id}.ics")
 
 
-def adapt_briefing(tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech) -> Card:
+def adapt_briefing(
+    tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech, _: str
+) -> Card:
     """A mail has room for the beginning of each report, and its calendar file is attached."""
     meeting = read_meeting(tx, prompt.subject_id)
     how = find_own_answer(tx, meeting, member)

@@ -11,26 +11,29 @@ from bot.domain.prompts.arrivals import Arrival, Stage
 from bot.people.cards import unreachable
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Divider, Element, Spans, Strong, Style, Text
+from bot.views import Actions, Button, Card, Divider, Element, Spans, Strong, Style, Text, plain
 
 MOST_PARTS = 6
 """How many cards fit one message. Further ones get a message of their own."""
 
 
 def gather_cards(questions: Sequence[Card], notices: Sequence[Card], speech: Speech) -> Card:
-    """One message with the questions first and then the news. Each keeps its own buttons."""
+    """One message with the questions first and then the news. Each keeps its words and buttons."""
     first, *others = cards = (*questions, *notices)
     body = list(first.body)
     for card in others[: MOST_PARTS - 1]:
-        new = [
-            part for part in card.body if not (isinstance(part, Text) and part in body and card in notices)
-        ]
-        body += [Divider(), speech.paragraph(Strong(card.title), style=Style.HEADING), *new]
+        parts = (part for part in card.body if not _repeats_title(part, card))
+        body += [Divider(), speech.paragraph(Strong(card.title), style=Style.HEADING), *parts]
     if len(cards) > MOST_PARTS:  # a message of an earlier version
         body += [Divider(), Actions((speech.button("Show all", "home"),))]
     meanings = [card.asks for card in cards if card.asks]
     gathered = replace(first, body=tuple(body), asks=meanings[0] if len(meanings) == 1 else None)
     return _add_menu(gathered, speech) if questions else gathered
+
+
+def _repeats_title(part: Element, card: Card) -> bool:
+    """A mail about a vote has the question both in its subject and as its heading."""
+    return isinstance(part, Text) and part.style is Style.HEADING and card.title.endswith(plain(part.spans))
 
 
 def _add_menu(card: Card, speech: Speech) -> Card:

@@ -8,35 +8,48 @@ from bot.domain.votes.votes import COUNTED_STATES, VoteState
 from bot.facts.votes import read_vote
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Actions, Card, Style, Text, plain
+from bot.views import Actions, Card, Link, Style, Text, plain
 from bot.votes.cards import endorsements, own_ballots, questions
 from bot.votes.cards.results import name_outcome, render_winners, say_outcome
 
 
-def adapt_request(tx: Transaction, prompt: Prompt, _: Member, card: Card, speech: Speech) -> Card:
+def adapt_request(tx: Transaction, prompt: Prompt, _: Member, card: Card, speech: Speech, url: str) -> Card:
     """The subject names the group, and only the answers are buttons."""
     vote = read_vote(tx, prompt.subject_id)
     group, details = (
         tx.groups.get(vote.group_id).title_in(speech.language),
         questions.build_details_button(vote, speech),
     )
-    more = speech.button("Read more first", "web", f"votes/{vote.id}")
     return speech.card(
         speech.words("{group}: {question}", group=group, question=card.title),
         speech.paragraph(*questions.say_who_decides(tx, vote, speech), style=Style.MUTED),
         speech.paragraph(card.title, style=Style.HEADING),
         *(part for part in card.body if not isinstance(part, Actions)),
         Actions(tuple(button for button in card.buttons if button != details)),
-        Actions((more,)),
+        speech.paragraph(Link(speech.words("Read more first"), f"{url}/votes/{vote.id}")),
     )
 
 
-def explain_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+def _name_organisation(tx: Transaction, prompt: Prompt) -> str:
+    """The organisation that is asked to vote; nothing if people vote for themselves."""
     vote = tx.votes.get(prompt.subject_id)
     unit = tx.rolls.get_unit(vote.id, prompt.unit) if vote and not vote.rule.personal else None
-    if unit is None:
-        return speech.text("You get this because you can vote.")
-    return speech.text("You get this because you vote for {organisation}.", organisation=unit.name)
+    return unit.name if unit else ""
+
+
+def explain_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+    if name := _name_organisation(tx, prompt):
+        return speech.text("You get this because you vote for {organisation}.", organisation=name)
+    return speech.text("You get this because you can vote.")
+
+
+def explain_reminder(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+    number = prompt.subject_id
+    if name := _name_organisation(tx, prompt):
+        return speech.text(
+            "{organisation} had not voted yet in vote {number}.", organisation=name, number=number
+        )
+    return speech.text("You had not voted yet in vote {number}.", number=number)
 
 
 def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:

@@ -1,0 +1,53 @@
+"""Mails with several parts: their subject, their words, and why they came."""
+
+from __future__ import annotations
+
+from adapters.mail.render import Mail, Writer
+from bot.domain.prompts.prompts import Prompt
+from bot.prompts.kinds import KINDS, join_cards
+from bot.views import Card, plain
+from tests.prompts.prompted import Prompted
+from tests.rigs.office import WORDS, find_group
+
+
+def write_mail(bot: Prompted, reader: int, *about: tuple[str, int]) -> Mail:
+    """One mail with a part for each kind and subject."""
+    cards: list[tuple[Prompt, Card]] = []
+    for kind, subject in about:
+        prompt, render = Prompt("", kind, subject, bot.now, bot.now, "", reader), KINDS[kind].card
+        assert render
+        card = bot.do(lambda tx: render(tx, prompt, tx.people.member(reader), WORDS("en")))  # noqa: B023
+        cards.append((prompt, card or WORDS("en").card("Training this week")))
+    return Writer(WORDS, "https://wg.test", "UTC").write_mail(join_cards(cards, WORDS("en")))
+
+
+def test_two_equal_results_are_complete_and_come_before_the_news_in_the_subject(bot: Prompted) -> None:
+    ana = bot.person("ana", "A", "delegate")
+    for number, question in enumerate(("Print it?", "Buy tents?"), 1):
+        bot.opens(question)
+        bot.says("ana", f"vote {number} yes")
+    bot.later(days=6)
+
+    mail = write_mail(bot, ana, ("news", bot.do(find_group).id), ("result", 1), ("result", 2))
+
+    assert mail.subject == "Passed: Print it? · Passed: Buy tents? · and 1 more"
+    assert [mail.text.count(words) for words in ("1 for, 0 against", "You voted Yes", "Buy tents?")] == [
+        2,
+        2,
+        1,
+    ]
+
+
+def test_only_a_lead_reads_that_they_lead_the_group(bot: Prompted) -> None:
+    readers = bot.person("ana", "A", "delegate", roles=("lead",)), bot.person("ben", "B", "delegate")
+    prompt, why = Prompt("", "news", bot.do(find_group).id, bot.now, bot.now, "", 0), KINDS["news"].why
+    assert why
+
+    said = bot.do(
+        lambda tx: [plain(why(tx, prompt, tx.people.member(r), WORDS("en")).spans) for r in readers]
+    )
+
+    assert said == [
+        "You get this because you lead Training.",
+        "You get this because you take part in Training.",
+    ]
