@@ -7,11 +7,13 @@ from dataclasses import asdict
 from datetime import datetime
 from functools import partial
 
-from sqlalchemy import func, select, true
+from sqlalchemy import exists, func, select, true
 
+from bot.domain.groups.groups import LEADING
 from bot.domain.groups.standing import Act, Deed, StandingStep
+from bot.domain.groups.updates import UpdateKind
 from bot.domain.people.delegations import organisation_unit
-from store.schema.groups import call_presences, calls, standing_steps, updates
+from store.schema.groups import call_presences, calls, memberships, standing_steps, updates
 from store.schema.votes import ballots, votes
 from store.statements.queries import read_row
 from store.statements.subject import Subject
@@ -28,12 +30,21 @@ class Standings(Subject):
         return sorted(acts, key=lambda act: act.at)
 
     def _list_updates(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
+        """A report that a secretary has entered counts only for the organisation of a lead."""
         numbers = [int(unit[1:]) for unit in units if unit.startswith("o")]
+        is_leading = exists().where(
+            memberships.c.group_id == group_id,
+            memberships.c.organisation_id == updates.c.organisation_id,
+            memberships.c.role.in_(sorted(LEADING)),
+            memberships.c.since <= updates.c.posted_at,
+            func.coalesce(memberships.c.until, updates.c.posted_at) >= updates.c.posted_at,
+        )
         rows = self._sql.execute(
             select(updates.c.organisation_id, updates.c.posted_at).where(
                 updates.c.group_id == group_id,
                 updates.c.posted_at >= since,
                 updates.c.withdrawn_at.is_(None),
+                (updates.c.kind != UpdateKind.ENTERED) | is_leading,
                 updates.c.organisation_id.in_(numbers) if units else true(),
             )
         )

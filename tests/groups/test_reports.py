@@ -212,6 +212,29 @@ def test_a_secretary_enters_a_report_and_the_focal_point_hears_of_trouble(room: 
     assert list_readers(room, "report-trouble") == ["eve"]
 
 
+@pytest.mark.parametrize(("group", "acts"), [("training", 1), ("procurement", 0)])
+def test_an_entered_report_names_no_organisation_and_counts_only_for_that_of_a_lead(
+    room: Room, group: str, acts: int
+) -> None:
+    room.reports("clerk", "It came by mail.", group)
+    (report,) = list_sent(room)
+
+    assert "clerk, Secretariat, " in room.says("ana", f"updates {group}")
+    assert len(room.office.do(lambda tx: tx.standings.list_acts(report.group_id, report.posted_at))) == acts
+
+
+def test_no_news_says_where_it_shows_and_does_not_replace_the_latest_news(room: Room) -> None:
+    room.says("lead", "update training We met.")
+    room.office.now += DAY
+
+    assert "“Nothing to report” with your name" in room.says("ana", "no-news training")
+
+    assert "Nothing to report." in room.says("bob", "updates training")
+    for card in (room.says("bob", "show training everything"), room.says("bob", "join training")):
+        assert "We met." in card
+        assert "othing to report" not in card
+
+
 def test_a_lead_asks_those_who_have_not_written_at_most_once_a_week(room: Room) -> None:
     add_eve(room, {"training": Role.REPRESENTATIVE})
     room.says("ana", "update We met.")

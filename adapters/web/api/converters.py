@@ -146,11 +146,12 @@ def describe_call(reader: Reader, call: Call) -> schemas.Call:
 
 
 def describe_update(reader: Reader, update: Update) -> schemas.Update:
+    home = update.author_organisation_id
     return schemas.Update(
         id=update.id,
         kind="report" if update.is_report else "update",
         group=reader.tx.groups.get(update.group_id).slug,
-        organisation=reader.tx.organisations.get(update.organisation_id).name,
+        organisation=reader.tx.organisations.get(home).name if home else None,
         meeting=update.meeting_id,
         posted_at=update.posted_at,
         version=update.version,

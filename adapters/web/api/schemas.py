@@ -104,7 +104,7 @@ class Update(Weighed):
     id: int
     kind: str = Field(description="`update` or `report`.")
     group: str = Field(description="The `id` of a group.")
-    organisation: str
+    organisation: str | None = Field(description="Null for a report that the secretariat has entered.")
     meeting: int | None = Field(description="The `id` of the meeting that it is for.")
     posted_at: Instant
     version: int = Field(description="Greater than 1 after an edit.")

@@ -97,10 +97,8 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
 def _list_news(tx: Transaction, group: Group, visit: Visit, *, runs: bool) -> Content:
     """A page of updates, newest first. The first page also has the latest outputs."""
     before = read_number(visit.query.get("before", ""))
-    latest = tx.updates.list_latest(group.id, MOST_NEWS + 1, before or None)
-    visible = (
-        u for u in latest[:MOST_NEWS] if u.hidden or (u.withdrawn_at is None and (u.text or u.is_report))
-    )
+    latest = tx.updates.list_latest(group.id, MOST_NEWS + 1, before or None, with_news=True)
+    visible = (update for update in latest[:MOST_NEWS] if update.hidden or update.withdrawn_at is None)
     outputs = () if before else tx.outputs.list_latest(group.id)[:MOST_OUTPUTS]
     news = [
         *(_describe_update(tx, update, visit, runs=runs) for update in visible),
@@ -120,7 +118,7 @@ def _describe_update(tx: Transaction, update: Update, visit: Visit, *, runs: boo
         part.cut(lines=LINES, characters=CHARACTERS) if isinstance(part, Prose) else part for part in content
     ]
     about = (
-        tx.organisations.get(update.organisation_id).name,
+        updates.name_source(tx, update, speech),
         _format_age(update.posted_at, tx.now, visit),
         speech.words("edited") if update.version > 1 else "",
     )

@@ -62,6 +62,11 @@ class Update:
         return self.kind in (UpdateKind.REPORT, UpdateKind.ENTERED)
 
     @property
+    def author_organisation_id(self) -> int | None:
+        """None for an entered report, which is stored with an organisation that did not write it."""
+        return None if self.kind is UpdateKind.ENTERED else self.organisation_id
+
+    @property
     def is_markdown(self) -> bool:
         return self.markdown_from is not None
 

@@ -48,7 +48,7 @@ def render_choice(
 ) -> Iterator[Element]:
     """Each group with its purpose and its button. Of many, those with the latest news come first."""
     if len(groups) > MOST_GROUPS:
-        posted = {g.id: update.posted_at for g in groups for update in tx.updates.list_latest(g.id, 1)}
+        posted = {g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, with_news=True)}
         groups = sorted(groups, key=lambda group: posted.get(group.id, EVER), reverse=True)
     for group in groups[:MOST_GROUPS]:
         purpose = shorten(find_purpose(tx, group, speech), LONGEST_PURPOSE, placeholder="…")

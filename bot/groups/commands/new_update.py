@@ -365,6 +365,8 @@ def note_no_news(ctx: Context) -> Reply:
     for silent in groups:
         if not ctx.tx.updates.has_written(silent.id, ctx.own_organisation().id, ctx.now - AGAIN):
             publishing.add_update(ctx, silent, "")
-    return ctx.done(
-        "Noted: no news", ctx.button("Write an update", "update", *([group.slug] if group else []))
+    listed = ctx.muted(
+        "It counts as taking part. The list of updates shows “Nothing to report” with your name."
     )
+    write = ctx.button("Write an update", "update", *([group.slug] if group else []))
+    return ctx.show(ctx.speech.words("Noted: no news"), listed if groups else None, write)

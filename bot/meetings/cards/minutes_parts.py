@@ -242,7 +242,7 @@ def _render_reports(
             yield speech.text("An update was withdrawn.", Style.MUTED)
             continue
         yield from render_statement(report, speech)
-        who = keep_person(tx, report.member_id, report.organisation_id, speech)
+        who = keep_person(tx, report.member_id, report.author_organisation_id, speech)
         signed = speech.say("{who}, {at}", who=who, at=report.posted_at)
         yield speech.paragraph(
             *signed, " · ", *endorsements.render_not_endorsed(speech).spans, style=Style.MUTED

@@ -15,6 +15,7 @@ from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.news import Week, collect_news
+from bot.groups.cards.updates import name_source
 from bot.meetings.cards.actions import name_action
 from bot.meetings.cards.rescheduling import describe_moved
 from bot.phrases import Speech
@@ -141,8 +142,8 @@ def _describe_update(tx: Transaction, update: Update, speech: Speech) -> Spans:
 
 
 def _describe_posted(tx: Transaction, update: Update, speech: Speech) -> Spans:
-    organisation = tx.organisations.get(update.organisation_id).name
-    return (Strong(organisation), speech.words(": "), _shorten(speech.prose(update.markdown).words))
+    source = name_source(tx, update, speech)
+    return (Strong(source), speech.words(": "), _shorten(speech.prose(update.markdown).words))
 
 
 def _shorten(text: str) -> str:
