@@ -9,7 +9,7 @@ from datetime import datetime
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import list_coming
-from bot.domain.meetings.meetings import Attendance, Meeting, Phase, schedule_phases
+from bot.domain.meetings.meetings import Attendance, Meeting, Phase, Registration, schedule_phases
 from bot.domain.meetings.sessions import Room, Session, list_rooms
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
@@ -93,6 +93,13 @@ def find_own_answer(tx: Transaction, meeting: Meeting, member: Member) -> Attend
 def is_signed_up(tx: Transaction, meeting: Meeting, organisation_id: int) -> bool:
     registration = tx.sign_ups.registration(meeting.id, organisation_id)
     return registration is not None and registration.attendance is not Attendance.NO
+
+
+def is_unattended(tx: Transaction, registration: Registration) -> bool:
+    """Whether an organisation is still signed up although the people who wanted to come have declined."""
+    answers = tx.sign_ups.answers(registration.meeting_id, registration.organisation_id)
+    is_coming = registration.attendance is not Attendance.NO
+    return is_coming and registration.member_id in answers and set(answers.values()) == {Attendance.NO}
 
 
 def has_declined(tx: Transaction, meeting: Meeting, member: Member) -> bool:

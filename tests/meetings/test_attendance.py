@@ -10,8 +10,9 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.votes.votes import Result
 from bot.facts.meetings import list_attendees
 from bot.facts.votes import find_circumstances, read_vote
+from bot.meetings.cards.briefing_message import describe_tasks
 from tests.meetings.planning import DAY, HOUR, now_is
-from tests.rigs.office import HOME, Office
+from tests.rigs.office import HOME, WORDS, Office
 from tests.rigs.reading import reads
 from tests.rigs.timely import Timely
 
@@ -53,6 +54,21 @@ def test_a_colleague_who_cannot_come_does_not_sign_off_the_organisation(
     assert "Your organisation said: online" in reads(office, "delegate", "meeting 1")
     assert attendees(office) == {"delegate": Attendance.ONLINE}
     assert "Only its delegate, its alternate or" in reads(office, "colleague", f"signoff 1 {HOME}")
+
+
+def test_an_organisation_whose_last_person_declines_stays_signed_up_with_nobody_expected(
+    office: Office, organisations: Mapping[str, int]
+) -> None:
+    reads(office, "delegate", "attend 1 online")
+
+    for typed in ("attend 1 no", "meeting 1"):
+        answer = reads(office, "delegate", typed)
+        assert f"{HOME} is signed up, but none of its people is expected." in answer
+        assert ": online" not in answer
+    assert "With nobody expected" in answer
+    meeting, delegate = now_is(office), office.do(lambda tx: tx.people.find_by_name("delegate")[0])
+    assert office.do(lambda tx: [*describe_tasks(tx, meeting, delegate, WORDS("en"))]) == []
+    assert answered(office)[organisations[HOME]] is Attendance.ONLINE
 
 
 def test_a_delegate_takes_back_the_sign_up_only_after_reading_what_it_costs(

@@ -34,7 +34,7 @@ from bot.facts.to_do import find_open_duties
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
 from bot.meetings.cards import minutes as minutes_cards
-from bot.meetings.cards.attendance import render_attendance, render_registrations
+from bot.meetings.cards.attendance import group_sign_ups, render_attendance, render_registrations
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.briefing_message import describe_tasks
 from bot.meetings.cards.sign_ups import render_participation, render_registration
@@ -125,7 +125,7 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
     answer = find_own_answer(tx, meeting, member)
     question, *status, buttons = render_registration(tx, member, meeting, speech)
     is_safe = is_signed_up(tx, meeting, member.organisation_id) and answer not in (None, Attendance.NO)
-    tasks = describe_tasks(tx, meeting, member, speech) if answer is not Attendance.NO else ()
+    tasks = describe_tasks(tx, meeting, member, speech)
     clocks = [speech.words("Local time: {place}", place=visit.clock)]
     if to_local(meeting.starts_at, meeting.zone) != to_local(meeting.starts_at, visit.zone):
         place = replace(visit, zone=meeting.zone).clock
@@ -144,9 +144,7 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
 def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     answers = Counter(registration.attendance for registration in tx.sign_ups.registrations(meeting.id))
     silent = list_unregistered(tx, meeting)
-    ways = (
-        f"{answers[how]} {visit.speech.name('attendance', how.value)}" for how in Attendance if answers[how]
-    )
+    ways = (f"{len(ids)} {way}" for way, ids in group_sign_ups(tx, meeting, visit.speech).items() if ids)
     return {
         "coming": answers.total() - answers[Attendance.NO],
         "all": answers.total() + len(silent),

@@ -48,7 +48,9 @@ def _render_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterat
 
 
 def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
-    """For whom a member votes at a meeting, and what they present."""
+    """For whom a member votes at a meeting, and what they present. Nothing if they do not come."""
+    if find_own_answer(tx, meeting, member) is Attendance.NO:
+        return
     for delegation in tx.delegations.of_member(member.id):
         organisation = tx.organisations.get(delegation.organisation_id)
         if (

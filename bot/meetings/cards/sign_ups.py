@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.meetings.attendance import Presence, find_own_presence
-from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.meetings import Attendance, Meeting, Registration
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts import meetings as meeting_facts
@@ -66,7 +66,8 @@ def render_registration(tx: Transaction, member: Member, meeting: Meeting, speec
     lines = [describe_own_answer(own, speech) if own else speech.text("Are you coming?")]
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id):
         how = speech.name("attendance", registration.attendance.value)
-        lines.append(speech.text("Your organisation said: {how}.", Style.MUTED, how=how))
+        said = speech.text("Your organisation said: {how}.", Style.MUTED, how=how)
+        lines.append(_describe_unattended(tx, registration, speech) or said)
     elif tx.organisations.get(member.organisation_id).votes:
         lines.append(speech.text("Only organisations that sign up can vote.", Style.MUTED))
     return [*lines, build_registration_buttons(meeting, speech)]
@@ -121,10 +122,16 @@ def render_answers(tx: Transaction, member: Member, meeting: Meeting, speech: Sp
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id or 0):
         organisation = tx.organisations.get(registration.organisation_id)
         how = Strong(speech.name("attendance", registration.attendance.value))
-        answers.append(
-            speech.text("{organisation} has answered: {how}.", organisation=organisation.name, how=how)
-        )
+        said = speech.text("{organisation} has answered: {how}.", organisation=organisation.name, how=how)
+        answers.append(_describe_unattended(tx, registration, speech) or said)
     return answers
+
+
+def _describe_unattended(tx: Transaction, registration: Registration, speech: Speech) -> Text | None:
+    if not meeting_facts.is_unattended(tx, registration):
+        return None
+    name = tx.organisations.get(registration.organisation_id).name
+    return speech.text("{organisation} is signed up, but none of its people is expected.", organisation=name)
 
 
 def render_signed_off(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
