@@ -34,3 +34,9 @@ def test_the_question_ends_at_its_mark(office: Office, typed: str, question: str
     draft = expect(office.do(lambda tx: tx.votes.get(1)))
     assert [text for _, text in draft.rule.question] == [question]
     assert [option.names[0][1] for option in draft.rule.options] == options
+
+
+def test_a_lead_may_allow_several_answers_next_to_yes_and_no(office: Office) -> None:
+    office.add_voting_lead("Lea")
+
+    assert "as many as you like" in office.says("Lea", "poll Coming? Yes, No, Online --several")

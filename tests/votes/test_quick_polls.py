@@ -220,3 +220,10 @@ def test_a_poll_that_is_sent_twice_is_asked_once(office: Office) -> None:
     assert first == second
 
     assert card_of(asks(office, "ben", "poll Lunch? Pizza, salad")).buttons != first.buttons
+
+
+@pytest.mark.parametrize("more", ["--anonymous", "--several", "closes in 2h"])
+def test_the_same_question_with_another_setting_is_a_new_poll(office: Office, more: str) -> None:
+    polls = [asks(office, "UANA", f"poll Lunch? Soup, Rice {words}") for words in ("", more, more)]
+
+    assert [button(poll, "Soup").args[0] for poll in polls] == ["1", "2", "2"]

@@ -12,7 +12,7 @@ from bot.domain.profiles import Profile
 from bot.domain.votes.drafts import LONGEST_QUESTION, Door
 from bot.domain.votes.quick_polls import OPEN_FOR
 from bot.phrases import Speech, marked
-from bot.views import Choice, Form, Input, Line, Paragraph, Style, plain
+from bot.views import Choice, Form, Input, Line, Paragraph, Several, Style, plain
 
 TITLES = {
     Door.ASK: marked("Ask quickly"),
@@ -90,7 +90,11 @@ def build_vote_form(
 def build_poll_form(groups: Sequence[Group], fields: Mapping[str, str], speech: Speech) -> Form:
     """Asks the people of a group at once, without a draft."""
     hint = speech.words("One per line. If you leave this empty: Yes and No.")
-    yes = speech.words("yes")
+
+    def build_box(name: str, label: str) -> Input:
+        ticked = (name,) if fields.get(name) else ()
+        return Several(name, label, ((name, speech.words("yes")),), ticked, optional=True)
+
     return Form(
         speech.words(TITLES[Door.ASK]),
         "askgroup",
@@ -99,8 +103,8 @@ def build_poll_form(groups: Sequence[Group], fields: Mapping[str, str], speech: 
             build_question_input(fields.get("question", ""), speech),
             Paragraph("options", speech.words("Options"), fields.get("options", ""), hint, optional=True),
             build_closes_input(fields.get("closes", ""), (OPEN_FOR,), speech),
-            Choice("several", speech.words("Several answers allowed"), (("several", yes),), optional=True),
-            Choice("anonymous", speech.words("Show no names"), (("anonymous", yes),), optional=True),
+            build_box("several", speech.words("Several answers allowed")),
+            build_box("anonymous", speech.words("Show no names")),
         ),
         speech.words("Ask"),
         speech.language,

@@ -17,6 +17,7 @@ from bot.domain.groups.groups import Group, require_active
 from bot.domain.instants import read_instant
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
+from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.refusal import Refusal, name_parameter, phrase, to_type
 from bot.domain.typed_words import split_texts
 from bot.domain.vocabulary import Vocabulary
@@ -49,18 +50,21 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
     with name_parameter("options"):
         checked = check_options(dates or options)
     here, group_id = find_conversation(ctx), group.id if group else None
+    several, anonymous, closes_at = bool(ctx.text("several")), bool(ctx.text("anonymous")), _read_close(ctx)
     for earlier in ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN):
         content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
-        if earlier.is_open(ctx.now) and content == (question, checked, group_id, here):
+        has_flags = (earlier.several, earlier.anonymous) == (several, anonymous)
+        is_alike = has_flags and abs(closes_at - earlier.closes_at) <= AGAIN
+        if earlier.is_open(ctx.now) and is_alike and content == (question, checked, group_id, here):
             return Reply(cards.render_poll(ctx.tx, earlier, ctx.speech), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         question,
         checked,
-        _read_close(ctx),
+        closes_at,
         conversation_id=here,
-        several=bool(ctx.text("several")),
-        anonymous=bool(ctx.text("anonymous")),
+        several=several,
+        anonymous=anonymous,
         dates=bool(dates),
         group_id=group_id,
     )
@@ -138,29 +142,31 @@ ANONYMOUS = Param("anonymous", Takes.FLAG, "Show no names", optional=True, after
 def poll(ctx: Context) -> Reply:
     """Asks the people of this conversation at once, or drafts a straw poll of a group's organisations."""
     group = ctx.optional_group() or _find_group_asked_here(ctx)
-    if group is not None and not _asks_as_member(ctx, group):
+    profile = next((p for p in list_usable_profiles(ctx, [group] if group else []) if p.straw), None)
+    if group is not None and _fits_flags(ctx, profile) and not _asks_as_member(ctx, group):
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
     else:
         ctx.authorise(Action.BASICS)
         if group is not None or ctx.request.conversation.personal:
             return _choose_group(ctx, group)
+    flags = [flag for flag in (SEVERAL, ANONYMOUS) if group is None or ctx.text(flag.name)]
     if not ctx.text("question"):
-        inputs = (QUESTION, OPTIONS, CLOSES)
-        return show_form(ctx, ctx.words, (GROUP, *inputs) if group else (*inputs, SEVERAL, ANONYMOUS))
+        inputs = (QUESTION, OPTIONS, CLOSES, *flags)
+        return show_form(ctx, ctx.words, (GROUP, *inputs) if group else inputs)
     question, options = read_question(ctx)
     if group is None:
         return ask_people(ctx, question, options or name_yes_no(ctx))
-    profile = next((p for p in list_usable_profiles(ctx, [group]) if p.straw), None)
     if profile is None:
         raise Refusal("{group} has no rules for a straw poll.", group=group.name_in(ctx.language))
     refuse_unable(ctx, group, profile)
     if not options and _is_yes_no_question(question, ctx.speech.vocabulary):
         options = name_yes_no(ctx)
     if not options:
-        params = (GROUP, QUESTION, replace(OPTIONS, optional=False), CLOSES)
+        params = (GROUP, QUESTION, replace(OPTIONS, optional=False), CLOSES, *flags)
         return show_form(ctx, {**ctx.words, "group": group.slug}, params)
     rule = draft_rule(profile, ((ctx.language, question),), build_options(ctx, profile, options))
-    return preview_draft(ctx, create_draft(ctx, group, profile, limit_to_one_answer(ctx, rule)), profile)
+    rule = rule if ctx.text("several") else limit_to_one_answer(ctx, rule)
+    return preview_draft(ctx, create_draft(ctx, group, profile, rule), profile)
 
 
 @router.command(
@@ -199,6 +205,13 @@ def _find_group_asked_here(ctx: Context) -> Group | None:
     return followed if may_ask else None
 
 
+def _fits_flags(ctx: Context, straw: Profile | None) -> bool:
+    """Whether a straw poll under these rules does what the flags ask for. A quick poll always does."""
+    if ctx.text("anonymous") and (straw is None or straw.secrecy is Secrecy.OPEN):
+        return False
+    return not ctx.text("several") or (straw is not None and straw.kind is Kind.APPROVAL)
+
+
 def _asks_as_member(ctx: Context, group: Group) -> bool:
     """Whether the reader may ask the people of a group, but not its organisations."""
     may_draft = ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
@@ -213,6 +226,7 @@ def _choose_group(ctx: Context, group: Group | None) -> Reply:
     question, options = read_question(ctx)
     fields = {**ctx.words, "question": question, "options": "\n".join(options)}
     if group:
+        check_may_ask(ctx, group)
         fields["group"] = group.slug
     return Reply(build_poll_form(groups, fields, ctx.speech))
 
