@@ -9,6 +9,7 @@ from bot.commands.context import Command, Context, Param, Takes
 from bot.commands.parsing import write_tokens
 from bot.commands.values import replace_mentions
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import fold_text
 from bot.domain.votes import stamps
 from bot.phrases import Speech
 from bot.requests import Reply
@@ -71,9 +72,11 @@ def _build_input(ctx: Context, param: Param, value: str) -> Input:
     if options and (param.several or param.takes is Takes.FLAG):  # a box can be emptied again
         return Several(param.name, label, options, tuple(value.split(",")), hint, param.optional)
     if options:
-        keys = [key for key, _ in options]
-        only = keys[0] if len(keys) == 1 and not (value or param.optional) else ""
-        known = value if value in keys else only
+        only = options[0][0] if len(options) == 1 and not (value or param.optional) else ""
+        keys = {fold_text(word): key for key, name in options for word in (name, key)}
+        known = value if value in dict(options) else keys.get(fold_text(value), only)
+        if not known and value and param.optional and ctx.words.get(param.name):
+            known, options = value, ((value, value), *options)  # the command reads or refuses these words
         return Choice(param.name, label, options, known, hint, param.optional)
     if param.takes in (Takes.TEXT, Takes.LINES):
         return Paragraph(param.name, label, value, hint, param.optional, param.limit, param.shaped)

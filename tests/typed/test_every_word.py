@@ -10,7 +10,7 @@ import pytest
 from bot.commands.params import write_example
 from bot.requests import Args, split_command
 from bot.views import Card, Form
-from tests.rigs.office import REGISTRY, WORDS
+from tests.rigs.office import REGISTRY, WORDS, as_form
 from tests.rigs.timely import Timely
 from tests.typed.stage import Stage
 
@@ -53,6 +53,24 @@ def test_the_form_has_what_was_understood_and_names_the_rest(stage: Stage, line:
     assert isinstance(answer.reply.view, Form)
     assert f"“{rest}”" in answer.text.replace('","', "")
     assert not answer.changed
+
+
+@pytest.mark.parametrize(
+    ("line", "name", "value"),
+    [
+        ("poll training --several", "several", ("--several",)),
+        ("poll training Where? --anonymous", "anonymous", ("anonymous",)),
+        ("motion as “Straw poll”", "profile", "straw-poll"),
+        ("join as chief", "role", "chief"),
+        ("standing inactive because They left", "reason", "They left"),
+    ],
+)
+def test_the_form_for_a_missing_value_keeps_the_others(
+    stage: Stage, line: str, name: str, value: object
+) -> None:
+    (field,) = (one for one in as_form(stage.types("secretary", line).reply.view).inputs if one.name == name)
+
+    assert getattr(field, "values" if isinstance(value, tuple) else "value") == value
 
 
 @pytest.mark.parametrize(

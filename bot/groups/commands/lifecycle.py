@@ -130,7 +130,7 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
             ctx,
             group,
             move,
-            (DECISION, REPORT if needs_report else REASON),
+            (DECISION, REPORT if needs_report or report else REASON),
             [_explain_ending(ctx, group, led=led)],
         )
     ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
