@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from adapters.web.render import Reader
+from adapters.web.render import Reader, is_empty
 from bot import views
 from bot.requests import Reply
 
@@ -47,7 +47,7 @@ def explain_refusal(form: views.Form, reply: Reply, reader: Reader) -> Fault:
     speech, refused = reader.speech, reply.view
     if isinstance(refused, views.Card) and not reply.refused:  # the form was not sent yet
         return Fault({}, (views.Text((views.Strong(refused.title),), refused.language), *refused.body))
-    empty = [field.name for field in form.inputs if not field.optional and _is_empty(field)]
+    empty = [field.name for field in form.inputs if not field.optional and is_empty(field)]
     if empty and reply.about in ("", *empty):
         return Fault(dict.fromkeys(empty, speech.words("This is missing.")), ())
     if not isinstance(refused, views.Card):
@@ -72,15 +72,3 @@ def _write_words(spans: views.Spans, reader: Reader) -> str:
     return "".join(
         reader.time(span.at) if isinstance(span, views.Moment) else views.plain((span,)) for span in spans
     )
-
-
-def _is_empty(field: views.Input) -> bool:
-    match field:
-        case views.Ranking():
-            return not field.places
-        case views.Several():
-            return not any(field.values)
-        case views.Choice():
-            return field.value not in {value for value, _ in field.options}
-        case _:
-            return not field.value.strip()

@@ -227,11 +227,12 @@ class Renderer:
         )  # fmt: skip
 
     def form(self, form: views.Form, level: int = 0, wrong: Mapping[str, str] | None = None) -> str:
-        """Renders a form, with the errors in `wrong` next to their inputs. It folds many optional inputs."""
+        """Renders a form, with the errors in `wrong` next to their inputs. It folds many empty inputs."""
         errors = wrong or {}
-        optional = [field.name for field in form.inputs if field.optional]
+        optional = [field for field in form.inputs if field.optional]
         # A form with one required input, such as a proposal, is mostly about the others.
-        folded = optional if len(optional) > MOST_OPTIONAL and len(form.inputs) - len(optional) > 1 else ()
+        folds = len(optional) > MOST_OPTIONAL and len(form.inputs) - len(optional) > 1
+        folded = [field.name for field in optional if folds and is_empty(field)]
         inputs = [
             (field.name, self._render_input(field, errors.get(field.name, ""))) for field in form.inputs
         ]
@@ -338,3 +339,15 @@ def render_prose(text: views.Prose | str) -> str:
 def _measure_bar(number: int, most: int) -> int:
     """The length of a bar in per cent of the longest. Small numbers stay visible."""
     return max(round(100 * number / most), 2) if number > 0 else 0
+
+
+def is_empty(field: views.Input) -> bool:
+    match field:
+        case views.Ranking():
+            return not field.places
+        case views.Several():
+            return not any(field.values)
+        case views.Choice():
+            return field.value not in {value for value, _ in field.options}
+        case _:
+            return not field.value.strip()

@@ -64,7 +64,7 @@ class Elements(HTMLParser):
         self.tags.append((tag, given))
         if tag == "form":
             self.forms.append(Form(given.get("action", "")))
-        elif given.get("type") == "radio" and "checked" not in given:
+        elif given.get("type") in ("radio", "checkbox") and "checked" not in given:
             pass
         elif self.forms and tag in ("input", "textarea", "select") and "name" in given:
             self.forms[-1].fields[given["name"]] = given.get("value", "")

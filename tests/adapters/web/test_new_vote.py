@@ -133,6 +133,20 @@ def test_a_member_asks_a_group_at_once_and_everybody_answers_once(shared_site: W
     assert "with 1 of 2 answers each." in lead.get("/chat").text
 
 
+@pytest.mark.parametrize("name", [MEMBER, LEAD])
+def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(shared_site: Website, name: str) -> None:
+    asker = shared_site.member(name)
+
+    form = asker.says("poll Which hotel? Ibis, Novotel --several --anonymous")
+    before_fold = form.html.partition("More settings")[0]
+    assert all(label in before_fold for label in ("Several answers allowed", "Show no names"))
+    answered = asker.press(asker.fills(form, "question", group="training"), "Ibis")
+    answered = asker.press(answered, "Novotel")
+
+    assert "Ibis 1 Novotel 1" in asker.press(answered, "Who answered").text
+    asker.press(asker.get("/chat"), "Close the poll")
+
+
 @pytest.mark.parametrize(
     ("field", "value", "said"),
     [("options", "Dakar", "at least two options"), ("closes", "2020-01-01T10:00", "in the past")],
