@@ -73,7 +73,7 @@ def _build_input(ctx: Context, param: Param, value: str) -> Input:
         return Several(param.name, label, options, tuple(value.split(",")), hint, param.optional)
     if options:
         only = options[0][0] if len(options) == 1 and not (value or param.optional) else ""
-        keys = {fold_text(word): key for key, name in options for word in (name, key)}
+        keys = {fold_text(word): key for key, name in options for word in (name, key) if value}
         known = value if value in dict(options) else keys.get(fold_text(value), only)
         if not known and value and param.optional and ctx.words.get(param.name):
             known, options = value, ((value, value), *options)  # the command reads or refuses these words
