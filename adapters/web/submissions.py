@@ -17,18 +17,18 @@ from adapters.web import forms, session, stored_answers, unsent_forms
 from adapters.web.pages import fewer_mails, new_vote
 from adapters.web.pages.answer import OF_DESK, redirect_to_answer, render_answer, show_answer
 from adapters.web.pages.error import refuse_too_long
+from adapters.web.pages.report import find_working_group
 from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
 from adapters.web.stored_answers import Answer
 from adapters.web.visits import HERE, Visit, own_path
-from bot.domain.expecting import expect
+from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.votes import stamps
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import UNOPENED_STATES
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Overloaded, Transaction
-from bot.prompts.cards.mail_buttons import describe_press
 from bot.prompts.previews import SURE
 from bot.requests import Args, Reply, Request
 from bot.service.all_commands import all_commands
@@ -39,6 +39,8 @@ from bot.votes.cards import ballot_forms, remark_forms
 log = logging.getLogger("plenary.web")
 _BALLOT = re.compile(r"vote(\d{1,9})(?:#.*)?", re.DOTALL)
 _COMMANDS = all_commands(()).commands
+_LINK = "link/"
+"""Begins the `at` of a form that a link has opened. Nothing is stored then, so the link is read again."""
 
 
 def routes(site: Site) -> list[Route]:
@@ -82,10 +84,14 @@ async def carry_out(
         is_sent = not reply.refused and asked.command in OF_DESK and SURE in asked.args.fields
         if is_sent and back in ("", "/chat", "/desk"):
             return site.redirect("/desk")  # the desk shows the progress
-        if asked.command == "report" and isinstance(reply.view, Form) and len(asked.args.tokens) < 2:
-            return site.redirect(f"/groups/{dict(reply.view.args)['group']}/report")  # it also has the facts
+        if page := _find_report_page(asked, reply):
+            return site.redirect(page)
         if after.session:
             answer = await site.store.read(lambda tx: _build_answer(tx, reply, asked, at, after, typed))
+            if reply.refused and asked.args.fields and at.startswith(_LINK) and not answer.asks:
+                form = (await site.dispatch(_parse_link(at.removeprefix(_LINK), after))).view
+                if isinstance(form, Form) and form.command == asked.command:
+                    answer = Answer(reply, refill_form(form, asked.args.fields))
             answer = replace(answer, back=back)
             command = _COMMANDS.get(asked.command)
             if back and answer.news and not typed and not (command and command.reads):
@@ -170,8 +176,25 @@ def _describe_sending(command: str, args: Args, speech: Speech) -> tuple[Code, A
     return Code(typed), Actions((Button(speech.words("Send"), command, args.tokens, Style.PRIMARY),))
 
 
-def confirm_link(tx: Transaction, press: str, visit: Visit) -> Card:
-    """Asks before a link in a mail takes effect, because opening a page must not change anything."""
-    command, args = forms.parse_button(press)
-    button = Button("", command, args.tokens)
-    return describe_press(tx, button, expect(visit.member), _COMMANDS, visit.speech, HERE)
+async def open_link(site: Site, visit: Visit, press: str) -> Response:
+    """The page behind a button in a mail. It asks first if the button would change anything."""
+    asked = _parse_link(press, visit)
+    if asked.command == "show" and len(asked.args.tokens) == 1:
+        group = await site.store.read(lambda tx: find_working_group(tx, asked.args.tokens[0]))
+        if group and group.state in ACTIVE_STATES:
+            return site.redirect(f"/groups/{group.slug}")
+    reply = await site.dispatch(asked)
+    if page := _find_report_page(asked, reply):
+        return site.redirect(page)
+    return await show_answer(site, visit, Answer(reply), f"{_LINK}{press}")
+
+
+def _parse_link(press: str, visit: Visit) -> Request:
+    return replace(visit.request("", *forms.parse_button(press)), is_link=True)
+
+
+def _find_report_page(asked: Request, reply: Reply) -> str:
+    """The page to show instead of the form for a report, because it also has the facts."""
+    if asked.command == "report" and isinstance(reply.view, Form) and len(asked.args.tokens) < 2:
+        return f"/groups/{dict(reply.view.args)['group']}/report"
+    return ""

@@ -27,7 +27,7 @@ else:
 
 __all__ = [
     "MAIL", "Address", "Barred", "CommitUnknown", "Deferred", "Gone", "Messenger", "Missing", "Overloaded",
-    "Severed", "Spoilt", "Store", "Throttled", "Transaction", "Uncertain", "Undelivered",
+    "Severed", "Spoilt", "Store", "Throttled", "Transaction", "Uncertain", "Undelivered", "WouldWrite",
 ]  # fmt: skip
 
 T = TypeVar("T")
@@ -39,6 +39,10 @@ class Overloaded(Exception):
 
 class CommitUnknown(Exception):
     """The connection or the disk failed during the commit. Nobody knows yet whether the work is done."""
+
+
+class WouldWrite(Exception):
+    """Work has come to its first change after `forbid_writing`."""
 
 
 class Store(Protocol):

@@ -10,6 +10,7 @@ import asyncio
 import logging
 import secrets
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TypeVar
@@ -19,14 +20,16 @@ from bot.commands.context import Command, Context
 from bot.commands.registry import Registry
 from bot.people.identities import identify_sender
 from bot.phrases import Speech, Speeches
-from bot.ports import CommitUnknown, Overloaded, Store, Transaction
+from bot.ports import CommitUnknown, Overloaded, Store, Transaction, WouldWrite
 from bot.ports.people import KnownPerson, NotIntroduced
 from bot.ports.votes import Seals
 from bot.ports.webhooks import Caller
+from bot.prompts.cards.mail_buttons import describe_press
 from bot.reading.messages import read_edit, read_overheard
 from bot.reading.reader import read_line
 from bot.requests import LONGEST_LINE, Args, Reply, Request, decode_reply, split_command
 from bot.service.after_vote import AFTER_VOTE
+from bot.service.command_values import fill_values
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
 from bot.service.refusals import answer_failure, answer_too_long, answer_unknown, answer_unsure
@@ -75,6 +78,8 @@ class Dispatcher:
         request = _unpack_typed_line(request)
         line = request.args.line
         try:
+            if request.is_link:
+                return await self._answer_link(*self._choose_command(request))
             request = await self._understand(request)
             request, command = self._choose_command(request)
             reply = await self._answer(request, command)
@@ -198,6 +203,27 @@ class Dispatcher:
         self.wake()
         return reply
 
+    async def _answer_link(self, request: Request, command: Command | None) -> Reply:
+        """Runs a command up to its first change. If it comes to one, the answer asks for a press."""
+
+        def attempt(tx: Transaction) -> None:
+            tx.forbid_writing()
+            ctx = self._build_context(tx, request, command)
+            if command is None:
+                raise Unchanged(answer_unknown(request, (), ctx.speech))
+            if isinstance(reply := run_reading(ctx, self.registry.keywords), Reply):
+                raise Unchanged(reply)
+
+        def ask(tx: Transaction) -> Reply:
+            ctx = self._build_context(tx, request, command)
+            with catch_refusals(ctx):
+                return fill_values(ctx, self.registry.keywords) or Reply(describe_press(ctx))
+
+        may_lock = command and not (command.reads or command.writes_if)
+        with suppress(WouldWrite, CommitUnknown):
+            await (self._write if may_lock else self._read)(attempt)
+        return await self._read(ask)
+
     # What both steps use
 
     async def _read(self, work: Callable[[Transaction], T]) -> T:
@@ -222,9 +248,8 @@ class Dispatcher:
             raise CommitUnknown("the database took too long") from error
 
     def _build_context(self, tx: Transaction, request: Request, command: Command | None = None) -> Context:
-        sender = (
-            _find_speaker(tx, request) if request.unasked else identify_sender(tx, request, self.speeches)
-        )
+        is_passive = request.unasked or request.is_link
+        sender = _find_speaker(tx, request) if is_passive else identify_sender(tx, request, self.speeches)
         member, commands = sender.member, self.registry.commands
         return Context(
             tx, self.seals, AFTER_VOTE, request, command or commands["home"], sender.identity, member,
@@ -239,14 +264,14 @@ class Dispatcher:
 
 def _unpack_typed_line(request: Request) -> Request:
     """Turns the press on a button that stands for a typed line into that line."""
-    if request.command != TYPED or not request.args.pressed:
+    if request.command != TYPED or not request.args.pressed or request.is_link:
         return request
     word, args = split_command(request.args.source)
     return replace(request, command=word, args=args)
 
 
 def _find_speaker(tx: Transaction, request: Request) -> KnownPerson:
-    """A known person who talks to others. This does not change where they get messages."""
+    """A known person who talks to others or opens a link. This does not change where they get messages."""
     identity = tx.accounts.get(request.identity)
     if identity is None:
         raise NotForUs

@@ -20,6 +20,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.ext.compiler import compiles
 
+from bot.ports import WouldWrite
 from store.schema.types import Instant
 from store.statements.prepared import Build, Statements
 from store.statements.queries import (
@@ -74,6 +75,7 @@ class Sql:
         self._now = clock(reading) if reading else None
         self.snapshot = snapshot
         """whether this transaction only reads"""
+        self.may_write = True
         self._read: dict[Hashable, Any] = {}
         """what `remember` has read"""
         self._whole: dict[Build, Mapping[Any, list[Any]]] = {}
@@ -143,16 +145,21 @@ class Sql:
         if self.is_postgres:
             self.rows(build, **values)
 
+    def _begin_change(self) -> None:
+        if not self.may_write:
+            raise WouldWrite
+        self._read.clear()
+
     def run(self, build: Build, /, **values: Any) -> int:  # noqa: ANN401 - columns of any type
         """Runs a prepared change and returns the number of rows."""
-        self._read.clear()
+        self._begin_change()
         prepared = self._statements[build]
         touched: int = self._cursor.execute(prepared.text, prepared.parameters(values)).rowcount
         return touched
 
     def run_each(self, build: Build, several: Sequence[Mapping[str, Any]]) -> None:
         """Runs a prepared change for each set of values. This does not work in a batch."""
-        self._read.clear()
+        self._begin_change()
         prepared = self._statements[build]
         cursor = self._connection.connection.cursor()
         cursor.executemany(prepared.text, [prepared.parameters(values) for values in several])
@@ -160,7 +167,7 @@ class Sql:
     def execute(self, statement: Executable, parameters: Any = None) -> Result[Any]:  # noqa: ANN401 - Core's own
         """Runs a statement with SQLAlchemy."""
         if not statement.is_select:
-            self._read.clear()
+            self._begin_change()
             if self._strand:
                 self._strand.wrote = True
         return self._connection.execute(statement, parameters)

@@ -48,7 +48,10 @@ def again(person: Person, act: Json | str) -> str:
             _card(person, act)
             return person.presses(act["title"])
         case Mailed() if "link" in act:
-            (form,) = person.opens(act["link"]).answering()
+            page = person.opens(act["link"])
+            if "Nothing is sent yet." not in page.html:
+                return page.answer.text if 'class="answer' in page.html else unescape(page.html)
+            (form,) = page.answering()
             return person.sends(form, press=form.buttons[0].value).answer.text
         case Mailed():
             return person._loaded("/chat", act["fields"]).answer.text
@@ -98,7 +101,9 @@ def answered(person: Person) -> Json:
         case TeamsPerson(answered=answer):
             return (answer and answer.card) or {"body": []}
         case Mailed(front=page):
-            title = re.search(r'class="answer.*?<h1[^>]*>(.*?)</h1>', page.html, re.DOTALL)
+            title = re.search(
+                r'(?:class="answer|^(?!.*class="answer)).*?<h1[^>]*>(.*?)</h1>', page.html, re.DOTALL
+            )
             return {
                 "title": unescape(title[1]) if title else "",
                 "forms": [f.fields for f in page.answering()],

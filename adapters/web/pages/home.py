@@ -14,11 +14,10 @@ from starlette.routing import Route
 from adapters.text.times import format_distance
 from adapters.web import unsent_forms
 from adapters.web.pages import fewer_mails
-from adapters.web.pages.answer import redirect_to_answer, show_answer
+from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.parts.vote_panel import list_panels, select_waiting
 from adapters.web.site import Site
-from adapters.web.stored_answers import Answer
-from adapters.web.submissions import build_unsent_answer, confirm_link
+from adapters.web.submissions import build_unsent_answer, open_link
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
@@ -32,7 +31,6 @@ from bot.meetings.cards.sign_ups import render_participation
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.kinds import list_duties
-from bot.requests import Reply
 from bot.views import Button, Card, Spans, Text, plain
 from bot.votes.cards import quick_polls
 from bot.votes.cards.questions import say_question
@@ -55,8 +53,7 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
         sign_in = f"/sign-in?{urlencode({'press': press})}" if press else "/sign-in"
         return await fewer_mails.answer_link(site, request, visit) or site.redirect(sign_in)
     if press:
-        card = await site.store.read(lambda tx: confirm_link(tx, press, visit))
-        return await show_answer(site, visit, Answer(Reply(card)))
+        return await open_link(site, visit, press)
     if unsent := unsent_forms.read_kept_form(request):
         answer = await site.store.read(lambda tx: build_unsent_answer(tx, unsent, visit))
         response = await redirect_to_answer(site, visit, answer, unsent.get("at", ""))

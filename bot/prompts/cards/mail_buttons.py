@@ -2,40 +2,37 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from bot.commands.context import Command
+from bot.commands.context import Context, Param
+from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
 from bot.domain.votes.stamps import drop_stamp, parse_vote_number, stamp_number
-from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
+from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.page_parts import render_part
 from bot.meetings.cards import meetings
 from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts import kinds
-from bot.views import Actions, Button, Card, Code, Style
+from bot.views import Actions, Button, Card, Style
 from bot.votes.cards import ballots, own_ballots, questions
 
 LOOKED_AT = 50
 """How many of the reader's latest messages to search for the button."""
 
 
-def describe_press(
-    tx: Transaction,
-    pressed: Button,
-    member: Member,
-    commands: Mapping[str, Command],
-    speech: Speech,
-    url: str,
-) -> Card:
-    """The message that has this button, with it as the first one. Otherwise what its command does.
+def describe_press(ctx: Context) -> Card:
+    """The message that has this button, with it as the first one. Otherwise its command and values in words.
 
-    The words never come from the link, so a link cannot say one thing and do another.
+    The labels never come from the link, so a link cannot say one thing and do another.
     """
-    for card in _list_cards(tx, pressed, member, speech, url):
+    speech = ctx.speech
+    pressed = Button(speech.words("Send"), ctx.command.name, ctx.request.args.tokens, Style.PRIMARY)
+    note = ctx.muted("Nothing is sent yet.")
+    for card in _list_cards(ctx.tx, pressed, ctx.member, speech, ctx.url):
         if chosen := next((button for button in card.buttons if _is_same(button, pressed)), None):
             others = (b for b in card.buttons if b is not chosen and b.command == chosen.command)
             buttons = (
@@ -43,14 +40,20 @@ def describe_press(
                 *(replace(b, style=Style.NORMAL) for b in others),
             )
             texts = (part for part in card.body if not isinstance(part, Actions))
-            return speech.card(card.title, *texts, speech.text("Nothing is sent yet.", Style.MUTED), *buttons)
-    command = commands.get(pressed.command)
-    typed = " ".join((speech.name("verb", pressed.command), *map(drop_stamp, pressed.args)))
+            return speech.card(card.title, *texts, note, *buttons)
+    values = [
+        (speech.words(p.label), _name_value(ctx, p)) for p in ctx.command.params if p.name in ctx.values
+    ]
     return speech.card(
-        speech.words(command.summary) if command else speech.words("Is that what you want?"),
-        speech.text("The button in the mail sends {command}.", command=Code(typed)),
-        replace(pressed, label=speech.words("Send"), style=Style.PRIMARY) if not pressed.url else None,
+        speech.words(ctx.command.summary), speech.fields(values) if values else None, note, pressed
     )
+
+
+def _name_value(ctx: Context, param: Param) -> str:
+    value = ctx.values[param.name]
+    if isinstance(value, str):
+        return dict(param.options(ctx) if param.options else ()).get(value, drop_stamp(value))
+    return value.title_in(ctx.language) if isinstance(value, Group) else value.name
 
 
 def _is_same(button: Button, pressed: Button) -> bool:
@@ -59,7 +62,7 @@ def _is_same(button: Button, pressed: Button) -> bool:
 
 def _list_cards(tx: Transaction, pressed: Button, member: Member, speech: Speech, url: str) -> Iterator[Card]:
     vote = tx.votes.get(parse_vote_number(pressed.args[0])) if pressed.args else None
-    if vote and vote.state not in UNOPENED_STATES and pressed.command in ("vote", "fill"):
+    if vote and vote.state is VoteState.OPEN and pressed.command == "vote":
         yield from _render_ballot(tx, vote, pressed, member, speech, url)
     yield speech.card(
         speech.words("Pause reminders for 3 days?"),
@@ -91,7 +94,6 @@ def _render_ballot(
     if acting is None:
         return
     title = questions.name_question(vote.rule, speech)
-    yield speech.card(title, questions.build_details_button(vote, speech))
     buttons = [
         replace(button, label=_name_ballot(vote, button, acting[0].name, speech))
         if _is_same(button, pressed) and not button.form
@@ -100,8 +102,6 @@ def _render_ballot(
     ]
     if pressed.args[0] != stamp_number(vote):
         return
-    if vote.state is not VoteState.OPEN:
-        yield speech.card(title, speech.text("This vote has closed.", Style.NOTICE), *buttons)
     own = own_ballots.render_own_view(tx, vote, acting[0], member, speech, url)
     texts = (part for part in own.body if not isinstance(part, Actions))
     yield speech.card(

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import re
+import sqlite3
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 from urllib.parse import quote
@@ -129,10 +132,45 @@ def test_a_button_of_a_letter_leads_over_signing_in_to_a_page_that_asks_again(ma
     def zone(tx: Transaction) -> str:
         return tx.people.find_by_name("Ana Reyes")[0].zone
 
-    assert "timezone Africa/Nairobi" in asked_again.text
+    assert "Time zone Africa/Nairobi" in asked_again.text
     assert mail_site.run(zone) != "Africa/Nairobi"
     browser.press(asked_again, "Send")
     assert mail_site.run(zone) == "Africa/Nairobi"
+
+
+def follow(reader: Browser, *press: str) -> Page:
+    return reader.get(f"/chat?press={quote(json.dumps(press))}")
+
+
+@pytest.mark.parametrize(
+    ("press", "shown", "asks"),
+    [
+        (("show", "training"), "What is new?", False),
+        (("update", "training"), "Two lines are enough", False),
+        (("agenda", "2"), "Agenda", False),
+        (("vote", "1", "1"), "See result", False),
+        (("attend", "1", "online"), "I cannot find a coming meeting", False),
+        (("no-news", "training"), "no news Group Training", True),
+        (("leave", "training"), "Group Training", True),
+    ],
+)
+def test_a_link_changes_nothing_and_asks_only_if_its_button_would(
+    site: Website, story: Path, press: tuple[str, ...], shown: str, asks: bool
+) -> None:
+    ana = site.member("Ana Reyes")
+    with closing(sqlite3.connect(story)) as database:
+        before = list(database.iterdump())
+        page = follow(ana, *press)
+        assert list(database.iterdump()) == before
+    assert shown in page.text
+    assert ("Nothing is sent yet." in page.text) is asks
+
+
+def test_a_form_that_a_link_has_opened_keeps_a_refused_text(site: Website) -> None:
+    ana, text = site.member("Ana Reyes"), "word " * 700
+    form = follow(ana, "update", "training").form("field-text")
+    refused = ana.post(form.action, form.fields | {"field-group": "training", "field-text": text})
+    assert text.strip() in refused.html.partition("<textarea")[2]
 
 
 @pytest.mark.parametrize("press", ["{}", "[]", "[1]", "nonsense", "[" * 5000])
