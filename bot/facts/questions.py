@@ -10,7 +10,7 @@ from typing import Any
 
 from bot.domain.refusal import Refusal, phrase
 from bot.requests import Args, Meant, Reply
-from bot.views import Actions, Asks, Button, Card, Divider, Form, Style, Text, TextAnswer, plain
+from bot.views import Actions, Asks, Button, Card, Choice, Divider, Form, Style, Text, TextAnswer, plain
 
 _CASTING = frozenset({"vote", "fill", "change"})
 
@@ -67,6 +67,10 @@ def find_question(reply: Reply) -> Question:
     """What a message asks: what its card declares, and otherwise what its title and buttons say."""
     card = reply.view
     if isinstance(card, Form):
+        if card.command == "update" and card.inputs:
+            chosen = (one for one in card.inputs if isinstance(one, Choice) and one.name == "group")
+            group = tuple((one.name, one.value) for one in chosen if one.value)
+            return Question(text=TextAnswer("preview-update", "text", group))
         is_ready = not card.inputs and not reply.refused
         return Question(form=TextAnswer(card.command, "", card.args) if is_ready else None)
     ballots = [b for b in card.buttons if b.command in _CASTING and (b.command != "vote" or b.args[1:])]

@@ -258,9 +258,12 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
             tx.deliveries.mark_sent(delivery, member_id, reference, address.connection)
             if delivery.prompt.kind in REQUESTS:
                 check_sent_request(tx, delivery.prompt)
-        is_new = sent[0].prompt.kind != REWRITTEN.name and address.connection != BY_MAIL
+        is_new = sent[0].prompt.kind != REWRITTEN.name
         if identity := tx.accounts.get(address.person) if is_new and address.person else None:
-            tx.last_questions.put(identity, find_question(Reply(card)).dump())
+            question = find_question(Reply(card))
+            if address.connection == BY_MAIL:  # it may be unread, so a word alone must not cast a ballot
+                question = replace(question, vote="")
+            tx.last_questions.put(identity, question.dump())
 
     def again(tx: Transaction, at: datetime, tried: bool) -> None:
         for delivery in sent:

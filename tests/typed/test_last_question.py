@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
 from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.questions import Question, find_question, load_question
-from bot.requests import Reply
+from bot.ports.messenger import BY_MAIL
+from bot.requests import Args, Reply
 from bot.views import Actions, Asks, Button, Card, Divider, Style, TextAnswer
+from tests.prompts.prompted import Coming
 from tests.rigs.office import Office
 
 
@@ -116,3 +119,27 @@ def test_a_word_does_not_answer_a_message_with_two_questions() -> None:
 
     assert load_question(find_question(Reply(card)).dump()) == Question(vote="1")
     assert find_question(Reply(replace(card, body=(ballot, Divider(), coming)))) == Question(coming.buttons)
+
+
+def test_words_in_the_browser_answer_the_last_mail_but_cast_no_ballot(tmp_path: Path) -> None:
+    with Coming(tmp_path) as office:
+        office.connect({BY_MAIL: office.platform}, lambda: office.now.timestamp())  # noqa: PLW0108 - it changes
+        (ben,) = office.do(lambda tx: tx.people.find_by_name("ben"))
+        office.do(lambda tx: tx.mailboxes.confirm(ben.id, "ben@example.org"))
+        office.later(days=2)
+        assert office.got("ben", "Are you coming")
+        assert "In the room or online?" in office.says("ben", "yes")
+
+        office.opens("Adopt it?")
+        office.later(days=1)
+        assert office.got("ben", "Adopt it?")
+        assert "Is this your vote?" in office.says("ben", "yes")
+
+
+def test_a_statement_answers_the_form_for_an_update(prepared: Office) -> None:
+    prepared.says("delegate", "join procurement")
+    prepared.asks("delegate", "update", Args.from_button("procurement"))
+
+    assert "Post this to Procurement?" in prepared.says("delegate", "We talked with Mekong Bridge.")
+    prepared.says("delegate", "yes")
+    assert "We talked with" in prepared.says("delegate", "updates procurement")
