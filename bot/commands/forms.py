@@ -50,6 +50,7 @@ def build_form(
     asks = ((ASK, "first"),) if command.tells else ()
     is_short = ctx.is_brief and not any(param.after and param.name in values for param in command.params)
     params = [param for param in command.params if not (param.rare and is_short)]
+    params = [param for param in params if not param.typed_only or param.name in values]
     return Form(
         name_form(command, ctx.speech),
         command.name,

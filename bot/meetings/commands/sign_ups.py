@@ -51,10 +51,13 @@ def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
     return offered
 
 
+def _find_next_meeting(ctx: Context) -> str:
+    return next((str(meeting.id) for meeting in ctx.tx.meetings.upcoming()), "")
+
+
 def _find_answer(ctx: Context) -> str:
     """What the reader has answered for the meeting in the form."""
-    coming = ctx.tx.meetings.upcoming()
-    number = read_number(ctx.words.get("meeting", "")) or (coming[0].id if len(coming) == 1 else 0)
+    number = read_number(ctx.words.get("meeting") or _find_next_meeting(ctx)) or 0
     return ctx.tx.sign_ups.answers(number, ctx.member.organisation_id or 0).get(ctx.member.id, "")
 
 
@@ -65,7 +68,7 @@ def _find_answer(ctx: Context) -> str:
     summary="Say if you are coming. During the meeting: check in",
     example="attend 1 online",
     params=(
-        MEETING,
+        replace(MEETING, stored=_find_next_meeting),
         Param("how", Takes.LINE, "How", options=offer_names("attendance", Attendance), stored=_find_answer),
         Param(
             "person",
@@ -76,7 +79,7 @@ def _find_answer(ctx: Context) -> str:
             hint="If you leave it out, it stays as it is. Your delegate or the secretariat can name another.",
             options=_list_own_people,
         ),
-        replace(SESSION, rare=True),
+        replace(SESSION, typed_only=True),
     ),
     title="Sign up",
 )
