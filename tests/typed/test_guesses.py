@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.home.cards.guesses import ENDING, OFFERS, TELLING
-from bot.views import Card
-from tests.rigs.office import REGISTRY, WORDS, Office, as_card
+from bot.requests import Args
+from bot.views import Card, Choice
+from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form
 from tests.typed.stage import Stage
 
 SECRETARIAT = "Write to the secretariat"
@@ -40,6 +41,11 @@ def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirm
         ("away 1-10 February", ["Away from 1 February until 10 February"]),
         ("away from 5 September for 2 weeks", ["Away from 5 September until 19 September"]),
         ("update my email address", ["My mail address"]),
+        ("I am coming with two colleagues", ["Sign up"]),
+        ("I am coming online", ["I will join online"]),
+        ("not online, in the room please", ["I will be in the room"]),
+        ("sign up", ["Join a group", "Sign up"]),
+        ("sign me up", ["Join a group", "Sign up"]),
         ("no objection", ["Help"]),
         ("is there money for my flight?", []),
     ],
@@ -173,3 +179,12 @@ def test_a_mistyped_command_gets_the_offer_of_a_similar_one(stage: Stage) -> Non
 
     assert card.title == "I do not know “delgte”"
     assert [button.command for button in card.buttons] == ["delegate", "delegates", "help", "contact"]
+
+
+def test_the_form_to_sign_up_begins_with_the_next_meeting_and_has_no_session(prepared: Office) -> None:
+    prepared.says("secretary", "meeting new “Spring meeting” date 2027-04-05")
+    inputs = as_form(prepared.asks("delegate", "attend", Args.from_button()).view).inputs
+
+    assert [one.name for one in inputs] == ["meeting", "how", "person"]
+    assert isinstance(inputs[0], Choice)
+    assert (len(inputs[0].options), inputs[0].value) == (2, "1")
