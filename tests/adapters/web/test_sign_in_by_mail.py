@@ -148,7 +148,7 @@ def follow(reader: Browser, *press: str) -> Page:
         (("show", "training"), "What is new?", False),
         (("update", "training"), "Two lines are enough", False),
         (("agenda", "2"), "Agenda", False),
-        (("vote", "1", "1"), "See result", False),
+        (("vote", "1", "1"), "vote 1 is closed", False),
         (("attend", "1", "online"), "I cannot find a coming meeting", False),
         (("no-news", "training"), "no news Group Training", True),
         (("leave", "training"), "Group Training", True),
@@ -164,6 +164,7 @@ def test_a_link_changes_nothing_and_asks_only_if_its_button_would(
         assert list(database.iterdump()) == before
     assert shown in page.text
     assert ("Nothing is sent yet." in page.text) is asks
+    assert "does not count" not in page.text
 
 
 def test_a_form_that_a_link_has_opened_keeps_a_refused_text(site: Website) -> None:
