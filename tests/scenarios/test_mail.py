@@ -63,7 +63,7 @@ def test_a_member_writes_to_the_secretariat_and_gets_its_reply_by_mail(
     ana.press(ana.get(found(host, r"(/sign-in\?code=\S+)>")), "Sign in")
 
     ana.press(ana.says("is there parking at the venue?"), "Write to the secretariat")
-    form = sol.press(sol.get(open_mail("writes to the secretariat", "Reply")), "Reply").form("field-text")
+    form = sol.get(open_mail("writes to the secretariat", "Reply")).form("field-text")
     assert found(host, "(is there parking at the venue)")
     sent = sol.post(form.action, {**form.fields, "field-text": "Yes, behind the hall."})
     assert "Ana Reyes gets your reply" in sent.text
