@@ -77,9 +77,9 @@ def test_somebody_new_chooses_their_groups_at_once(site: Website) -> None:
     assert "Welcome, Nim Sok Plenary is where the members of" in page.text
     assert "You work for Mekong Bridge ." in page.text
 
-    chosen = page.form("group-training")
-    ticked = {name: value for name, value in chosen.fields.items() if "group-" not in name}
-    page = nim.post(chosen.action, ticked | {"group-training": "yes", "group-procurement": "yes"})
+    assert 'name="group-training"' in page.html
+    (chosen,) = (form for form in page.elements.forms if form.action.endswith("/welcome"))
+    page = nim.post(chosen.action, chosen.fields | {"group-training": "yes", "group-procurement": "yes"})
 
     assert "Nothing to do" in page.text
     groups = site.run(
