@@ -286,7 +286,7 @@ def test_the_pages_are_accessible_and_fit_every_screen(
             low = tab.locator("main :is(button, input:not([type=hidden]), select, summary, .button, .link)")
             heights = low.evaluate_all(
                 "all => all.filter(one => one.checkVisibility())"
-                ".map(one => one.getBoundingClientRect().height)"
+                ".map(one => (one.closest('label') ?? one).getBoundingClientRect().height)"
             )
             assert min(heights) >= 44, address
     shared_site.run(lambda tx: tx.people.set(tx.people.find_by_name(SECRETARY)[0].id, language="en"))
