@@ -49,8 +49,11 @@ def again(person: Person, act: Json | str) -> str:
             return person.presses(act["title"])
         case Mailed() if "link" in act:
             page = person.opens(act["link"])
+            if 'class="answer' not in page.html:  # a group and its report have pages of their own
+                assert re.search("press=%5B%22(show|report)%22", act["link"])
+                return unescape(page.html.partition("<main")[2].partition("</main>")[0])
             if "Nothing is sent yet." not in page.html:
-                return page.answer.text if 'class="answer' in page.html else unescape(page.html)
+                return page.answer.text
             (form,) = page.answering()
             return person.sends(form, press=form.buttons[0].value).answer.text
         case Mailed():

@@ -16,6 +16,7 @@ import warnings
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from datetime import UTC, datetime, timedelta
 from functools import partial
+from html import unescape
 from pathlib import Path
 from typing import Any, TypeVar
 from unittest.mock import patch
@@ -352,6 +353,6 @@ async def _exports(browser: Browser, dispatcher: Any, clock: Any) -> Tree:
         **named(re.findall(r'href="(/notes/1/[^"]+\.\w+)"', note)),
         "/notes/1/1/content.json": {key: named(parts) for key, parts in held.items()},
         f"/chat?press={MAILED}": named(
-            ["leave training"] if re.search("(?i)<main.*training", pressed, re.DOTALL) else []
+            map(" ".join, re.findall(r'<button[^>]* value="\["(leave)", ?"(training)"\]"', unescape(pressed)))
         ),
     }
