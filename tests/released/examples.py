@@ -31,9 +31,13 @@ def on_slack(slack: FakeSlack, people: Mapping[str, Person]) -> Iterator[Shown]:
         channel = slack.world.workspaces[shown.team].channels.get(shown.where)
         readers = [shown.to] if shown.to else sorted(channel.members) if channel else []
         known = [names[shown.team, user] for user in readers if (shown.team, user) in names]
-        yield from (
-            (known[0], part) for part in _parts(shown.content) if known and part.get("type") == "button"
-        )
+        if known:
+            yield from ((known[0], part) for part in _parts(shown.content) if _sends_command(part))
+
+
+def _sends_command(part: Json) -> bool:
+    """Whether a part of a Slack message is a button that Plenary answers. `links` finds the other buttons."""
+    return part.get("type") == "button" and "url" not in part
 
 
 def on_teams(
