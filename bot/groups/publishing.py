@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.commands.context import AGAIN, Context
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.reports import TROUBLED
-from bot.domain.groups.updates import Statement, Update, UpdateKind
+from bot.domain.groups.updates import ReportContent, Update, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal
@@ -73,21 +73,21 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
         renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
 
 
-def send_report(ctx: Context, group: Group, meeting: Meeting, statement: Statement) -> Update:
+def send_report(ctx: Context, group: Group, meeting: Meeting, content: ReportContent) -> Update:
     """Stores a group's report, or changes the one that it has."""
     tx = ctx.tx
     tx.groups.lock(group.id)  # two leads may send at the same time
     tx.report_drafts.delete(group.id, meeting.id)
     before = tx.updates.find_report(group.id, meeting.id)
-    if before and before.statement == statement:
+    if before and before.content == content:
         return before
     is_own = not IN_CHARGE.isdisjoint(list_roles(tx, group, ctx.member))
     home = ctx.own_organisation().id if is_own else _find_reporting_organisation(ctx, group)
-    update = before or tx.updates.add(group.id, ctx.member.id, home, statement.text, meeting.id)
-    if update.markdown != statement.text:
-        tx.updates.edit(update.id, statement.text, update.objective, ctx.member.id)
+    update = before or tx.updates.add(group.id, ctx.member.id, home, content.text, meeting.id)
+    if update.markdown != content.text:
+        tx.updates.edit(update.id, content.text, update.objective, ctx.member.id)
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
-    report = tx.updates.make_report(update.id, statement, kind, ctx.member.id, home)
+    report = tx.updates.make_report(update.id, content, kind, ctx.member.id, home)
     tx.slots.touch(Key.UPDATE.of(report.id))
     _show_in_channels(ctx, report)
     suggest_items(tx, meeting.id)

@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.domain.groups.groups import Group
 from bot.domain.groups.memberships import Membership
 from bot.domain.groups.reports import LONGEST_REPORT, MOST_UPDATES
-from bot.domain.groups.updates import Statement, Update
+from bot.domain.groups.updates import ReportContent, Update
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import BULLET, DEEPEST, Run, write_markdown
@@ -19,13 +19,13 @@ from bot.ports import Transaction
 from bot.views import plain
 
 
-def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> tuple[Statement, str]:
+def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> tuple[ReportContent, str]:
     """What the form for a report begins with, and a sentence that says where this comes from."""
     if draft := tx.report_drafts.get(group.id, meeting.id):
         return draft, speech.words("Your draft is not sent yet.")
     report = tx.updates.find_report(group.id, meeting.id)
     if report and report.text:
-        return report.statement, speech.words("You can change it until the meeting begins.")
+        return report.content, speech.words("You can change it until the meeting begins.")
     since = find_period_start(tx, group, meeting)
     month = speech.month(to_local(since, tx.community.zone))
     news = tx.updates.list_news(group.id, since, MOST_UPDATES)
@@ -47,7 +47,7 @@ def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) 
             len(news),
             month=month,
         )
-    return Statement("\n".join(items)), plain(hint)
+    return ReportContent("\n".join(items)), plain(hint)
 
 
 def _write_item(tx: Transaction, update: Update, speech: Speech) -> str:

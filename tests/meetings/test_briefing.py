@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.domain.backgrounds import About, Background, Paper, read_papers
-from bot.domain.groups.updates import ReportState, Statement, UpdateKind
+from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
 from bot.domain.meetings.sessions import Session, Sitting
 from bot.domain.refusal import Refusal
@@ -25,7 +25,7 @@ def report(room: Room, slug: str, text: str, state: ReportState) -> None:
         group, (lead,) = find_group(tx, slug), tx.people.find_by_name("lead")
         author = lead.id, room.office.home(tx).id
         update = tx.updates.add(group.id, *author, text, room.first.id)
-        tx.updates.make_report(update.id, Statement(text, state), UpdateKind.REPORT, *author)
+        tx.updates.make_report(update.id, ReportContent(text, state), UpdateKind.REPORT, *author)
         suggest_items(tx, room.first.id)
 
     room.office.do(add)

@@ -17,7 +17,7 @@ from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.standing import Standing, StandingStep
-from bot.domain.groups.updates import ReportState, Statement, UpdateKind
+from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member, Platform
@@ -199,7 +199,7 @@ class World:
         return self.group.id
 
     def report(self) -> int:
-        sender, stalled = (self.ben.id, self.home.id), Statement("No trainers.", ReportState.STALLED)
+        sender, stalled = (self.ben.id, self.home.id), ReportContent("No trainers.", ReportState.STALLED)
         update = self.tx.updates.add(self.group.id, *sender, stalled.text, self.meeting.id)
         return self.tx.updates.make_report(update.id, stalled, UpdateKind.REPORT, *sender).id
 

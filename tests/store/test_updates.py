@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.domain.groups.updates import ReportState, Statement
+from bot.domain.groups.updates import ReportContent, ReportState
 from bot.domain.people.organisations import Organisation
 from bot.domain.text_limits import Wording
 from tests.rigs.room import add_report
@@ -39,7 +39,10 @@ def test_only_a_report_is_found_for_a_meeting(
     assert database.read(lambda tx: tx.updates.find_report(training, meeting.id)) == report
     assert database.read(lambda tx: tx.updates.list_reports(meeting.id)) == [report]
     assert database.read(lambda tx: tx.updates.list_news(training, START, 9)) == [news]
-    for draft in (Statement("Half."), Statement("More.", ReportState.STALLED, "Help", ("https://a.test",))):
+    for draft in (
+        ReportContent("Half."),
+        ReportContent("More.", ReportState.STALLED, "Help", ("https://a.test",)),
+    ):
         database.run(lambda tx, draft=draft: tx.report_drafts.save(training, meeting.id, draft, ann.id))
         assert database.read(lambda tx: tx.report_drafts.get(training, meeting.id)) == draft
 

@@ -16,7 +16,7 @@ from bot.domain.text_limits import Wording
 class UpdateKind(StrEnum):
     NEWS = "news"
     REPORT = "report"
-    """the group's one statement for a meeting"""
+    """the group's one report for a meeting"""
     ENTERED = "entered"
     """a report that a secretary has entered for the group"""
     EARLIER = "earlier"
@@ -75,8 +75,8 @@ class Update:
         return self.text if self.is_markdown else quote_plain(self.text)
 
     @property
-    def statement(self) -> Statement:
-        return Statement(self.markdown, self.state, self.request, self.links)
+    def content(self) -> ReportContent:
+        return ReportContent(self.markdown, self.state, self.request, self.links)
 
     def quote_wording(self, wording: Wording) -> str:
         """An earlier version as Markdown."""
@@ -85,7 +85,7 @@ class Update:
 
 
 @dataclass(frozen=True, slots=True)
-class Statement:
+class ReportContent:
     """What a report says. Without a text there is nothing to report."""
 
     text: str = ""

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import LONGEST_REPORT, LONGEST_REQUEST
-from bot.domain.groups.updates import ReportState, Statement, Update, UpdateKind
+from bot.domain.groups.updates import ReportContent, ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.reports import GroupFacts, collect_facts
@@ -40,7 +40,7 @@ def render_text(markdown: str, speech: Speech) -> Element:
     return speech.prose(markdown) if markdown else speech.text("Nothing to report.")
 
 
-def render_statement(update: Update, speech: Speech) -> list[Element]:
+def render_text_and_links(update: Update, speech: Speech) -> list[Element]:
     """The text of an update. A report also has its request and its links."""
     text = render_text(update.markdown, speech)
     links = (speech.paragraph(Link(link, link)) for link in update.links)
@@ -100,7 +100,9 @@ def offer_nothing(group: Group, speech: Speech) -> Button:
     )
 
 
-def build_report_form(group: Group, meeting: Meeting, draft: Statement, hint: str, speech: Speech) -> Form:
+def build_report_form(
+    group: Group, meeting: Meeting, draft: ReportContent, hint: str, speech: Speech
+) -> Form:
     """The form for a report. `hint` says where its text comes from."""
     states = tuple((state.value, name_state(state, speech)) for state in ReportState)
     keep = (("yes", speech.words("Keep as a draft")),)

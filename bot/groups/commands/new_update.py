@@ -15,7 +15,7 @@ from bot.commands.rich_text import refuse_edit
 from bot.commands.values import resolve_values
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import Group, find_group
-from bot.domain.groups.updates import Statement, Update, UpdateDraft, check_objective
+from bot.domain.groups.updates import ReportContent, Update, UpdateDraft, check_objective
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text, read_number
@@ -215,7 +215,7 @@ def _post(ctx: Context, group: Group, words: str, objective: str, draft: UpdateD
     text, number = read_update(ctx, group, words, objective)
     awaiting = publishing.find_awaiting_meeting(ctx, group)
     if awaiting and not text:  # also the button of requests that earlier versions have sent
-        return show_posted(ctx, publishing.send_report(ctx, group, awaiting, Statement()))
+        return show_posted(ctx, publishing.send_report(ctx, group, awaiting, ReportContent()))
     _require_group(ctx, group)
     origin = draft.origin if draft else ctx.request.origin or None
     update = publishing.post_update(ctx, group, text, number, origin)

@@ -9,7 +9,7 @@ from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST, check_links
-from bot.domain.groups.updates import ReportState, Statement
+from bot.domain.groups.updates import ReportContent, ReportState
 from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
@@ -138,7 +138,7 @@ def _report_nothing(ctx: Context, group: Group, meeting: Meeting) -> Reply:
     report = ctx.tx.updates.find_report(group.id, meeting.id)
     if report and report.text:
         raise Refusal("{group} has sent its report.", group=group).offer("Edit", "report", group.slug)
-    return show_posted(ctx, publishing.send_report(ctx, group, meeting, Statement()))
+    return show_posted(ctx, publishing.send_report(ctx, group, meeting, ReportContent()))
 
 
 def refuse_late_change(group: Group, meeting_id: int | None, open_meeting: Meeting) -> None:
@@ -172,26 +172,26 @@ def send_report(ctx: Context) -> Reply:
     refuse_late_change(group, ctx.number("meeting"), meeting)
     if is_nothing(ctx, ctx.text("text")):
         return _report_nothing(ctx, group, meeting)
-    statement = _read_statement(ctx)
+    content = _read_content(ctx)
     if ctx.text("keep"):
-        ctx.tx.report_drafts.save(group.id, meeting.id, statement, ctx.member.id)
+        ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
         finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
         return ctx.show(ctx.speech.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
     with name_parameter("state"):
-        if statement.state is None:
+        if content.state is None:
             raise Refusal("Say how the group is doing.")
     with name_parameter("text"):
-        check_text(statement.text, LONGEST_REPORT)
-    return show_posted(ctx, publishing.send_report(ctx, group, meeting, statement))
+        check_text(content.text, LONGEST_REPORT)
+    return show_posted(ctx, publishing.send_report(ctx, group, meeting, content))
 
 
-def _read_statement(ctx: Context) -> Statement:
+def _read_content(ctx: Context) -> ReportContent:
     too_long = phrase("Too long: {length} characters of {limit}. Make it shorter.")
     with name_parameter("request"):
         request = check_length(" ".join(ctx.text("request").split()), LONGEST_REQUEST, too_long)
     with name_parameter("links"):
         links = check_links(ctx.text("links"))
-    return Statement(
+    return ReportContent(
         ctx.text("text"), next((s for s in ReportState if s == ctx.text("state")), None), request, links
     )
 

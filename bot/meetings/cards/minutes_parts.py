@@ -24,7 +24,7 @@ from bot.facts.decisions import list_decisions, list_discussion
 from bot.facts.elections import name_seat
 from bot.facts.hall import find_minuted_presences
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
-from bot.groups.cards.reports import name_state, render_statement
+from bot.groups.cards.reports import name_state, render_text_and_links
 from bot.meetings.cards import agenda, decisions
 from bot.meetings.cards.minutes_persons import keep_person, mark_persons
 from bot.phrases import Cell, Speech, marked
@@ -182,7 +182,7 @@ class MinutedItem:
 def list_minuted_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[MinutedItem]:
     points = list_discussion(tx, meeting)
     items = [item for item in list_agenda_items(tx, meeting) if _is_minuted(tx, item, points)]
-    reports = _list_statements(tx, meeting)
+    reports = _list_reports_or_updates(tx, meeting)
     return [
         MinutedItem(
             item,
@@ -194,7 +194,7 @@ def list_minuted_items(tx: Transaction, meeting: Meeting, speech: Speech) -> lis
     ]
 
 
-def _list_statements(tx: Transaction, meeting: Meeting) -> list[Update]:
+def _list_reports_or_updates(tx: Transaction, meeting: Meeting) -> list[Update]:
     """The groups' reports, and the updates of groups that have none."""
     reports = tx.updates.list_reports(meeting.id)
     reported = {report.group_id for report in reports}
@@ -223,7 +223,7 @@ def _render_other_reports(tx: Transaction, meeting: Meeting, speech: Speech) -> 
     on_agenda = {
         report.id for minuted in list_minuted_items(tx, meeting, speech) for report in minuted.reports
     }
-    others = (report for report in _list_statements(tx, meeting) if report.id not in on_agenda)
+    others = (report for report in _list_reports_or_updates(tx, meeting) if report.id not in on_agenda)
     body: list[Element] = []
     for group_id, reports in groupby(sorted(others, key=attrgetter("group_id")), attrgetter("group_id")):
         body += _render_reports(tx, tx.groups.get(group_id).name_in(speech.language), "", [*reports], speech)
@@ -241,7 +241,7 @@ def _render_reports(
         if report.withdrawn_at is not None:
             yield speech.text("An update was withdrawn.", Style.MUTED)
             continue
-        yield from render_statement(report, speech)
+        yield from render_text_and_links(report, speech)
         who = keep_person(tx, report.member_id, report.author_organisation_id, speech)
         signed = speech.say("{who}, {at}", who=who, at=report.posted_at)
         yield speech.paragraph(

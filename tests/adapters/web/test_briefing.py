@@ -7,7 +7,7 @@ from io import BytesIO
 
 import docx
 
-from bot.domain.groups.updates import ReportState, Statement, UpdateKind
+from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Result
 from bot.facts.groups import list_reporting_groups
@@ -31,8 +31,8 @@ def hand_in_reports(site: Website, lines: int = 1) -> None:
             text = "- We delivered the course in twelve field offices.\n" * lines + f"\nEnd of {group.slug}."
             state = ReportState.NEEDS_HELP if group == groups[-1] else ReportState.ON_TRACK
             update = tx.updates.add(group.id, lead.id, lead.organisation_id, text, 2)
-            statement = Statement(text, state, "<b>a letter</b>", (SLIDES,))
-            tx.updates.make_report(update.id, statement, UpdateKind.REPORT, lead.id, lead.organisation_id)
+            content = ReportContent(text, state, "<b>a letter</b>", (SLIDES,))
+            tx.updates.make_report(update.id, content, UpdateKind.REPORT, lead.id, lead.organisation_id)
 
     site.run(add)
 
