@@ -20,7 +20,7 @@ WIDEST_ROW = 36  # characters; phones cut the labels in wider rows
 EDGES = 4  # of a button, in characters
 LONGEST_LABEL = WIDEST_ROW - EDGES
 SHORT_LABEL = 20  # characters of a label that is written out above its button
-SAME = 32
+CACHE_SIZE = 32
 """Titles and rows of buttons to keep, because all voters get the same. Nobody may change these blocks."""
 
 _STYLES = {Style.PRIMARY: "positive", Style.DANGER: "destructive"}
@@ -62,7 +62,7 @@ def _find_letters(elements: Sequence[Element]) -> Mapping[str, str]:
     return {plain(value): label for label, value in pairs if 0 < len(label) <= 2}
 
 
-@lru_cache(SAME)
+@lru_cache(CACHE_SIZE)
 def render_rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog: bool) -> tuple[Block, ...]:
     """Renders the buttons in rows that fit on a phone.
 

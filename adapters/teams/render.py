@@ -79,7 +79,7 @@ def summarise_view(view: View) -> str:
     return cut_title(view.title, LONGEST_SUMMARY)
 
 
-@lru_cache(buttons.SAME)
+@lru_cache(buttons.CACHE_SIZE)
 def _render_title(text: str) -> Block:
     """A title is plain text, so it is the same for all readers."""
     return SpanWriter(Reader("UTC", "")).render_heading((text,), "", {"size": "Large"})

@@ -24,7 +24,7 @@ NOW = "briefing-now"
 """The kind of the briefing for somebody who signs up late."""
 AGAIN = "briefing-again"
 """The kind of the secretary's own copy, which also records when they sent the briefing."""
-SAME = timedelta(days=1)
+NOT_RESENT_WITHIN = timedelta(days=1)
 """News whose time moves by less than this is not sent again."""
 
 
@@ -80,7 +80,10 @@ def list_manual_briefings(tx: Transaction, meeting: Meeting) -> list[datetime]:
 def find_round(tx: Transaction, meeting: Meeting) -> Round | None:
     """The latest sending of the briefing; None before the first."""
     planned = find_briefing_time(tx, meeting)
-    rounds = [Round(planned, planned - SAME), *(Round(at, at) for at in list_manual_briefings(tx, meeting))]
+    rounds = [
+        Round(planned, planned - NOT_RESENT_WITHIN),
+        *(Round(at, at) for at in list_manual_briefings(tx, meeting)),
+    ]
     return max((past for past in rounds if past.at <= tx.now), key=attrgetter("at"), default=None)
 
 

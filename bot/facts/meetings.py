@@ -14,7 +14,7 @@ from bot.domain.meetings.sessions import Room, Session, list_rooms
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import EVER, Matter
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.ports import Transaction
 
@@ -26,7 +26,7 @@ def list_coming_meetings(tx: Transaction) -> list[Meeting]:
 
 def list_meeting_matters(tx: Transaction) -> list[Matter]:
     """The same as things to remind people of."""
-    return [Matter(meeting.id, EVER, meeting.starts_at) for meeting in list_coming_meetings(tx)]
+    return [Matter(meeting.id, BEGINNING_OF_TIME, meeting.starts_at) for meeting in list_coming_meetings(tx)]
 
 
 def find_current_meeting(tx: Transaction) -> Meeting | None:

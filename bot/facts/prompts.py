@@ -10,7 +10,7 @@ from bot.domain.calendar_events import Event
 from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import EVER, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import Message
@@ -61,7 +61,7 @@ class Recipient:
 
     member: Member
     unit: str = ""
-    since: datetime = EVER
+    since: datetime = BEGINNING_OF_TIME
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

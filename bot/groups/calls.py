@@ -9,7 +9,7 @@ from bot.commands.context import Context
 from bot.domain.groups.calls import EARLY, Call
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import EVER, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
 from bot.facts.groups import list_lead_ids, list_member_ids, list_without_channel
 from bot.facts.prompts import (
     Planned,
@@ -63,7 +63,7 @@ def _list_readers(tx: Transaction, call: Call) -> set[int]:
 def _list_coming(tx: Transaction) -> Iterator[Matter]:
     for call in tx.calls.list_coming([group.id for group in tx.groups.all()]):
         if call.starts_at > tx.now:
-            yield Matter(call.id, EVER, call.starts_at)
+            yield Matter(call.id, BEGINNING_OF_TIME, call.starts_at)
 
 
 def _list_reminded(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:

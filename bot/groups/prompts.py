@@ -11,7 +11,14 @@ from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
 from bot.domain.groups.lifecycle import find_review_date
 from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import AHEAD, EVER, MOST_UNANSWERED, Matter, Prompt, list_occasions
+from bot.domain.prompts.prompts import (
+    AHEAD,
+    BEGINNING_OF_TIME,
+    MOST_UNANSWERED,
+    Matter,
+    Prompt,
+    list_occasions,
+)
 from bot.facts import meetings as meeting_facts
 from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
@@ -76,7 +83,7 @@ def _list_holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
 def _list_due_reports(tx: Transaction) -> Iterator[Matter]:
     for meeting in meeting_facts.list_coming_meetings(tx):
         for group in list_reporting_groups(tx):
-            yield Matter(group.id, EVER, meeting.starts_at)
+            yield Matter(group.id, BEGINNING_OF_TIME, meeting.starts_at)
 
 
 def _list_late(tx: Transaction, matter: Matter, rule: PromptRule, history: History) -> Iterable[Recipient]:
@@ -154,7 +161,7 @@ def _list_renewals(tx: Transaction) -> Iterator[Matter]:
         mandate = in_force.get(group.id)
         over_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now
         if over_at > tx.now:
-            yield Matter(group.id, EVER, over_at)
+            yield Matter(group.id, BEGINNING_OF_TIME, over_at)
 
 
 def _explain_mandate(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
@@ -187,7 +194,7 @@ def _list_vacancies(tx: Transaction) -> Iterator[Matter]:
     """Groups without a lead or focal point, before the next meeting."""
     lacking = [group for group in _list_active_groups(tx) if list_vacant_roles(tx, group)]
     for meeting in meeting_facts.list_coming_meetings(tx)[:1]:
-        yield from (Matter(group.id, EVER, meeting.starts_at) for group in lacking)
+        yield from (Matter(group.id, BEGINNING_OF_TIME, meeting.starts_at) for group in lacking)
 
 
 ROLE_VACANT = Planned(

@@ -10,10 +10,10 @@ from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import EVER, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
 from bot.domain.votes.votes import Vote
 from bot.facts import decisions as facts
-from bot.facts.briefing import SAME
+from bot.facts.briefing import NOT_RESENT_WITHIN
 from bot.facts.meetings import (
     find_own_answer,
     list_attendees,
@@ -80,7 +80,7 @@ LAST_CALL = Planned(
 
 def _list_coming(tx: Transaction, matter: Matter, rule: PromptRule, _: History) -> Iterator[Recipient]:
     """Those who come. If the briefing or the last call has just told them when, they need no reminder."""
-    lately = matter.deadline - max(rule.before) - SAME / 2
+    lately = matter.deadline - max(rule.before) - NOT_RESENT_WITHIN / 2
     late = tx.deliveries.list_recent([BRIEFING_NOW.name, LAST_CALL.name], matter, lately)
     coming = list_attendees(tx, read_meeting(tx, matter.subject_id))
     return list_readers(tx, coming.keys() - {posted.prompt.member_id for posted in late})
@@ -107,7 +107,7 @@ EVE = Planned(
 def _list_sessions(tx: Transaction) -> Iterator[Matter]:
     for meeting in tx.meetings.upcoming():
         coming = (session for session in tx.sessions.of_meeting(meeting.id) if session.starts_at > tx.now)
-        yield from (Matter(session.id, EVER, session.starts_at) for session in coming)
+        yield from (Matter(session.id, BEGINNING_OF_TIME, session.starts_at) for session in coming)
 
 
 def _list_online(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
@@ -145,7 +145,9 @@ def end_sessions(tx: Transaction, meeting_id: int) -> None:
     renew_requests(tx, LAST_CALL, meeting_id)
     for session in tx.sessions.of_meeting(meeting_id):
         renew_requests(tx, SESSION, session.id)
-        tx.slots.touch(_build_session_key(Matter(session.id, EVER, session.starts_at)), urgency=2)
+        tx.slots.touch(
+            _build_session_key(Matter(session.id, BEGINNING_OF_TIME, session.starts_at)), urgency=2
+        )
 
 
 SESSION = Planned(
@@ -178,7 +180,7 @@ def _list_everybody(tx: Transaction, matter: Matter, *_: object) -> Iterator[Rec
     organisations = tx.organisations.all() if has_outcome else ()
     tx.read_people(organisations)
     people = (member.id for own in organisations for member in tx.people.list_confirmed(own.id))
-    return list_untold(tx, (OUTCOME,), matter, matter.begins - SAME, people)
+    return list_untold(tx, (OUTCOME,), matter, matter.begins - NOT_RESENT_WITHIN, people)
 
 
 def _render_due_outcome(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:

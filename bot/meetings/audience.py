@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import EVER, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
 from bot.facts.briefing import AGAIN, NOW
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.prompts import PromptKind, Recipient
@@ -38,7 +38,7 @@ def list_untold(
     informed = {
         posted.prompt.member_id
         for posted in tx.deliveries.list_about([kind.name for kind in kinds], matter.subject_id)
-        if (posted.sent_at or EVER) >= since
+        if (posted.sent_at or BEGINNING_OF_TIME) >= since
         or (posted.fate is PromptState.NEW and posted.prompt.kind in (NOW, AGAIN))
     }
     return list_readers(tx, (member for member in ids if member not in informed), write_stamp(matter.begins))

@@ -9,7 +9,7 @@ from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Matter, Prompt
-from bot.facts.briefing import SAME, find_briefing_time, find_round, list_manual_briefings
+from bot.facts.briefing import NOT_RESENT_WITHIN, find_briefing_time, find_round, list_manual_briefings
 from bot.facts.meetings import list_all_delegates, list_attendees, list_coming_meetings, read_meeting
 from bot.facts.prompts import Planned, PromptKind, Recipient, is_switched_on, tell
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
@@ -36,7 +36,7 @@ def _list_briefings(tx: Transaction) -> Iterator[Matter]:
 def _list_unbriefed(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
     meeting = read_meeting(tx, matter.subject_id)
     latest = find_round(tx, meeting)
-    since = latest.since if latest and latest.at == matter.begins else matter.begins - SAME
+    since = latest.since if latest and latest.at == matter.begins else matter.begins - NOT_RESENT_WITHIN
     return list_untold(tx, _BRIEFINGS, matter, since, list_briefed(tx, meeting))
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.domain.prompts.prompts import EVER, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
 from bot.facts import meetings as facts
 from bot.facts.prompts import Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
 from bot.facts.to_do import has_owner
@@ -69,7 +69,9 @@ ACTION_DUE = Planned(
     "action-due",
     render_due_action,
     topic=_name_action,
-    matters=lambda tx: (Matter(a.id, EVER, a.due_at) for a in tx.actions.list_open() if a.due_at > tx.now),
+    matters=lambda tx: (
+        Matter(a.id, BEGINNING_OF_TIME, a.due_at) for a in tx.actions.list_open() if a.due_at > tx.now
+    ),
     asked=_list_owner,
     whom="owner",
     why=lambda _, prompt, __, speech: speech.text(

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 
 from bot.commands.context import DueTimer, Steps
 from bot.domain.keys import Key, split_key
-from bot.domain.prompts.prompts import EVER
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import COUNTED_STATES, VoteState
 from bot.elections.stages import ELECTION_TIMERS
@@ -67,7 +67,7 @@ class Duties:
     patient: PatientStore = field(init=False)
     deliverer: Deliverer = field(init=False)
     couriers: Couriers = field(init=False)
-    _seen_at: datetime = field(init=False, default=EVER)
+    _seen_at: datetime = field(init=False, default=BEGINNING_OF_TIME)
 
     def __post_init__(self) -> None:
         self.patient = PatientStore(self.store)

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
-from bot.domain.prompts.prompts import ASKED, EVER, Matter, Prompt
+from bot.domain.prompts.prompts import ASKED, BEGINNING_OF_TIME, Matter, Prompt
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
@@ -43,7 +43,7 @@ def _list_open_matters(tx: Transaction) -> Iterator[tuple[Vote, Matter]]:
 
 def _find_last_extension(tx: Transaction, vote: Vote) -> datetime:
     """The last time the close was postponed. Everybody was told then, so earlier prompts are obsolete."""
-    return max((step.at for step in facts.list_extensions(tx, vote)), default=EVER)
+    return max((step.at for step in facts.list_extensions(tx, vote)), default=BEGINNING_OF_TIME)
 
 
 def _list_voters(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:

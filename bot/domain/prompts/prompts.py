@@ -31,8 +31,8 @@ ASKED = "asked"
 """The `unit` of a prompt whose reader has to act, while others are only informed."""
 
 
-EVER = datetime.min.replace(tzinfo=UTC)
-"""The beginning of matters without one."""
+BEGINNING_OF_TIME = datetime.min.replace(tzinfo=UTC)
+"""An instant before all others. Use it if something has no start."""
 AHEAD = timedelta(days=6)
 """The longest time by which a reminder may be moved forward."""
 LAST_DAY = timedelta(hours=24)

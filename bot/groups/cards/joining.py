@@ -10,7 +10,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
 from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import EVER, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
 from bot.facts.groups import find_lead, list_held_roles
 from bot.facts.people import list_confirmers, mention
 from bot.groups.cards.updates import render_latest_line
@@ -49,7 +49,7 @@ def render_choice(
     """Each group with its purpose and its button. Of many, those with the latest news come first."""
     if len(groups) > MOST_GROUPS:
         posted = {g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, with_news=True)}
-        groups = sorted(groups, key=lambda group: posted.get(group.id, EVER), reverse=True)
+        groups = sorted(groups, key=lambda group: posted.get(group.id, BEGINNING_OF_TIME), reverse=True)
     for group in groups[:MOST_GROUPS]:
         purpose = shorten(find_purpose(tx, group, speech), LONGEST_PURPOSE, placeholder="…")
         about = speech.words("you are in it") if group.id in own else purpose

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.domain.community import choose_name
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import EVER
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.elections.cards import elections
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote
@@ -70,7 +70,11 @@ def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Elemen
     groups = tx.memberships.list_group_ids(member.id)
     if not groups:
         return []
-    news = (update for group_id in groups for update in tx.updates.list_news(group_id, EVER, MOST_NEWS))
+    news = (
+        update
+        for group_id in groups
+        for update in tx.updates.list_news(group_id, BEGINNING_OF_TIME, MOST_NEWS)
+    )
     lines = [
         speech.paragraph(
             Strong(tx.groups.get(update.group_id).name_in(speech.language)),

@@ -12,7 +12,7 @@ from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
 from bot.domain.instants import read_instant
-from bot.domain.prompts.prompts import EVER
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.votes.drafts import split_link
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import Vote
@@ -70,7 +70,7 @@ def offer_call_after_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[v
         name = choose_name(option.names, speech.language)
         dates = find_dates(name, vote.drafted_at, zone, speech.vocabulary)
         if len(dates) == 1 and ":" in dates[0]:
-            best[name] = read_instant(dates[0], EVER, zone)
+            best[name] = read_instant(dates[0], BEGINNING_OF_TIME, zone)
     buttons = _offer_call(tx, vote.group_id, best, speech)
     return [views.Actions(tuple(buttons))] if buttons else []
 

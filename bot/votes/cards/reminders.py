@@ -4,7 +4,14 @@ from __future__ import annotations
 
 from bot.domain.people.people import Member
 from bot.domain.profiles import Secrecy
-from bot.domain.prompts.prompts import EVER, Matter, Prompt, build_key, list_occasions, schedule_reader
+from bot.domain.prompts.prompts import (
+    BEGINNING_OF_TIME,
+    Matter,
+    Prompt,
+    build_key,
+    list_occasions,
+    schedule_reader,
+)
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
@@ -63,7 +70,7 @@ def _is_last(tx: Transaction, vote: Vote, prompt: Prompt, member: Member) -> boo
         for rule in tx.community.prompts
         if rule.about == prompt.kind
         for due in schedule_reader(
-            list_occasions(rule, matter), matter, member.zone, member.hours, rule.apart, EVER
+            list_occasions(rule, matter), matter, member.zone, member.hours, rule.apart, BEGINNING_OF_TIME
         )
     ]
     return bool(planned) and prompt.key.startswith(max(planned)[1])
