@@ -11,7 +11,7 @@ from adapters.program.maintenance import find_replaced_setting
 from adapters.program.settings import Settings
 from adapters.program.startup import load_named_community
 from bot.facts.prompts import tell
-from bot.groups.prompts import UPDATE
+from bot.groups.prompts import REPORT_DUE
 from bot.people import founding
 from bot.ports import Transaction
 from tests.rigs.communities import described
@@ -40,7 +40,7 @@ def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Off
 
     def leave_out(tx: Transaction) -> None:
         gone = next(group for group in tx.groups.all() if group.slug == "procurement")
-        tell(tx, "late", UPDATE, gone.id, [clerk.id])
+        tell(tx, "late", REPORT_DUE, gone.id, [clerk.id])
         left = tuple(group for group in tx.community.groups if group.slug != gone.slug)
         tx.load_community(replace(tx.community, groups=left), "less")
 

@@ -37,7 +37,7 @@ from bot.domain.community import (
 )
 from bot.domain.people.retention import PERIODS
 from bot.domain.profiles import Body, ElectionRules, Kind, Profile, Quorum, QuorumOf, Threshold
-from bot.prompts.kinds import PLANNED
+from bot.prompts.kinds import REMINDERS
 
 _CHALLENGE = timedelta(days=5)
 _SHORTEST = timedelta(hours=48)
@@ -139,7 +139,7 @@ def _add_later_prompts(own: Mapping[str, PromptShape]) -> Iterator[tuple[str, Pr
 
 
 def _build_prompts(slug: str, entry: PromptShape) -> PromptRule:
-    whom = PLANNED[entry.about].whom
+    whom = REMINDERS[entry.about].whom
     return PromptRule(slug, entry.about, entry.before, whom, entry.at, entry.apart, entry.afterwards)
 
 

@@ -15,7 +15,7 @@ from adapters.file_problems import suggest_word
 from bot.domain.community import GroupKind, Milestone, PhasePlan
 from bot.domain.people.retention import LEAST, PERIODS, Kept
 from bot.domain.spelling import quote_text
-from bot.prompts.kinds import PLANNED
+from bot.prompts.kinds import REMINDERS
 
 _LEADS = "leads"
 """Prompts for these people go on to `_THEN` if nobody answers."""
@@ -153,9 +153,9 @@ class RecordShape(Entry):
 def _parse_kind(value: object) -> str:
     """Parses a kind of prompt. Older files call an update `meeting`."""
     word = "update" if value == "meeting" else str(value)
-    if word not in PLANNED:
+    if word not in REMINDERS:
         raise values.make_single_error(
-            f"{quote_text(word)} is not possible here", suggest_word(word, PLANNED)
+            f"{quote_text(word)} is not possible here", suggest_word(word, REMINDERS)
         )
     return word
 
@@ -168,16 +168,16 @@ def _list_words(among: Iterable[str]) -> WithJsonSchema:
 class PromptShape(Entry):
     """A rule of the prompt plan."""
 
-    about: Annotated[str, PlainValidator(_parse_kind), _list_words(PLANNED)]
+    about: Annotated[str, PlainValidator(_parse_kind), _list_words(REMINDERS)]
     at: tuple[Milestone, ...] = ()
     before: tuple[Duration, ...] = ()
     apart: Duration = timedelta(hours=24)
-    whom: Annotated[str | None, _list_words(kind.whom for kind in PLANNED.values())] = None
+    whom: Annotated[str | None, _list_words(kind.whom for kind in REMINDERS.values())] = None
     then: tuple[Literal["co-lead", "focal-point", "secretary"], ...] | None = None
     sent: bool = True
 
     def list_faults(self) -> Iterator[Fault]:
-        kind = PLANNED[self.about]
+        kind = REMINDERS[self.about]
         whom = kind.whom
         if self.whom not in (None, whom):
             yield Fault(f"prompts about a {self.about} go to {whom}", f"write `whom: {whom}`", ("whom",))
@@ -189,9 +189,9 @@ class PromptShape(Entry):
             yield Fault(
                 "a prompt that never comes", "write when before the end, such as `[24h, 3h]`", ("before",)
             )
-        if self.at and not kind.begins:
+        if self.at and not kind.has_start:
             yield Fault(f"no {self.about} has a beginning to count from", "write `before`", ("at",))
-        if Milestone.OPENING in self.at and not (kind.opening or kind.news):
+        if Milestone.OPENING in self.at and not (kind.opening or kind.asks_nothing):
             yield Fault(f"a {self.about} tells of no opening", "write `at: [half-way]`", ("at",))
         if self.then and whom != _LEADS:
             yield Fault(f"prompts about a {self.about} go to {whom} only", "remove it", ("then",))
@@ -199,7 +199,7 @@ class PromptShape(Entry):
     @property
     def afterwards(self) -> tuple[str, ...]:
         """Who is asked next if nobody answers."""
-        return self.then if self.then is not None else _THEN if PLANNED[self.about].whom == _LEADS else ()
+        return self.then if self.then is not None else _THEN if REMINDERS[self.about].whom == _LEADS else ()
 
 
 class StandingShape(Entry):

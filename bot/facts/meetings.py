@@ -14,7 +14,7 @@ from bot.domain.meetings.sessions import Room, Session, list_rooms
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.ports import Transaction
 
@@ -24,9 +24,11 @@ def list_coming_meetings(tx: Transaction) -> list[Meeting]:
     return [meeting for meeting in tx.meetings.upcoming() if meeting.starts_at > tx.now]
 
 
-def list_meeting_matters(tx: Transaction) -> list[Matter]:
-    """The same as things to remind people of."""
-    return [Matter(meeting.id, BEGINNING_OF_TIME, meeting.starts_at) for meeting in list_coming_meetings(tx)]
+def list_coming_meeting_starts(tx: Transaction) -> list[Deadline]:
+    """The starts of the coming meetings, as deadlines for reminders."""
+    return [
+        Deadline(meeting.id, BEGINNING_OF_TIME, meeting.starts_at) for meeting in list_coming_meetings(tx)
+    ]
 
 
 def find_current_meeting(tx: Transaction) -> Meeting | None:

@@ -10,7 +10,7 @@ from bot.domain.calendar_events import Event
 from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import Message
@@ -18,7 +18,7 @@ from bot.ports.timers import TimerKind
 from bot.views import Card, Text
 
 History = Mapping[int, Sequence[datetime]]
-"""When members got reminders about a matter, oldest first."""
+"""When members got reminders about a deadline, oldest first."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,27 +65,27 @@ class Recipient:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Planned(PromptKind):
+class Reminder(PromptKind):
     """Reminders or news that are sent at the times of the community's rules `about: NAME`."""
 
-    matters: Callable[[Transaction], Iterable[Matter]]
+    deadlines: Callable[[Transaction], Iterable[Deadline]]
     """finds everything that has to be done"""
-    asked: Callable[[Transaction, Matter, PromptRule, History], Iterable[Recipient]]
+    readers: Callable[[Transaction, Deadline, PromptRule, History], Iterable[Recipient]]
     """finds who still has to do it, each time again"""
     whom: str
     """the word for these people in the file"""
     waits: bool = True
-    begins: bool = False
+    has_start: bool = False
     """whether it has a beginning, so that reminders can be sent at half-time"""
     opening: PromptKind | None = None
     """the notice that it has begun, which a pause does not stop"""
-    nudged: Callable[[Transaction, Matter], bool] = lambda _, __: False
+    can_nudge: Callable[[Transaction, Deadline], bool] = lambda _, __: False
     """whether the secretariat can send reminders about it at any time"""
-    news: bool = False
+    asks_nothing: bool = False
     """whether it asks nothing, so that it is on nobody's list of things to do"""
     punctual: bool = False
     """whether it is sent at its exact time, also outside the reader's hours; it should not `wait` then"""
-    notice: Callable[[Transaction, Matter], str] | None = None
+    channel_key: Callable[[Transaction, Deadline], str] | None = None
     """the key of the same message for the channels of the global meeting"""
 
     @property
@@ -123,7 +123,7 @@ def list_mail_readers(tx: Transaction, group_id: int) -> list[int]:
     return [reader for reader in readers if tx.people.member(reader).organisation_id is not None]
 
 
-def is_switched_on(tx: Transaction, kind: Planned) -> bool:
+def is_switched_on(tx: Transaction, kind: Reminder) -> bool:
     return any(rule.about == kind.name for rule in tx.community.prompts)
 
 

@@ -9,12 +9,12 @@ from bot.commands.context import Context
 from bot.domain.groups.calls import EARLY, Call
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts.groups import list_lead_ids, list_member_ids, list_without_channel
 from bot.facts.prompts import (
-    Planned,
     PromptKind,
     Recipient,
+    Reminder,
     list_available,
     renew_requests,
     replan_prompts,
@@ -60,29 +60,29 @@ def _list_readers(tx: Transaction, call: Call) -> set[int]:
     return people if call.revision else list_without_channel(tx, call.group_id, people)
 
 
-def _list_coming(tx: Transaction) -> Iterator[Matter]:
+def _list_coming(tx: Transaction) -> Iterator[Deadline]:
     for call in tx.calls.list_coming([group.id for group in tx.groups.all()]):
         if call.starts_at > tx.now:
-            yield Matter(call.id, BEGINNING_OF_TIME, call.starts_at)
+            yield Deadline(call.id, BEGINNING_OF_TIME, call.starts_at)
 
 
-def _list_reminded(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    if call := tx.calls.get(matter.subject_id):
+def _list_reminded(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    if call := tx.calls.get(deadline.subject_id):
         people = list_member_ids(tx, call.group_id)
         if call.starts_at - call.changed_at < FRESH:
             people -= _list_readers(tx, call)
         yield from list_available(tx, people)
 
 
-def _list_ending(tx: Transaction) -> Iterator[Matter]:
+def _list_ending(tx: Transaction) -> Iterator[Deadline]:
     for group in tx.groups.all():
         for call in tx.calls.list_held(group.id, tx.now - FOLLOWED_UP_WITHIN):
-            yield Matter(call.id, call.ends_at, call.ends_at + FOLLOWED_UP_WITHIN)
+            yield Deadline(call.id, call.ends_at, call.ends_at + FOLLOWED_UP_WITHIN)
 
 
-def _list_leads(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+def _list_leads(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
     """The leads, unless one of them has posted an update since the call began and planned the next."""
-    if call := tx.calls.get(matter.subject_id):
+    if call := tx.calls.get(deadline.subject_id):
         leads = list_lead_ids(tx, call.group_id)
         authors = {update.member_id for update in tx.updates.since(call.starts_at, [call.group_id])}
         if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
@@ -109,27 +109,27 @@ CALL_NEWS = PromptKind(
     why=_explain,
     calendar=cards.list_events,
 )
-CALL = Planned(
+CALL = Reminder(
     "call",
     cards.render_reminder,
     answered=cards.render_outcome,
     topic=_name_topic,
-    matters=_list_coming,
-    asked=_list_reminded,
+    deadlines=_list_coming,
+    readers=_list_reminded,
     whom="members",
     calendar=cards.list_events,
     why=_explain,
-    news=True,
+    asks_nothing=True,
 )
-CALL_OVER = Planned(
+CALL_OVER = Reminder(
     "call-over",
     cards.render_follow_up,
     topic=_name_topic,
-    matters=_list_ending,
-    asked=_list_leads,
+    deadlines=_list_ending,
+    readers=_list_leads,
     whom="leads",
     why=_explain,
-    begins=True,
-    news=True,
+    has_start=True,
+    asks_nothing=True,
 )
 KINDS = (CALL_NEWS, CALL, CALL_OVER)

@@ -15,7 +15,7 @@ from bot.domain.prompts.prompts import (
     AHEAD,
     BEGINNING_OF_TIME,
     MOST_UNANSWERED,
-    Matter,
+    Deadline,
     Prompt,
     list_occasions,
 )
@@ -24,9 +24,9 @@ from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
 from bot.facts.prompts import (
     History,
-    Planned,
     PromptKind,
     Recipient,
+    Reminder,
     explain_secretariat,
     list_available,
     list_secretaries,
@@ -54,10 +54,12 @@ REVIEWED_WITHIN = timedelta(weeks=8)
 """Time for a review after its due date."""
 
 
-def _ask_in_turn(tx: Transaction, matter: Matter, rule: PromptRule, history: History) -> Iterator[Recipient]:
+def _ask_in_turn(
+    tx: Transaction, deadline: Deadline, rule: PromptRule, history: History
+) -> Iterator[Recipient]:
     """Asks the leads first and, after two unanswered prompts, the next role in the rule that somebody has."""
     roles = (Role.LEAD.value, *rule.then)
-    rungs = ((role, held) for role in roles if (held := _list_holders(tx, matter.subject_id, role)))
+    rungs = ((role, held) for role in roles if (held := _list_holders(tx, deadline.subject_id, role)))
     first, leads = next(rungs, (SECRETARY, []))
     if first == SECRETARY:
         return
@@ -65,7 +67,7 @@ def _ask_in_turn(tx: Transaction, matter: Matter, rule: PromptRule, history: His
     unanswered = max((history.get(member.id, ()) for member in leads), key=len)
     for sent, (_, rung) in zip(unanswered[MOST_UNANSWERED - 1 :], rungs, strict=False):
         was = max(
-            (occasion.at for occasion in list_occasions(rule, matter) if occasion.at <= sent + AHEAD),
+            (occasion.at for occasion in list_occasions(rule, deadline) if occasion.at <= sent + AHEAD),
             default=sent,
         )
         yield from (Recipient(member, since=was + timedelta(minutes=1)) for member in rung)
@@ -80,44 +82,46 @@ def _list_holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
     return [member for member in held if not member.find_absence_end(tx.now)]
 
 
-def _list_due_reports(tx: Transaction) -> Iterator[Matter]:
+def _list_due_reports(tx: Transaction) -> Iterator[Deadline]:
     for meeting in meeting_facts.list_coming_meetings(tx):
         for group in list_reporting_groups(tx):
-            yield Matter(group.id, BEGINNING_OF_TIME, meeting.starts_at)
+            yield Deadline(group.id, BEGINNING_OF_TIME, meeting.starts_at)
 
 
-def _list_late(tx: Transaction, matter: Matter, rule: PromptRule, history: History) -> Iterable[Recipient]:
-    meeting = meeting_facts.find_meeting_at(tx, matter.deadline)
-    if meeting is None or tx.updates.find_report(matter.subject_id, meeting.id):
+def _list_late(
+    tx: Transaction, deadline: Deadline, rule: PromptRule, history: History
+) -> Iterable[Recipient]:
+    meeting = meeting_facts.find_meeting_at(tx, deadline.at)
+    if meeting is None or tx.updates.find_report(deadline.subject_id, meeting.id):
         return ()
-    return _ask_in_turn(tx, matter, rule, history)
+    return _ask_in_turn(tx, deadline, rule, history)
 
 
-UPDATE = Planned(
+REPORT_DUE = Reminder(
     "update",
     linked=report_messages.render_report_request,
     answered=report_messages.render_sent_report,
     topic=lambda tx, prompt, speech: speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id)),
-    matters=_list_due_reports,
-    asked=_list_late,
+    deadlines=_list_due_reports,
+    readers=_list_late,
     whom="leads",
     why=lambda tx, prompt, _, speech: speech.text(
         "{group} had no report yet. I ask its leads first, and others after two reminders.",
         group=tx.groups.get(prompt.subject_id),
     ),
-    nudged=lambda tx, matter: meeting_facts.is_next_meeting(tx, matter.deadline),
+    can_nudge=lambda tx, deadline: meeting_facts.is_next_meeting(tx, deadline.at),
 )
 
 
-def _list_next_meeting(tx: Transaction) -> list[Matter]:
-    return meeting_facts.list_meeting_matters(tx)[:1]
+def _list_next_meeting(tx: Transaction) -> list[Deadline]:
+    return meeting_facts.list_coming_meeting_starts(tx)[:1]
 
 
-def _list_silent(tx: Transaction, matter: Matter, rule: PromptRule, _: History) -> Iterable[Recipient]:
+def _list_silent(tx: Transaction, deadline: Deadline, rule: PromptRule, _: History) -> Iterable[Recipient]:
     """Everybody whose organisation has not written in one of their groups. Late requests are left out."""
-    if tx.now > list_occasions(rule, matter)[-1].at + AHEAD:
+    if tx.now > list_occasions(rule, deadline)[-1].at + AHEAD:
         return ()
-    meeting = meeting_facts.read_meeting(tx, matter.subject_id)
+    meeting = meeting_facts.read_meeting(tx, deadline.subject_id)
     silent = {
         held.member_id
         for group in reports.list_collecting_groups(tx, meeting)
@@ -126,12 +130,12 @@ def _list_silent(tx: Transaction, matter: Matter, rule: PromptRule, _: History) 
     return list_available(tx, silent)
 
 
-NEWS_DUE = Planned(
+NEWS_DUE = Reminder(
     "any-news",
     news_requests.render_planned_request,
     topic=lambda _, __, speech: speech.words("Request for news"),
-    matters=_list_next_meeting,
-    asked=_list_silent,
+    deadlines=_list_next_meeting,
+    readers=_list_silent,
     whom="members",
     why=lambda _, __, ___, speech: speech.text(
         "Your organisation had not written in your group since the last meeting."
@@ -146,22 +150,22 @@ def _list_active_groups(tx: Transaction) -> list[Group]:
     return [group for group in list_reporting_groups(tx) if group.state in ACTIVE_STATES]
 
 
-def _list_reviews(tx: Transaction) -> Iterator[Matter]:
+def _list_reviews(tx: Transaction) -> Iterator[Deadline]:
     in_force = tx.mandates.all_current()
     for group in _list_active_groups(tx):
         mandate = in_force.get(group.id)
         if mandate and group.state is not GroupState.UNDER_REVIEW:
             due = find_review_date(mandate.since, tx.groups.steps(group.id), mandate.charter.review)
-            yield Matter(group.id, due, due + REVIEWED_WITHIN)
+            yield Deadline(group.id, due, due + REVIEWED_WITHIN)
 
 
-def _list_renewals(tx: Transaction) -> Iterator[Matter]:
+def _list_renewals(tx: Transaction) -> Iterator[Deadline]:
     in_force = tx.mandates.all_current()
     for group in _list_active_groups(tx):
         mandate = in_force.get(group.id)
         over_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now
         if over_at > tx.now:
-            yield Matter(group.id, BEGINNING_OF_TIME, over_at)
+            yield Deadline(group.id, BEGINNING_OF_TIME, over_at)
 
 
 def _explain_mandate(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
@@ -172,36 +176,36 @@ def _explain_mandate(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
     )
 
 
-REVIEW_DUE = Planned(
+REVIEW_DUE = Reminder(
     "review-due",
     reviews.render_review_request,
-    matters=_list_reviews,
-    asked=_ask_in_turn,
+    deadlines=_list_reviews,
+    readers=_ask_in_turn,
     whom="leads",
     why=_explain_mandate,
 )
-MANDATE_EXPIRING = Planned(
+MANDATE_EXPIRING = Reminder(
     "mandate-expiring",
     reviews.render_renewal_request,
-    matters=_list_renewals,
-    asked=_ask_in_turn,
+    deadlines=_list_renewals,
+    readers=_ask_in_turn,
     whom="leads",
     why=_explain_mandate,
 )
 
 
-def _list_vacancies(tx: Transaction) -> Iterator[Matter]:
+def _list_vacancies(tx: Transaction) -> Iterator[Deadline]:
     """Groups without a lead or focal point, before the next meeting."""
     lacking = [group for group in _list_active_groups(tx) if list_vacant_roles(tx, group)]
     for meeting in meeting_facts.list_coming_meetings(tx)[:1]:
-        yield from (Matter(group.id, BEGINNING_OF_TIME, meeting.starts_at) for group in lacking)
+        yield from (Deadline(group.id, BEGINNING_OF_TIME, meeting.starts_at) for group in lacking)
 
 
-ROLE_VACANT = Planned(
+ROLE_VACANT = Reminder(
     "role-vacant",
     render_vacancy,
-    matters=_list_vacancies,
-    asked=list_secretaries,
+    deadlines=_list_vacancies,
+    readers=list_secretaries,
     whom="secretary",
     why=explain_secretariat,
 )
@@ -228,7 +232,7 @@ HANDOVER_GROUP = PromptKind(
 )
 
 KINDS: tuple[PromptKind, ...] = (
-    UPDATE, NEWS_DUE, NEWS_ASKED, REPORT_TROUBLE, UPDATE_HIDDEN,
+    REPORT_DUE, NEWS_DUE, NEWS_ASKED, REPORT_TROUBLE, UPDATE_HIDDEN,
     REVIEW_DUE, MANDATE_EXPIRING, ROLE_VACANT, *COME_TO.values(), REST, MANDATE_ADOPTED,
     STANDING_RISK, STANDING_INACTIVE, STANDING_SAID, NOT_REPRESENTED, HANDOVER_GROUP, JOINED,
 )  # fmt: skip

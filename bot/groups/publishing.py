@@ -69,7 +69,7 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
     noun = "report" if update.is_report else "update"
     ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", Key.UPDATE.of(update.id))
     if update.is_report:
-        renew_requests(ctx.tx, prompts.UPDATE, update.group_id)
+        renew_requests(ctx.tx, prompts.REPORT_DUE, update.group_id)
         renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
 
 
@@ -91,7 +91,7 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, content: ReportCon
     tx.slots.touch(Key.UPDATE.of(report.id))
     _show_in_channels(ctx, report)
     suggest_items(tx, meeting.id)
-    renew_requests(tx, prompts.UPDATE, group.id)
+    renew_requests(tx, prompts.REPORT_DUE, group.id)
     if before is None:
         renew_requests(tx, prompts.NEWS_DUE, meeting.id, list_member_ids(tx, group.id))
     renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
@@ -123,8 +123,8 @@ def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
     """The meeting for which the reader has been asked for a group's report, until that is sent."""
     tx, roles = ctx.tx, list_roles(ctx.tx, group, ctx.member)
     for meeting in list_coming_meetings(tx)[:1] if roles else ():
-        is_due = not IN_CHARGE.isdisjoint(roles) and is_asked_for(tx, meeting, prompts.UPDATE.name)
-        readers = tx.messages.sending_times(prompts.UPDATE.names, group.id, meeting.starts_at)
+        is_due = not IN_CHARGE.isdisjoint(roles) and is_asked_for(tx, meeting, prompts.REPORT_DUE.name)
+        readers = tx.messages.sending_times(prompts.REPORT_DUE.names, group.id, meeting.starts_at)
         if (is_due or ctx.member.id in readers) and group in list_groups_without_report(tx, meeting):
             return meeting
     return None

@@ -10,24 +10,24 @@ from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.domain.votes.votes import Vote
 from bot.facts import decisions as facts
 from bot.facts.briefing import NOT_RESENT_WITHIN
 from bot.facts.meetings import (
     find_own_answer,
     list_attendees,
+    list_coming_meeting_starts,
     list_delegates,
-    list_meeting_matters,
     list_unregistered,
     read_meeting,
 )
 from bot.facts.prompts import (
     NEWS_FOR,
     History,
-    Planned,
     PromptKind,
     Recipient,
+    Reminder,
     list_mail_readers,
     renew_requests,
     replan_prompts,
@@ -59,30 +59,30 @@ def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
     send_late_briefing(tx, meeting, member)
 
 
-def _list_undecided(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    silent = list_unregistered(tx, read_meeting(tx, matter.subject_id))
+def _list_undecided(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    silent = list_unregistered(tx, read_meeting(tx, deadline.subject_id))
     tx.read_people(silent)
     asked = {member for own in silent for member in list_delegates(tx, own.id, *Rank)}
-    return list_readers(tx, asked - tx.sign_ups.answers(matter.subject_id).keys())
+    return list_readers(tx, asked - tx.sign_ups.answers(deadline.subject_id).keys())
 
 
-LAST_CALL = Planned(
+LAST_CALL = Reminder(
     "last-call",
     cards.render_last_call,
     answered=render_registration_answer,
     topic=lambda _, __, speech: speech.words("Last call to sign up"),
-    matters=list_meeting_matters,
-    asked=_list_undecided,
+    deadlines=list_coming_meeting_starts,
+    readers=_list_undecided,
     whom="delegates",
     why=explain_delegate,
 )
 
 
-def _list_coming(tx: Transaction, matter: Matter, rule: PromptRule, _: History) -> Iterator[Recipient]:
+def _list_coming(tx: Transaction, deadline: Deadline, rule: PromptRule, _: History) -> Iterator[Recipient]:
     """Those who come. If the briefing or the last call has just told them when, they need no reminder."""
-    lately = matter.deadline - max(rule.before) - NOT_RESENT_WITHIN / 2
-    late = tx.deliveries.list_recent([BRIEFING_NOW.name, LAST_CALL.name], matter, lately)
-    coming = list_attendees(tx, read_meeting(tx, matter.subject_id))
+    lately = deadline.at - max(rule.before) - NOT_RESENT_WITHIN / 2
+    late = tx.deliveries.list_recent([BRIEFING_NOW.name, LAST_CALL.name], deadline, lately)
+    coming = list_attendees(tx, read_meeting(tx, deadline.subject_id))
     return list_readers(tx, coming.keys() - {posted.prompt.member_id for posted in late})
 
 
@@ -91,27 +91,27 @@ def _render_eve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech,
     return cards.render_eve(tx, meeting, member, speech, url) if meeting else None
 
 
-EVE = Planned(
+EVE = Reminder(
     "eve",
     linked=_render_eve,
     topic=lambda _, __, speech: speech.words("The meeting begins soon"),
-    matters=list_meeting_matters,
-    asked=_list_coming,
+    deadlines=list_coming_meeting_starts,
+    readers=_list_coming,
     whom="participants",
     why=explain_coming,
     calendar=list_meeting_events,
-    news=True,
+    asks_nothing=True,
 )
 
 
-def _list_sessions(tx: Transaction) -> Iterator[Matter]:
+def _list_sessions(tx: Transaction) -> Iterator[Deadline]:
     for meeting in tx.meetings.upcoming():
         coming = (session for session in tx.sessions.of_meeting(meeting.id) if session.starts_at > tx.now)
-        yield from (Matter(session.id, BEGINNING_OF_TIME, session.starts_at) for session in coming)
+        yield from (Deadline(session.id, BEGINNING_OF_TIME, session.starts_at) for session in coming)
 
 
-def _list_online(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    session = tx.sessions.get(matter.subject_id)
+def _list_online(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    session = tx.sessions.get(deadline.subject_id)
     coming = list_attendees(tx, read_meeting(tx, session.meeting_id)) if session else {}
     return list_readers(tx, (member for member, how in coming.items() if how is Attendance.ONLINE))
 
@@ -130,8 +130,8 @@ def _render_session(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
     return cards.render_session(tx, session, member, speech) if session else None
 
 
-def _build_session_key(matter: Matter) -> str:
-    return join_key("session", matter.subject_id, write_stamp(matter.deadline))
+def _build_session_key(deadline: Deadline) -> str:
+    return join_key("session", deadline.subject_id, write_stamp(deadline.at))
 
 
 def is_too_late(tx: Transaction, key: str) -> bool:
@@ -146,41 +146,41 @@ def end_sessions(tx: Transaction, meeting_id: int) -> None:
     for session in tx.sessions.of_meeting(meeting_id):
         renew_requests(tx, SESSION, session.id)
         tx.slots.touch(
-            _build_session_key(Matter(session.id, BEGINNING_OF_TIME, session.starts_at)), urgency=2
+            _build_session_key(Deadline(session.id, BEGINNING_OF_TIME, session.starts_at)), urgency=2
         )
 
 
-SESSION = Planned(
+SESSION = Reminder(
     "session",
     _render_coming_session,
     answered=_render_session,
     topic=lambda _, __, speech: speech.words("The link, shortly before each session"),
-    matters=_list_sessions,
-    asked=_list_online,
+    deadlines=_list_sessions,
+    readers=_list_online,
     whom="participants",
     why=lambda _, __, ___, speech: speech.text("You get this because you join online."),
-    notice=lambda _, matter: _build_session_key(matter),
-    news=True,
+    channel_key=lambda _, deadline: _build_session_key(deadline),
+    asks_nothing=True,
     punctual=True,
     waits=False,
 )
 
 
-def _list_outcomes(tx: Transaction) -> Iterator[Matter]:
+def _list_outcomes(tx: Transaction) -> Iterator[Deadline]:
     last = tx.meetings.last()
     for meeting in dict.fromkeys([*([last] if last else []), *tx.meetings.upcoming()]):
         at = facts.find_outcome_time(tx, meeting)
         if tx.now < at + NEWS_FOR:
-            yield Matter(meeting.id, at, at + NEWS_FOR)
+            yield Deadline(meeting.id, at, at + NEWS_FOR)
 
 
-def _list_everybody(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    meeting = read_meeting(tx, matter.subject_id)
+def _list_everybody(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    meeting = read_meeting(tx, deadline.subject_id)
     has_outcome = facts.list_motions(tx, meeting) or facts.list_decisions(tx, meeting)
     organisations = tx.organisations.all() if has_outcome else ()
     tx.read_people(organisations)
     people = (member.id for own in organisations for member in tx.people.list_confirmed(own.id))
-    return list_untold(tx, (OUTCOME,), matter, matter.begins - NOT_RESENT_WITHIN, people)
+    return list_untold(tx, (OUTCOME,), deadline, deadline.runs_from - NOT_RESENT_WITHIN, people)
 
 
 def _render_due_outcome(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
@@ -199,44 +199,44 @@ def renew_outcome(tx: Transaction, vote: Vote) -> None:
         renew_requests(tx, OUTCOME, vote.meeting_id)
 
 
-OUTCOME = Planned(
+OUTCOME = Reminder(
     "outcome",
     _render_due_outcome,
     answered=_render_outcome,
     topic=lambda _, __, speech: speech.words("What was decided"),
-    matters=_list_outcomes,
-    asked=_list_everybody,
+    deadlines=_list_outcomes,
+    readers=_list_everybody,
     whom="everybody",
     why=lambda _, __, ___, speech: speech.text("Everybody gets this after a meeting."),
-    begins=True,
-    news=True,
+    has_start=True,
+    asks_nothing=True,
     optional=True,
 )
 
 
-def _list_published(tx: Transaction) -> Iterator[Matter]:
+def _list_published(tx: Transaction) -> Iterator[Deadline]:
     for minutes in tx.minutes.list_latest(3):
         if minutes.published_at and tx.now < minutes.published_at + NEWS_FOR:
-            yield Matter(minutes.meeting_id, minutes.published_at, minutes.published_at + NEWS_FOR)
+            yield Deadline(minutes.meeting_id, minutes.published_at, minutes.published_at + NEWS_FOR)
 
 
-def _list_minutes_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
+def _list_minutes_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
     """Delegates and those who came. People who have only mail do not see it in a channel, and get it too."""
-    briefed = list_briefed(tx, read_meeting(tx, matter.subject_id))
-    present = list_people_present(tx.attendance.of_meeting(matter.subject_id))
+    briefed = list_briefed(tx, read_meeting(tx, deadline.subject_id))
+    present = list_people_present(tx.attendance.of_meeting(deadline.subject_id))
     return list_readers(tx, {*briefed, *present, *list_mail_readers(tx, tx.groups.plenary.id)})
 
 
-MINUTES = Planned(
+MINUTES = Reminder(
     "minutes",
     cards.render_published,
     topic=lambda _, __, speech: speech.words("Minutes"),
-    matters=_list_published,
-    asked=_list_minutes_readers,
+    deadlines=_list_published,
+    readers=_list_minutes_readers,
     whom="participants",
     why=lambda _, __, ___, speech: speech.text("You get this because the minutes concern your organisation."),
-    begins=True,
-    news=True,
+    has_start=True,
+    asks_nothing=True,
     optional=True,
 )
 

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts.briefing import AGAIN, NOW
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.prompts import PromptKind, Recipient
@@ -32,16 +32,18 @@ def list_readers(tx: Transaction, ids: Iterable[int], unit: str = "") -> Iterato
 
 
 def list_untold(
-    tx: Transaction, kinds: Iterable[PromptKind], matter: Matter, since: datetime, ids: Iterable[int]
+    tx: Transaction, kinds: Iterable[PromptKind], deadline: Deadline, since: datetime, ids: Iterable[int]
 ) -> Iterator[Recipient]:
     """The readers who have got no message of these kinds `since` then, and have no briefing on its way."""
     informed = {
         posted.prompt.member_id
-        for posted in tx.deliveries.list_about([kind.name for kind in kinds], matter.subject_id)
+        for posted in tx.deliveries.list_about([kind.name for kind in kinds], deadline.subject_id)
         if (posted.sent_at or BEGINNING_OF_TIME) >= since
         or (posted.fate is PromptState.NEW and posted.prompt.kind in (NOW, AGAIN))
     }
-    return list_readers(tx, (member for member in ids if member not in informed), write_stamp(matter.begins))
+    return list_readers(
+        tx, (member for member in ids if member not in informed), write_stamp(deadline.runs_from)
+    )
 
 
 def find_unmoved_meeting(tx: Transaction, prompt: Prompt) -> Meeting | None:

@@ -8,10 +8,10 @@ from datetime import datetime
 from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Matter, Prompt
+from bot.domain.prompts.prompts import Deadline, Prompt
 from bot.facts.briefing import NOT_RESENT_WITHIN, find_briefing_time, find_round, list_manual_briefings
 from bot.facts.meetings import list_all_delegates, list_attendees, list_coming_meetings, read_meeting
-from bot.facts.prompts import Planned, PromptKind, Recipient, is_switched_on, tell
+from bot.facts.prompts import PromptKind, Recipient, Reminder, is_switched_on, tell
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing
 from bot.meetings.cards.calendar_feeds import list_meeting_events
@@ -24,25 +24,27 @@ def list_briefed(tx: Transaction, meeting: Meeting) -> set[int]:
     return {*list_attendees(tx, meeting), *list_all_delegates(tx)}
 
 
-def _list_briefings(tx: Transaction) -> Iterator[Matter]:
+def _list_briefings(tx: Transaction) -> Iterator[Deadline]:
     """The latest round of each briefing, and the planned one if it is still to come."""
     for meeting in list_coming_meetings(tx):
         if latest := find_round(tx, meeting):
-            yield Matter(meeting.id, latest.at, meeting.starts_at)
+            yield Deadline(meeting.id, latest.at, meeting.starts_at)
         if (planned := find_briefing_time(tx, meeting)) > tx.now:
-            yield Matter(meeting.id, planned, meeting.starts_at)
+            yield Deadline(meeting.id, planned, meeting.starts_at)
 
 
-def _list_unbriefed(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    meeting = read_meeting(tx, matter.subject_id)
+def _list_unbriefed(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    meeting = read_meeting(tx, deadline.subject_id)
     latest = find_round(tx, meeting)
-    since = latest.since if latest and latest.at == matter.begins else matter.begins - NOT_RESENT_WITHIN
-    return list_untold(tx, _BRIEFINGS, matter, since, list_briefed(tx, meeting))
+    since = (
+        latest.since if latest and latest.at == deadline.runs_from else deadline.runs_from - NOT_RESENT_WITHIN
+    )
+    return list_untold(tx, _BRIEFINGS, deadline, since, list_briefed(tx, meeting))
 
 
-def _build_briefing_key(tx: Transaction, matter: Matter) -> str:
-    manual = list_manual_briefings(tx, read_meeting(tx, matter.subject_id))
-    return join_key("briefing", matter.subject_id, f"{matter.begins:%Y%m%d}", len(manual))
+def _build_briefing_key(tx: Transaction, deadline: Deadline) -> str:
+    manual = list_manual_briefings(tx, read_meeting(tx, deadline.subject_id))
+    return join_key("briefing", deadline.subject_id, f"{deadline.runs_from:%Y%m%d}", len(manual))
 
 
 def _has_briefing(
@@ -73,20 +75,20 @@ def _name_briefing(_: Transaction, __: Prompt, speech: Speech) -> str:
     return speech.words("Briefing")
 
 
-BRIEFING = Planned(
+BRIEFING = Reminder(
     "briefing",
     linked=_render_due_briefing,
     answered=_render_briefing,
     topic=_name_briefing,
-    matters=_list_briefings,
-    asked=_list_unbriefed,
+    deadlines=_list_briefings,
+    readers=_list_unbriefed,
     whom="participants",
     why=explain_coming,
     calendar=list_meeting_events,
     by_mail=adapt_briefing,
-    notice=_build_briefing_key,
-    begins=True,
-    news=True,
+    channel_key=_build_briefing_key,
+    has_start=True,
+    asks_nothing=True,
 )
 BRIEFING_NOW = PromptKind(
     "briefing-now",

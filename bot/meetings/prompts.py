@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Matter, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts import meetings as facts
-from bot.facts.prompts import Planned, PromptKind, Recipient, explain_secretariat, list_secretaries
+from bot.facts.prompts import PromptKind, Recipient, Reminder, explain_secretariat, list_secretaries
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes, missing, rescheduling
 from bot.meetings.cards.actions import render_due_action
@@ -22,40 +22,40 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 
 
-def _list_unregistered(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    meeting = tx.meetings.get(matter.subject_id)
-    answers = tx.sign_ups.answers(matter.subject_id)
+def _list_unregistered(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    meeting = tx.meetings.get(deadline.subject_id)
+    answers = tx.sign_ups.answers(deadline.subject_id)
     for organisation in facts.list_unregistered(tx, meeting) if meeting else ():
         people = tx.people.list_confirmed(organisation.id)
         yield from (Recipient(member) for member in people if member.id not in answers)
 
 
-REGISTRATION = Planned(
+REGISTRATION = Reminder(
     "registration",
     render_registration_request,
     answered=render_registration_answer,
     topic=lambda _, __, speech: speech.words("Signing up for the meeting"),
-    matters=facts.list_meeting_matters,
-    asked=_list_unregistered,
+    deadlines=facts.list_coming_meeting_starts,
+    readers=_list_unregistered,
     whom="everybody",
     why=lambda tx, _, member, speech: speech.text(
         "{organisation} had not said if it is coming. Any of you can answer.",
         organisation=tx.organisations.get(member.organisation_id).name if member.organisation_id else "—",
     ),
-    nudged=lambda tx, matter: facts.is_next_meeting(tx, matter.deadline),
+    can_nudge=lambda tx, deadline: facts.is_next_meeting(tx, deadline.at),
 )
-MISSING = Planned(
+MISSING = Reminder(
     "missing",
     missing.render_missing,
-    matters=facts.list_meeting_matters,
-    asked=list_secretaries,
+    deadlines=facts.list_coming_meeting_starts,
+    readers=list_secretaries,
     whom="secretary",
     why=explain_secretariat,
 )
 
 
-def _list_owner(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    action = tx.actions.get(matter.subject_id)
+def _list_owner(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    action = tx.actions.get(deadline.subject_id)
     if action and action.done_at is None and has_owner(tx, action):
         yield Recipient(tx.people.member(action.member_id))
 
@@ -65,14 +65,14 @@ def _name_action(_: Transaction, __: Prompt, speech: Speech) -> str:
 
 
 ACTION_GIVEN = PromptKind("action-given", render_due_action, topic=_name_action)
-ACTION_DUE = Planned(
+ACTION_DUE = Reminder(
     "action-due",
     render_due_action,
     topic=_name_action,
-    matters=lambda tx: (
-        Matter(a.id, BEGINNING_OF_TIME, a.due_at) for a in tx.actions.list_open() if a.due_at > tx.now
+    deadlines=lambda tx: (
+        Deadline(a.id, BEGINNING_OF_TIME, a.due_at) for a in tx.actions.list_open() if a.due_at > tx.now
     ),
-    asked=_list_owner,
+    readers=_list_owner,
     whom="owner",
     why=lambda _, prompt, __, speech: speech.text(
         "Action {number} is yours and was not done.", number=prompt.subject_id

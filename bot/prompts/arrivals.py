@@ -37,8 +37,8 @@ def _find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
     """How far the latest reminder of each member has come, among those of the last day."""
     newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
     for case in list_cases(tx):
-        if case.kind.nudged(tx, case.matter):
-            for posted in tx.deliveries.list_recent(case.kind.names, case.matter, tx.now - DAY):
+        if case.kind.can_nudge(tx, case.deadline):
+            for posted in tx.deliveries.list_recent(case.kind.names, case.deadline, tx.now - DAY):
                 reader, at = posted.prompt.member_id, posted.sent_at or posted.prompt.due_at
                 if reader is not None and (reader not in newest or newest[reader][0] <= at):
                     newest[reader] = at, posted

@@ -46,7 +46,7 @@ def forecast_prompts(tx: Transaction, until: datetime) -> list[ForecastPrompt]:
 
 def _forecast_case(tx: Transaction, case: Case, until: datetime) -> Iterator[ForecastPrompt]:
     """The reminders of one case, assuming that nobody acts."""
-    history, rule, matter = find_history(tx, case), case.rule, case.matter
+    history, rule, deadline = find_history(tx, case), case.rule, case.deadline
     unanswered = {member: list(sent) for member, sent in history.items()}
     for recipient, dues in schedule_readers(tx, case, history):
         sent = unanswered.setdefault(recipient.member.id, [])
@@ -54,11 +54,11 @@ def _forecast_case(tx: Transaction, case: Case, until: datetime) -> Iterator[For
     for recipient, dues in schedule_readers(tx, case, unanswered):
         for due in _list_left(tx, case, dues, history, recipient):
             snoozed = None if due.occasion.is_opening else recipient.member.snoozed_until
-            at = find_send_time(recipient.member, snoozed, matter.deadline, max(due.at, tx.now))
+            at = find_send_time(recipient.member, snoozed, deadline.at, max(due.at, tx.now))
             if at <= until:
                 yield ForecastPrompt(
                     at, recipient.member, rule.slug, due.occasion.name, rule.about,
-                    matter.subject_id, matter.deadline, recipient.unit,
+                    deadline.subject_id, deadline.at, recipient.unit,
                 )  # fmt: skip
 
 

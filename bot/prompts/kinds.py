@@ -14,7 +14,7 @@ from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.elections import prompts as elections
 from bot.facts.meetings import is_asked_for, list_delegates
 from bot.facts.page_parts import render_part
-from bot.facts.prompts import RECENT, Planned, PromptKind, build_rewriting
+from bot.facts.prompts import RECENT, PromptKind, Reminder, build_rewriting
 from bot.facts.to_do import find_open_duties
 from bot.groups import calls
 from bot.groups import prompts as groups
@@ -35,10 +35,10 @@ KINDS: Mapping[str, PromptKind] = {
     for kind in subject.KINDS
 }
 """All kinds, by their names in the database."""
-PLANNED: Mapping[str, Planned] = {name: kind for name, kind in KINDS.items() if isinstance(kind, Planned)}
+REMINDERS: Mapping[str, Reminder] = {name: kind for name, kind in KINDS.items() if isinstance(kind, Reminder)}
 """Kinds for which the community's file has rules."""
-ASKING: Mapping[str, Planned] = {
-    name: kind for kind in PLANNED.values() if not kind.news for name in kind.names
+ASKING: Mapping[str, Reminder] = {
+    name: kind for kind in REMINDERS.values() if not kind.asks_nothing for name in kind.names
 }
 """The kind of reminder by message, including the notices at the beginning."""
 WAITING = frozenset(kind.name for kind in KINDS.values() if kind.waits)
@@ -106,7 +106,7 @@ QUESTIONS = {kind.name for kind in (*ASKING.values(), *_DECIDED)} - {
 }
 
 
-_OF_FEW = QUESTIONS - {name for name, kind in PLANNED.items() if kind.whom in ("everybody", "members")}
+_OF_FEW = QUESTIONS - {name for name, kind in REMINDERS.items() if kind.whom in ("everybody", "members")}
 """Questions to so few people that each planning can check whether they are still open."""
 
 
@@ -120,7 +120,7 @@ def list_rewritings(tx: Transaction, speeches: Speeches, url: str) -> Iterator[P
 
 
 OF_OFFICE = frozenset(
-    {people.CLAIM.name, votes.CERTIFY.name, *(n for n, kind in PLANNED.items() if kind.whom == "secretary")}
+    {people.CLAIM.name, votes.CERTIFY.name, *(n for n, kind in REMINDERS.items() if kind.whom == "secretary")}
 )
 """Questions to the secretariat, which its own list has too."""
 
@@ -149,7 +149,7 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
         elif _is_last_call(tx, meeting, member):
             yield _build_prompt(announcements.LAST_CALL, meeting.id, meeting.starts_at, member)
         for group in due.updates:
-            yield _build_prompt(groups.UPDATE, group.id, meeting.starts_at, member)
+            yield _build_prompt(groups.REPORT_DUE, group.id, meeting.starts_at, member)
     for action in due.actions:
         yield _build_prompt(meetings.ACTION_DUE, action.id, action.due_at, member)
     for candidate in tx.elections.of_member(member.id):

@@ -55,18 +55,18 @@ def list_sendings(tx: Transaction, meeting: Meeting) -> list[Sending]:
 
 def _concerns(tx: Transaction, case: Case, meeting: Meeting) -> bool:
     if case.kind is SESSION:
-        return any(session.id == case.matter.subject_id for session in tx.sessions.of_meeting(meeting.id))
+        return any(session.id == case.deadline.subject_id for session in tx.sessions.of_meeting(meeting.id))
     if case.kind is OUTCOME:
-        return case.matter.subject_id == meeting.id
-    return case.kind.name in _LABELS and case.matter.deadline == meeting.starts_at
+        return case.deadline.subject_id == meeting.id
+    return case.kind.name in _LABELS and case.deadline.at == meeting.starts_at
 
 
 def _forecast(tx: Transaction, case: Case) -> Iterator[Sending]:
-    asked = case.kind.asked(tx, case.matter, case.rule, find_history(tx, case))
+    asked = case.kind.readers(tx, case.deadline, case.rule, find_history(tx, case))
     readers = frozenset(recipient.member.id for recipient in asked)
-    channels = len(tx.conversations.followers(tx.groups.plenary.id)) if case.kind.notice else 0
+    channels = len(tx.conversations.followers(tx.groups.plenary.id)) if case.kind.channel_key else 0
     for occasion in case.occasions:
-        if occasion.at > tx.now and (readers or case.kind.news):
+        if occasion.at > tx.now and (readers or case.kind.asks_nothing):
             yield Sending(case.kind.name, occasion.at, occasion.at, readers, channels)
 
 

@@ -8,10 +8,10 @@ from datetime import datetime, time, timedelta
 from bot.domain.instants import add_by_clock, from_local, to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import FRIDAY
-from bot.domain.prompts.prompts import Matter, Prompt
+from bot.domain.prompts.prompts import Deadline, Prompt
 from bot.facts.groups import list_lead_ids, list_without_channel
 from bot.facts.news import Week, collect_week
-from bot.facts.prompts import Planned, Recipient, list_available
+from bot.facts.prompts import Recipient, Reminder, list_available
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.news import render_week
@@ -24,7 +24,7 @@ def _add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
     return add_by_clock(at, weeks * WEEK, tx.community.zone)
 
 
-def _list_weeks(tx: Transaction) -> Iterator[Matter]:
+def _list_weeks(tx: Transaction) -> Iterator[Deadline]:
     """A week ends when Friday begins, and its news can be sent until the next one ends."""
     today = to_local(tx.now, tx.community.zone).date()
     friday = today - timedelta(days=(today.weekday() - FRIDAY) % 7)
@@ -32,7 +32,7 @@ def _list_weeks(tx: Transaction) -> Iterator[Matter]:
     for group in tx.groups.all():
         if group.id != tx.groups.plenary.id:
             yield from (
-                Matter(group.id, _add_weeks(tx, ended, n), _add_weeks(tx, ended, n + 1)) for n in (0, 1)
+                Deadline(group.id, _add_weeks(tx, ended, n), _add_weeks(tx, ended, n + 1)) for n in (0, 1)
             )
 
 
@@ -40,14 +40,16 @@ def _collect_week(tx: Transaction, group_id: int, deadline: datetime) -> Week:
     return collect_week(tx, group_id, _add_weeks(tx, deadline, -2), _add_weeks(tx, deadline, -1))
 
 
-def _list_readers(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    people = {m.member_id for m in tx.memberships.of_group(matter.subject_id) if m.since < matter.begins}
+def _list_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    people = {
+        m.member_id for m in tx.memberships.of_group(deadline.subject_id) if m.since < deadline.runs_from
+    }
     if not people:
         return
-    week = _collect_week(tx, matter.subject_id, matter.deadline)
+    week = _collect_week(tx, deadline.subject_id, deadline.at)
     if week.updates or week.closed or week.joined:
-        leads = people & list_lead_ids(tx, matter.subject_id)
-        yield from list_available(tx, leads | list_without_channel(tx, matter.subject_id, people))
+        leads = people & list_lead_ids(tx, deadline.subject_id)
+        yield from list_available(tx, leads | list_without_channel(tx, deadline.subject_id, people))
 
 
 def _render_news(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
@@ -62,18 +64,18 @@ def _explain(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) ->
     return speech.text("You get this because you take part in {community}.", community=group)
 
 
-WEEKLY_NEWS = Planned(
+WEEKLY_NEWS = Reminder(
     "news",
     _render_news,
     topic=lambda tx, prompt, speech: speech.words(
         "{group} this week", group=tx.groups.get(prompt.subject_id)
     ),
-    matters=_list_weeks,
-    asked=_list_readers,
+    deadlines=_list_weeks,
+    readers=_list_readers,
     whom="members",
     why=_explain,
-    begins=True,
-    news=True,
+    has_start=True,
+    asks_nothing=True,
     optional=True,
 )
 KINDS = (WEEKLY_NEWS,)

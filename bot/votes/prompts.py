@@ -8,15 +8,15 @@ from datetime import datetime, timedelta
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
-from bot.domain.prompts.prompts import ASKED, BEGINNING_OF_TIME, Matter, Prompt
+from bot.domain.prompts.prompts import ASKED, BEGINNING_OF_TIME, Deadline, Prompt
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.prompts import (
     NEWS_FOR,
-    Planned,
     PromptKind,
     Recipient,
+    Reminder,
     build_rewriting,
     list_mail_readers,
     tell,
@@ -35,10 +35,10 @@ def _name_topic(_: Transaction, prompt: Prompt, speech: Speech) -> str:
     return speech.words("Vote {number}", number=prompt.subject_id)
 
 
-def _list_open_matters(tx: Transaction) -> Iterator[tuple[Vote, Matter]]:
+def _list_open_votes(tx: Transaction) -> Iterator[tuple[Vote, Deadline]]:
     for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=MOST):
         if vote.opened_at and vote.closes_at > tx.now:
-            yield vote, Matter(vote.id, vote.opened_at, vote.closes_at)
+            yield vote, Deadline(vote.id, vote.opened_at, vote.closes_at)
 
 
 def _find_last_extension(tx: Transaction, vote: Vote) -> datetime:
@@ -46,8 +46,8 @@ def _find_last_extension(tx: Transaction, vote: Vote) -> datetime:
     return max((step.at for step in facts.list_extensions(tx, vote)), default=BEGINNING_OF_TIME)
 
 
-def _list_voters(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    if vote := facts.find_open_vote(tx, matter.subject_id):
+def _list_voters(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    if vote := facts.find_open_vote(tx, deadline.subject_id):
         extended = _find_last_extension(tx, vote)
         silent = facts.list_silent_units(tx, vote)
         tx.read_people(silent)
@@ -65,41 +65,41 @@ OPENING = PromptKind(
     by_mail=mails.adapt_request,
     why=mails.explain_request,
 )
-VOTE = Planned(
+VOTE = Reminder(
     "vote",
     linked=reminders.render_reminder,
     answered=reminders.render_answer,
     topic=_name_topic,
-    matters=lambda tx: (
-        matter for vote, matter in _list_open_matters(tx) if vote.rule.kind is not Kind.CONSENSUS
+    deadlines=lambda tx: (
+        deadline for vote, deadline in _list_open_votes(tx) if vote.rule.kind is not Kind.CONSENSUS
     ),
-    asked=_list_voters,
+    readers=_list_voters,
     whom="voters",
     why=mails.explain_reminder,
-    begins=True,
+    has_start=True,
     opening=OPENING,
     by_mail=mails.adapt_request,
-    nudged=lambda _, __: True,
+    can_nudge=lambda _, __: True,
 )
 
 
-def _list_opener(tx: Transaction, matter: Matter, *_: object) -> Iterator[Recipient]:
-    if vote := facts.find_open_vote(tx, matter.subject_id):
+def _list_opener(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    if vote := facts.find_open_vote(tx, deadline.subject_id):
         yield Recipient(tx.people.member(facts.find_opener(tx, vote)), since=_find_last_extension(tx, vote))
 
 
-FORECAST = Planned(
+FORECAST = Reminder(
     "forecast",
     officer_cards.render_forecast,
-    matters=lambda tx: (
-        matter for vote, matter in _list_open_matters(tx) if facts.count_missing_ballots(tx, vote)
+    deadlines=lambda tx: (
+        deadline for vote, deadline in _list_open_votes(tx) if facts.count_missing_ballots(tx, vote)
     ),
-    asked=_list_opener,
+    readers=_list_opener,
     whom="opener",
     why=lambda _, prompt, __, speech: speech.text(
         "You opened vote {number}, which had too few votes.", number=prompt.subject_id
     ),
-    begins=True,
+    has_start=True,
 )
 
 EXTENDED = PromptKind("extended", linked=notices.render_extension, topic=_name_topic, waits=True)

@@ -30,7 +30,7 @@ from bot.domain.votes.votes import Result, Unit, VoteState
 from bot.facts.briefing import find_briefing_time
 from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.decisions import find_outcome_time
-from bot.facts.prompts import REWRITTEN, Planned
+from bot.facts.prompts import REWRITTEN, Reminder
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from bot.prompts.cards.request_outcomes import ENDINGS
@@ -368,7 +368,7 @@ def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, nam
         prompt, reader = Prompt("1", name, subject, tx.now, meeting.starts_at, unit), tx.people.member(ana.id)
         kind, said = KINDS[name], [WORDS(language) for language in languages()]
         assert all(kind.topic(tx, prompt, speech) for speech in said)
-        assert kind.why or not isinstance(kind, Planned)
+        assert kind.why or not isinstance(kind, Reminder)
         assert all(kind.why(tx, prompt, reader, speech) for speech in said if kind.why)
         assert name not in ENDINGS or all(render_answer(tx, prompt, reader, speech, "") for speech in said)
         raise Shown([render_prompt(tx, prompt, reader, speech, "http://x.test") for speech in said])
@@ -392,7 +392,7 @@ def test_nothing_is_stored_under_a_kind_that_has_no_entry() -> None:
             match call:
                 case ast.Call(ast.Name("Prompt"), [_, kind, *_]):
                     assert ast.unparse(kind).endswith(".name"), file
-                case ast.Call(ast.Name("PromptKind" | "Planned"), [ast.Constant(str(name)), *_]):
+                case ast.Call(ast.Name("PromptKind" | "Reminder"), [ast.Constant(str(name)), *_]):
                     names.append(name)
 
     assert sorted(names) == sorted(name for name in KINDS if name not in STATES)

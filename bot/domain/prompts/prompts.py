@@ -42,12 +42,13 @@ MOST_UNANSWERED = 2
 
 
 @dataclass(frozen=True, slots=True)
-class Matter:
-    """Something to do between two instants. The same subject may come again with another deadline."""
+class Deadline:
+    """The time by which people must act on a subject. A subject can have several, one after another."""
 
     subject_id: int
-    begins: datetime
-    deadline: datetime
+    runs_from: datetime
+    """no reminder comes before this instant"""
+    at: datetime
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,31 +74,33 @@ class Due:
     """the last one, which needs no distance from the one before"""
 
 
-def list_occasions(rule: PromptRule, matter: Matter) -> tuple[Occasion, ...]:
-    """The times at which a rule sends reminders about a matter, in order."""
+def list_occasions(rule: PromptRule, deadline: Deadline) -> tuple[Occasion, ...]:
+    """The times at which a rule sends reminders about a deadline, in order."""
     return tuple(
-        sorted(_iterate_occasions(rule, matter), key=lambda occasion: (occasion.at, not occasion.is_opening))
+        sorted(
+            _iterate_occasions(rule, deadline), key=lambda occasion: (occasion.at, not occasion.is_opening)
+        )
     )
 
 
-def _iterate_occasions(rule: PromptRule, matter: Matter) -> Iterator[Occasion]:
+def _iterate_occasions(rule: PromptRule, deadline: Deadline) -> Iterator[Occasion]:
     for milestone in rule.at:
-        length = matter.deadline - matter.begins
+        length = deadline.at - deadline.runs_from
         into = length / 2 if milestone is Milestone.HALF_WAY else timedelta(0)
-        yield Occasion(milestone.value, matter.begins + into)
+        yield Occasion(milestone.value, deadline.runs_from + into)
     for before in rule.before:
-        if matter.deadline - before >= matter.begins:
-            yield Occasion(f"{before // timedelta(minutes=1)}m", matter.deadline - before)
+        if deadline.at - before >= deadline.runs_from:
+            yield Occasion(f"{before // timedelta(minutes=1)}m", deadline.at - before)
 
 
-def build_key(rule: PromptRule, occasion: Occasion, matter: Matter) -> str:
+def build_key(rule: PromptRule, occasion: Occasion, deadline: Deadline) -> str:
     """The beginning of the keys of its prompts. It is the same each time it is calculated."""
-    return join_key(rule.slug, occasion.name, matter.subject_id, f"{matter.deadline:%Y-%m-%dT%H:%M}")
+    return join_key(rule.slug, occasion.name, deadline.subject_id, f"{deadline.at:%Y-%m-%dT%H:%M}")
 
 
 def schedule_reader(
     occasions: Sequence[Occasion],
-    matter: Matter,
+    deadline: Deadline,
     zone: str,
     hours: Hours | None,
     apart: timedelta,
@@ -109,7 +112,7 @@ def schedule_reader(
     """
     moved = sorted(
         (
-            (occasion, _find_decent(occasion.at, matter, zone, hours) if hours else occasion.at)
+            (occasion, _find_decent(occasion.at, deadline, zone, hours) if hours else occasion.at)
             for occasion in occasions
         ),
         key=lambda pair: (pair[1], pair[0].at),
@@ -124,13 +127,13 @@ def schedule_reader(
 
 
 @lru_cache(maxsize=10_000)
-def _find_decent(at: datetime, matter: Matter, zone: str, hours: Hours) -> datetime:
+def _find_decent(at: datetime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
     """The nearest hour that suits the reader, earlier if possible. At night only if no daytime is left."""
     earlier = find_latest_decent(at, zone, hours)
-    if earlier >= matter.begins:
+    if earlier >= deadline.runs_from:
         return earlier
-    later = find_next_decent(matter.begins, zone, hours)
-    return later if later <= matter.deadline - TIME_TO_ACT else at
+    later = find_next_decent(deadline.runs_from, zone, hours)
+    return later if later <= deadline.at - TIME_TO_ACT else at
 
 
 def find_wanted_time(snoozed_until: datetime | None, prompt_deadline: datetime, now: datetime) -> datetime:

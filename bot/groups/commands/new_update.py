@@ -163,7 +163,7 @@ def _find_usual_group(ctx: Context) -> Group | None:
 
 def _list_asked_groups(ctx: Context) -> Sequence[Group]:
     """The groups for which the latest request still waits for the reader's answer."""
-    kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name, prompts.UPDATE.name)
+    kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name, prompts.REPORT_DUE.name)
     for prompt, sent_at in ctx.tx.messages.list_sent_to(ctx.member.id, 1, kinds):
         if sent_at < ctx.now - ANSWERED_WITHIN:
             break

@@ -17,7 +17,7 @@ from bot.ports.outgoing import PlannedPrompt
 from bot.prompts import previews
 from bot.prompts.arrivals import find_arrivals
 from bot.prompts.cards import reminders
-from bot.prompts.kinds import PLANNED
+from bot.prompts.kinds import REMINDERS
 from bot.prompts.planning import list_reminders
 from bot.requests import Reply
 from bot.views import plain
@@ -67,9 +67,9 @@ def nudge(ctx: Context) -> Reply:
 def _calculate_nudge(ctx: Context) -> Nudge:
     vote_id = find_vote(ctx).id if "vote" in ctx.values else None
     about = "vote" if vote_id else ctx.text("about")
-    if about and about not in PLANNED:
+    if about and about not in REMINDERS:
         raise Refusal("I do not understand “{word}” here.", word=about).offer("See what is missing", "desk")
-    only = PLANNED.get(about)
+    only = REMINDERS.get(about)
     prompts = [
         reminder for reminder in list_reminders(ctx.tx, only, vote_id) if reminder.member_id != ctx.member.id
     ]

@@ -6,7 +6,7 @@ from bot.domain.people.people import Member
 from bot.domain.profiles import Secrecy
 from bot.domain.prompts.prompts import (
     BEGINNING_OF_TIME,
-    Matter,
+    Deadline,
     Prompt,
     build_key,
     list_occasions,
@@ -64,13 +64,13 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
 def _is_last(tx: Transaction, vote: Vote, prompt: Prompt, member: Member) -> bool:
     if vote.opened_at is None:
         return False
-    matter = Matter(vote.id, vote.opened_at, vote.closes_at)
+    deadline = Deadline(vote.id, vote.opened_at, vote.closes_at)
     planned = [
-        (due.at, build_key(rule, due.occasion, matter))
+        (due.at, build_key(rule, due.occasion, deadline))
         for rule in tx.community.prompts
         if rule.about == prompt.kind
         for due in schedule_reader(
-            list_occasions(rule, matter), matter, member.zone, member.hours, rule.apart, BEGINNING_OF_TIME
+            list_occasions(rule, deadline), deadline, member.zone, member.hours, rule.apart, BEGINNING_OF_TIME
         )
     ]
     return bool(planned) and prompt.key.startswith(max(planned)[1])

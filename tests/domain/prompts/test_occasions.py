@@ -15,8 +15,8 @@ from bot.domain.community import Milestone, PromptRule
 from bot.domain.people.hours import Hours
 from bot.domain.prompts.daytime import is_decent
 from bot.domain.prompts.prompts import (
+    Deadline,
     Due,
-    Matter,
     Occasion,
     find_wanted_time,
     list_occasions,
@@ -32,20 +32,23 @@ BALLOTS = PromptRule(
 )
 
 
-def vote(lasts: timedelta, begins: datetime = MONDAY) -> Matter:
-    return Matter(1, begins, begins + lasts)
+def vote(lasts: timedelta, begins: datetime = MONDAY) -> Deadline:
+    return Deadline(1, begins, begins + lasts)
 
 
-def asked(matter: Matter) -> list[tuple[str, timedelta]]:
-    return [(one.name, one.at - matter.begins) for one in list_occasions(BALLOTS, matter)]
+def asked(deadline: Deadline) -> list[tuple[str, timedelta]]:
+    return [(one.name, one.at - deadline.runs_from) for one in list_occasions(BALLOTS, deadline)]
 
 
 def due(
-    *after: timedelta, matter: Matter | None = None, hours: Hours = ROUND_THE_CLOCK, since: datetime = MONDAY
+    *after: timedelta,
+    deadline: Deadline | None = None,
+    hours: Hours = ROUND_THE_CLOCK,
+    since: datetime = MONDAY,
 ) -> list[timedelta]:
     """When a reader gets prompts, for occasions at these times. All times are counted from the start."""
     among = [Occasion(f"{number}", MONDAY + at) for number, at in enumerate(after)]
-    found = schedule_reader(among, matter or vote(9 * DAY), "UTC", hours, DAY, since)
+    found = schedule_reader(among, deadline or vote(9 * DAY), "UTC", hours, DAY, since)
     return [one.at - MONDAY for one in found]
 
 
@@ -73,14 +76,14 @@ def test_where_that_would_be_before_the_beginning_it_moves_to_the_next_morning()
     evening = vote(2 * DAY, MONDAY + 9 * HOUR + 59 * MINUTE)
     later = vote(2 * DAY, MONDAY + 10 * HOUR)
 
-    assert due(12 * HOUR, matter=evening, hours=Hours()) == [9 * HOUR + 59 * MINUTE]
-    assert due(12 * HOUR, matter=later, hours=Hours()) == [23 * HOUR]
+    assert due(12 * HOUR, deadline=evening, hours=Hours()) == [9 * HOUR + 59 * MINUTE]
+    assert due(12 * HOUR, deadline=later, hours=Hours()) == [23 * HOUR]
 
 
 def test_where_there_is_no_morning_before_the_end_it_is_asked_for_at_night() -> None:
-    night = Matter(1, MONDAY + 10 * HOUR, MONDAY + 23 * HOUR)
+    night = Deadline(1, MONDAY + 10 * HOUR, MONDAY + 23 * HOUR)
 
-    assert due(20 * HOUR, matter=night, hours=Hours()) == [20 * HOUR]
+    assert due(20 * HOUR, deadline=night, hours=Hours()) == [20 * HOUR]
 
 
 def test_prompts_are_a_day_apart_and_the_last_comes_all_the_same() -> None:
@@ -121,7 +124,7 @@ def test_a_snooze_holds_until_a_day_before_the_end(snoozed: datetime | None, fro
 
 ZONES = st.sampled_from(sorted(available_timezones()))
 WINDOWS = st.builds(
-    lambda begins, lasts: Matter(1, MONDAY + begins, MONDAY + begins + lasts),
+    lambda begins, lasts: Deadline(1, MONDAY + begins, MONDAY + begins + lasts),
     st.timedeltas(timedelta(0), 400 * DAY),
     st.timedeltas(HOUR, 20 * DAY),
 )
@@ -129,15 +132,17 @@ WINDOWS = st.builds(
 
 @given(WINDOWS, ZONES, st.booleans(), st.timedeltas(timedelta(0), 3 * DAY))
 def test_whoever_is_asked_is_asked_within_the_window_a_day_apart_and_by_day_where_there_is_one(
-    matter: Matter, zone: str, weekends: bool, later: timedelta
+    deadline: Deadline, zone: str, weekends: bool, later: timedelta
 ) -> None:
     hours = Hours(weekends=weekends)
-    since = matter.begins + later
+    since = deadline.runs_from + later
 
-    found: Sequence[Due] = schedule_reader(list_occasions(BALLOTS, matter), matter, zone, hours, DAY, since)
+    found: Sequence[Due] = schedule_reader(
+        list_occasions(BALLOTS, deadline), deadline, zone, hours, DAY, since
+    )
 
-    assert all(since <= one.at < matter.deadline for one in found)
+    assert all(since <= one.at < deadline.at for one in found)
     assert all(other.last or other.at - one.at >= DAY for one, other in pairwise(found))
     assert not any(one.last for one in found[:-1])
-    if matter.deadline - matter.begins > 4 * DAY:
+    if deadline.at - deadline.runs_from > 4 * DAY:
         assert all(is_decent(one.at, zone, hours) for one in found)
