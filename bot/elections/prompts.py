@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.elections.cards import candidates, notices, seats
-from bot.facts.prompts import PromptKind
+from bot.facts.prompt_kinds import PromptKind
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card

@@ -11,15 +11,8 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts.groups import list_lead_ids, list_member_ids, list_without_channel
-from bot.facts.prompts import (
-    PromptKind,
-    Recipient,
-    Reminder,
-    list_available,
-    renew_requests,
-    replan_prompts,
-    tell,
-)
+from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
+from bot.facts.prompts import list_available, renew_requests, replan_prompts, tell
 from bot.groups.cards import calls as cards
 from bot.phrases import Speech
 from bot.ports import Transaction

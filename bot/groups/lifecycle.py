@@ -9,7 +9,8 @@ from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import ENDINGS
 from bot.domain.keys import Key, join_key
 from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_ids
-from bot.facts.prompts import PromptKind, list_secretary_ids, tell
+from bot.facts.prompt_kinds import PromptKind
+from bot.facts.prompts import list_secretary_ids, tell
 from bot.groups.calls import refresh_call
 from bot.groups.prompts import COME_TO, REST, TOLD_WITHIN
 from bot.groups.standing import settle_standings, warn_organisations

@@ -22,15 +22,8 @@ from bot.domain.prompts.prompts import (
 from bot.facts import meetings as meeting_facts
 from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
-from bot.facts.prompts import (
-    History,
-    PromptKind,
-    Recipient,
-    Reminder,
-    explain_secretariat,
-    list_available,
-    list_secretaries,
-)
+from bot.facts.prompt_kinds import History, PromptKind, Recipient, Reminder
+from bot.facts.prompts import explain_secretariat, list_available, list_secretaries
 from bot.groups.cards import (
     joining,
     lifecycle,

@@ -22,16 +22,8 @@ from bot.facts.meetings import (
     list_unregistered,
     read_meeting,
 )
-from bot.facts.prompts import (
-    NEWS_FOR,
-    History,
-    PromptKind,
-    Recipient,
-    Reminder,
-    list_mail_readers,
-    renew_requests,
-    replan_prompts,
-)
+from bot.facts.prompt_kinds import History, PromptKind, Recipient, Reminder
+from bot.facts.prompts import NEWS_FOR, list_mail_readers, renew_requests, replan_prompts
 from bot.meetings.audience import (
     explain_coming,
     explain_delegate,

@@ -10,7 +10,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts.briefing import AGAIN, NOW
 from bot.facts.meetings import list_attendees, read_meeting
-from bot.facts.prompts import PromptKind, Recipient
+from bot.facts.prompt_kinds import PromptKind, Recipient
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState

@@ -11,7 +11,8 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Deadline, Prompt
 from bot.facts.briefing import NOT_RESENT_WITHIN, find_briefing_time, find_round, list_manual_briefings
 from bot.facts.meetings import list_all_delegates, list_attendees, list_coming_meetings, read_meeting
-from bot.facts.prompts import PromptKind, Recipient, Reminder, is_switched_on, tell
+from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
+from bot.facts.prompts import is_switched_on, tell
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing
 from bot.meetings.cards.calendar_feeds import list_meeting_events

@@ -6,7 +6,8 @@ from collections.abc import Iterator
 
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts import meetings as facts
-from bot.facts.prompts import PromptKind, Recipient, Reminder, explain_secretariat, list_secretaries
+from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
+from bot.facts.prompts import explain_secretariat, list_secretaries
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes, missing, rescheduling
 from bot.meetings.cards.actions import render_due_action

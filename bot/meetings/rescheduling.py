@@ -13,7 +13,8 @@ from bot.domain.votes.meetings import move_with_meeting
 from bot.domain.votes.votes import Vote, VoteState
 from bot.elections.seating import move_terms
 from bot.facts.meetings import list_attendees, list_unopened_votes, read_meeting
-from bot.facts.prompts import PromptKind, tell
+from bot.facts.prompt_kinds import PromptKind
+from bot.facts.prompts import tell
 from bot.meetings.agenda import keep_agenda_open
 from bot.meetings.calendar import plan_meeting
 from bot.meetings.cards.rescheduling import describe_move

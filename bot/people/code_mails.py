@@ -11,7 +11,8 @@ from bot.domain.people.codes import INVITATION, SIGN_IN
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import fold_text
-from bot.facts.prompts import PromptKind, replan_prompts, tell
+from bot.facts.prompt_kinds import PromptKind
+from bot.facts.prompts import replan_prompts, tell
 from bot.people.cards import code_mails as cards
 from bot.people.prompts import MAIL_CODE, MAIL_INVITATION, MAIL_SIGN_IN, MAIL_WELCOME
 from bot.people.signing_in import is_only_listed, make_code

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bot.facts.prompts import REWRITTEN, PromptKind
+from bot.facts.prompt_kinds import PromptKind
+from bot.facts.prompts import REWRITTEN
 from bot.people.cards import (
     absences,
     claims,

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from bot.domain.people.people import Member
 from bot.domain.prompts import prompts as rules
-from bot.facts.prompts import History, Recipient
+from bot.facts.prompt_kinds import History, Recipient
 from bot.ports import Transaction
 from bot.prompts.planning import (
     TOGETHER,

@@ -14,7 +14,8 @@ from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.elections import prompts as elections
 from bot.facts.meetings import is_asked_for, list_delegates
 from bot.facts.page_parts import render_part
-from bot.facts.prompts import RECENT, PromptKind, Reminder, build_rewriting
+from bot.facts.prompt_kinds import PromptKind, Reminder
+from bot.facts.prompts import RECENT, build_rewriting
 from bot.facts.to_do import find_open_duties
 from bot.groups import calls
 from bot.groups import prompts as groups

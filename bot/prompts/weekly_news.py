@@ -11,7 +11,8 @@ from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.prompts.prompts import Deadline, Prompt
 from bot.facts.groups import list_lead_ids, list_without_channel
 from bot.facts.news import Week, collect_week
-from bot.facts.prompts import Recipient, Reminder, list_available
+from bot.facts.prompt_kinds import Recipient, Reminder
+from bot.facts.prompts import list_available
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.news import render_week

@@ -12,15 +12,8 @@ from bot.domain.prompts.prompts import ASKED, BEGINNING_OF_TIME, Deadline, Promp
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.prompts import (
-    NEWS_FOR,
-    PromptKind,
-    Recipient,
-    Reminder,
-    build_rewriting,
-    list_mail_readers,
-    tell,
-)
+from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
+from bot.facts.prompts import NEWS_FOR, build_rewriting, list_mail_readers, tell
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind

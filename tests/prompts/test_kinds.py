@@ -30,7 +30,8 @@ from bot.domain.votes.votes import Result, Unit, VoteState
 from bot.facts.briefing import find_briefing_time
 from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.decisions import find_outcome_time
-from bot.facts.prompts import REWRITTEN, Reminder
+from bot.facts.prompt_kinds import Reminder
+from bot.facts.prompts import REWRITTEN
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from bot.prompts.cards.request_outcomes import ENDINGS
