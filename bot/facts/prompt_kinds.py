@@ -16,6 +16,8 @@ from bot.views import Card, Text
 
 History = Mapping[int, Sequence[datetime]]
 """When members got reminders about a deadline, oldest first."""
+Render = Callable[[Transaction, Prompt, Member, Speech, str], Card | None]
+"""Builds a card for the reader of a prompt. The last argument is the address of our pages."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,12 +25,10 @@ class PromptKind:
     """A kind of private message. It is sent immediately unless it `waits`."""
 
     name: str
-    card: Callable[[Transaction, Prompt, Member, Speech], Card | None] | None = None
-    """builds its current card; None if there is nothing left to say"""
-    linked: Callable[[Transaction, Prompt, Member, Speech, str], Card | None] | None = None
-    """the same for a card with links; the last argument is the address of our pages"""
-    answered: Callable[[Transaction, Prompt, Member, Speech, str], Card | None] | None = None
-    """what an old message says once nothing is left to ask"""
+    card: Render | None = None
+    """builds its current card, or None if there is nothing left to say"""
+    afterwards: Render | None = None
+    """builds the card that an old message shows once `card` has nothing left to say"""
     topic: Callable[[Transaction, Prompt, Speech], str] = lambda _, __, speech: speech.words("A notice")
     """names its topic, which is shown when there is nothing left to say"""
     waits: bool = False

@@ -96,7 +96,7 @@ def _explain(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text
 CALL_NEWS = PromptKind(
     "call-news",
     cards.render_news,
-    answered=cards.render_outcome,
+    afterwards=cards.render_outcome,
     topic=_name_topic,
     waits=True,
     why=_explain,
@@ -105,7 +105,7 @@ CALL_NEWS = PromptKind(
 CALL = Reminder(
     "call",
     cards.render_reminder,
-    answered=cards.render_outcome,
+    afterwards=cards.render_outcome,
     topic=_name_topic,
     deadlines=_list_coming,
     readers=_list_reminded,

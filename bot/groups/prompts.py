@@ -34,7 +34,7 @@ from bot.groups.cards import (
     standing,
     updates,
 )
-from bot.groups.cards.roles import render_new_role, render_unrepresented, render_vacancy
+from bot.groups.cards.roles import render_new_role, render_unrepresented, render_vacancy, render_vacancy_over
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Text
@@ -92,8 +92,8 @@ def _list_late(
 
 REPORT_DUE = Reminder(
     "update",
-    linked=report_messages.render_report_request,
-    answered=report_messages.render_sent_report,
+    report_messages.render_report_request,
+    afterwards=report_messages.render_report_over,
     topic=lambda tx, prompt, speech: speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id)),
     deadlines=_list_due_reports,
     readers=_list_late,
@@ -126,6 +126,7 @@ def _list_silent(tx: Transaction, deadline: Deadline, rule: PromptRule, _: Histo
 NEWS_DUE = Reminder(
     "any-news",
     news_requests.render_planned_request,
+    afterwards=news_requests.render_request_over,
     topic=lambda _, __, speech: speech.words("Request for news"),
     deadlines=_list_next_meeting,
     readers=_list_silent,
@@ -134,8 +135,14 @@ NEWS_DUE = Reminder(
         "Your organisation had not written in your group since the last meeting."
     ),
 )
-NEWS_ASKED = PromptKind("news-asked", news_requests.render_lead_request, topic=NEWS_DUE.topic, waits=True)
-REPORT_TROUBLE = PromptKind("report-trouble", linked=report_messages.render_trouble, waits=True)
+NEWS_ASKED = PromptKind(
+    "news-asked",
+    news_requests.render_lead_request,
+    afterwards=news_requests.render_request_over,
+    topic=NEWS_DUE.topic,
+    waits=True,
+)
+REPORT_TROUBLE = PromptKind("report-trouble", report_messages.render_trouble, waits=True)
 UPDATE_HIDDEN = PromptKind("update-hidden", updates.render_hidden)
 
 
@@ -172,6 +179,7 @@ def _explain_mandate(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
 REVIEW_DUE = Reminder(
     "review-due",
     reviews.render_review_request,
+    afterwards=reviews.render_mandate_over,
     deadlines=_list_reviews,
     readers=_ask_in_turn,
     whom="leads",
@@ -180,6 +188,7 @@ REVIEW_DUE = Reminder(
 MANDATE_EXPIRING = Reminder(
     "mandate-expiring",
     reviews.render_renewal_request,
+    afterwards=reviews.render_mandate_over,
     deadlines=_list_renewals,
     readers=_ask_in_turn,
     whom="leads",
@@ -197,6 +206,7 @@ def _list_vacancies(tx: Transaction) -> Iterator[Deadline]:
 ROLE_VACANT = Reminder(
     "role-vacant",
     render_vacancy,
+    afterwards=render_vacancy_over,
     deadlines=_list_vacancies,
     readers=list_secretaries,
     whom="secretary",

@@ -35,7 +35,7 @@ from bot.meetings.audience import (
 from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW, list_briefed, send_late_briefing
 from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.calendar_feeds import list_meeting_events
-from bot.meetings.cards.sign_ups import render_registration_answer
+from bot.meetings.cards.sign_ups import render_registration_over
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card
@@ -61,7 +61,7 @@ def _list_undecided(tx: Transaction, deadline: Deadline, *_: object) -> Iterator
 LAST_CALL = Reminder(
     "last-call",
     cards.render_last_call,
-    answered=render_registration_answer,
+    afterwards=render_registration_over,
     topic=lambda _, __, speech: speech.words("Last call to sign up"),
     deadlines=list_coming_meeting_starts,
     readers=_list_undecided,
@@ -85,7 +85,8 @@ def _render_eve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech,
 
 EVE = Reminder(
     "eve",
-    linked=_render_eve,
+    _render_eve,
+    afterwards=cards.render_eve_over,
     topic=lambda _, __, speech: speech.words("The meeting begins soon"),
     deadlines=list_coming_meeting_starts,
     readers=_list_coming,
@@ -108,16 +109,20 @@ def _list_online(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Re
     return list_readers(tx, (member for member, how in coming.items() if how is Attendance.ONLINE))
 
 
-def _render_coming_session(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def _render_coming_session(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> Card | None:
     """None once the session has begun: after an outage the message is left out."""
     session = tx.sessions.get(prompt.subject_id)
     if session is None or session.dropped_at or not tx.now < session.starts_at == prompt.deadline:
         return None
     is_online = find_own_answer(tx, read_meeting(tx, session.meeting_id), member) is Attendance.ONLINE
-    return _render_session(tx, prompt, member, speech, "") if is_online else None
+    return _render_session(tx, prompt, member, speech, url) if is_online else None
 
 
-def _render_session(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _: str) -> Card | None:
+def _render_session(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     session = tx.sessions.get(prompt.subject_id)
     return cards.render_session(tx, session, member, speech) if session else None
 
@@ -145,7 +150,7 @@ def end_sessions(tx: Transaction, meeting_id: int) -> None:
 SESSION = Reminder(
     "session",
     _render_coming_session,
-    answered=_render_session,
+    afterwards=_render_session,
     topic=lambda _, __, speech: speech.words("The link, shortly before each session"),
     deadlines=_list_sessions,
     readers=_list_online,
@@ -175,13 +180,17 @@ def _list_everybody(tx: Transaction, deadline: Deadline, *_: object) -> Iterator
     return list_untold(tx, (OUTCOME,), deadline, deadline.runs_from - NOT_RESENT_WITHIN, people)
 
 
-def _render_due_outcome(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def _render_due_outcome(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> Card | None:
     at = facts.find_outcome_time(tx, read_meeting(tx, prompt.subject_id))
     is_due = at <= tx.now and prompt.unit == write_stamp(at)
-    return _render_outcome(tx, prompt, member, speech, "") if is_due else None
+    return _render_outcome(tx, prompt, member, speech, url) if is_due else None
 
 
-def _render_outcome(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _: str) -> Card | None:
+def _render_outcome(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     return cards.render_outcome(tx, read_meeting(tx, prompt.subject_id), member, speech)
 
 
@@ -194,7 +203,7 @@ def renew_outcome(tx: Transaction, vote: Vote) -> None:
 OUTCOME = Reminder(
     "outcome",
     _render_due_outcome,
-    answered=_render_outcome,
+    afterwards=_render_outcome,
     topic=lambda _, __, speech: speech.words("What was decided"),
     deadlines=_list_outcomes,
     readers=_list_everybody,

@@ -78,8 +78,8 @@ def _name_briefing(_: Transaction, __: Prompt, speech: Speech) -> str:
 
 BRIEFING = Reminder(
     "briefing",
-    linked=_render_due_briefing,
-    answered=_render_briefing,
+    _render_due_briefing,
+    afterwards=_render_briefing,
     topic=_name_briefing,
     deadlines=_list_briefings,
     readers=_list_unbriefed,
@@ -93,7 +93,7 @@ BRIEFING = Reminder(
 )
 BRIEFING_NOW = PromptKind(
     "briefing-now",
-    linked=_render_briefing,
+    _render_briefing,
     topic=_name_briefing,
     why=explain_coming,
     calendar=list_meeting_events,
@@ -102,7 +102,7 @@ BRIEFING_NOW = PromptKind(
 """For somebody who has just signed up, and is therefore awake."""
 BRIEFING_AGAIN = PromptKind(
     "briefing-again",
-    linked=_render_briefing,
+    _render_briefing,
     topic=_name_briefing,
     why=explain_coming,
     calendar=list_meeting_events,

@@ -10,12 +10,12 @@ from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import explain_secretariat, list_secretaries
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes, missing, rescheduling
-from bot.meetings.cards.actions import render_due_action
+from bot.meetings.cards.actions import render_action_over, render_due_action
 from bot.meetings.cards.calendar_feeds import list_meeting_events, list_moved_events, list_session_events
 from bot.meetings.cards.minutes_steps import render_next_step
 from bot.meetings.cards.rescheduling import render_dropped, render_moved, render_open_at_move
 from bot.meetings.cards.sign_ups import (
-    render_registration_answer,
+    render_registration_over,
     render_registration_request,
     render_signed_off,
 )
@@ -34,7 +34,7 @@ def _list_unregistered(tx: Transaction, deadline: Deadline, *_: object) -> Itera
 REGISTRATION = Reminder(
     "registration",
     render_registration_request,
-    answered=render_registration_answer,
+    afterwards=render_registration_over,
     topic=lambda _, __, speech: speech.words("Signing up for the meeting"),
     deadlines=facts.list_coming_meeting_starts,
     readers=_list_unregistered,
@@ -48,6 +48,7 @@ REGISTRATION = Reminder(
 MISSING = Reminder(
     "missing",
     missing.render_missing,
+    afterwards=missing.render_missing_over,
     deadlines=facts.list_coming_meeting_starts,
     readers=list_secretaries,
     whom="secretary",
@@ -65,10 +66,13 @@ def _name_action(_: Transaction, __: Prompt, speech: Speech) -> str:
     return speech.words("An action of yours")
 
 
-ACTION_GIVEN = PromptKind("action-given", render_due_action, topic=_name_action)
+ACTION_GIVEN = PromptKind(
+    "action-given", render_due_action, afterwards=render_action_over, topic=_name_action
+)
 ACTION_DUE = Reminder(
     "action-due",
     render_due_action,
+    afterwards=render_action_over,
     topic=_name_action,
     deadlines=lambda tx: (
         Deadline(a.id, BEGINNING_OF_TIME, a.due_at) for a in tx.actions.list_open() if a.due_at > tx.now
@@ -95,7 +99,7 @@ LINK_CHANGED = PromptKind(
 OPEN_AT_MOVE = PromptKind("open-at-move", render_open_at_move)
 
 MINUTES_STEP = PromptKind("note", render_next_step)
-MINUTES_CORRECTED = PromptKind("note-corrected", linked=minutes.render_corrected)
+MINUTES_CORRECTED = PromptKind("note-corrected", minutes.render_corrected)
 
 KINDS: tuple[PromptKind, ...] = (
     REGISTRATION, MISSING, ACTION_GIVEN, ACTION_DUE, MEETING_MOVED, MEETING_DROPPED, OPEN_AT_MOVE,

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import REWRITTEN
 from bot.people.cards import (
@@ -17,18 +19,27 @@ from bot.people.cards import (
     own_data,
     workspaces,
 )
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Card
 
-CLAIM = PromptKind("claim", claims.render_request, answered=claims.render_outcome)
+
+def _render_offices(_tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
+    return offices.render_offices(member, speech)
+
+
+CLAIM = PromptKind("claim", claims.render_request, afterwards=claims.render_outcome)
 CONFIRMED = PromptKind("confirmed", claims.render_confirmed)
 REFUSED_CLAIM = PromptKind("refused-claim", claims.render_refused)
 
 SAME_PERSON = PromptKind(
     "same-person",
     corrections.render_same_person,
+    afterwards=corrections.render_same_person_over,
     topic=lambda _, __, speech: speech.words("Is this one person?"),
 )
 LINK = PromptKind("link", corrections.render_link_request)
-OFFICE = PromptKind("office", lambda _, __, member, speech: offices.render_offices(member, speech))
+OFFICE = PromptKind("office", _render_offices)
 MAIL_CODE = PromptKind(
     "mail-code",
     topic=lambda _, __, speech: speech.words("A code for your mail address"),
@@ -86,6 +97,7 @@ ACCOUNT_ENDED = PromptKind("account-ended", leaving.render_account_ended)
 ENQUIRY = PromptKind(
     "enquiry",
     enquiries.render_enquiry,
+    afterwards=enquiries.render_enquiry_over,
     topic=lambda _, __, speech: speech.words("A message to the secretariat"),
 )
 ENQUIRY_REPLY = PromptKind("enquiry-reply", enquiries.render_reply)

@@ -26,7 +26,6 @@ from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.prompts import weekly_news
 from bot.prompts.cards.reminders import gather_cards
-from bot.prompts.cards.request_outcomes import ENDINGS
 from bot.views import Card
 from bot.votes import prompts as votes
 
@@ -51,9 +50,7 @@ def render_prompt(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     """The current card of a message; None if there is nothing left to say, or its subject is gone."""
     kind = KINDS[prompt.kind]
     try:
-        if kind.linked:
-            return kind.linked(tx, prompt, member, speech, url)
-        return kind.card(tx, prompt, member, speech) if kind.card else None
+        return kind.card(tx, prompt, member, speech, url) if kind.card else None
     except LookupError as error:
         if type(error) is not LookupError:  # an index or a key, which would be our mistake
             raise
@@ -64,13 +61,12 @@ def name_topic(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
     return render_part(partial(KINDS[prompt.kind].topic, tx, prompt, speech), speech.words("A notice"))
 
 
-def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
-    """What became of a question that an old message asks."""
-    kind = KINDS[prompt.kind]
-    card = kind.answered(tx, prompt, member, speech, url) if kind.answered else None
-    if card is None and prompt.kind in ENDINGS:
-        return render_part(partial(ENDINGS[prompt.kind], tx, prompt, member, speech), None)
-    return card
+def render_afterwards(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> Card | None:
+    """What an old message shows once it has nothing left to ask; None if its kind has no such card."""
+    render = KINDS[prompt.kind].afterwards
+    return render_part(partial(render, tx, prompt, member, speech, url), None) if render else None
 
 
 def adapt_for_mail(

@@ -53,7 +53,7 @@ def _list_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[R
         yield from list_available(tx, leads | list_without_channel(tx, deadline.subject_id, people))
 
 
-def _render_news(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def _render_news(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     week, leads = _collect_week(tx, prompt.subject_id, prompt.deadline), list_lead_ids(tx, prompt.subject_id)
     return render_week(tx, week, member, speech, is_lead=member.id in leads)
 

@@ -291,7 +291,7 @@ def _rewrite_message(tx: Transaction, message: Message, reader: Member, speech: 
     for prompt in message.prompts:
         if card := kinds.render_prompt(tx, prompt, reader, speech, url):
             current.append((prompt, card))
-        elif card := kinds.render_answer(tx, prompt, reader, speech, url):
+        elif card := kinds.render_afterwards(tx, prompt, reader, speech, url):
             answered.append(card)
     if current or answered:
         return kinds.join_cards(current, speech, answered)

@@ -51,8 +51,8 @@ def _list_voters(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Re
 
 OPENING = PromptKind(
     "opening",
-    linked=reminders.render_reminder,
-    answered=reminders.render_answer,
+    reminders.render_reminder,
+    afterwards=reminders.render_answer,
     topic=_name_topic,
     waits=True,
     by_mail=mails.adapt_request,
@@ -60,8 +60,8 @@ OPENING = PromptKind(
 )
 VOTE = Reminder(
     "vote",
-    linked=reminders.render_reminder,
-    answered=reminders.render_answer,
+    reminders.render_reminder,
+    afterwards=reminders.render_answer,
     topic=_name_topic,
     deadlines=lambda tx: (
         deadline for vote, deadline in _list_open_votes(tx) if vote.rule.kind is not Kind.CONSENSUS
@@ -84,6 +84,7 @@ def _list_opener(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Re
 FORECAST = Reminder(
     "forecast",
     officer_cards.render_forecast,
+    afterwards=notices.render_vote_over,
     deadlines=lambda tx: (
         deadline for vote, deadline in _list_open_votes(tx) if facts.count_missing_ballots(tx, vote)
     ),
@@ -95,37 +96,47 @@ FORECAST = Reminder(
     has_start=True,
 )
 
-EXTENDED = PromptKind("extended", linked=notices.render_extension, topic=_name_topic, waits=True)
+EXTENDED = PromptKind(
+    "extended", notices.render_extension, afterwards=notices.render_vote_over, topic=_name_topic, waits=True
+)
 MISSED = PromptKind("missed-close", notices.render_missed_close, topic=_name_topic, waits=True)
 RESULT = PromptKind(
     "result", mails.render_result, topic=_name_topic, why=mails.explain_result, waits=True, optional=True
 )
-RESERVE = PromptKind("reserve", linked=notices.render_reserve, topic=_name_topic)
+RESERVE = PromptKind(
+    "reserve", notices.render_reserve, afterwards=notices.render_vote_over, topic=_name_topic
+)
 RECORDED = PromptKind("recorded", notices.render_recorded, topic=_name_topic)
 
 SUGGESTED = PromptKind(
-    "suggested", officer_cards.render_suggestion, answered=officer_cards.render_over, topic=_name_topic
+    "suggested", officer_cards.render_suggestion, afterwards=officer_cards.render_over, topic=_name_topic
 )
-CALLED = PromptKind("called", linked=consensus.render_call, topic=_name_topic, waits=True)
-OBJECTED = PromptKind("objected", linked=consensus.render_objection, topic=_name_topic)
-RETRACTED = PromptKind("retracted", linked=consensus.render_retraction, topic=_name_topic)
+CALLED = PromptKind(
+    "called", consensus.render_call, afterwards=notices.render_vote_over, topic=_name_topic, waits=True
+)
+OBJECTED = PromptKind(
+    "objected", consensus.render_objection, afterwards=notices.render_vote_over, topic=_name_topic
+)
+RETRACTED = PromptKind(
+    "retracted", consensus.render_retraction, afterwards=notices.render_vote_over, topic=_name_topic
+)
 
 UNCLEAR = PromptKind("unclear", notices.render_doubt, topic=_name_topic)
 HIDDEN = PromptKind("hidden", notices.render_hidden, topic=_name_topic)
 
-TIE = PromptKind("tie", officer_cards.render_tie, topic=_name_topic)
-LOT = PromptKind("lot", officer_cards.render_lot, topic=_name_topic)
+TIE = PromptKind("tie", officer_cards.render_tie, afterwards=notices.render_vote_over, topic=_name_topic)
+LOT = PromptKind("lot", officer_cards.render_lot, afterwards=notices.render_vote_over, topic=_name_topic)
 NO_RESULT = PromptKind(
-    "no-result", officer_cards.render_no_result, answered=officer_cards.render_over, topic=_name_topic
+    "no-result", officer_cards.render_no_result, afterwards=officer_cards.render_over, topic=_name_topic
 )
 KEY_LOST = PromptKind("key-lost", officer_cards.render_key_lost, topic=_name_topic)
 CERTIFY = PromptKind(
-    "certify", officer_cards.render_certify, answered=officer_cards.render_over, topic=_name_topic
+    "certify", officer_cards.render_certify, afterwards=officer_cards.render_over, topic=_name_topic
 )
 CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_name_topic)
 RULED = PromptKind("ruled", notices.render_ruling, topic=_name_topic)
 VOIDED = PromptKind("voided", notices.render_voided, topic=_name_topic)
-SUSPENDED = PromptKind("suspended", officer_cards.render_suspended)
+SUSPENDED = PromptKind("suspended", officer_cards.render_suspended, afterwards=notices.render_vote_over)
 RESUMED = PromptKind("resumed", notices.render_resumed)
 
 KINDS: tuple[PromptKind, ...] = (

@@ -96,7 +96,9 @@ def _asked_whether_same(office: Office) -> list[Prompt]:
 
 
 def _card(tx: Transaction, prompt: Prompt) -> Card:
-    card = SAME_PERSON.card and SAME_PERSON.card(tx, prompt, tx.people.find_by_name("sol")[0], WORDS("en"))
+    card = SAME_PERSON.card and SAME_PERSON.card(
+        tx, prompt, tx.people.find_by_name("sol")[0], WORDS("en"), ""
+    )
     assert card
     return card
 

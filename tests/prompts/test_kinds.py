@@ -34,8 +34,7 @@ from bot.facts.prompt_kinds import Reminder
 from bot.facts.prompts import REWRITTEN
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
-from bot.prompts.cards.request_outcomes import ENDINGS
-from bot.prompts.kinds import KINDS, QUESTIONS, WITH_SECRET, render_answer, render_prompt
+from bot.prompts.kinds import KINDS, QUESTIONS, WITH_SECRET, render_afterwards, render_prompt
 from bot.views import Card
 from store.schema.groups import updates
 from store.schema.record import epochs
@@ -371,7 +370,9 @@ def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, nam
         assert all(kind.topic(tx, prompt, speech) for speech in said)
         assert kind.why or not isinstance(kind, Reminder)
         assert all(kind.why(tx, prompt, reader, speech) for speech in said if kind.why)
-        assert name not in ENDINGS or all(render_answer(tx, prompt, reader, speech, "") for speech in said)
+        assert not kind.afterwards or all(
+            render_afterwards(tx, prompt, reader, speech, "") for speech in said
+        )
         raise Shown([render_prompt(tx, prompt, reader, speech, "http://x.test") for speech in said])
 
     with pytest.raises(Shown) as shown:
@@ -381,8 +382,7 @@ def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, nam
 
 
 def test_every_request_can_say_what_became_of_it() -> None:
-    assert [name for name in QUESTIONS if not KINDS[name].answered and name not in ENDINGS] == []
-    assert ENDINGS.keys() <= KINDS.keys()
+    assert [name for name in QUESTIONS if not KINDS[name].afterwards] == []
 
 
 def test_nothing_is_stored_under_a_kind_that_has_no_entry() -> None:

@@ -16,7 +16,7 @@ def write_mail(bot: Prompted, reader: int, *about: tuple[str, int]) -> Mail:
     for kind, subject in about:
         prompt, render = Prompt("", kind, subject, bot.now, bot.now, "", reader), KINDS[kind].card
         assert render
-        card = bot.do(lambda tx: render(tx, prompt, tx.people.member(reader), WORDS("en")))  # noqa: B023
+        card = bot.do(lambda tx: render(tx, prompt, tx.people.member(reader), WORDS("en"), ""))  # noqa: B023
         cards.append((prompt, card or WORDS("en").card("Training this week")))
     return Writer(WORDS, "https://wg.test", "UTC").write_mail(join_cards(cards, WORDS("en")))
 

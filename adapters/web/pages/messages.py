@@ -35,6 +35,6 @@ def _list_messages(tx: Transaction, visit: Visit) -> list[Content]:
                 "sent": speech.say("Sent {at}", at=at),
                 "about": kinds.name_topic(tx, prompt, speech),
                 "card": render_part(partial(kinds.render_prompt, tx, prompt, member, speech, HERE), None)
-                or render_part(partial(kinds.render_answer, tx, prompt, member, speech, HERE), None),
+                or render_part(partial(kinds.render_afterwards, tx, prompt, member, speech, HERE), None),
             }
     return list(messages.values())

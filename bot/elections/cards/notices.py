@@ -21,7 +21,7 @@ from bot.elections.cards.elections import (
 )
 from bot.elections.cards.seats import name_seats
 from bot.facts.elections import find_voting_units, list_current_votes, name_seat
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style
 from bot.votes.cards.results import render_winner
@@ -31,7 +31,9 @@ def _read_election(tx: Transaction, candidate: Candidate) -> Election:
     return expect(tx.elections.get(candidate.election_id))
 
 
-def render_consent_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_consent_request(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     election = _read_election(tx, candidate)
     if candidate.consent is not Consent.ASKED or not is_nominating(election, tx.now):
@@ -50,7 +52,22 @@ def render_consent_request(tx: Transaction, prompt: Prompt, _: Member, speech: S
     )
 
 
-def render_answer(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+_CONSENTS = {
+    Consent.ASKED: marked("The time to answer has passed."),
+    Consent.ACCEPTED: marked("You have accepted."),
+    Consent.DECLINED: marked("You have declined."),
+    Consent.WITHDRAWN: marked("You have withdrawn."),
+}
+
+
+def render_nomination_over(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card:
+    consent = tx.elections.candidate(prompt.subject_id).consent
+    return speech.card(speech.words("Your nomination"), speech.text(_CONSENTS[consent]))
+
+
+def render_answer(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     election, person = _read_election(tx, candidate), tx.people.member(candidate.member_id)
     answer = {
@@ -66,7 +83,7 @@ def render_answer(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) ->
     return speech.card(name_election(tx, election, speech), answer, *buttons)
 
 
-def render_offer(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_offer(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     if candidate.consent is not Consent.ASKED or not candidate.seat:
         return None
@@ -81,7 +98,9 @@ def render_offer(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> 
     )
 
 
-def render_not_standing(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_not_standing(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     election = _read_election(tx, candidate)
     headline = speech.text(
@@ -93,7 +112,9 @@ def render_not_standing(tx: Transaction, prompt: Prompt, _: Member, speech: Spee
     return speech.card(name_election(tx, election, speech), headline, build_see_button(election, speech))
 
 
-def render_outcome(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_outcome(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     election = _read_election(tx, candidate)
     if election.state is not ElectionState.SETTLED:
@@ -113,7 +134,9 @@ def render_outcome(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     return speech.card(name_election(tx, election, speech), outcome, build_see_button(election, speech))
 
 
-def render_drafted(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_drafted(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     election = tx.elections.get(prompt.subject_id)
     if election is None or election.state is not ElectionState.VOTING:
         return None
@@ -131,14 +154,18 @@ def render_drafted(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     )
 
 
-def render_cancelled(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_cancelled(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     election = tx.elections.get(prompt.subject_id)
     if election is None:
         return None
     return speech.card(name_election(tx, election, speech), *render_overview(tx, election, speech))
 
 
-def render_settled(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_settled(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     election = tx.elections.get(prompt.subject_id)
     if election is None or election.state is not ElectionState.SETTLED:
         return None

@@ -50,7 +50,9 @@ def render_call(tx: Transaction, call: Call, speech: Speech, *more: Text | None)
     return speech.card(title, *lines, *list_buttons(call, tx.now, speech))
 
 
-def render_reminder(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_reminder(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     call = tx.calls.get(prompt.subject_id)
     if call is None or call.starts_at != prompt.deadline or not call.is_ahead(tx.now):
         return None
@@ -59,7 +61,7 @@ def render_reminder(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) 
     return card if call.is_live(tx.now) else replace(card, title=title)
 
 
-def render_news(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_news(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     """A new, changed or cancelled call. After a change, the prompt's `unit` is its earlier start."""
     call = tx.calls.get(prompt.subject_id)
     if call is None or call.ends_at <= tx.now or (call.revision and not prompt.unit):
@@ -78,7 +80,9 @@ def render_outcome(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, _
     return render_call(tx, call, speech) if call else None
 
 
-def render_follow_up(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_follow_up(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Asks a lead for two lines about a call, and offers the next one."""
     call = tx.calls.get(prompt.subject_id)
     if call is None or call.cancelled_at or call.ends_at > tx.now:

@@ -103,7 +103,7 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
     )
 
 
-def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     """The answer to a wish that was kept until the member was confirmed."""
     group = tx.groups.get(prompt.subject_id)
     if list_held_roles(tx, group.id, member.id):

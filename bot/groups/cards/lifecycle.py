@@ -107,7 +107,7 @@ def _explain_state(tx: Transaction, group: Group, speech: Speech) -> Spans:
 
 
 def render_new_state(
-    state: GroupState, tx: Transaction, prompt: Prompt, _: Member, speech: Speech
+    state: GroupState, tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     if group.state is not state:
@@ -149,7 +149,9 @@ def render_steps(tx: Transaction, group: Group, speech: Speech) -> list[Element]
     return [speech.text("Life of the group", Style.HEADING), *(speech.paragraph(*line) for line in lines)]
 
 
-def render_rest_proposal(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_rest_proposal(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     proposed = find_group_life(tx, group).rest_proposal(tx.now)
     if proposed is None:

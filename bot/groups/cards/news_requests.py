@@ -18,17 +18,31 @@ from bot.ports import Transaction
 from bot.views import Asks, Card, TextAnswer, join_sentences
 
 
-def render_planned_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_planned_request(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Asks for news before a meeting, once for all groups of a member."""
     meeting = find_meeting_at(tx, prompt.deadline)
     groups = reports.list_groups_without_news(tx, member, meeting) if meeting else []
     return _ask_for_news(tx, groups, member, speech) if groups else None
 
 
-def render_lead_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_lead_request(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     is_open = tx.now < prompt.deadline and reports.is_silent(tx, group, member, prompt.due_at)
     return _ask_for_news(tx, [group], member, speech) if is_open else None
+
+
+def render_request_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    return speech.card(
+        speech.words("Request for news"),
+        speech.text("Your organisation has answered, or the report no longer needs it.")
+        if tx.now < prompt.deadline
+        else speech.text("The time to answer has passed."),
+        speech.button("Write an update", "update"),
+    )
 
 
 def _ask_for_news(tx: Transaction, groups: Sequence[Group], member: Member, speech: Speech) -> Card | None:

@@ -92,11 +92,18 @@ def offer_as_report(draft: UpdateDraft, group: Group, speech: Speech, *, can_pos
     )
 
 
-def render_sent_report(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str) -> Card | None:
-    """What a request for the report shows once it is answered."""
+def render_report_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, url: str) -> Card:
+    """Shows the report in place of the request, or says why it is no longer needed."""
     meeting = next((m for m in tx.meetings.all() if m.starts_at == prompt.deadline), None)
     report = tx.updates.find_report(prompt.subject_id, meeting.id) if meeting else None
-    return render_notice(tx, report, speech, url) if report else None
+    if report:
+        return render_notice(tx, report, speech, url)
+    title = speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id))
+    if prompt.deadline <= tx.now:
+        return speech.card(title, speech.text("The meeting began without it."))
+    return speech.card(
+        title, speech.text("I no longer ask you for it, because the meeting or the group has changed.")
+    )
 
 
 def render_trouble(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str) -> Card | None:

@@ -11,7 +11,9 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Strong, Style
 
 
-def render_renewal_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_renewal_request(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     life = find_group_life(tx, group)
     if life.mandate is None or group.state not in ACTIVE_STATES or not life.is_to_be_renewed(tx.now):
@@ -30,6 +32,23 @@ def render_renewal_request(tx: Transaction, prompt: Prompt, member: Member, spee
     return speech.card(title, headline, meaning, Actions(tuple(_offer_renewals(tx, group, member, speech))))
 
 
+def render_mandate_over(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    """Replaces a request to review or renew a mandate."""
+    group, mandate = tx.groups.get(prompt.subject_id), tx.mandates.get_current(prompt.subject_id)
+    if mandate is None:
+        return None
+    is_active = group.state in ACTIVE_STATES
+    return speech.card(
+        speech.words("The mandate of {group} needs nothing now", group=group),
+        speech.text("The mandate of {group} ends on {day}.", group=group, day=mandate.charter.end)
+        if is_active
+        else speech.text("The group no longer works."),
+        speech.button("Show the mandate", "mandate", group.slug),
+    )
+
+
 def _offer_renewals(tx: Transaction, group: Group, member: Member, speech: Speech) -> list[Button]:
     held = list_roles(tx, group, member)
     buttons = [speech.button("Show the mandate", "mandate", group.slug)]
@@ -43,7 +62,9 @@ def _offer_renewals(tx: Transaction, group: Group, member: Member, speech: Speec
     return buttons
 
 
-def render_review_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_review_request(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     due = find_group_life(tx, group).unreviewed_since(tx.now)
     if due is None:

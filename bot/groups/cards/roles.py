@@ -16,7 +16,9 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Strong, Style, Text
 
 
-def render_vacancy(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_vacancy(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     vacant = list_vacant_roles(tx, group)
     if not vacant:
@@ -32,7 +34,15 @@ def render_vacancy(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     return speech.card(title, *missing, Actions((*buttons, show)))
 
 
-def render_unrepresented(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_vacancy_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    group = tx.groups.get(prompt.subject_id)
+    title = speech.words("No role is vacant in {group} any more", group=group)
+    return speech.card(title, speech.button("Show the group", "show", group.slug))
+
+
+def render_unrepresented(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     organisation = tx.organisations.get(read_unit_id(prompt.unit))
     if organisation.id in find_represented(tx.memberships.of_group(group.id)):
@@ -54,7 +64,9 @@ FRESH = timedelta(weeks=4)
 """Somebody is new in a role for this long. After that, the sheet is only sent on request."""
 
 
-def render_new_role(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_new_role(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Tells somebody their new role, with the sheet behind a button; None if they no longer have it."""
     group = tx.groups.get(prompt.subject_id)
     roles = render_roles_in_charge(tx, group, member, speech)

@@ -50,7 +50,9 @@ def _find_day(at: datetime, member: Member) -> date:
     return to_local(at, member.zone).date()
 
 
-def render_last_call(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_last_call(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Asks until the reader or their organisation has answered, also while the meeting takes place."""
     meeting = read_meeting(tx, prompt.subject_id)
     if not meeting.is_ahead(tx.now) or meeting.starts_at != prompt.deadline or not member.organisation_id:
@@ -95,6 +97,14 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
         build_briefing_button(meeting, speech),
         build_calendar_button(meeting, speech, url),
     )
+
+
+def render_eve_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    meeting = read_meeting(tx, prompt.subject_id)
+    title = speech.title(meeting)
+    if meeting.dropped_at:
+        return speech.card(title, speech.text("This meeting is cancelled."))
+    return speech.card(title, describe_start(tx, meeting, title, speech))
 
 
 def render_session(tx: Transaction, session: Session, reader: Member | None, speech: Speech) -> Card:
@@ -162,7 +172,9 @@ def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, speech:
             yield speech.text("Your action: {text}, by {day}.", text=action.text.rstrip("."), day=day)
 
 
-def render_published(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_published(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     minutes = tx.minutes.get(prompt.subject_id)
     if minutes is None or minutes.published_at is None:
         return None

@@ -97,7 +97,9 @@ _NEWS = {
 }
 
 
-def render_next_step(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_next_step(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     minutes, meeting = tx.minutes.get(prompt.subject_id), tx.meetings.get(prompt.subject_id)
     state = read_minutes_state(tx, minutes) if minutes else None
     step = find_next_step(tx, meeting, speech) if meeting else None

@@ -40,7 +40,9 @@ def name_with_meeting(tx: Transaction, session: Session, speech: Speech) -> str:
     return ", ".join(filter(None, (speech.title(read_meeting(tx, session.meeting_id)), name)))
 
 
-def render_session_change(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_session_change(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     """The prompt's `unit` is the time at which the session was to begin."""
     session, was = tx.sessions.get(prompt.subject_id), datetime.fromisoformat(prompt.unit)
     if session is None or max(was, session.ends_at) <= tx.now:
@@ -60,7 +62,9 @@ def render_session_change(tx: Transaction, prompt: Prompt, _: Member, speech: Sp
     )
 
 
-def render_new_link(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_new_link(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     meeting = read_meeting(tx, prompt.subject_id)
     if not (meeting.link and meeting.is_ahead(tx.now)):
         return None
@@ -103,7 +107,7 @@ def _render_kept_close(vote: Vote, meeting: Meeting, speech: Speech) -> list[Ele
     ]
 
 
-def render_moved(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_moved(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     move, meeting = _find_move(tx, prompt)
     if meeting.ends_at <= tx.now:
         return None
@@ -122,7 +126,7 @@ def render_moved(tx: Transaction, prompt: Prompt, member: Member, speech: Speech
     )
 
 
-def render_dropped(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_dropped(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     meeting = tx.meetings.get(prompt.subject_id)
     if meeting is None or meeting.dropped_at is None:
         return None
@@ -139,7 +143,9 @@ def render_dropped(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
     return speech.card(speech.words("The meeting is cancelled"), *body)
 
 
-def render_open_at_move(tx: Transaction, prompt: Prompt, __: Member, speech: Speech) -> Card | None:
+def render_open_at_move(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     _, meeting = _find_move(tx, prompt)
     open_votes = render_open_votes(tx, meeting, speech)
     title = speech.words("The meeting has moved while votes are open")

@@ -80,7 +80,7 @@ def build_registration_buttons(meeting: Meeting, speech: Speech) -> Actions:
 
 
 def render_registration_request(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
     """Asks whether the reader comes, until they or their organisation have answered."""
     meeting = meeting_facts.find_meeting_at(tx, prompt.deadline)
@@ -100,10 +100,15 @@ def render_registration_request(
     )
 
 
-def render_registration_answer(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _: str
-) -> Card | None:
-    """What an old request says. It keeps its buttons if only a colleague has answered."""
+def render_registration_over(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card:
+    """Shows the answers to an old request, or why it needs none any more."""
+    return _render_answered(tx, prompt, member, speech) or _render_unanswered(tx, prompt, member, speech)
+
+
+def _render_answered(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+    """The card keeps its buttons if only a colleague has answered."""
     meeting = tx.meetings.get(prompt.subject_id)
     if meeting is None or member.organisation_id is None:
         return None
@@ -113,6 +118,24 @@ def render_registration_answer(
     change = speech.button("Change", "attend", str(meeting.id), form=True)
     buttons = change if own else build_registration_buttons(meeting, speech)
     return speech.card(ask_whether_coming(speech), *answers, buttons if meeting.is_ahead(tx.now) else None)
+
+
+def _render_unanswered(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card:
+    meeting = read_meeting(tx, prompt.subject_id)
+    if meeting.dropped_at:
+        return speech.card(speech.words("The meeting is cancelled"))
+    if meeting.starts_at != prompt.deadline:
+        return speech.card(
+            speech.words("New date for the meeting"),
+            speech.text("{meeting} begins {at}.", meeting=meeting, at=meeting.starts_at),
+            speech.button("See the meeting", "meeting", str(meeting.id)),
+        )
+    name = tx.organisations.get(member.organisation_id).name if member.organisation_id else member.name
+    return speech.card(
+        speech.words("{organisation} did not sign up", organisation=name),
+        speech.text("{meeting} began {at}.", meeting=meeting, at=meeting.starts_at),
+        speech.button("See the meeting", "meeting", str(meeting.id)),
+    )
 
 
 def render_answers(tx: Transaction, member: Member, meeting: Meeting, speech: Speech) -> list[Text]:
@@ -134,7 +157,9 @@ def _describe_unattended(tx: Transaction, registration: Registration, speech: Sp
     return speech.text("{organisation} is signed up, but none of its people is expected.", organisation=name)
 
 
-def render_signed_off(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_signed_off(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     meeting = read_meeting(tx, prompt.subject_id)
     registration = tx.sign_ups.registration(meeting.id, member.organisation_id or 0)
     if registration is None or registration.attendance is not Attendance.NO or not meeting.is_ahead(tx.now):

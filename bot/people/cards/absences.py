@@ -47,7 +47,9 @@ def render_absence(tx: Transaction, member: Member, speech: Speech) -> tuple[tup
     return ((speech.words("Away until"), speech.say("{at}", at=until)),) if until else ()
 
 
-def render_absence_notice(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_absence_notice(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Tells somebody with the same mandate that its holder is away or back."""
     absent = tx.people.member(prompt.subject_id)
     until = absent.find_absence_end(tx.now)

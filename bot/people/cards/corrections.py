@@ -42,7 +42,9 @@ def render_entry(tx: Transaction, member: Member, speech: Speech) -> Fields:
     return speech.fields(((label, words) for label, words in pairs if words))
 
 
-def render_same_person(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_same_person(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     try:
         first, other = tx.people.member(prompt.subject_id), tx.people.member(int(prompt.unit))
     except LookupError:
@@ -60,6 +62,12 @@ def render_same_person(tx: Transaction, prompt: Prompt, _: Member, speech: Speec
     )
 
 
+def render_same_person_over(
+    _tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card:
+    return speech.card(speech.words("Is this one person?"), speech.text("The two accounts are joined now."))
+
+
 def _list_foreign_workspaces(tx: Transaction, first: Member, other: Member, speech: Speech) -> Iterator[Text]:
     """Notes that somebody writes from a workspace of another organisation."""
     owners = {find_account_owner(tx, account) for account in tx.accounts.of_member(first.id)}
@@ -71,7 +79,9 @@ def _list_foreign_workspaces(tx: Transaction, first: Member, other: Member, spee
         )
 
 
-def render_link_request(_: Transaction, __: Prompt, ___: Member, speech: Speech) -> Card | None:
+def render_link_request(
+    _tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Asks whether the account that entered a code belongs to the same person."""
     return speech.card(
         speech.words("Link an account"),

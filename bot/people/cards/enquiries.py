@@ -15,7 +15,9 @@ from bot.ports import Transaction
 from bot.views import Asks, Card, Style, TextAnswer
 
 
-def render_enquiry(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_enquiry(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     """For the secretariat, until one of its people has replied."""
     enquiry = tx.enquiries.get(prompt.subject_id)
     if enquiry is None or not enquiry.text or enquiry.replied_by is not None:
@@ -29,7 +31,14 @@ def render_enquiry(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     return replace(card, asks=Asks(text=TextAnswer("reply", "text", (("message", number), (ASK, "first")))))
 
 
-def render_reply(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_enquiry_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    enquiry, fate = tx.enquiries.get(prompt.subject_id), speech.text("I do not have this message any more.")
+    if enquiry and enquiry.replied_by:
+        fate = speech.text("{person} has already replied.", person=tx.people.member(enquiry.replied_by).name)
+    return speech.card(speech.words("A message to the secretariat"), fate)
+
+
+def render_reply(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     enquiry = tx.enquiries.get(prompt.subject_id)
     if enquiry is None or not enquiry.reply or enquiry.replied_by is None:
         return None

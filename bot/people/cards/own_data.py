@@ -110,7 +110,9 @@ def render_consequences(speech: Speech) -> Fields:
     return speech.fields(pairs)
 
 
-def render_erasure_notice(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_erasure_notice(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Warns somebody of an erasure that they did not ask for. None once it is cancelled."""
     erasure = tx.erasures.get(member.id)
     if erasure is None or erasure.done_at or erasure.due_at != prompt.deadline:

@@ -14,7 +14,7 @@ from bot.ports.people import Tenant
 from bot.views import Card, Strong, Style, Text
 
 
-def render_cut(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_cut(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     """Tells the secretariat that a connection is cut; None once it works again."""
     platform, tenant = prompt.unit.split(":", 1)
     connection = Platform(platform), tenant
@@ -34,7 +34,9 @@ def render_cut(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
     return speech.card(title, headline, *explain_repair(connection, cut, speech))
 
 
-def render_expiring_secret(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_expiring_secret(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Warns the secretariat; None once the settings have another date."""
     secret = next((secret for secret in list_expiring_secrets(tx) if secret.key == prompt.unit), None)
     return speech.card(describe_expiry(tx, secret, speech), explain_renewal(speech)) if secret else None
@@ -75,7 +77,9 @@ def explain_repair(connection: Connection, cut: BrokenConnection, speech: Speech
     return remedy, speech.text("The platform says: {reason}", Style.MUTED, reason=cut.reason)
 
 
-def render_waiting_workspace(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_waiting_workspace(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     tenant = next((waiting for waiting in tx.tenants.list_waiting() if waiting.id == prompt.subject_id), None)
     if tenant is None:
         return None

@@ -75,7 +75,7 @@ def _list_cards(tx: Transaction, pressed: Button, member: Member, speech: Speech
         speech.button("Fewer mails", "fewer"),
     )
     for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT):
-        for render in (kinds.render_prompt, kinds.render_answer):
+        for render in (kinds.render_prompt, kinds.render_afterwards):
             if card := render_part(partial(render, tx, prompt, member, speech, url), None):
                 yield card
     for meeting in tx.meetings.upcoming() if member.organisation_id else ():

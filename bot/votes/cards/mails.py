@@ -52,7 +52,7 @@ def explain_reminder(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
     return speech.text("You had not voted yet in vote {number}.", number=number)
 
 
-def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     vote = read_vote(tx, prompt.subject_id)
     if vote.state not in (*COUNTED_STATES, VoteState.VOID) or vote.result is None:
         return None

@@ -8,14 +8,17 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.history import RULINGS, StepKind, find_last_step
 from bot.domain.votes.remarks import is_discussed
 from bot.domain.votes.stamps import stamp_number
-from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import votes as facts
+from bot.facts.votes import read_vote
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
 from bot.votes.cards import history, own_ballots, questions
 from bot.votes.cards.ballots import build_ballot_buttons
+from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.remarks import name_author
+from bot.votes.cards.results import say_outcome
 
 
 def render_reserve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
@@ -60,7 +63,9 @@ def render_extension(
     )
 
 
-def render_missed_close(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_missed_close(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or not vote.was_counted_late:
         return None
@@ -70,7 +75,7 @@ def render_missed_close(tx: Transaction, prompt: Prompt, _: Member, speech: Spee
     return questions.render_news(vote, title, speech, line, see)
 
 
-def render_ruling(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_ruling(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None:
         return None
@@ -86,7 +91,7 @@ def render_ruling(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) ->
     return render_with_state(tx, vote, speech, title, reason, button)
 
 
-def render_voided(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_voided(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.VOID:
         return None
@@ -96,7 +101,9 @@ def render_voided(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) ->
     return render_with_state(tx, vote, speech, title, hint, button)
 
 
-def render_resumed(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_resumed(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.OPEN:
         return None
@@ -106,7 +113,9 @@ def render_resumed(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     return render_with_state(tx, vote, speech, title, history.render_restored(tx, speech), hint, button)
 
 
-def render_recorded(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_recorded(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.OPEN:
         return None
@@ -124,7 +133,19 @@ def render_with_state(
     return questions.render_news(vote, title, speech, *body, *history.render_state(tx, vote, speech))
 
 
-def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_vote_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    """Replaces an outdated message about a vote with its result or its closing time."""
+    vote = read_vote(tx, prompt.subject_id)
+    if vote.state in COUNTED_STATES:
+        fate = speech.paragraph(*say_outcome(tx, vote, speech))
+    elif vote.state is VoteState.VOID:
+        fate = speech.text("Cancelled.")
+    else:
+        fate = speech.text("It needs nothing from you now, and closes {at}.", at=vote.closes_at)
+    return speech.card(name_question(vote.rule, speech), fate, build_details_button(vote, speech))
+
+
+def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     vote, remark = tx.votes.get(prompt.subject_id), tx.remarks.get(int(prompt.unit))
     if vote is None or remark is None or not remark.stands or not is_discussed(vote):
         return None
@@ -141,7 +162,7 @@ def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech
     )
 
 
-def render_hidden(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     remark = tx.remarks.get(int(prompt.unit))
     if remark is None or not remark.hidden:
         return None

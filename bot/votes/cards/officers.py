@@ -26,7 +26,7 @@ from bot.votes.cards.questions import build_details_button, name_question, rende
 from bot.votes.cards.results import say_outcome
 
 
-def render_tie(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_tie(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or not awaits_chair(vote):
         return None
@@ -37,7 +37,7 @@ def render_tie(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
     return render_with_state(tx, vote, speech, title, *choices)
 
 
-def render_lot(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_lot(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or not awaits_lot(vote):
         return None
@@ -46,7 +46,9 @@ def render_lot(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Ca
     return render_with_state(tx, vote, speech, title, button)
 
 
-def render_no_result(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_no_result(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
         return None
@@ -57,7 +59,9 @@ def render_no_result(tx: Transaction, prompt: Prompt, _: Member, speech: Speech)
     return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), *buttons)
 
 
-def render_certify(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_certify(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or not facts.is_ready_to_certify(tx, vote):
         return None
@@ -66,7 +70,9 @@ def render_certify(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -
     return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), button)
 
 
-def render_challenge(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_challenge(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     waiting = list_open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
     if vote is None or not waiting:
@@ -87,7 +93,9 @@ def _render_challenge_reason(tx: Transaction, vote: Vote, step: Step, speech: Sp
     return speech.text("{organisation}: {reason}", Style.NOTICE, organisation=name, reason=step.reason)
 
 
-def render_suspended(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_suspended(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.SUSPENDED:
         return None
@@ -108,7 +116,9 @@ def _render_outcome(tx: Transaction, vote: Vote, speech: Speech) -> Element:
     return votes.render_outcome(tx, vote, speech)[0]
 
 
-def render_suggestion(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_suggestion(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != member.id:
         return None
@@ -130,7 +140,9 @@ LOOKED_AT = 20
 """Number of past votes that show who usually votes."""
 
 
-def render_forecast(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_forecast(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Warns the opener that votes are missing. Only the secretariat may know who has not voted."""
     vote = facts.find_open_vote(tx, prompt.subject_id)
     if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
@@ -168,7 +180,9 @@ def _list_past_votes(tx: Transaction) -> list[Past]:
     return [(frozenset(vote.rule.units), tx.ballots.units_that_voted(vote.id)) for vote in closed]
 
 
-def render_key_lost(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Card | None:
+def render_key_lost(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Tells the secretariat that a sealed vote is void, and whom to ask."""
     vote = tx.votes.get(prompt.subject_id)
     if vote is None:
