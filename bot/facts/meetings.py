@@ -54,6 +54,10 @@ def is_next_meeting(tx: Transaction, starts_at: datetime) -> bool:
     return meeting is not None and meeting.starts_at == starts_at
 
 
+def is_for_next_meeting(tx: Transaction, deadline: Deadline) -> bool:
+    return is_next_meeting(tx, deadline.at)
+
+
 def find_phases(tx: Transaction, meeting: Meeting) -> Mapping[Phase, datetime]:
     return schedule_phases(tx.community.phases, meeting, tx.phases.of_meeting(meeting.id))
 

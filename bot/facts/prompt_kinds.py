@@ -10,7 +10,7 @@ from bot.domain.calendar_events import Event
 from bot.domain.community import PromptRule
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Text
 
@@ -18,6 +18,8 @@ History = Mapping[int, Sequence[datetime]]
 """When members got reminders about a deadline, oldest first."""
 Render = Callable[[Transaction, Prompt, Member, Speech, str], Card | None]
 """Builds a card for the reader of a prompt. The last argument is the address of our pages."""
+
+_ANY_TOPIC = marked("A notice")
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,8 +31,8 @@ class PromptKind:
     """builds its current card, or None if there is nothing left to say"""
     afterwards: Render | None = None
     """builds the card that an old message shows once `card` has nothing left to say"""
-    topic: Callable[[Transaction, Prompt, Speech], str] = lambda _, __, speech: speech.words("A notice")
-    """names its topic, which is shown when there is nothing left to say"""
+    topic: str | Callable[[Transaction, Prompt, Speech], str] = _ANY_TOPIC
+    """a marked sentence or a function; the title of an old message that has no card any more"""
     waits: bool = False
     """whether it waits for a suitable hour of its reader and is sent with everything else due then"""
     has_secret: bool = False
@@ -39,8 +41,8 @@ class PromptKind:
     """whether its reader has just asked for it, so that it is sent before everything else"""
     optional: bool = False
     """whether it is left out for people who have asked for fewer messages"""
-    why: Callable[[Transaction, Prompt, Member, Speech], Text] | None = None
-    """explains why its reader gets it, under a mail and on request"""
+    why: str | Callable[[Transaction, Prompt, Member, Speech], Text] | None = None
+    """a marked sentence or a function; says why its reader gets it, under a mail and on request"""
     calendar: Callable[[Transaction, Prompt, Speech, str], Sequence[Event]] | None = None
     """lists the events that are attached to a mail"""
     by_mail: Callable[[Transaction, Prompt, Member, Card, Speech, str], Card] | None = None
@@ -50,6 +52,15 @@ class PromptKind:
     def names(self) -> tuple[str, ...]:
         """The names of its kinds of messages in the database."""
         return (self.name,)
+
+    def name_topic(self, tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+        return speech.words(self.topic) if isinstance(self.topic, str) else self.topic(tx, prompt, speech)
+
+    def explain(self, tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text | None:
+        """Says why a member gets the message; None if the kind gives no reason."""
+        if isinstance(self.why, str):
+            return speech.text(self.why)
+        return self.why(tx, prompt, member, speech) if self.why else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,8 +87,8 @@ class Reminder(PromptKind):
     """whether it has a beginning, so that reminders can be sent at half-time"""
     opening: PromptKind | None = None
     """the notice that it has begun, which a pause does not stop"""
-    can_nudge: Callable[[Transaction, Deadline], bool] = lambda _, __: False
-    """whether the secretariat can send reminders about it at any time"""
+    can_nudge: Callable[[Transaction, Deadline], bool] | None = None
+    """says whether the secretariat can send an extra reminder about a deadline; None means never"""
     asks_nothing: bool = False
     """whether it asks nothing, so that it is on nobody's list of things to do"""
     punctual: bool = False

@@ -6,14 +6,12 @@ from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 
 from bot.domain.keys import join_key
-from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
-from bot.phrases import Speech
+from bot.phrases import marked
 from bot.ports import Transaction
 from bot.ports.outgoing import Message
 from bot.ports.timers import TimerKind
-from bot.views import Text
 
 
 def tell(
@@ -70,8 +68,8 @@ def list_secretaries(tx: Transaction, *_: object) -> list[Recipient]:
     return list_available(tx, list_secretary_ids(tx))
 
 
-def explain_secretariat(_: Transaction, __: Prompt, ___: Member, speech: Speech) -> Text:
-    return speech.text("You run the secretariat, which looks after what is missing.")
+AS_SECRETARY = marked("You run the secretariat, which looks after what is missing.")
+"""Why a secretary gets a reminder."""
 
 
 REWRITTEN = PromptKind("rewritten")

@@ -23,7 +23,7 @@ from bot.facts import meetings as meeting_facts
 from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
 from bot.facts.prompt_kinds import History, PromptKind, Recipient, Reminder
-from bot.facts.prompts import explain_secretariat, list_available, list_secretaries
+from bot.facts.prompts import AS_SECRETARY, list_available, list_secretaries
 from bot.groups.cards import (
     joining,
     lifecycle,
@@ -35,7 +35,7 @@ from bot.groups.cards import (
     updates,
 )
 from bot.groups.cards.roles import render_new_role, render_unrepresented, render_vacancy, render_vacancy_over
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Text
 
@@ -90,19 +90,27 @@ def _list_late(
     return _ask_in_turn(tx, deadline, rule, history)
 
 
+def _name_report(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+    return speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id))
+
+
+def _explain_report(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
+    return speech.text(
+        "{group} had no report yet. I ask its leads first, and others after two reminders.",
+        group=tx.groups.get(prompt.subject_id),
+    )
+
+
 REPORT_DUE = Reminder(
     "update",
     report_messages.render_report_request,
     afterwards=report_messages.render_report_over,
-    topic=lambda tx, prompt, speech: speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id)),
+    topic=_name_report,
     deadlines=_list_due_reports,
     readers=_list_late,
     whom="leads",
-    why=lambda tx, prompt, _, speech: speech.text(
-        "{group} had no report yet. I ask its leads first, and others after two reminders.",
-        group=tx.groups.get(prompt.subject_id),
-    ),
-    can_nudge=lambda tx, deadline: meeting_facts.is_next_meeting(tx, deadline.at),
+    why=_explain_report,
+    can_nudge=meeting_facts.is_for_next_meeting,
 )
 
 
@@ -127,13 +135,11 @@ NEWS_DUE = Reminder(
     "any-news",
     news_requests.render_planned_request,
     afterwards=news_requests.render_request_over,
-    topic=lambda _, __, speech: speech.words("Request for news"),
+    topic=marked("Request for news"),
     deadlines=_list_next_meeting,
     readers=_list_silent,
     whom="members",
-    why=lambda _, __, ___, speech: speech.text(
-        "Your organisation had not written in your group since the last meeting."
-    ),
+    why=marked("Your organisation had not written in your group since the last meeting."),
 )
 NEWS_ASKED = PromptKind(
     "news-asked",
@@ -210,7 +216,7 @@ ROLE_VACANT = Reminder(
     deadlines=_list_vacancies,
     readers=list_secretaries,
     whom="secretary",
-    why=explain_secretariat,
+    why=AS_SECRETARY,
 )
 
 COME_TO: Mapping[GroupState, PromptKind] = {
@@ -226,12 +232,16 @@ STANDING_INACTIVE = PromptKind("standing-inactive", standing.render_inactive, wa
 STANDING_SAID = PromptKind("standing-said", standing.render_change)
 JOINED = PromptKind("joined", joining.render_joined)
 NOT_REPRESENTED = PromptKind("unrepresented", render_unrepresented)
+
+
+def _name_handover(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+    return speech.words("To start with: {name}", name=tx.groups.get(prompt.subject_id))
+
+
 HANDOVER_GROUP = PromptKind(
     "handover-group",
     render_new_role,
-    topic=lambda tx, prompt, speech: speech.words(
-        "To start with: {name}", name=tx.groups.get(prompt.subject_id)
-    ),
+    topic=_name_handover,
 )
 
 KINDS: tuple[PromptKind, ...] = (

@@ -36,7 +36,7 @@ from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW, list_b
 from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.sign_ups import render_registration_over
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -62,7 +62,7 @@ LAST_CALL = Reminder(
     "last-call",
     cards.render_last_call,
     afterwards=render_registration_over,
-    topic=lambda _, __, speech: speech.words("Last call to sign up"),
+    topic=marked("Last call to sign up"),
     deadlines=list_coming_meeting_starts,
     readers=_list_undecided,
     whom="delegates",
@@ -87,7 +87,7 @@ EVE = Reminder(
     "eve",
     _render_eve,
     afterwards=cards.render_eve_over,
-    topic=lambda _, __, speech: speech.words("The meeting begins soon"),
+    topic=marked("The meeting begins soon"),
     deadlines=list_coming_meeting_starts,
     readers=_list_coming,
     whom="participants",
@@ -127,13 +127,15 @@ def _render_session(
     return cards.render_session(tx, session, member, speech) if session else None
 
 
-def _build_session_key(deadline: Deadline) -> str:
+def _build_session_key(_tx: Transaction, deadline: Deadline) -> str:
     return join_key("session", deadline.subject_id, write_stamp(deadline.at))
 
 
 def is_too_late(tx: Transaction, key: str) -> bool:
     """Whether a notice calls to a session that has begun, moved or been cancelled."""
-    return key.startswith("session:") and key not in map(_build_session_key, _list_sessions(tx))
+    if not key.startswith("session:"):
+        return False
+    return key not in (_build_session_key(tx, start) for start in _list_sessions(tx))
 
 
 def end_sessions(tx: Transaction, meeting_id: int) -> None:
@@ -143,7 +145,7 @@ def end_sessions(tx: Transaction, meeting_id: int) -> None:
     for session in tx.sessions.of_meeting(meeting_id):
         renew_requests(tx, SESSION, session.id)
         tx.slots.touch(
-            _build_session_key(Deadline(session.id, BEGINNING_OF_TIME, session.starts_at)), urgency=2
+            _build_session_key(tx, Deadline(session.id, BEGINNING_OF_TIME, session.starts_at)), urgency=2
         )
 
 
@@ -151,12 +153,12 @@ SESSION = Reminder(
     "session",
     _render_coming_session,
     afterwards=_render_session,
-    topic=lambda _, __, speech: speech.words("The link, shortly before each session"),
+    topic=marked("The link, shortly before each session"),
     deadlines=_list_sessions,
     readers=_list_online,
     whom="participants",
-    why=lambda _, __, ___, speech: speech.text("You get this because you join online."),
-    channel_key=lambda _, deadline: _build_session_key(deadline),
+    why=marked("You get this because you join online."),
+    channel_key=_build_session_key,
     asks_nothing=True,
     punctual=True,
     waits=False,
@@ -204,11 +206,11 @@ OUTCOME = Reminder(
     "outcome",
     _render_due_outcome,
     afterwards=_render_outcome,
-    topic=lambda _, __, speech: speech.words("What was decided"),
+    topic=marked("What was decided"),
     deadlines=_list_outcomes,
     readers=_list_everybody,
     whom="everybody",
-    why=lambda _, __, ___, speech: speech.text("Everybody gets this after a meeting."),
+    why=marked("Everybody gets this after a meeting."),
     has_start=True,
     asks_nothing=True,
     optional=True,
@@ -231,11 +233,11 @@ def _list_minutes_readers(tx: Transaction, deadline: Deadline, *_: object) -> It
 MINUTES = Reminder(
     "minutes",
     cards.render_published,
-    topic=lambda _, __, speech: speech.words("Minutes"),
+    topic=marked("Minutes"),
     deadlines=_list_published,
     readers=_list_minutes_readers,
     whom="participants",
-    why=lambda _, __, ___, speech: speech.text("You get this because the minutes concern your organisation."),
+    why=marked("You get this because the minutes concern your organisation."),
     has_start=True,
     asks_nothing=True,
     optional=True,

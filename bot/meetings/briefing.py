@@ -16,7 +16,7 @@ from bot.facts.prompts import is_switched_on, tell
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing
 from bot.meetings.cards.calendar_feeds import list_meeting_events
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -72,15 +72,14 @@ def _render_briefing(tx: Transaction, prompt: Prompt, _: Member, speech: Speech,
     return None if meeting.dropped_at else render_briefing(tx, meeting, speech, url)
 
 
-def _name_briefing(_: Transaction, __: Prompt, speech: Speech) -> str:
-    return speech.words("Briefing")
+_TOPIC = marked("Briefing")
 
 
 BRIEFING = Reminder(
     "briefing",
     _render_due_briefing,
     afterwards=_render_briefing,
-    topic=_name_briefing,
+    topic=_TOPIC,
     deadlines=_list_briefings,
     readers=_list_unbriefed,
     whom="participants",
@@ -94,7 +93,7 @@ BRIEFING = Reminder(
 BRIEFING_NOW = PromptKind(
     "briefing-now",
     _render_briefing,
-    topic=_name_briefing,
+    topic=_TOPIC,
     why=explain_coming,
     calendar=list_meeting_events,
     by_mail=adapt_briefing,
@@ -103,7 +102,7 @@ BRIEFING_NOW = PromptKind(
 BRIEFING_AGAIN = PromptKind(
     "briefing-again",
     _render_briefing,
-    topic=_name_briefing,
+    topic=_TOPIC,
     why=explain_coming,
     calendar=list_meeting_events,
     by_mail=adapt_briefing,

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts import meetings as facts
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
-from bot.facts.prompts import explain_secretariat, list_secretaries
+from bot.facts.prompts import AS_SECRETARY, list_secretaries
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes, missing, rescheduling
 from bot.meetings.cards.actions import render_action_over, render_due_action
@@ -19,8 +20,9 @@ from bot.meetings.cards.sign_ups import (
     render_registration_request,
     render_signed_off,
 )
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
+from bot.views import Text
 
 
 def _list_unregistered(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
@@ -31,19 +33,23 @@ def _list_unregistered(tx: Transaction, deadline: Deadline, *_: object) -> Itera
         yield from (Recipient(member) for member in people if member.id not in answers)
 
 
+def _explain_registration(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech) -> Text:
+    return speech.text(
+        "{organisation} had not said if it is coming. Any of you can answer.",
+        organisation=tx.organisations.get(member.organisation_id).name if member.organisation_id else "—",
+    )
+
+
 REGISTRATION = Reminder(
     "registration",
     render_registration_request,
     afterwards=render_registration_over,
-    topic=lambda _, __, speech: speech.words("Signing up for the meeting"),
+    topic=marked("Signing up for the meeting"),
     deadlines=facts.list_coming_meeting_starts,
     readers=_list_unregistered,
     whom="everybody",
-    why=lambda tx, _, member, speech: speech.text(
-        "{organisation} had not said if it is coming. Any of you can answer.",
-        organisation=tx.organisations.get(member.organisation_id).name if member.organisation_id else "—",
-    ),
-    can_nudge=lambda tx, deadline: facts.is_next_meeting(tx, deadline.at),
+    why=_explain_registration,
+    can_nudge=facts.is_for_next_meeting,
 )
 MISSING = Reminder(
     "missing",
@@ -52,7 +58,7 @@ MISSING = Reminder(
     deadlines=facts.list_coming_meeting_starts,
     readers=list_secretaries,
     whom="secretary",
-    why=explain_secretariat,
+    why=AS_SECRETARY,
 )
 
 
@@ -62,26 +68,33 @@ def _list_owner(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Rec
         yield Recipient(tx.people.member(action.member_id))
 
 
-def _name_action(_: Transaction, __: Prompt, speech: Speech) -> str:
-    return speech.words("An action of yours")
+_ACTION_TOPIC = marked("An action of yours")
 
 
 ACTION_GIVEN = PromptKind(
-    "action-given", render_due_action, afterwards=render_action_over, topic=_name_action
+    "action-given", render_due_action, afterwards=render_action_over, topic=_ACTION_TOPIC
 )
+
+
+def _list_due_actions(tx: Transaction) -> Iterator[Deadline]:
+    for action in tx.actions.list_open():
+        if action.due_at > tx.now:
+            yield Deadline(action.id, BEGINNING_OF_TIME, action.due_at)
+
+
+def _explain_action(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
+    return speech.text("Action {number} is yours and was not done.", number=prompt.subject_id)
+
+
 ACTION_DUE = Reminder(
     "action-due",
     render_due_action,
     afterwards=render_action_over,
-    topic=_name_action,
-    deadlines=lambda tx: (
-        Deadline(a.id, BEGINNING_OF_TIME, a.due_at) for a in tx.actions.list_open() if a.due_at > tx.now
-    ),
+    topic=_ACTION_TOPIC,
+    deadlines=_list_due_actions,
     readers=_list_owner,
     whom="owner",
-    why=lambda _, prompt, __, speech: speech.text(
-        "Action {number} is yours and was not done.", number=prompt.subject_id
-    ),
+    why=_explain_action,
 )
 
 MEETING_MOVED = PromptKind("meeting-moved", render_moved, waits=True, calendar=list_moved_events)

@@ -19,7 +19,7 @@ from bot.people.cards import (
     own_data,
     workspaces,
 )
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -36,49 +36,49 @@ SAME_PERSON = PromptKind(
     "same-person",
     corrections.render_same_person,
     afterwards=corrections.render_same_person_over,
-    topic=lambda _, __, speech: speech.words("Is this one person?"),
+    topic=marked("Is this one person?"),
 )
 LINK = PromptKind("link", corrections.render_link_request)
 OFFICE = PromptKind("office", _render_offices)
 MAIL_CODE = PromptKind(
     "mail-code",
-    topic=lambda _, __, speech: speech.words("A code for your mail address"),
-    why=lambda _, __, ___, speech: speech.text(
-        "If you have not asked for it, do nothing: no mail will come here."
-    ),
+    topic=marked("A code for your mail address"),
+    why=marked("If you have not asked for it, do nothing: no mail will come here."),
     has_secret=True,
     awaited=True,
 )
 MAIL_SIGN_IN = PromptKind(
     "mail-sign-in",
-    topic=lambda _, __, speech: speech.words("Your link to sign in"),
-    why=lambda _, __, ___, speech: speech.text(
-        "If you have not asked for it, do nothing: nobody is signed in."
-    ),
+    topic=marked("Your link to sign in"),
+    why=marked("If you have not asked for it, do nothing: nobody is signed in."),
     has_secret=True,
     awaited=True,
 )
 MAIL_INVITATION = PromptKind(
     "mail-invitation",
-    topic=lambda _, __, speech: speech.words("Your invitation"),
+    topic=marked("Your invitation"),
     why=code_mails.explain_invitation,
     has_secret=True,
 )
 MAIL_WELCOME = PromptKind(
     "mail-welcome",
-    topic=lambda _, __, speech: speech.words("Your link to sign in"),
-    why=lambda _, __, ___, speech: speech.text("You get this because Plenary was set up with your address."),
+    topic=marked("Your link to sign in"),
+    why=marked("You get this because Plenary was set up with your address."),
     has_secret=True,
 )
 
 DELEGATE = PromptKind("delegate", delegates.render_change)
 AWAY = PromptKind("away", absences.render_absence_notice)
+
+
+def _name_handover(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+    return speech.words("To start with: {name}", name=tx.organisations.get(prompt.subject_id).name)
+
+
 HANDOVER_ORGANISATION = PromptKind(
     "handover-organisation",
     handover.render_new_delegate,
-    topic=lambda tx, prompt, speech: speech.words(
-        "To start with: {name}", name=tx.organisations.get(prompt.subject_id).name
-    ),
+    topic=_name_handover,
 )
 
 CONNECTION_CUT = PromptKind("connection-cut", workspaces.render_cut)
@@ -89,7 +89,7 @@ LEFT = PromptKind("left", leaving.render_left)
 ACTION_OWNERLESS = PromptKind(
     "action-ownerless",
     leaving.render_ownerless,
-    topic=lambda _, __, speech: speech.words("An action without an owner"),
+    topic=marked("An action without an owner"),
 )
 TO_BE_FORGOTTEN = PromptKind("to-be-forgotten", own_data.render_erasure_notice)
 ACCOUNT_ENDED = PromptKind("account-ended", leaving.render_account_ended)
@@ -98,7 +98,7 @@ ENQUIRY = PromptKind(
     "enquiry",
     enquiries.render_enquiry,
     afterwards=enquiries.render_enquiry_over,
-    topic=lambda _, __, speech: speech.words("A message to the secretariat"),
+    topic=marked("A message to the secretariat"),
 )
 ENQUIRY_REPLY = PromptKind("enquiry-reply", enquiries.render_reply)
 

@@ -12,7 +12,7 @@ from bot.people.unreachable import Invited, find_obstacle
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.ports.outgoing import PlannedPrompt, PromptState
-from bot.prompts.planning import DAY, find_delivery_time, list_cases
+from bot.prompts.planning import DAY, can_nudge, find_delivery_time, list_cases
 
 
 def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[int, Arrival]:
@@ -37,7 +37,7 @@ def _find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
     """How far the latest reminder of each member has come, among those of the last day."""
     newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
     for case in list_cases(tx):
-        if case.kind.can_nudge(tx, case.deadline):
+        if can_nudge(tx, case):
             for posted in tx.deliveries.list_recent(case.kind.names, case.deadline, tx.now - DAY):
                 reader, at = posted.prompt.member_id, posted.sent_at or posted.prompt.due_at
                 if reader is not None and (reader not in newest or newest[reader][0] <= at):

@@ -58,7 +58,7 @@ def render_prompt(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
 
 
 def name_topic(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
-    return render_part(partial(KINDS[prompt.kind].topic, tx, prompt, speech), speech.words("A notice"))
+    return render_part(partial(KINDS[prompt.kind].name_topic, tx, prompt, speech), speech.words("A notice"))
 
 
 def render_afterwards(

@@ -19,7 +19,7 @@ def build_envelope(
 ) -> Envelope:
     community = choose_name(tx.community.names, speech.language)
     kinds = [(KINDS[prompt.kind], prompt) for prompt in prompts]
-    reasons = {kind.why(tx, prompt, member, speech): None for kind, prompt in kinds if kind.why}
+    reasons = [reason for kind, prompt in kinds if (reason := kind.explain(tx, prompt, member, speech))]
     events = {
         event.uid: event
         for kind, prompt in kinds
@@ -27,7 +27,7 @@ def build_envelope(
     }
     return Envelope(
         community,
-        tuple(reasons) or (_explain_membership(tx, member, community, speech),),
+        tuple(dict.fromkeys(reasons)) or (_explain_membership(tx, member, community, speech),),
         tuple(events.values()),
         is_private=prompts[0].kind in WITH_SECRET,
         member_id=member.id,

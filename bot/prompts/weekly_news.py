@@ -65,12 +65,14 @@ def _explain(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) ->
     return speech.text("You get this because you take part in {community}.", community=group)
 
 
+def _name_week(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+    return speech.words("{group} this week", group=tx.groups.get(prompt.subject_id))
+
+
 WEEKLY_NEWS = Reminder(
     "news",
     _render_news,
-    topic=lambda tx, prompt, speech: speech.words(
-        "{group} this week", group=tx.groups.get(prompt.subject_id)
-    ),
+    topic=_name_week,
     deadlines=_list_weeks,
     readers=_list_readers,
     whom="members",

@@ -17,6 +17,7 @@ from bot.facts.prompts import NEWS_FOR, build_rewriting, list_mail_readers, tell
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
+from bot.views import Text
 from bot.votes.cards import consensus, mails, notices, reminders
 from bot.votes.cards import officers as officer_cards
 
@@ -58,21 +59,30 @@ OPENING = PromptKind(
     by_mail=mails.adapt_request,
     why=mails.explain_request,
 )
+
+
+def _list_ballot_deadlines(tx: Transaction) -> Iterator[Deadline]:
+    """The closing times of the open votes. A consensus call needs no ballots."""
+    return (deadline for vote, deadline in _list_open_votes(tx) if vote.rule.kind is not Kind.CONSENSUS)
+
+
+def _can_always_nudge(_tx: Transaction, _deadline: Deadline) -> bool:
+    return True
+
+
 VOTE = Reminder(
     "vote",
     reminders.render_reminder,
     afterwards=reminders.render_answer,
     topic=_name_topic,
-    deadlines=lambda tx: (
-        deadline for vote, deadline in _list_open_votes(tx) if vote.rule.kind is not Kind.CONSENSUS
-    ),
+    deadlines=_list_ballot_deadlines,
     readers=_list_voters,
     whom="voters",
     why=mails.explain_reminder,
     has_start=True,
     opening=OPENING,
     by_mail=mails.adapt_request,
-    can_nudge=lambda _, __: True,
+    can_nudge=_can_always_nudge,
 )
 
 
@@ -81,18 +91,22 @@ def _list_opener(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Re
         yield Recipient(tx.people.member(facts.find_opener(tx, vote)), since=_find_last_extension(tx, vote))
 
 
+def _list_votes_lacking_ballots(tx: Transaction) -> Iterator[Deadline]:
+    return (deadline for vote, deadline in _list_open_votes(tx) if facts.count_missing_ballots(tx, vote))
+
+
+def _explain_forecast(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
+    return speech.text("You opened vote {number}, which had too few votes.", number=prompt.subject_id)
+
+
 FORECAST = Reminder(
     "forecast",
     officer_cards.render_forecast,
     afterwards=notices.render_vote_over,
-    deadlines=lambda tx: (
-        deadline for vote, deadline in _list_open_votes(tx) if facts.count_missing_ballots(tx, vote)
-    ),
+    deadlines=_list_votes_lacking_ballots,
     readers=_list_opener,
     whom="opener",
-    why=lambda _, prompt, __, speech: speech.text(
-        "You opened vote {number}, which had too few votes.", number=prompt.subject_id
-    ),
+    why=_explain_forecast,
     has_start=True,
 )
 

@@ -367,9 +367,9 @@ def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, nam
         subject, unit = about if isinstance(about, tuple) else (about, "")
         prompt, reader = Prompt("1", name, subject, tx.now, meeting.starts_at, unit), tx.people.member(ana.id)
         kind, said = KINDS[name], [WORDS(language) for language in languages()]
-        assert all(kind.topic(tx, prompt, speech) for speech in said)
+        assert all(kind.name_topic(tx, prompt, speech) for speech in said)
         assert kind.why or not isinstance(kind, Reminder)
-        assert all(kind.why(tx, prompt, reader, speech) for speech in said if kind.why)
+        assert all(kind.explain(tx, prompt, reader, speech) for speech in said if kind.why)
         assert not kind.afterwards or all(
             render_afterwards(tx, prompt, reader, speech, "") for speech in said
         )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from adapters.mail.render import Mail, Writer
+from bot.domain.expecting import expect
 from bot.domain.prompts.prompts import Prompt
 from bot.prompts.kinds import KINDS, join_cards
 from bot.views import Card, plain
@@ -40,11 +41,13 @@ def test_two_equal_results_are_complete_and_come_before_the_news_in_the_subject(
 
 def test_only_a_lead_reads_that_they_lead_the_group(bot: Prompted) -> None:
     readers = bot.person("ana", "A", "delegate", roles=("lead",)), bot.person("ben", "B", "delegate")
-    prompt, why = Prompt("", "news", bot.do(find_group).id, bot.now, bot.now, "", 0), KINDS["news"].why
-    assert why
+    prompt = Prompt("", "news", bot.do(find_group).id, bot.now, bot.now, "", 0)
+    explain = KINDS["news"].explain
 
     said = bot.do(
-        lambda tx: [plain(why(tx, prompt, tx.people.member(r), WORDS("en")).spans) for r in readers]
+        lambda tx: [
+            plain(expect(explain(tx, prompt, tx.people.member(r), WORDS("en"))).spans) for r in readers
+        ]
     )
 
     assert said == [

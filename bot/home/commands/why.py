@@ -106,14 +106,14 @@ def _explain_messages(ctx: Context) -> Reply:
 def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     kind = ASKING.get(prompt.kind)
     rule = next((rule for rule in ctx.tx.community.prompts if kind and rule.about == kind.name), None)
-    explain = (kind or KINDS[prompt.kind]).why
-    if explain and rule is None:
-        return [explain(ctx.tx, prompt, ctx.member, ctx.speech)]
-    if explain is None or rule is None:
+    reason = (kind or KINDS[prompt.kind]).explain(ctx.tx, prompt, ctx.member, ctx.speech)
+    if reason is None:
         return [ctx.speech.text("It tells you what somebody did. It is not a reminder.")]
+    if rule is None:
+        return [reason]
     asks = ctx.speech.say("I remind those who still have something to do:")
     return [
-        explain(ctx.tx, prompt, ctx.member, ctx.speech),
+        reason,
         ctx.speech.paragraph(*asks, " ", _name_times(rule, ctx.speech), ".", style=Style.MUTED),
     ]
 
