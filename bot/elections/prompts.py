@@ -16,7 +16,9 @@ def _render_call(tx: Transaction, prompt: Prompt, _member: Member, speech: Speec
     return candidates.render_election(tx, election, speech) if election else None
 
 
-NOMINATED = PromptKind("nominated", notices.render_consent_request, afterwards=notices.render_nomination_over)
+NOMINATED = PromptKind(
+    "nominated", notices.render_consent_request, afterwards=notices.render_nomination_over, is_to_do=True
+)
 NOMINEE_ANSWERED = PromptKind("nominee-answered", notices.render_answer)
 NOT_STANDING = PromptKind("not-standing", notices.render_not_standing)
 CANDIDATE_OUTCOME = PromptKind("candidate-outcome", notices.render_outcome)
@@ -26,7 +28,9 @@ ELECTION_SETTLED = PromptKind("election-settled", notices.render_settled, waits=
 ELECTION_CANCELLED = PromptKind("election-cancelled", notices.render_cancelled)
 
 SEAT_VACANT = PromptKind("seat-vacant", seats.render_vacancy)
-SEAT_OFFERED = PromptKind("seat-offered", notices.render_offer, afterwards=notices.render_nomination_over)
+SEAT_OFFERED = PromptKind(
+    "seat-offered", notices.render_offer, afterwards=notices.render_nomination_over, is_to_do=True
+)
 TERM_ENDING = PromptKind("term-ending", seats.render_term_ending, waits=True)
 
 ELECTION_CALLED = PromptKind("election-called", _render_call, waits=True)

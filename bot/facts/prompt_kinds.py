@@ -1,4 +1,4 @@
-"""What the declaration of a private message or a reminder consists of."""
+"""The types with which each subject declares its private messages and reminders."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from datetime import datetime
 
 from bot.domain.calendar_events import Event
 from bot.domain.community import PromptRule
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.phrases import Speech, marked
@@ -27,6 +28,7 @@ class PromptKind:
     """A kind of private message. It is sent immediately unless it `waits`."""
 
     name: str
+    """its name in the database, which must never change"""
     card: Render | None = None
     """builds its current card, or None if there is nothing left to say"""
     afterwards: Render | None = None
@@ -36,7 +38,7 @@ class PromptKind:
     waits: bool = False
     """whether it waits for a suitable hour of its reader and is sent with everything else due then"""
     has_secret: bool = False
-    """whether it has a secret, which `bot.people.commands.mail` makes while writing it"""
+    """whether it has a secret, which `bot.people.code_mails` makes while writing the mail"""
     awaited: bool = False
     """whether its reader has just asked for it, so that it is sent before everything else"""
     optional: bool = False
@@ -47,11 +49,26 @@ class PromptKind:
     """lists the events that are attached to a mail"""
     by_mail: Callable[[Transaction, Prompt, Member, Card, Speech, str], Card] | None = None
     """adapts its card for a mail, which has a subject and more room"""
+    after_sending: Callable[[Transaction, Prompt], None] | None = None
+    """runs in the transaction that records the message as sent"""
+    is_urgent: bool = False
+    """whether it is sent before the other messages that have waited"""
+    comes_last: bool = False
+    """whether its card follows the others if one message has several"""
+    is_to_do: bool = False
+    """whether the message is on its reader's to-do list until `card` has nothing left to say"""
+    is_on_desk: bool = False
+    """whether the secretariat's desk lists the same task, so that a secretary's to-do list leaves it out"""
 
     @property
     def names(self) -> tuple[str, ...]:
-        """The names of its kinds of messages in the database."""
+        """The names under which its messages are stored."""
         return (self.name,)
+
+    @property
+    def is_question(self) -> bool:
+        """Whether the message waits for an answer. Such a kind needs `afterwards`."""
+        return self.is_to_do
 
     def name_topic(self, tx: Transaction, prompt: Prompt, speech: Speech) -> str:
         return speech.words(self.topic) if isinstance(self.topic, str) else self.topic(tx, prompt, speech)
@@ -72,30 +89,45 @@ class Recipient:
     since: datetime = BEGINNING_OF_TIME
 
 
+def _is_meeting_start(_tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
+    return deadline.at == meeting.starts_at
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reminder(PromptKind):
-    """Reminders or news that are sent at the times of the community's rules `about: NAME`."""
+    """A kind of message that is sent at the times of the community's rules `about: NAME`."""
 
     deadlines: Callable[[Transaction], Iterable[Deadline]]
-    """finds everything that has to be done"""
+    """lists its current deadlines, each with its subject"""
     readers: Callable[[Transaction, Deadline, PromptRule, History], Iterable[Recipient]]
-    """finds who still has to do it, each time again"""
+    """lists the people who still need the reminder; every planning calls it again"""
     whom: str
-    """the word for these people in the file"""
+    """the word for these people in the community file"""
     waits: bool = True
-    has_start: bool = False
-    """whether it has a beginning, so that reminders can be sent at half-time"""
-    opening: PromptKind | None = None
-    """the notice that it has begun, which a pause does not stop"""
-    can_nudge: Callable[[Transaction, Deadline], bool] | None = None
-    """says whether the secretariat can send an extra reminder about a deadline; None means never"""
+    is_to_do: bool = True
     asks_nothing: bool = False
-    """whether it asks nothing, so that it is on nobody's list of things to do"""
+    """whether it only informs. It is then on nobody's to-do list, whatever `is_to_do` says"""
+    has_start: bool = False
+    """whether its deadlines run from a real instant, so that a rule can send it at the opening or half-way"""
+    opening: PromptKind | None = None
+    """the kind that is sent in its place at the opening; a pause does not stop that message"""
     punctual: bool = False
     """whether it is sent at its exact time, also outside the reader's hours; it should not `wait` then"""
+    can_nudge: Callable[[Transaction, Deadline], bool] | None = None
+    """says whether the secretariat can send an extra reminder about a deadline; None means never"""
     channel_key: Callable[[Transaction, Deadline], str] | None = None
-    """the key of the same message for the channels of the global meeting"""
+    """builds the key of the same message for the channels of the global meeting"""
+    repeats: Reminder | None = None
+    """another reminder that asks the same question; a message with both shows only the later one"""
+    label: str = ""
+    """its marked name in the list of a meeting's coming messages; without one it is not listed"""
+    belongs_to: Callable[[Transaction, Deadline, Meeting], bool] = _is_meeting_start
+    """says whether a deadline belongs in that list for a meeting"""
 
     @property
     def names(self) -> tuple[str, ...]:
         return (self.name, self.opening.name) if self.opening else (self.name,)
+
+    @property
+    def is_question(self) -> bool:
+        return self.is_to_do and not self.asks_nothing

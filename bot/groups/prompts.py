@@ -111,6 +111,7 @@ REPORT_DUE = Reminder(
     whom="leads",
     why=_explain_report,
     can_nudge=meeting_facts.is_for_next_meeting,
+    label=marked("Report due"),
 )
 
 
@@ -140,6 +141,7 @@ NEWS_DUE = Reminder(
     readers=_list_silent,
     whom="members",
     why=marked("Your organisation had not written in your group since the last meeting."),
+    label=marked("Request for news"),
 )
 NEWS_ASKED = PromptKind(
     "news-asked",
@@ -217,6 +219,7 @@ ROLE_VACANT = Reminder(
     readers=list_secretaries,
     whom="secretary",
     why=AS_SECRETARY,
+    is_on_desk=True,
 )
 
 COME_TO: Mapping[GroupState, PromptKind] = {

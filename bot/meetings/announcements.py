@@ -36,6 +36,7 @@ from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW, list_b
 from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.sign_ups import render_registration_over
+from bot.meetings.prompts import REGISTRATION
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card
@@ -67,6 +68,9 @@ LAST_CALL = Reminder(
     readers=_list_undecided,
     whom="delegates",
     why=explain_delegate,
+    label=marked("Last call to sign up"),
+    repeats=REGISTRATION,
+    is_to_do=False,  # the list finds a missing sign-up without this message
 )
 
 
@@ -94,6 +98,7 @@ EVE = Reminder(
     why=explain_coming,
     calendar=list_meeting_events,
     asks_nothing=True,
+    label=marked("The meeting begins soon"),
 )
 
 
@@ -149,6 +154,10 @@ def end_sessions(tx: Transaction, meeting_id: int) -> None:
         )
 
 
+def _is_session_of(tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
+    return any(session.id == deadline.subject_id for session in tx.sessions.of_meeting(meeting.id))
+
+
 SESSION = Reminder(
     "session",
     _render_coming_session,
@@ -162,6 +171,8 @@ SESSION = Reminder(
     asks_nothing=True,
     punctual=True,
     waits=False,
+    label=marked("The link, shortly before each session"),
+    belongs_to=_is_session_of,
 )
 
 
@@ -202,6 +213,10 @@ def renew_outcome(tx: Transaction, vote: Vote) -> None:
         renew_requests(tx, OUTCOME, vote.meeting_id)
 
 
+def _is_outcome_of(_tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
+    return deadline.subject_id == meeting.id
+
+
 OUTCOME = Reminder(
     "outcome",
     _render_due_outcome,
@@ -214,6 +229,8 @@ OUTCOME = Reminder(
     has_start=True,
     asks_nothing=True,
     optional=True,
+    label=marked("What was decided"),
+    belongs_to=_is_outcome_of,
 )
 
 

@@ -89,6 +89,7 @@ BRIEFING = Reminder(
     channel_key=_build_briefing_key,
     has_start=True,
     asks_nothing=True,
+    label=_TOPIC,
 )
 BRIEFING_NOW = PromptKind(
     "briefing-now",

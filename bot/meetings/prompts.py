@@ -50,6 +50,7 @@ REGISTRATION = Reminder(
     whom="everybody",
     why=_explain_registration,
     can_nudge=facts.is_for_next_meeting,
+    label=marked("“Are you coming?”"),
 )
 MISSING = Reminder(
     "missing",
@@ -59,6 +60,7 @@ MISSING = Reminder(
     readers=list_secretaries,
     whom="secretary",
     why=AS_SECRETARY,
+    is_on_desk=True,
 )
 
 

@@ -28,7 +28,9 @@ def _render_offices(_tx: Transaction, _prompt: Prompt, member: Member, speech: S
     return offices.render_offices(member, speech)
 
 
-CLAIM = PromptKind("claim", claims.render_request, afterwards=claims.render_outcome)
+CLAIM = PromptKind(
+    "claim", claims.render_request, afterwards=claims.render_outcome, is_to_do=True, is_on_desk=True
+)
 CONFIRMED = PromptKind("confirmed", claims.render_confirmed)
 REFUSED_CLAIM = PromptKind("refused-claim", claims.render_refused)
 
@@ -37,6 +39,7 @@ SAME_PERSON = PromptKind(
     corrections.render_same_person,
     afterwards=corrections.render_same_person_over,
     topic=marked("Is this one person?"),
+    is_to_do=True,
 )
 LINK = PromptKind("link", corrections.render_link_request)
 OFFICE = PromptKind("office", _render_offices)
@@ -99,6 +102,7 @@ ENQUIRY = PromptKind(
     enquiries.render_enquiry,
     afterwards=enquiries.render_enquiry_over,
     topic=marked("A message to the secretariat"),
+    is_to_do=True,
 )
 ENQUIRY_REPLY = PromptKind("enquiry-reply", enquiries.render_reply)
 

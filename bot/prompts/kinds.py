@@ -40,10 +40,18 @@ REMINDERS: Mapping[str, Reminder] = {name: kind for name, kind in KINDS.items() 
 ASKING: Mapping[str, Reminder] = {
     name: kind for kind in REMINDERS.values() if not kind.asks_nothing for name in kind.names
 }
-"""The kind of reminder by message, including the notices at the beginning."""
+"""The reminders that ask for something, by the names of their messages, including those at an opening."""
 WAITING = frozenset(kind.name for kind in KINDS.values() if kind.waits)
 WITH_SECRET = frozenset(kind.name for kind in KINDS.values() if kind.has_secret)
 AWAITED = frozenset(kind.name for kind in KINDS.values() if kind.awaited)
+URGENT = frozenset(kind.name for kind in KINDS.values() if kind.is_urgent)
+ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.is_on_desk)
+QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question)
+_OF_FEW = QUESTIONS - {name for name, kind in REMINDERS.items() if kind.whom in ("everybody", "members")}
+"""Questions to so few people that each planning can check whether they are still open."""
+
+LOOKED_AT = 50
+"""How many of a member's latest messages are searched for open questions."""
 
 
 def render_prompt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
@@ -78,33 +86,16 @@ def adapt_for_mail(
 
 def join_cards(cards: Sequence[tuple[Prompt, Card]], speech: Speech, answered: Sequence[Card] = ()) -> Card:
     """One message for several prompts. If two ask the same, only the later one is shown."""
-    cards = sorted(cards, key=lambda pair: pair[0].kind == weekly_news.WEEKLY_NEWS.name)  # the least urgent
+    cards = sorted(cards, key=lambda pair: KINDS[pair[0].kind].comes_last)
     questions = {_identify_question(prompt): card for prompt, card in cards if prompt.kind in ASKING}
     notices = dict.fromkeys([*(card for prompt, card in cards if prompt.kind not in ASKING), *answered])
     return gather_cards(tuple(dict.fromkeys(questions.values())), tuple(notices), speech)
 
 
 def _identify_question(prompt: Prompt) -> tuple[str, int, str, datetime]:
-    kind = meetings.REGISTRATION if prompt.kind == announcements.LAST_CALL.name else ASKING[prompt.kind]
+    reminder = ASKING[prompt.kind]
+    kind = reminder.repeats or reminder
     return kind.name, prompt.subject_id, prompt.unit, prompt.deadline
-
-
-LOOKED_AT = 50
-
-
-_DECIDED = (
-    elections.NOMINATED, elections.SEAT_OFFERED, people.CLAIM, people.SAME_PERSON, votes.TIE, votes.LOT,
-    votes.CERTIFY, votes.SUSPENDED, votes.SUGGESTED, people.ENQUIRY,
-)  # fmt: skip
-"""Questions that are asked only once and wait for an answer."""
-QUESTIONS = {kind.name for kind in (*ASKING.values(), *_DECIDED)} - {
-    votes.VOTE.name,
-    announcements.LAST_CALL.name,
-}
-
-
-_OF_FEW = QUESTIONS - {name for name, kind in REMINDERS.items() if kind.whom in ("everybody", "members")}
-"""Questions to so few people that each planning can check whether they are still open."""
 
 
 def list_rewritings(tx: Transaction, speeches: Speeches, url: str) -> Iterator[Prompt]:
@@ -114,12 +105,6 @@ def list_rewritings(tx: Transaction, speeches: Speeches, url: str) -> Iterator[P
         for prompt in message.prompts:
             if render_prompt(tx, prompt, reader, speeches(reader.language), url) is None:
                 yield build_rewriting(message, join_key("over", prompt.kind, prompt.subject_id), tx.now)
-
-
-OF_OFFICE = frozenset(
-    {people.CLAIM.name, votes.CERTIFY.name, *(n for n, kind in REMINDERS.items() if kind.whom == "secretary")}
-)
-"""Questions to the secretariat, which its own list has too."""
 
 
 def list_duties(

@@ -7,22 +7,11 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
-from bot.meetings.announcements import OUTCOME, SESSION
-from bot.phrases import Speech, marked
+from bot.meetings.announcements import SESSION
+from bot.phrases import Speech
 from bot.ports import Transaction
+from bot.prompts.kinds import REMINDERS
 from bot.prompts.planning import Case, find_history, list_cases
-
-_LABELS = {
-    "any-news": marked("Request for news"),
-    "update": marked("Report due"),
-    "registration": marked("“Are you coming?”"),
-    "briefing": marked("Briefing"),
-    "last-call": marked("Last call to sign up"),
-    "eve": marked("The meeting begins soon"),
-    "session": marked("The link, shortly before each session"),
-    "outcome": marked("What was decided"),
-}
-"""The kinds that members get. The secretariat's own reminders are left out."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,32 +27,24 @@ class Sending:
     channels: int
 
     def name(self, speech: Speech) -> str:
-        return speech.words(_LABELS[self.kind])
+        return speech.words(REMINDERS[self.kind].label)
 
 
 def list_sendings(tx: Transaction, meeting: Meeting) -> list[Sending]:
     """The coming messages in order. Requests that nobody needs any more are left out."""
     merged: dict[tuple[str, datetime | None], Sending] = {}
-    for sending in (
-        s for case in list_cases(tx) if _concerns(tx, case, meeting) for s in _forecast(tx, case)
-    ):
+    listed = (case for case in list_cases(tx) if case.kind.label)
+    cases = (case for case in listed if case.kind.belongs_to(tx, case.deadline, meeting))
+    for sending in (sending for case in cases for sending in _forecast(tx, case)):
         key = sending.kind, None if sending.kind == SESSION.name else sending.first
         known = merged.get(key, sending)
         merged[key] = replace(known, last=sending.last, readers=known.readers | sending.readers)
     return sorted(merged.values(), key=lambda sending: sending.first)
 
 
-def _concerns(tx: Transaction, case: Case, meeting: Meeting) -> bool:
-    if case.kind is SESSION:
-        return any(session.id == case.deadline.subject_id for session in tx.sessions.of_meeting(meeting.id))
-    if case.kind is OUTCOME:
-        return case.deadline.subject_id == meeting.id
-    return case.kind.name in _LABELS and case.deadline.at == meeting.starts_at
-
-
 def _forecast(tx: Transaction, case: Case) -> Iterator[Sending]:
-    asked = case.kind.readers(tx, case.deadline, case.rule, find_history(tx, case))
-    readers = frozenset(recipient.member.id for recipient in asked)
+    recipients = case.kind.readers(tx, case.deadline, case.rule, find_history(tx, case))
+    readers = frozenset(recipient.member.id for recipient in recipients)
     channels = len(tx.conversations.followers(tx.groups.plenary.id)) if case.kind.channel_key else 0
     for occasion in case.occasions:
         if occasion.at > tx.now and (readers or case.kind.asks_nothing):

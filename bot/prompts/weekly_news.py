@@ -80,5 +80,6 @@ WEEKLY_NEWS = Reminder(
     has_start=True,
     asks_nothing=True,
     optional=True,
+    comes_last=True,
 )
 KINDS = (WEEKLY_NEWS,)

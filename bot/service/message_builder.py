@@ -28,7 +28,6 @@ from bot.requests import Reply
 from bot.sending import Parcel
 from bot.service import live_cards
 from bot.views import Card
-from bot.votes.prompts import REQUESTS, check_sent_request
 
 BETWEEN_EDITS = timedelta(seconds=1)
 """Time between two edits of one message, so that many ballots lead to one edit."""
@@ -192,14 +191,14 @@ class MessageBuilder:
 def find_urgency(prompt: Prompt) -> int:
     """0 if its reader is waiting for it, 1 if it reports what somebody did.
 
-    Requests to vote come next, those that close soonest first, and then everything else that is planned.
+    Urgent kinds such as requests to vote come next, the earliest deadline first, and then everything else.
     """
     if prompt.kind in kinds.AWAITED:
         return 0
     if prompt.kind not in kinds.WAITING:
         return 1
     hours = min(max(int(prompt.deadline.timestamp() // 3600), 2), LATEST_HOUR)
-    return hours if prompt.kind in REQUESTS else LATEST_HOUR + hours
+    return hours if prompt.kind in kinds.URGENT else LATEST_HOUR + hours
 
 
 def _find_reader(tx: Transaction, prompt: Prompt) -> Member | None:
@@ -256,8 +255,8 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
     def mark_sent(tx: Transaction, reference: str) -> None:
         for delivery in sent:
             tx.deliveries.mark_sent(delivery, member_id, reference, address.connection)
-            if delivery.prompt.kind in REQUESTS:
-                check_sent_request(tx, delivery.prompt)
+            if after_sending := kinds.KINDS[delivery.prompt.kind].after_sending:
+                after_sending(tx, delivery.prompt)
         is_new = sent[0].prompt.kind != REWRITTEN.name
         if identity := tx.accounts.get(address.person) if is_new and address.person else None:
             question = find_question(Reply(card))

@@ -50,6 +50,12 @@ def _list_voters(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Re
                 yield Recipient(member, unit.id, max(since, extended))
 
 
+def _check_sent_request(tx: Transaction, prompt: Prompt) -> None:
+    """Updates a request if the ballot arrived, or the vote closed, while the request was being sent."""
+    if prompt.deadline <= tx.now or tx.ballots.of_unit(prompt.subject_id, prompt.unit):
+        update_soon(tx, prompt.subject_id)
+
+
 OPENING = PromptKind(
     "opening",
     reminders.render_reminder,
@@ -58,6 +64,8 @@ OPENING = PromptKind(
     waits=True,
     by_mail=mails.adapt_request,
     why=mails.explain_request,
+    after_sending=_check_sent_request,
+    is_urgent=True,
 )
 
 
@@ -83,6 +91,9 @@ VOTE = Reminder(
     opening=OPENING,
     by_mail=mails.adapt_request,
     can_nudge=_can_always_nudge,
+    after_sending=_check_sent_request,
+    is_urgent=True,
+    is_to_do=False,  # the list finds open votes without their messages
 )
 
 
@@ -123,7 +134,11 @@ RESERVE = PromptKind(
 RECORDED = PromptKind("recorded", notices.render_recorded, topic=_name_topic)
 
 SUGGESTED = PromptKind(
-    "suggested", officer_cards.render_suggestion, afterwards=officer_cards.render_over, topic=_name_topic
+    "suggested",
+    officer_cards.render_suggestion,
+    afterwards=officer_cards.render_over,
+    topic=_name_topic,
+    is_to_do=True,
 )
 CALLED = PromptKind(
     "called", consensus.render_call, afterwards=notices.render_vote_over, topic=_name_topic, waits=True
@@ -138,19 +153,30 @@ RETRACTED = PromptKind(
 UNCLEAR = PromptKind("unclear", notices.render_doubt, topic=_name_topic)
 HIDDEN = PromptKind("hidden", notices.render_hidden, topic=_name_topic)
 
-TIE = PromptKind("tie", officer_cards.render_tie, afterwards=notices.render_vote_over, topic=_name_topic)
-LOT = PromptKind("lot", officer_cards.render_lot, afterwards=notices.render_vote_over, topic=_name_topic)
+TIE = PromptKind(
+    "tie", officer_cards.render_tie, afterwards=notices.render_vote_over, topic=_name_topic, is_to_do=True
+)
+LOT = PromptKind(
+    "lot", officer_cards.render_lot, afterwards=notices.render_vote_over, topic=_name_topic, is_to_do=True
+)
 NO_RESULT = PromptKind(
     "no-result", officer_cards.render_no_result, afterwards=officer_cards.render_over, topic=_name_topic
 )
 KEY_LOST = PromptKind("key-lost", officer_cards.render_key_lost, topic=_name_topic)
 CERTIFY = PromptKind(
-    "certify", officer_cards.render_certify, afterwards=officer_cards.render_over, topic=_name_topic
+    "certify",
+    officer_cards.render_certify,
+    afterwards=officer_cards.render_over,
+    topic=_name_topic,
+    is_to_do=True,
+    is_on_desk=True,
 )
 CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_name_topic)
 RULED = PromptKind("ruled", notices.render_ruling, topic=_name_topic)
 VOIDED = PromptKind("voided", notices.render_voided, topic=_name_topic)
-SUSPENDED = PromptKind("suspended", officer_cards.render_suspended, afterwards=notices.render_vote_over)
+SUSPENDED = PromptKind(
+    "suspended", officer_cards.render_suspended, afterwards=notices.render_vote_over, is_to_do=True
+)
 RESUMED = PromptKind("resumed", notices.render_resumed)
 
 KINDS: tuple[PromptKind, ...] = (
@@ -160,7 +186,6 @@ KINDS: tuple[PromptKind, ...] = (
 )  # fmt: skip
 
 
-REQUESTS = (OPENING.name, VOTE.name)
 SOON = timedelta(seconds=2)
 """Delay of the update, so that several ballots need only one."""
 OVERLAP = timedelta(minutes=1)
@@ -178,12 +203,6 @@ def update_soon(tx: Transaction, vote_id: int) -> None:
         tx.timers.hasten(key, TimerKind.VOTE_REQUESTS, vote_id, tx.now + SOON)
 
 
-def check_sent_request(tx: Transaction, prompt: Prompt) -> None:
-    """Updates a request if the ballot arrived, or the vote closed, while the request was being sent."""
-    if prompt.deadline <= tx.now or tx.ballots.of_unit(prompt.subject_id, prompt.unit):
-        update_soon(tx, prompt.subject_id)
-
-
 def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
     """Edits the requests to those whose organisation has voted since then; after the close, all of them."""
     vote = tx.votes.get(vote_id)
@@ -191,7 +210,7 @@ def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
         return
     cast = tx.ballots.list_changed(vote_id, since - OVERLAP) if vote.state is VoteState.OPEN else None
     rewritten = []
-    for message in tx.messages.list_about(REQUESTS, vote_id, cast):
+    for message in tx.messages.list_about(VOTE.names, vote_id, cast):
         state = vote.state.value if cast is None else cast[message.prompts[0].unit]
         rewritten.append(build_rewriting(message, state, tx.now))
     tx.deliveries.plan(rewritten)  # at once, because there may be thousands after the close

@@ -18,7 +18,7 @@ from bot.home.cards import to_do
 from bot.home.commands.settings import LANGUAGE, set_language
 from bot.phrases import Speech
 from bot.prompts.commands.desk import build_desk
-from bot.prompts.kinds import OF_OFFICE, list_duties
+from bot.prompts.kinds import ON_DESK, list_duties
 from bot.requests import Reply
 from bot.views import Button, Card, Style
 
@@ -69,7 +69,7 @@ def _show_start(ctx: Context) -> Reply:
     lines = (
         render_part(lambda: build_desk(ctx.tx, ctx.speech, mails=ctx.mails).lines, ()) if is_secretary else ()
     )
-    own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=OF_OFFICE) if lines else duties
+    own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=ON_DESK) if lines else duties
     return Reply(to_do.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task")))
 
 
