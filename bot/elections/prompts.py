@@ -35,9 +35,3 @@ TERM_ENDING = PromptKind("term-ending", seats.render_term_ending, waits=True)
 
 ELECTION_CALLED = PromptKind("election-called", _render_call, waits=True)
 """For people who have only mail. The others read it in a channel."""
-
-KINDS: tuple[PromptKind, ...] = (
-    ELECTION_CALLED,
-    NOMINATED, NOMINEE_ANSWERED, NOT_STANDING, CANDIDATE_OUTCOME, ELECTION_DRAFTED, ELECTION_SETTLED,
-    ELECTION_CANCELLED, SEAT_VACANT, SEAT_OFFERED, TERM_ENDING,
-)  # fmt: skip

@@ -125,4 +125,3 @@ CALL_OVER = Reminder(
     has_start=True,
     asks_nothing=True,
 )
-KINDS = (CALL_NEWS, CALL, CALL_OVER)

@@ -22,7 +22,7 @@ from bot.facts.meetings import (
     list_unregistered,
     read_meeting,
 )
-from bot.facts.prompt_kinds import History, PromptKind, Recipient, Reminder
+from bot.facts.prompt_kinds import History, Recipient, Reminder
 from bot.facts.prompts import NEWS_FOR, list_mail_readers, renew_requests, replan_prompts
 from bot.meetings.audience import (
     explain_coming,
@@ -32,7 +32,7 @@ from bot.meetings.audience import (
     list_untold,
     write_stamp,
 )
-from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW, list_briefed, send_late_briefing
+from bot.meetings.briefing import BRIEFING_NOW, list_briefed, send_late_briefing
 from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.sign_ups import render_registration_over
@@ -259,7 +259,3 @@ MINUTES = Reminder(
     asks_nothing=True,
     optional=True,
 )
-
-KINDS: tuple[PromptKind, ...] = (
-    BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN, LAST_CALL, EVE, SESSION, OUTCOME, MINUTES,
-)  # fmt: skip

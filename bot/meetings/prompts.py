@@ -115,8 +115,3 @@ OPEN_AT_MOVE = PromptKind("open-at-move", render_open_at_move)
 
 MINUTES_STEP = PromptKind("note", render_next_step)
 MINUTES_CORRECTED = PromptKind("note-corrected", minutes.render_corrected)
-
-KINDS: tuple[PromptKind, ...] = (
-    REGISTRATION, MISSING, ACTION_GIVEN, ACTION_DUE, MEETING_MOVED, MEETING_DROPPED, OPEN_AT_MOVE,
-    MINUTES_STEP, MINUTES_CORRECTED, SIGNED_OFF, SESSION_CHANGED, LINK_CHANGED,
-)  # fmt: skip

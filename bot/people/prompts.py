@@ -5,7 +5,6 @@ from __future__ import annotations
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import REWRITTEN
 from bot.people.cards import (
     absences,
     claims,
@@ -105,29 +104,3 @@ ENQUIRY = PromptKind(
     is_to_do=True,
 )
 ENQUIRY_REPLY = PromptKind("enquiry-reply", enquiries.render_reply)
-
-KINDS: tuple[PromptKind, ...] = (
-    ENQUIRY,
-    ENQUIRY_REPLY,
-    CLAIM,
-    CONFIRMED,
-    REFUSED_CLAIM,
-    SAME_PERSON,
-    LINK,
-    OFFICE,
-    MAIL_CODE,
-    MAIL_SIGN_IN,
-    MAIL_INVITATION,
-    MAIL_WELCOME,
-    DELEGATE,
-    AWAY,
-    HANDOVER_ORGANISATION,
-    CONNECTION_CUT,
-    SECRET_EXPIRES,
-    WORKSPACE_WAITS,
-    LEFT,
-    ACTION_OWNERLESS,
-    REWRITTEN,
-    TO_BE_FORGOTTEN,
-    ACCOUNT_ENDED,
-)

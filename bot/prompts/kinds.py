@@ -15,11 +15,11 @@ from bot.elections import prompts as elections
 from bot.facts.meetings import is_asked_for, list_delegates
 from bot.facts.page_parts import render_part
 from bot.facts.prompt_kinds import PromptKind, Reminder
-from bot.facts.prompts import RECENT, build_rewriting
+from bot.facts.prompts import RECENT, REWRITTEN, build_rewriting
 from bot.facts.to_do import find_open_duties
 from bot.groups import calls
 from bot.groups import prompts as groups
-from bot.meetings import announcements
+from bot.meetings import announcements, briefing
 from bot.meetings import prompts as meetings
 from bot.people import prompts as people
 from bot.phrases import Speech, Speeches
@@ -29,11 +29,18 @@ from bot.prompts.cards.reminders import gather_cards
 from bot.views import Card
 from bot.votes import prompts as votes
 
-KINDS: Mapping[str, PromptKind] = {
-    kind.name: kind
-    for subject in (votes, groups, calls, meetings, announcements, elections, people, weekly_news)
-    for kind in subject.KINDS
-}
+_DECLARING_MODULES = (votes, groups, calls, meetings, briefing, announcements, elections, people, weekly_news)
+
+
+def _list_declared() -> Iterator[PromptKind]:
+    """Every kind that one of these modules has as a constant, and the few that are declared differently."""
+    for module in _DECLARING_MODULES:
+        yield from (value for value in vars(module).values() if isinstance(value, PromptKind))
+    yield from groups.COME_TO.values()
+    yield REWRITTEN
+
+
+KINDS: Mapping[str, PromptKind] = {kind.name: kind for kind in _list_declared()}
 """All kinds, by their names in the database."""
 REMINDERS: Mapping[str, Reminder] = {name: kind for name, kind in KINDS.items() if isinstance(kind, Reminder)}
 """Kinds for which the community's file has rules."""

@@ -82,4 +82,3 @@ WEEKLY_NEWS = Reminder(
     optional=True,
     comes_last=True,
 )
-KINDS = (WEEKLY_NEWS,)

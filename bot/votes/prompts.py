@@ -179,12 +179,6 @@ SUSPENDED = PromptKind(
 )
 RESUMED = PromptKind("resumed", notices.render_resumed)
 
-KINDS: tuple[PromptKind, ...] = (
-    OPENING, VOTE, FORECAST, EXTENDED, MISSED, RESERVE, RECORDED, SUGGESTED, CALLED, OBJECTED, RETRACTED,
-    UNCLEAR, HIDDEN, TIE, LOT, NO_RESULT, KEY_LOST, CERTIFY, CHALLENGED, RULED, VOIDED, SUSPENDED, RESUMED,
-    RESULT,
-)  # fmt: skip
-
 
 SOON = timedelta(seconds=2)
 """Delay of the update, so that several ballots need only one."""

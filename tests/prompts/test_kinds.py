@@ -385,8 +385,8 @@ def test_every_request_can_say_what_became_of_it() -> None:
     assert [name for name in QUESTIONS if not KINDS[name].afterwards] == []
 
 
-def test_nothing_is_stored_under_a_kind_that_has_no_entry() -> None:
-    """Prompts take their kind from an entry, and all entries have different names."""
+def test_every_declared_kind_is_known_and_nothing_is_stored_under_another() -> None:
+    """If a name is missing in `KINDS`, add its module to `_DECLARING_MODULES` in `bot/prompts/kinds.py`."""
     names = []
     for file in (ROOT / "bot").rglob("*.py"):
         for call in ast.walk(ast.parse(file.read_text())):
