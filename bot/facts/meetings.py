@@ -24,6 +24,11 @@ def list_coming_meetings(tx: Transaction) -> list[Meeting]:
     return [meeting for meeting in tx.meetings.upcoming() if meeting.starts_at > tx.now]
 
 
+def find_coming_meeting(tx: Transaction) -> Meeting | None:
+    """The first meeting that has not begun."""
+    return next(iter(list_coming_meetings(tx)), None)
+
+
 def list_coming_meeting_starts(tx: Transaction) -> list[Deadline]:
     """The starts of the coming meetings, as deadlines for reminders."""
     return [

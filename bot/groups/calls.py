@@ -10,6 +10,7 @@ from bot.domain.groups.calls import EARLY, Call
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
+from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_lead_ids, list_member_ids, list_without_channel
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import list_available, renew_requests, replan_prompts, tell
@@ -26,12 +27,14 @@ FOLLOWED_UP_WITHIN = timedelta(days=4)
 
 def announce_call(ctx: Context, call: Call, before: Call | None = None) -> None:
     """Shows a new or changed call in the group's channels, and tells its people."""
-    tx, key = ctx.tx, Key.CALL.of(call.id)
-    for conversation in () if call.cancelled_at else tx.conversations.followers(call.group_id):
-        tx.slots.show(key, conversation.id)
+    tx = ctx.tx
+    key = Key.CALL.of(call.id)
+    if not call.cancelled_at:
+        show_in_channels(tx, key, call.group_id)
     for step, at in (("live", call.starts_at - EARLY), ("over", call.ends_at)):
         tx.timers.set(join_key(key, call.revision, step), TimerKind.CALL_STEP, call.id, at)
-    was, readers = before.starts_at.isoformat() if before else "", _list_readers(tx, call) - {ctx.member.id}
+    was = before.starts_at.isoformat() if before else ""
+    readers = _list_readers(tx, call) - {ctx.member.id}
     deadline = min(call.starts_at, (before or call).starts_at)
     tell(tx, join_key(key, call.revision), CALL_NEWS, call.id, readers, was, deadline)
     refresh_call(tx, call.id)
@@ -87,7 +90,7 @@ def _name_topic(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
     return cards.name_call(tx, call, speech) if call else speech.words("A notice")
 
 
-def _explain(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+def _explain(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
     call = tx.calls.get(prompt.subject_id)
     group = tx.groups.get(call.group_id) if call else tx.groups.plenary
     return speech.text("You get this because you take part in {community}.", community=group)

@@ -119,7 +119,9 @@ def _list_next_meeting(tx: Transaction) -> list[Deadline]:
     return meeting_facts.list_coming_meeting_starts(tx)[:1]
 
 
-def _list_silent(tx: Transaction, deadline: Deadline, rule: PromptRule, _: History) -> Iterable[Recipient]:
+def _list_silent(
+    tx: Transaction, deadline: Deadline, rule: PromptRule, _history: History
+) -> Iterable[Recipient]:
     """Everybody whose organisation has not written in one of their groups. Late requests are left out."""
     if tx.now > list_occasions(rule, deadline)[-1].at + AHEAD:
         return ()
@@ -176,7 +178,7 @@ def _list_renewals(tx: Transaction) -> Iterator[Deadline]:
             yield Deadline(group.id, BEGINNING_OF_TIME, over_at)
 
 
-def _explain_mandate(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+def _explain_mandate(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
     return speech.text(
         "The mandate of {group} is to be reviewed or renewed. I ask its leads; after two "
         "unanswered reminders, others too.",
@@ -207,7 +209,7 @@ MANDATE_EXPIRING = Reminder(
 def _list_vacancies(tx: Transaction) -> Iterator[Deadline]:
     """Groups without a lead or focal point, before the next meeting."""
     lacking = [group for group in _list_active_groups(tx) if list_vacant_roles(tx, group)]
-    for meeting in meeting_facts.list_coming_meetings(tx)[:1]:
+    if meeting := meeting_facts.find_coming_meeting(tx):
         yield from (Deadline(group.id, BEGINNING_OF_TIME, meeting.starts_at) for group in lacking)
 
 

@@ -10,6 +10,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal
 from bot.facts.agenda import suggest_items
+from bot.facts.channels import show_in_channels
 from bot.facts.groups import (
     find_lead,
     list_focal_point_ids,
@@ -17,7 +18,7 @@ from bot.facts.groups import (
     list_representative_ids,
     list_roles,
 )
-from bot.facts.meetings import is_asked_for, list_coming_meetings
+from bot.facts.meetings import find_coming_meeting, is_asked_for
 from bot.facts.prompts import renew_requests, tell
 from bot.facts.reports import list_groups_without_report
 from bot.groups import prompts
@@ -28,12 +29,12 @@ def post_update(
     ctx: Context, group: Group, text: str, objective: int | None = None, origin: str | None = None
 ) -> Update:
     """Posts an update, unless the reader has just posted the same."""
-    for latest in ctx.tx.updates.list_latest(group.id, 1):
+    if latest := next(iter(ctx.tx.updates.list_latest(group.id, 1)), None):
         is_same = (latest.member_id, latest.text, latest.objective) == (ctx.member.id, text, objective)
         if is_same and latest.posted_at > ctx.now - AGAIN and latest.withdrawn_at is None:
             return latest
     update = add_update(ctx, group, text, objective, origin)
-    _show_in_channels(ctx, update)
+    _announce_update(ctx, update)
     return update
 
 
@@ -41,13 +42,15 @@ def add_update(
     ctx: Context, group: Group, text: str, objective: int | None = None, origin: str | None = None
 ) -> Update:
     """Stores an update, and ends the requests for news to its organisation."""
-    tx, meeting, home = ctx.tx, ctx.tx.meetings.next(), ctx.own_organisation().id
+    tx = ctx.tx
+    meeting = ctx.tx.meetings.next()
+    home = ctx.own_organisation().id
     update = tx.updates.add(
         group.id, ctx.member.id, home, text, meeting.id if meeting else None, objective, origin=origin
     )
     colleagues = list_representative_ids(tx, group.id, home)
     renew_requests(tx, prompts.NEWS_ASKED, group.id, colleagues)
-    for coming in list_coming_meetings(tx)[:1]:
+    if coming := find_coming_meeting(tx):
         renew_requests(tx, prompts.NEWS_DUE, coming.id, colleagues)
     ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
     return update
@@ -89,7 +92,7 @@ def send_report(ctx: Context, group: Group, meeting: Meeting, content: ReportCon
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
     report = tx.updates.make_report(update.id, content, kind, ctx.member.id, home)
     tx.slots.touch(Key.UPDATE.of(report.id))
-    _show_in_channels(ctx, report)
+    _announce_update(ctx, report)
     suggest_items(tx, meeting.id)
     renew_requests(tx, prompts.REPORT_DUE, group.id)
     if before is None:
@@ -113,18 +116,18 @@ def _find_reporting_organisation(ctx: Context, group: Group) -> int:
     return home
 
 
-def _show_in_channels(ctx: Context, update: Update) -> None:
-    for conversation in ctx.tx.conversations.followers(update.group_id):
-        ctx.tx.slots.show(Key.UPDATE.of(update.id), conversation.id)
+def _announce_update(ctx: Context, update: Update) -> None:
+    show_in_channels(ctx.tx, Key.UPDATE.of(update.id), update.group_id)
     wake_group(ctx.tx, update.group_id)
 
 
 def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
     """The meeting for which the reader has been asked for a group's report, until that is sent."""
-    tx, roles = ctx.tx, list_roles(ctx.tx, group, ctx.member)
-    for meeting in list_coming_meetings(tx)[:1] if roles else ():
-        is_due = not IN_CHARGE.isdisjoint(roles) and is_asked_for(tx, meeting, prompts.REPORT_DUE.name)
-        readers = tx.messages.sending_times(prompts.REPORT_DUE.names, group.id, meeting.starts_at)
-        if (is_due or ctx.member.id in readers) and group in list_groups_without_report(tx, meeting):
-            return meeting
-    return None
+    roles = list_roles(ctx.tx, group, ctx.member)
+    meeting = find_coming_meeting(ctx.tx)
+    if not roles or meeting is None or group not in list_groups_without_report(ctx.tx, meeting):
+        return None
+    if roles & IN_CHARGE and is_asked_for(ctx.tx, meeting, prompts.REPORT_DUE.name):
+        return meeting
+    reminded = ctx.tx.messages.sending_times(prompts.REPORT_DUE.names, group.id, meeting.starts_at)
+    return meeting if ctx.member.id in reminded else None

@@ -74,7 +74,9 @@ LAST_CALL = Reminder(
 )
 
 
-def _list_coming(tx: Transaction, deadline: Deadline, rule: PromptRule, _: History) -> Iterator[Recipient]:
+def _list_coming(
+    tx: Transaction, deadline: Deadline, rule: PromptRule, _history: History
+) -> Iterator[Recipient]:
     """Those who come. If the briefing or the last call has just told them when, they need no reminder."""
     lately = deadline.at - max(rule.before) - NOT_RESENT_WITHIN / 2
     late = tx.deliveries.list_recent([BRIEFING_NOW.name, LAST_CALL.name], deadline, lately)
@@ -149,9 +151,8 @@ def end_sessions(tx: Transaction, meeting_id: int) -> None:
     renew_requests(tx, LAST_CALL, meeting_id)
     for session in tx.sessions.of_meeting(meeting_id):
         renew_requests(tx, SESSION, session.id)
-        tx.slots.touch(
-            _build_session_key(tx, Deadline(session.id, BEGINNING_OF_TIME, session.starts_at)), urgency=2
-        )
+        start = Deadline(session.id, BEGINNING_OF_TIME, session.starts_at)
+        tx.slots.touch(_build_session_key(tx, start), urgency=2)
 
 
 def _is_session_of(tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:

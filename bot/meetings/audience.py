@@ -9,6 +9,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts.briefing import AGAIN, NOW
+from bot.facts.channels import show_in_channels
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.prompt_kinds import PromptKind, Recipient
 from bot.phrases import Speech
@@ -58,12 +59,11 @@ def explain_coming(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
     return explain_delegate(tx, prompt, member, speech)
 
 
-def explain_delegate(tx: Transaction, _: Prompt, member: Member, speech: Speech) -> Text:
+def explain_delegate(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech) -> Text:
     name = tx.organisations.get(member.organisation_id).name if member.organisation_id else "—"
     return speech.text("You get this because you speak for {organisation}.", organisation=name)
 
 
 def show_to_community(tx: Transaction, key: str) -> None:
     """Shows a message in all conversations that follow the global meeting."""
-    for conversation in tx.conversations.followers(tx.groups.plenary.id):
-        tx.slots.show(key, conversation.id)
+    show_in_channels(tx, key, tx.groups.plenary.id)

@@ -67,7 +67,9 @@ def _render_due_briefing(
     return render_briefing(tx, meeting, speech, url)
 
 
-def _render_briefing(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str) -> Card | None:
+def _render_briefing(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, url: str
+) -> Card | None:
     meeting = read_meeting(tx, prompt.subject_id)
     return None if meeting.dropped_at else render_briefing(tx, meeting, speech, url)
 

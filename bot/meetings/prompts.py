@@ -27,8 +27,10 @@ from bot.views import Text
 
 def _list_unregistered(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
     meeting = tx.meetings.get(deadline.subject_id)
-    answers = tx.sign_ups.answers(deadline.subject_id)
-    for organisation in facts.list_unregistered(tx, meeting) if meeting else ():
+    if meeting is None:
+        return
+    answers = tx.sign_ups.answers(meeting.id)
+    for organisation in facts.list_unregistered(tx, meeting):
         people = tx.people.list_confirmed(organisation.id)
         yield from (Recipient(member) for member in people if member.id not in answers)
 

@@ -39,7 +39,8 @@ def _find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
     for case in list_cases(tx):
         if can_nudge(tx, case):
             for posted in tx.deliveries.list_recent(case.kind.names, case.deadline, tx.now - DAY):
-                reader, at = posted.prompt.member_id, posted.sent_at or posted.prompt.due_at
+                reader = posted.prompt.member_id
+                at = posted.sent_at or posted.prompt.due_at
                 if reader is not None and (reader not in newest or newest[reader][0] <= at):
                     newest[reader] = at, posted
     return find_arrivals(tx, {reader: posted for reader, (_, posted) in newest.items()})

@@ -23,7 +23,8 @@ def build_envelope(
     events = {
         event.uid: event
         for kind, prompt in kinds
-        for event in (kind.calendar(tx, prompt, speech, url) if kind.calendar else ())
+        if kind.calendar
+        for event in kind.calendar(tx, prompt, speech, url)
     }
     return Envelope(
         community,

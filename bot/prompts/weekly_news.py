@@ -54,7 +54,8 @@ def _list_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[R
 
 
 def _render_news(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
-    week, leads = _collect_week(tx, prompt.subject_id, prompt.deadline), list_lead_ids(tx, prompt.subject_id)
+    week = _collect_week(tx, prompt.subject_id, prompt.deadline)
+    leads = list_lead_ids(tx, prompt.subject_id)
     return render_week(tx, week, member, speech, is_lead=member.id in leads)
 
 

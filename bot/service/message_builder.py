@@ -113,9 +113,11 @@ class MessageBuilder:
             # They have written from another account since the prompt became due.
             return PreparedMessage(writes=(*writes, _reroute(sent, address.connection), _give_back(sent)))
         if tried is None and (rest := sent[reminder_cards.MOST_PARTS :]):
-            asking, sent = asking[: reminder_cards.MOST_PARTS], sent[: reminder_cards.MOST_PARTS]
+            asking = asking[: reminder_cards.MOST_PARTS]
+            sent = sent[: reminder_cards.MOST_PARTS]
             writes = (*writes, _give_back(rest))
-        speech, cards = self.speeches(member.language), [(delivery.prompt, card) for delivery, card in asking]
+        speech = self.speeches(member.language)
+        cards = [(delivery.prompt, card) for delivery, card in asking]
         if address.connection == BY_MAIL:
             cards = [
                 (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech, self.url))
@@ -129,7 +131,8 @@ class MessageBuilder:
     def _add_envelope(
         self, tx: Transaction, address: Address, sent: Sequence[Delivery], member: Member
     ) -> Address:
-        prompts, speech = [delivery.prompt for delivery in sent], self.speeches(member.language)
+        prompts = [delivery.prompt for delivery in sent]
+        speech = self.speeches(member.language)
         return replace(address, envelope=build_envelope(tx, prompts, member, speech, self.url))
 
     def _sort_questions(

@@ -25,7 +25,7 @@ MOST = 1000
 """Maximum number of open votes to check, those that close first."""
 
 
-def _name_topic(_: Transaction, prompt: Prompt, speech: Speech) -> str:
+def _name_topic(_tx: Transaction, prompt: Prompt, speech: Speech) -> str:
     return speech.words("Vote {number}", number=prompt.subject_id)
 
 

@@ -69,7 +69,8 @@ def render_nomination_over(
 
 def render_answer(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
-    election, person = _read_election(tx, candidate), tx.people.member(candidate.member_id)
+    election = _read_election(tx, candidate)
+    person = tx.people.member(candidate.member_id)
     answer = {
         Consent.ACCEPTED: speech.text("{person} has accepted.", person=Strong(person.name)),
         Consent.DECLINED: speech.text("{person} has declined.", person=Strong(person.name)),

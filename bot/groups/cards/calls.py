@@ -39,7 +39,8 @@ def list_buttons(call: Call, now: datetime, speech: Speech) -> list[Button]:
 
 
 def render_call(tx: Transaction, call: Call, speech: Speech, *more: Text | None) -> Card:
-    group, lines = tx.groups.get(call.group_id), [describe_call(call, speech), *more]
+    group = tx.groups.get(call.group_id)
+    lines = [describe_call(call, speech), *more]
     if call.cancelled_at:
         return speech.card(speech.words("Cancelled: {group} call", group=group), *lines)
     if call.ends_at <= tx.now:
@@ -74,7 +75,9 @@ def render_news(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech
     return speech.card(speech.words("Changed: {group} call", group=tx.groups.get(call.group_id)), *card.body)
 
 
-def render_outcome(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, __: str) -> Card | None:
+def render_outcome(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     """What an old message about a call says."""
     call = tx.calls.get(prompt.subject_id)
     return render_call(tx, call, speech) if call else None

@@ -61,12 +61,14 @@ def render_choice(
 
 def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech) -> Card:
     """Who leads a group, what comes next, and one thing to do."""
-    lead, call = find_lead(tx, group), tx.calls.get_next(group.id)
+    lead = find_lead(tx, group)
+    call = tx.calls.get_next(group.id)
     outlook: Spans = ()
     if lead and lead.id != member.id:
         outlook = speech.say("{person} leads it.", person=mention(tx, lead.id))
     if call:
-        outlook += (" ",) * bool(outlook) + speech.say("Next call: {at}.", at=call.starts_at)
+        next_call = speech.say("Next call: {at}.", at=call.starts_at)
+        outlook = (*outlook, " ", *next_call) if outlook else next_call
     show = speech.button("Show the group", "show", group.slug)
     return speech.card(
         speech.words("Welcome to {group}", group=group),
@@ -84,7 +86,8 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
     if own is None:
         name = tx.organisations.get(expect(member.organisation_id)).name
         return speech.say("You represent {organisation} as an observer, without a vote.", organisation=name)
-    unit, wait = tx.organisations.of_unit(own.organisation_id), tx.community.founding_period
+    unit = tx.organisations.of_unit(own.organisation_id)
+    wait = tx.community.founding_period
     organisation = unit[own.organisation_id]
     if group.kind is not GroupKind.WORKING:
         return speech.say("You represent {organisation}.", organisation=organisation.name)

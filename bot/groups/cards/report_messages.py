@@ -25,7 +25,8 @@ from bot.votes.cards import endorsements
 def render_report_request(
     tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
 ) -> Card | None:
-    meeting, group = find_meeting_at(tx, prompt.deadline), tx.groups.get(prompt.subject_id)
+    meeting = find_meeting_at(tx, prompt.deadline)
+    group = tx.groups.get(prompt.subject_id)
     held = list_roles(tx, group, member)
     if meeting is None or not held or group not in reports.list_groups_without_report(tx, meeting):
         return None
@@ -56,10 +57,12 @@ def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Spe
     if tx.report_drafts.get(group.id, meeting.id):
         return speech.text("Your draft is not sent yet.")
     facts = reports.collect_facts(tx, group, meeting)
-    month, news = name_period(tx, facts, speech), tx.updates.list_news(group.id, facts.since, MOST_UPDATES)
+    month = name_period(tx, facts, speech)
+    news = tx.updates.list_news(group.id, facts.since, MOST_UPDATES)
     if not news:
         return speech.text("Nobody has posted an update since {month}. Two lines are enough.", month=month)
-    outputs, decisions = len(facts.outputs), len(facts.decisions)
+    outputs = len(facts.outputs)
+    decisions = len(facts.decisions)
     parts = (
         speech.count("{count} update", "{count} updates", len(news)),
         speech.count("{count} output", "{count} outputs", outputs) if outputs else (),
@@ -106,7 +109,7 @@ def render_report_over(tx: Transaction, prompt: Prompt, _member: Member, speech:
     )
 
 
-def render_trouble(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, url: str) -> Card | None:
+def render_trouble(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, url: str) -> Card | None:
     """Tells the focal point that a group needs help or has stalled."""
     report = tx.updates.get(prompt.subject_id)
     is_troubled = report and report.state in TROUBLED and report.withdrawn_at is None

@@ -36,7 +36,8 @@ def render_mandate_over(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
     """Replaces a request to review or renew a mandate."""
-    group, mandate = tx.groups.get(prompt.subject_id), tx.mandates.get_current(prompt.subject_id)
+    group = tx.groups.get(prompt.subject_id)
+    mandate = tx.mandates.get_current(prompt.subject_id)
     if mandate is None:
         return None
     is_active = group.state in ACTIVE_STATES

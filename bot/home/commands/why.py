@@ -33,10 +33,16 @@ from bot.votes.lookup import find_visible_vote
 
 router = Router()
 
-REASONS, NAMES, NAMED = 2, 1, 3
-"""How many reasons to give on a phone, with how many examples, and for how many messages."""
-MESSAGES, LOOKED_AT = 5, 20
-"""How many reasons to give, and for how many of the latest messages."""
+REASONS = 2
+"""How many reasons for refusals a phone shows."""
+NAMES = 1
+"""How many commands a phone shows as examples of each reason."""
+NAMED = 3
+"""How many reasons for messages a phone shows."""
+MESSAGES = 5
+"""How many reasons for messages the full answer shows."""
+LOOKED_AT = 20
+"""How many of the latest messages are searched for reasons."""
 STAGES: Mapping[Stage, str] = {
     Stage.DELIVERED: marked("Sent {at}"),
     Stage.UNDER_WAY: marked("On its way"),
@@ -68,7 +74,8 @@ def explain_why(ctx: Context) -> Reply:
             titles.setdefault(plain(ctx.speech.phrase(reason)), []).append(name_form(command, ctx.speech))
     if not titles:
         return ctx.done("You can do everything here.")
-    reasons, names = (REASONS, NAMES) if ctx.is_brief else (len(titles), len(ctx.commands))
+    reasons = REASONS if ctx.is_brief else len(titles)
+    names = NAMES if ctx.is_brief else len(ctx.commands)
     lines = [
         ctx.speech.paragraph(Strong(reason), " ", ctx.speech.join_some(called[:names], len(called)))
         for reason, called in sorted(titles.items(), key=lambda pair: -len(pair[1]))[:reasons]
@@ -88,7 +95,8 @@ def _explain_messages(ctx: Context) -> Reply:
     ]
     explained: dict[Element, None] = {}
     for planned in (*waiting, *sent):
-        arrival, reasons = find_arrival(ctx.tx, planned), _list_reasons(ctx, planned.prompt)
+        arrival = find_arrival(ctx.tx, planned)
+        reasons = _list_reasons(ctx, planned.prompt)
         if len(explained) < MESSAGES and reasons[0] not in explained:  # several may have the same reason
             explained[reasons[0]] = None
             body += [ctx.speech.text(STAGES[arrival.stage], Style.HEADING, at=arrival.at), *reasons]

@@ -29,7 +29,8 @@ class NextStep:
 
 def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep | None:
     """None before the meeting, and once its minutes are published."""
-    minutes, number = tx.minutes.get(meeting.id), str(meeting.id)
+    minutes = tx.minutes.get(meeting.id)
+    number = str(meeting.id)
     if tx.now < meeting.starts_at or meeting.dropped_at or (minutes and minutes.number):
         return None
     if minutes is None:
@@ -79,7 +80,8 @@ def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> Ne
 
 def build_step_buttons(tx: Transaction, minutes: Minutes, speech: Speech) -> list[Button]:
     """The buttons to correct the minutes and to take their next step."""
-    meeting, state = str(minutes.meeting_id), read_minutes_state(tx, minutes)
+    meeting = str(minutes.meeting_id)
+    state = read_minutes_state(tx, minutes)
     buttons = [speech.button("Correct it", "correct", meeting)] if can_take(MinutesStep.DRAFT, state) else []
     step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), speech)
     if step and step.button and step.button.command == "certify":  # the secretariat need not wait for that
@@ -100,7 +102,8 @@ _NEWS = {
 def render_next_step(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
-    minutes, meeting = tx.minutes.get(prompt.subject_id), tx.meetings.get(prompt.subject_id)
+    minutes = tx.minutes.get(prompt.subject_id)
+    meeting = tx.meetings.get(prompt.subject_id)
     state = read_minutes_state(tx, minutes) if minutes else None
     step = find_next_step(tx, meeting, speech) if meeting else None
     if minutes is None or meeting is None or step is None or state not in _NEWS:

@@ -44,10 +44,12 @@ def render_session_change(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
     """The prompt's `unit` is the time at which the session was to begin."""
-    session, was = tx.sessions.get(prompt.subject_id), datetime.fromisoformat(prompt.unit)
+    session = tx.sessions.get(prompt.subject_id)
+    was = datetime.fromisoformat(prompt.unit)
     if session is None or max(was, session.ends_at) <= tx.now:
         return None
-    meeting, name = read_meeting(tx, session.meeting_id), name_with_meeting(tx, session, speech)
+    meeting = read_meeting(tx, session.meeting_id)
+    name = name_with_meeting(tx, session, speech)
     if meeting.dropped_at or (session.starts_at == was and not session.dropped_at):
         return None
     button = speech.button("See the meeting", "meeting", str(meeting.id))

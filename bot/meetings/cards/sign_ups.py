@@ -112,7 +112,8 @@ def _render_answered(tx: Transaction, prompt: Prompt, member: Member, speech: Sp
     meeting = tx.meetings.get(prompt.subject_id)
     if meeting is None or member.organisation_id is None:
         return None
-    own, answers = find_own_answer(tx, meeting, member), render_answers(tx, member, meeting, speech)
+    own = find_own_answer(tx, meeting, member)
+    answers = render_answers(tx, member, meeting, speech)
     if not answers:
         return None
     change = speech.button("Change", "attend", str(meeting.id), form=True)

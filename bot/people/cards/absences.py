@@ -54,7 +54,8 @@ def render_absence_notice(
     absent = tx.people.member(prompt.subject_id)
     until = absent.find_absence_end(tx.now)
     if until is None:
-        title, headline = speech.words("{person} is back.", person=absent.name), []
+        title = speech.words("{person} is back.", person=absent.name)
+        headline = []
     else:
         title = speech.words("{person} is away", person=absent.name)
         mine = [h.unit for h in describe_mandates(tx, absent.id, speech) if h.place.alternate_id == member.id]

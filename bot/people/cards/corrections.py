@@ -46,7 +46,8 @@ def render_same_person(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
     try:
-        first, other = tx.people.member(prompt.subject_id), tx.people.member(int(prompt.unit))
+        first = tx.people.member(prompt.subject_id)
+        other = tx.people.member(int(prompt.unit))
     except LookupError:
         return None
     return speech.card(

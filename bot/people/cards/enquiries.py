@@ -22,7 +22,8 @@ def render_enquiry(
     enquiry = tx.enquiries.get(prompt.subject_id)
     if enquiry is None or not enquiry.text or enquiry.replied_by is not None:
         return None
-    number, writer = str(enquiry.id), describe_member(tx, tx.people.member(enquiry.member_id))
+    number = str(enquiry.id)
+    writer = describe_member(tx, tx.people.member(enquiry.member_id))
     card = speech.card(
         speech.words("{person} writes to the secretariat", person=writer),
         speech.paragraph(enquiry.text),
@@ -32,7 +33,8 @@ def render_enquiry(
 
 
 def render_enquiry_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
-    enquiry, fate = tx.enquiries.get(prompt.subject_id), speech.text("I do not have this message any more.")
+    enquiry = tx.enquiries.get(prompt.subject_id)
+    fate = speech.text("I do not have this message any more.")
     if enquiry and enquiry.replied_by:
         fate = speech.text("{person} has already replied.", person=tx.people.member(enquiry.replied_by).name)
     return speech.card(speech.words("A message to the secretariat"), fate)

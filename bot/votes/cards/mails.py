@@ -13,13 +13,13 @@ from bot.votes.cards import endorsements, own_ballots, questions
 from bot.votes.cards.results import name_outcome, render_winners, say_outcome
 
 
-def adapt_request(tx: Transaction, prompt: Prompt, _: Member, card: Card, speech: Speech, url: str) -> Card:
+def adapt_request(
+    tx: Transaction, prompt: Prompt, _member: Member, card: Card, speech: Speech, url: str
+) -> Card:
     """The subject names the group, and only the answers are buttons."""
     vote = read_vote(tx, prompt.subject_id)
-    group, details = (
-        tx.groups.get(vote.group_id).title_in(speech.language),
-        questions.build_details_button(vote, speech),
-    )
+    group = tx.groups.get(vote.group_id).title_in(speech.language)
+    details = questions.build_details_button(vote, speech)
     return speech.card(
         speech.words("{group}: {question}", group=group, question=card.title),
         speech.paragraph(*questions.say_who_decides(tx, vote, speech), style=Style.MUTED),
@@ -37,13 +37,13 @@ def _name_organisation(tx: Transaction, prompt: Prompt) -> str:
     return unit.name if unit else ""
 
 
-def explain_request(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+def explain_request(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
     if name := _name_organisation(tx, prompt):
         return speech.text("You get this because you vote for {organisation}.", organisation=name)
     return speech.text("You get this because you can vote.")
 
 
-def explain_reminder(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+def explain_reminder(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
     number = prompt.subject_id
     if name := _name_organisation(tx, prompt):
         return speech.text(

@@ -146,7 +146,8 @@ def render_vote_over(tx: Transaction, prompt: Prompt, _member: Member, speech: S
 
 
 def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
-    vote, remark = tx.votes.get(prompt.subject_id), tx.remarks.get(int(prompt.unit))
+    vote = tx.votes.get(prompt.subject_id)
+    remark = tx.remarks.get(int(prompt.unit))
     if vote is None or remark is None or not remark.stands or not is_discussed(vote):
         return None
     buttons = [speech.button("Write an answer", "comment", stamp_number(vote), form=True)]

@@ -195,7 +195,7 @@ def render_key_lost(
     return render_news(vote, title, speech, votes.render_lost_key(speech), remedy)
 
 
-def render_over(tx: Transaction, prompt: Prompt, _: Member, speech: Speech, __: str) -> Card | None:
+def render_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     """The question with its result and “Details”, once there is nothing left to do about it."""
     vote = tx.votes.get(prompt.subject_id)
     if vote is None:
