@@ -18,6 +18,7 @@ from manifest import verify
 
 if TYPE_CHECKING:
     from adapters.program.startup import Program
+    from store.engine.copying import Progress
 
 
 class What(StrEnum):
@@ -56,10 +57,6 @@ LotOption = Annotated[
     str | None,
     typer.Option(help="RFC 3797 key for lots, such as 9319./2.5.8./; by default made from the ballots."),
 ]
-
-
-Progress = Callable[[int, int], None]
-"""Called with the amount done and the total."""
 
 
 def build(program: Program) -> typer.Typer:

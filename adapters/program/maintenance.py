@@ -10,7 +10,6 @@ from adapters import community
 from adapters.clock import Clock
 from adapters.encryption.key_folder import KeyFolder
 from adapters.program import highwater
-from adapters.program.cli import Progress
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
 from adapters.program.doctor import diagnose
 from adapters.program.server import run
@@ -30,6 +29,7 @@ from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis import Diagnosis
 from bot.votes.restoring import Restored, begin_epoch
 from store import DatabaseIsOlder, DatabaseUnusable, back_up
+from store.engine.copying import Progress
 
 SECRETARY_CODE = timedelta(hours=24)
 
@@ -39,7 +39,8 @@ class Maintenance:
 
     def load_community(self, source: str, label: str) -> str:
         """Loads a file. It stays at later starts, until the settings name another community than now."""
-        loaded, settings = community.read_community(source, label), read_settings()
+        loaded = community.read_community(source, label)
+        settings = read_settings()
         instead_of = find_replaced_setting(settings, source)
         run(run_in_store(settings, lambda tx: founding.load_community(tx, loaded, source, instead_of)))
         summary = f"Loaded {label}: {len(loaded.groups)} groups, {len(loaded.profiles)} vote profiles."
@@ -75,7 +76,8 @@ class Maintenance:
 
     def invite_secretary(self, name: str) -> str:
         """Issues a code. The person who enters it becomes a secretary."""
-        settings, code = read_settings(), make_code()
+        settings = read_settings()
+        code = make_code()
 
         def issue(tx: Transaction) -> None:
             payload = {"organisation": None, "name": name, "mail": "", "role": "secretary"}

@@ -21,7 +21,7 @@ from adapters.program.settings import (
     strip_quotes,
     write_settings_file,
 )
-from adapters.program.setup_options import QUESTIONS, Question, SetUp
+from adapters.program.setup_questions import QUESTIONS, Question, SetUp
 from bot.service.diagnosis import Diagnosis
 from manifest import list_communities
 
@@ -64,7 +64,8 @@ def _confirm_overwriting(file: Path, *, asks: bool, yes: bool) -> None:
 
 def _collect_answers(given: Answers, *, asks: bool, yes: bool) -> Answers:
     """Returns an answer for every question that applies; raises SettingsErrors with all errors."""
-    answers, problems = dict(given), []
+    answers = dict(given)
+    problems: list[str] = []
     for option, question in QUESTIONS.items():
         name = question.variable
         if question.after and not answers.get(question.after):
