@@ -8,61 +8,27 @@ from __future__ import annotations
 
 import json
 import zlib
-from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from cryptography.fernet import Fernet, InvalidToken
 
 from adapters.web import session
+from adapters.web.answers import Answer
 from adapters.web.session import TOKEN
+from adapters.web.visits import Visit
 from bot.domain.expecting import expect
 from bot.ports import Transaction
-from bot.requests import Reply, from_json, to_json
-from bot.views import Actions, Card, Form
+from bot.requests import from_json, to_json
 
-if TYPE_CHECKING:
-    from adapters.web.visits import Visit
-
-READ, FILLED_IN = timedelta(hours=1), timedelta(days=1)
-"""How long an answer can be loaded again, and how long one that contains a form."""
+READ = timedelta(hours=1)
+"""How long an answer can be loaded again."""
+FILLED_IN = timedelta(days=1)
+"""The same for an answer that contains a form."""
 DONE = "done"
 """The parameter of an address that names the answer to show above the page."""
 _KIND = "answer"
-
-
-@dataclass(frozen=True, slots=True)
-class Answer:
-    reply: Reply
-    form: Form | None = None
-    """the refused form, or the one with a ballot to confirm, as it was filled in"""
-    vote: int = 0
-    """the vote in which a ballot was cast"""
-    typed: str = ""
-    """a line that was not sent yet"""
-    back: str = ""
-    """the page where the reader was before"""
-    unsent: tuple[str, Mapping[str, str]] = field(default_factory=lambda: ("", {}))
-    """the command and the fields of a refused form that is part of that page"""
-
-    @property
-    def asks(self) -> bool:
-        return self.form is not None or isinstance(self.reply.view, Form)
-
-    @property
-    def news(self) -> Card | None:
-        """What to say above the page that the reader is back on; None if it needs a page of its own."""
-        card = self.reply.view
-        if self.form or not isinstance(card, Card) or (card.buttons and card.title.endswith("?")):
-            return None
-        body = (
-            replace(part, buttons=tuple(button for button in part.buttons if button.command != "home"))
-            if isinstance(part, Actions)
-            else part
-            for part in card.body
-        )
-        return replace(card, body=tuple(body))
 
 
 def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
@@ -97,7 +63,8 @@ def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
         return None
     # Answers stored by the previous version have fewer fields.
     reply = replace(from_json(content["reply"]), about=content.get("about", ""))
-    back, unsent = content.get("back", ""), tuple(content.get("unsent", ("", {})))
+    back = content.get("back", "")
+    unsent = tuple(content.get("unsent", ("", {})))
     return Answer(reply, from_json(content["form"]), content["vote"], content["typed"], back, unsent)
 
 

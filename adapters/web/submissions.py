@@ -14,13 +14,13 @@ from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
 from adapters.web import forms, session, stored_answers, unsent_forms
+from adapters.web.answers import Answer
 from adapters.web.pages import fewer_mails, new_vote
 from adapters.web.pages.answer import OF_DESK, redirect_to_answer, render_answer, show_answer
 from adapters.web.pages.error import refuse_too_long
 from adapters.web.pages.report import find_working_group
 from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
-from adapters.web.stored_answers import Answer
 from adapters.web.visits import HERE, Visit, own_path
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.votes import stamps

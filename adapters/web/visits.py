@@ -12,9 +12,9 @@ from babel import negotiate_locale
 from starlette.requests import Request as HttpRequest
 
 from adapters.text.times import format_length, format_near
+from adapters.web.answers import Answer
 from adapters.web.render import Reader
 from adapters.web.session import Session
-from adapters.web.stored_answers import Answer
 from bot.commands.access import Asker, find_actor
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
@@ -75,7 +75,8 @@ class Visit:
 
     def request(self, key: str, command: str, args: Args) -> Request:
         """A request that the reader makes with a form. `key` identifies the form."""
-        signed_in, hints = expect(self.session), Hints(locale=self.speech.language)
+        signed_in = expect(self.session)
+        hints = Hints(locale=self.speech.language)
         return Request(key, signed_in.identity, signed_in.conversation, command, args, hints=hints)
 
     def find_asker(self, tx: Transaction) -> Asker:

@@ -10,11 +10,11 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.web import stored_answers
+from adapters.web.answers import Answer
 from adapters.web.pages import new_vote
 from adapters.web.parts.vote_panel import build_panel, list_panels, select_waiting
 from adapters.web.refused_forms import explain_refusal
 from adapters.web.site import Site
-from adapters.web.stored_answers import Answer
 from adapters.web.visits import Content, Visit
 from bot.facts import votes as facts
 from bot.ports import CommitUnknown, Overloaded, Transaction

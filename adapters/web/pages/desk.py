@@ -16,9 +16,9 @@ from adapters.chat.asgi import Refused, read_body
 from adapters.text.times import format_near
 from adapters.text_files import read_table_text
 from adapters.web import forms, session
+from adapters.web.answers import Answer
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
-from adapters.web.stored_answers import Answer
 from adapters.web.submissions import carry_out
 from adapters.web.visits import Visit
 from bot.domain.people.organisation_import import COLUMNS, LARGEST, TOO_LARGE

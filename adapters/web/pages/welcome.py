@@ -7,9 +7,9 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.web import forms
+from adapters.web.answers import Answer
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
-from adapters.web.stored_answers import Answer
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import can_be_joined

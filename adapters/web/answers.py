@@ -1,0 +1,42 @@
+"""The answer to a submitted form, with what its page needs to show it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+
+from bot.requests import Reply
+from bot.views import Actions, Card, Form
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    reply: Reply
+    form: Form | None = None
+    """the refused form, or the one with a ballot to confirm, as it was filled in"""
+    vote: int = 0
+    """the vote in which a ballot was cast"""
+    typed: str = ""
+    """a line that was not sent yet"""
+    back: str = ""
+    """the page where the reader was before"""
+    unsent: tuple[str, Mapping[str, str]] = field(default_factory=lambda: ("", {}))
+    """the command and the fields of a refused form that is part of that page"""
+
+    @property
+    def asks(self) -> bool:
+        return self.form is not None or isinstance(self.reply.view, Form)
+
+    @property
+    def news(self) -> Card | None:
+        """What to say above the page that the reader is back on; None if it needs a page of its own."""
+        card = self.reply.view
+        if self.form or not isinstance(card, Card) or (card.buttons and card.title.endswith("?")):
+            return None
+        body = (
+            replace(part, buttons=tuple(button for button in part.buttons if button.command != "home"))
+            if isinstance(part, Actions)
+            else part
+            for part in card.body
+        )
+        return replace(card, body=tuple(body))
