@@ -65,8 +65,17 @@ def test_the_page_begins_with_the_reader_and_holds_five_of_the_longest_reports(s
 
 
 def test_only_confirmed_people_get_the_briefing(site: Website) -> None:
+    wei = site.member("Wei Lin Tan")
+    assert "To decide" in wei.get(BRIEFING).text
+
+    wei.says("left me yes")
+
     for path in (BRIEFING, f"{BRIEFING}.pdf"):
-        assert "Sign in" in site.visitor().get(path).text
+        assert wei.get(path).status == 403
+        assert site.visitor().get(path).form("code")
+
+
+def test_an_unknown_format_or_meeting_has_no_briefing(site: Website) -> None:
     member = site.member("Omar Haddad")
     assert {member.get(path).status for path in (f"{BRIEFING}.exe", "/meetings/99/briefing.pdf")} == {404}
 
