@@ -1,0 +1,58 @@
+"""The kinds of reader of the web, and the sets of them that the table of routes uses.
+
+A right can depend on the setting of the board, so each set holds pairs of a reader and a setting.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from itertools import product
+
+from adapters.web.site import BoardFor
+
+Who = frozenset[tuple[str, BoardFor]]
+
+BOARDS: tuple[BoardFor, ...] = ("off", "members", "public")
+
+WITHOUT_SESSION = ("visitor", "signed-out")
+"""“signed-out” sends the cookie of a secretary's session that has ended."""
+WITHOUT_ORGANISATION = ("unconfirmed", "left", "left-and-back")
+"""The person who has left was a delegate, a co-lead of Training and a secretary.
+
+“left” uses the session and the calendar's address from that time, and “left-and-back” has signed in again.
+"""
+INSIDERS = ("member", "group-member", "delegate", "focal-point", "lead", "chair", "secretary")
+"""The group is Training. The chair and the secretary do not belong to an organisation."""
+TOKENS = ("public-token", "members-token", "leavers-token", "revoked-token", "expired-token")
+"""The last three were made `as members`. A token belongs to a tool, so it stays valid if its maker leaves."""
+READERS = (*WITHOUT_SESSION, *WITHOUT_ORGANISATION, *INSIDERS, *TOKENS)
+
+
+def only(*readers: str, boards: Iterable[BoardFor] = BOARDS) -> Who:
+    assert set(readers) <= set(READERS), readers
+    return frozenset(product(readers, boards))
+
+
+NOBODY = only()
+EVERYBODY = only(*READERS)
+BROWSERS = EVERYBODY - only(*TOKENS)
+"""They have a cookie, without which no form is accepted."""
+SIGNED_IN = only(*WITHOUT_ORGANISATION, *INSIDERS)
+CONFIRMED = only(*INSIDERS)
+"""RULES §7: people whose organisation is confirmed, secretaries and the chair."""
+WITH_ORGANISATION = CONFIRMED - only("chair", "secretary")
+IN_GROUP = only("group-member", "delegate", "focal-point", "lead")
+LEFT = only("left", "left-and-back")
+LEAD = only("lead")
+CHAIR = only("chair")
+DELEGATE = only("delegate")
+SECRETARY = only("secretary")
+
+IF_PUBLIC = only(*READERS, boards=["public"])
+"""Everybody, if the board is public."""
+UNLESS_OFF = only(*READERS, boards=["members", "public"])
+"""Everybody, unless the board is off."""
+BOARD_READERS = IF_PUBLIC | (SIGNED_IN & UNLESS_OFF)
+
+MEMBERS_TOKEN = only("members-token", "leavers-token")
+ANY_TOKEN = MEMBERS_TOKEN | only("public-token")

@@ -1,0 +1,157 @@
+"""Every route of the web gives each kind of reader what the table in `routes.py` says, and nothing more."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from http import HTTPStatus
+from unittest.mock import Mock
+
+import pytest
+from starlette.routing import Match, Route
+
+from adapters.demo import Demo, Stage
+from adapters.program.chat_platforms import PLATFORMS
+from adapters.web.site import BoardFor
+from tests.rights.readers import BOARDS, READERS
+from tests.rights.routes import DEMO_ROUTES, PLATFORM_ROUTES, ROWS, SECRETS, Row
+from tests.rights.web_client import UNLIMITED, Outcome, Request, WebClient, build_web, list_routes
+from tests.rights.web_world import WebWorld
+from tests.rigs.office import Office
+
+PROBES = {"GET /healthz", "GET /readyz"}
+"""The server answers them before it asks the web for a route."""
+BOOKKEEPING = frozenset({"identities", "questions"})
+"""Even a refused request notes when an account was last used, and what the answer asks."""
+
+
+def name_request(request: Request) -> str:
+    return " ".join((request.method, request.address, *request.fields.values()))
+
+
+REQUESTS = {name_request(row.request): row.request for row in ROWS}
+
+
+@pytest.fixture(scope="module")
+def web_world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[WebWorld]:
+    with Office(tmp_path_factory.mktemp("routes")) as office:
+        world = WebWorld(office)
+        world.build()
+        yield world
+
+
+@pytest.fixture(scope="module")
+def client(web_world: WebWorld) -> Iterator[WebClient]:
+    with pytest.MonkeyPatch.context() as patch:  # the web reads its limits when it starts
+        patch.setattr("adapters.web.api.routes.TOKEN", UNLIMITED)
+        patch.setattr("adapters.web.api.routes.ADDRESS", UNLIMITED)
+        patch.setattr("adapters.web.pages.sign_in.MAILED_LINKS", UNLIMITED)
+        client = WebClient(web_world.office)
+    yield client
+    client.close()
+
+
+def fill_in(text: str, world: WebWorld, reader: str) -> str:
+    credentials = world.readers[reader]
+    return text.format(**world.places, feed=credentials.feed, mail=credentials.mail)
+
+
+def fill_in_request(request: Request, world: WebWorld, reader: str) -> Request:
+    fields = {name: fill_in(value, world, reader) for name, value in request.fields.items()}
+    return replace(request, address=fill_in(request.address, world, reader), fields=fields)
+
+
+def name_routes(routes: list[Route]) -> set[str]:
+    """Leaves out HEAD, which is answered by the same code as GET."""
+    return {f"{method} {route.path}" for route in routes for method in route.methods - {"HEAD"}}
+
+
+def find_route(request: Request, routes: list[Route]) -> str:
+    """The name of the route that answers the request, or of the request itself if there is none."""
+    path = request.address.partition("?")[0]
+    for route in routes:
+        match, _ = route.matches({"type": "http", "method": request.method, "path": path})
+        if match is Match.FULL:
+            return f"{request.method} {route.path}"
+    return f"{request.method} {path}"
+
+
+def test_every_route_has_a_row_and_every_row_a_route(web_world: WebWorld, client: WebClient) -> None:
+    routes = list_routes(client.webs["public"])
+    requests = [fill_in_request(request, web_world, "visitor") for request in REQUESTS.values()]
+
+    assert {find_route(request, routes) for request in requests} == name_routes(routes) | PROBES
+
+
+def test_the_route_of_every_platform_is_listed() -> None:
+    assert {platform.route for platform in PLATFORMS} == set(PLATFORM_ROUTES)
+
+
+def test_only_the_demonstration_has_its_routes(web_world: WebWorld, client: WebClient) -> None:
+    demonstration = build_web(web_world.office, "public", Demo(Mock(Stage)))
+    usual = name_routes(list_routes(client.webs["public"]))
+
+    assert name_routes(list_routes(demonstration)) - usual == DEMO_ROUTES
+
+
+def choose_boards(rows: list[Row], reader: str) -> tuple[BoardFor, ...]:
+    """All settings if the reader's rights depend on them, and otherwise the one that is harder to pass."""
+    rights = [{(reader, board) in row.who for board in BOARDS} for row in rows]
+    if any(len(right) > 1 for right in rights):
+        return BOARDS
+    return ("off",) if all(right == {True} for right in rights) else ("public",)
+
+
+def check_allowed(row: Row, words: str, outcome: Outcome) -> Iterator[str]:
+    if words and (words not in outcome.text or outcome.statuses[-1] != HTTPStatus.OK):
+        yield f"does not get “{words}”"
+    if row.table and row.table not in outcome.changed:
+        yield f"does not change {row.table}"
+
+
+def check_refused(row: Row, words: str, outcome: Outcome) -> Iterator[str]:
+    if words and words in outcome.text:
+        yield f"gets “{words}”"
+    if row.table in outcome.changed:
+        yield f"changes {row.table}"
+    if row.refuses_others and outcome.statuses[0] == HTTPStatus.OK:
+        yield "is not refused"
+
+
+def check_secrets(rows: list[Row], outcome: Outcome, reader: str, board: BoardFor) -> Iterator[str]:
+    """After a redirect, the rows of the last address count too."""
+    last_rows = [row for row in ROWS if row.request.address == outcome.address]
+    granted = {row.words for row in (*rows, *last_rows) if (reader, board) in row.who}
+    for words, who in SECRETS.items():
+        if words in outcome.text and (reader, board) not in who and words not in granted:
+            yield f"gets the secret “{words}”"
+
+
+def find_mistakes(
+    rows: list[Row], outcome: Outcome, world: WebWorld, reader: str, board: BoardFor
+) -> Iterator[str]:
+    if max(outcome.statuses) >= HTTPStatus.INTERNAL_SERVER_ERROR:
+        yield "gets an error"
+    for row in rows:
+        check = check_allowed if (reader, board) in row.who else check_refused
+        yield from check(row, fill_in(row.words, world, reader), outcome)
+    is_refused = not any((reader, board) in row.who for row in rows)
+    changed = outcome.changed - BOOKKEEPING
+    if is_refused and rows[0].request.method == "POST" and changed:
+        yield f"is refused, but changes {', '.join(sorted(changed))}"
+    yield from check_secrets(rows, outcome, reader, board)
+
+
+@pytest.mark.parametrize("name", REQUESTS)
+def test_each_reader_gets_what_the_table_says(web_world: WebWorld, client: WebClient, name: str) -> None:
+    rows = [row for row in ROWS if name_request(row.request) == name]
+    wrong = []
+    for reader in READERS:
+        request = fill_in_request(REQUESTS[name], web_world, reader)
+        for board in choose_boards(rows, reader):
+            outcome = client.send(request, web_world.readers[reader], board)
+            mistakes = find_mistakes(rows, outcome, web_world, reader, board)
+            wrong += [
+                f"{reader} {mistake} (board {board}, statuses {outcome.statuses})" for mistake in mistakes
+            ]
+    assert not wrong, "\n".join(wrong)
