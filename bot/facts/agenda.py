@@ -57,7 +57,8 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
         if group.kind is GroupKind.ADVISORY or group.id in posted:
             tx.agenda.suggest(meeting_id, Source(SourceKind.GROUP, group.id), ItemKind.INFORMATION, group.id)
     for vote in tx.votes.of_meeting(meeting_id):
-        if vote.state is not VoteState.DRAFT or tx.elections.of_vote(vote.id) is not None:
+        is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
+        if not is_draft and not was_discarded_unseen(tx, vote):
             put_on_agenda(tx, vote)
 
 
