@@ -1,7 +1,7 @@
 """Who may use each route of the web, and who may read what.
 
 The rights come from docs/rules.md (§7), docs/settings.md (the board), docs/api.md, docs/record.md and
-decision 4. Names in braces are the `places` of the world, or the reader's own `feed` and `mail`.
+decision 4. Names in braces are the `places` of `web_world.py`, or the reader's own `feed` and `mail`.
 """
 
 from __future__ import annotations
@@ -67,7 +67,8 @@ def upload(address: str, content: str, words: str, who: Who) -> Row:
 
 
 REPORTERS = LEAD | only("focal-point") | SECRETARY
-HAS_CALENDAR = SIGNED_IN - only("unconfirmed", "left-and-back")
+HAS_CALENDAR = CONFIRMED | only("left")
+"""They have the address of their own calendar. After leaving, it only shows the meetings."""
 
 GENERAL = (
     page("/healthz", "alive", EVERYBODY),

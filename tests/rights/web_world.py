@@ -163,7 +163,7 @@ class WebWorld:
         self._wait(days=6)  # until it can no longer be challenged
         self._say("secretary", f"make final {final}")
         self._draft_minutes(meeting)
-        self._say("secretary", f"decide {meeting} “The chair thanks the host.”")
+        self._say("secretary", f"decide {meeting} “The chair thanks the host.”")  # for a second version
         self._draft_minutes(meeting)
         self.office.do(lambda tx: tx.minutes.publish(meeting, tx.now.year))
 
