@@ -47,7 +47,8 @@ async def cast_without_warming(folder: Path) -> str:
             }
             seeded = await seed(url, folder / "data" / "keys", people, 1, without_prompts())
             environment = {**slack.settings, **teams.settings}
-            server = Server(folder, url, environment, (sys.executable, "-m", "tests.rigs.unwarmed", "serve"))
+            command = (sys.executable, "-m", "tests.rigs.serve_without_warm_up", "serve")
+            server = Server(folder, url, environment, command)
             with server:
                 (vote,), lot = seeded.votes, Press.lot(VOTERS, 1)
                 for requests in (slack.requests(vote.slack, lot), teams.requests(vote.teams, lot)):

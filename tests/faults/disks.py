@@ -24,7 +24,7 @@ from itertools import cycle
 from pathlib import Path
 from random import Random
 
-from tests.rigs.nursery import NursedServer, nursery
+from tests.rigs.forker import ForkedServer, start_forker
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import PATIENCE
 from tests.scenarios.people import Person
@@ -116,10 +116,10 @@ def hall(folder: Path, voters: int = 1) -> Iterator[Hall]:
     subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={SIZE}", "tmpfs", str(disk)], check=True)
     try:
         (folder / "organisations.csv").write_text(csv("logistics"), "utf-8")
-        with stand_ins() as (slack, teams), nursery() as hatchery:
+        with stand_ins() as (slack, teams), start_forker() as forker:
             given = settings(folder, slack, teams, "logistics")
             url = f"sqlite:///{disk / 'plenary.db'}"
-            server = NursedServer(folder, url, given, CLOCKED, nursery=hatchery)
+            server = ForkedServer(folder, url, given, CLOCKED, forker=forker)
             for arguments in ("community load logistics", "organisations load organisations.csv"):
                 server.cli(*arguments.split())
             with server:
@@ -210,7 +210,7 @@ def _turns(hall: Hall, *, ready: bool) -> bool:
 
 
 def _doctor(hall: Hall) -> str:
-    assert isinstance(hall.town.server, NursedServer)
+    assert isinstance(hall.town.server, ForkedServer)
     return hall.town.server.run("doctor")[1]
 
 

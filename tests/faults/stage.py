@@ -19,7 +19,7 @@ from adapters.teams.reference import Reference
 from tests.faults.founding import CHANNELS, TEAMS_CHANNEL, Founded
 from tests.faults.society import HOME, OTHER, TENANT, Person, society
 from tests.rigs.databases import libpq_url
-from tests.rigs.nursery import NursedServer, Nursery
+from tests.rigs.forker import ForkedServer, Forker
 from tests.standins.slack import FakeSlack
 from tests.standins.slack.world import Message as SlackMessage
 from tests.standins.teams import Channel, FakeTeams
@@ -69,7 +69,7 @@ class Stage:
     teams: FakeTeams
     channel: Channel
     clock: BotClock
-    servers: Sequence[NursedServer]
+    servers: Sequence[ForkedServer]
     notices: Mapping[tuple[str, int], SlackMessage]
     """the notice with the buttons, by workspace and vote"""
     people: Sequence[Person] = field(default_factory=society)
@@ -90,7 +90,7 @@ def stage(
     *,
     replicas: int,
     command: Sequence[str],
-    nursery: Nursery,
+    forker: Forker,
 ) -> Iterator[Stage]:
     """Prepares a run with its own database. Starts the servers without waiting for them."""
     with ExitStack() as stack:
@@ -106,7 +106,7 @@ def stage(
         for number in range(replicas):
             home = folder / f"replica-{number}"
             home.mkdir()
-            server = NursedServer(home, database_url, settings, command, nursery=nursery)
+            server = ForkedServer(home, database_url, settings, command, forker=forker)
             stack.callback(server.kill)
             server.launch()
             servers.append(server)

@@ -27,7 +27,7 @@ from tests.faults.history import History, Kind, Operation, Outcome
 from tests.faults.nemesis import Blow, Nemesis, schedule
 from tests.faults.stage import Stage, stage
 from tests.faults.tables import Tables
-from tests.rigs.nursery import Nursery, nursery
+from tests.rigs.forker import Forker, start_forker
 from tests.rigs.server import ROOT
 
 SERVING = (sys.executable, str(ROOT / "tests" / "faults" / "serving.py"))
@@ -89,7 +89,7 @@ class Laboratory:
 
     database: str
     folder: Path
-    nursery: Nursery
+    forker: Forker
     cluster: Cluster | None
     founded: Founded
     template: str
@@ -120,7 +120,7 @@ class Laboratory:
         replicas = 2 if self.cluster else 1
         with History(place / "history.jsonl") as history, stage(
             place, url, self.founded, self.folder / "keys", replicas=replicas, command=command,
-            nursery=self.nursery,
+            forker=self.forker,
         ) as made:  # fmt: skip
             blows = schedule(seed, seconds, replicas, outages=self.cluster is not None, closing=CLOSING)
             storm = Storm(made, self.cluster, history, blows, seed, seconds)
@@ -143,7 +143,7 @@ def laboratory(database: str) -> Iterator[Laboratory]:
     """Runs storms with `sqlite` or `postgres`."""
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="storm-")))
-        servers = stack.enter_context(nursery())
+        servers = stack.enter_context(start_forker())
         own = stack.enter_context(cluster()) if database == "postgres" else None
         url = own.server.create() if own else f"sqlite:///{folder / 'plenary.db'}"
         founded = asyncio.run(found(url, folder / "keys"))

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.rigs.nursery import NursedServer, Nursery
+from tests.rigs.forker import ForkedServer, Forker
 
 LIST = "name,class,delegate,mail\nHarbour Aid,ngo,Ana Reyes,ana@example.org\n"
 
 
-def test_a_list_is_loaded_into_a_database_that_has_never_been_served(
-    hatchery: Nursery, tmp_path: Path
-) -> None:
-    server = NursedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", nursery=hatchery)
+def test_a_list_is_loaded_into_a_database_that_has_never_been_served(forker: Forker, tmp_path: Path) -> None:
+    server = ForkedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", forker=forker)
     (tmp_path / "list.csv").write_text(LIST, "utf-8")
 
     assert "Added 1 organisations" in server.cli("organisations", "load", "list.csv")

@@ -10,7 +10,7 @@ import pytest
 from tests.released.opening import BACKUP, DATABASE, Opened, Serve, opened
 from tests.released.versions import VERSIONS
 from tests.rigs.databases import PostgresServer
-from tests.rigs.nursery import NursedServer, Nursery
+from tests.rigs.forker import ForkedServer, Forker
 from tests.rigs.server import Server
 from tests.scenarios.town import CLOCKED
 
@@ -18,11 +18,11 @@ RESTORED = [pytest.param(kind, marks=pytest.mark.lab) for kind in ("backup", "po
 
 
 @pytest.fixture(scope="session")
-def serve(hatchery: Nursery) -> Serve:
+def serve(forker: Forker) -> Serve:
     """Serves the database unchanged."""
 
     def served(folder: Path, settings: dict[str, str]) -> Server:
-        return NursedServer(folder, f"sqlite:///{folder / DATABASE}", settings, CLOCKED, nursery=hatchery)
+        return ForkedServer(folder, f"sqlite:///{folder / DATABASE}", settings, CLOCKED, forker=forker)
 
     return served
 

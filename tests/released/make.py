@@ -30,7 +30,7 @@ from tests.released import acts, examples, scene  # noqa: E402
 from tests.released.mailed import Mailed  # noqa: E402
 from tests.released.opening import BACKUP, CALENDAR, DATABASE, PACKED, clock, opened, platforms  # noqa: E402
 from tests.released.play import Player, Stage  # noqa: E402
-from tests.rigs.server import ROOT, Server  # noqa: E402
+from tests.rigs.server import Server  # noqa: E402
 from tests.scenarios import town as towns  # noqa: E402
 from tests.scenarios.people import tidy  # noqa: E402
 from tests.scenarios.teams_person import TeamsPerson  # noqa: E402
@@ -124,8 +124,7 @@ def founded(folder: Path) -> Iterator[tuple[Town, Stage]]:
 
 def served(folder: Path, settings: dict[str, str]) -> Server:
     """Runs the server of this version with a movable clock."""
-    command = (sys.executable, str(ROOT / "tests" / "rigs" / "hurried.py"))
-    return Server(folder, f"sqlite:///{folder / DATABASE}", settings, command)
+    return Server(folder, f"sqlite:///{folder / DATABASE}", settings, towns.CLOCKED)
 
 
 def run_plenary(server: Server, *arguments: str) -> None:

@@ -18,8 +18,8 @@ from typing import Any
 import pytest
 
 from tests.rigs.databases import PostgresServer
+from tests.rigs.forker import ForkedServer, Forker
 from tests.rigs.migrated import migrated
-from tests.rigs.nursery import NursedServer, Nursery
 from tests.rigs.server import ROOT, Server
 from tests.scenarios.authors import Authors
 from tests.scenarios.circle import Circle
@@ -32,7 +32,7 @@ from tests.scenarios.waiting import outgoing
 from tests.standins.mail import MailHost, MailServerHere
 from tests.standins.teams import Channel
 
-HEEDFUL = (sys.executable, str(ROOT / "tests" / "rigs" / "heedful.py"))
+WITHOUT_HEARTBEAT = (sys.executable, str(ROOT / "tests" / "rigs" / "serve_without_heartbeat.py"))
 Founding = Callable[[str, Path], str]
 """Creates a database with the community and its organisations. Any files are in the folder."""
 
@@ -59,23 +59,23 @@ def _quick(first: str, *others: str) -> list[Any]:
     return [first, *(pytest.param(other, marks=pytest.mark.lab) for other in others)]
 
 
-def _load(hatchery: Nursery, folder: Path, url: str, community: str) -> str:
+def _load(forker: Forker, folder: Path, url: str, community: str) -> str:
     (folder / "organisations.csv").write_text(csv(community), "utf-8")
     (folder / "clock").write_text(FIRST_DAY.isoformat())
     given = {"PLENARY_COMMUNITY": community, "CLOCK_OFFSET": str(folder / "clock")}
-    server = NursedServer(folder, url, given, nursery=hatchery)
+    server = ForkedServer(folder, url, given, forker=forker)
     server.cli("organisations", "load", "organisations.csv")
     return url
 
 
 @pytest.fixture(scope="session")
-def sqlite_founding(hatchery: Nursery, tmp_path_factory: pytest.TempPathFactory) -> Founding:
+def sqlite_founding(forker: Forker, tmp_path_factory: pytest.TempPathFactory) -> Founding:
     """Copies a file for each community."""
 
     @cache
     def template(community: str) -> Path:
         at = tmp_path_factory.mktemp("template")
-        _load(hatchery, at, migrated(at), community)
+        _load(forker, at, migrated(at), community)
         return at / "plenary.db"
 
     def founding(community: str, folder: Path) -> str:
@@ -87,7 +87,7 @@ def sqlite_founding(hatchery: Nursery, tmp_path_factory: pytest.TempPathFactory)
 
 @pytest.fixture(scope="session")
 def postgres_founding(
-    hatchery: Nursery, tmp_path_factory: pytest.TempPathFactory, postgres_server: PostgresServer
+    forker: Forker, tmp_path_factory: pytest.TempPathFactory, postgres_server: PostgresServer
 ) -> Iterator[Founding]:
     """Copies a database for each community."""
     made: list[str] = []
@@ -95,7 +95,7 @@ def postgres_founding(
     @cache
     def template(community: str) -> str:
         made.append(postgres_server.create())
-        return _load(hatchery, tmp_path_factory.mktemp("template"), made[-1], community)
+        return _load(forker, tmp_path_factory.mktemp("template"), made[-1], community)
 
     def founding(community: str, folder: Path) -> str:
         made.append(postgres_server.create(template(community)))
@@ -108,7 +108,7 @@ def postgres_founding(
 
 @pytest.fixture(scope="module")
 def town(
-    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, hatchery: Nursery
+    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, forker: Forker
 ) -> Iterator[Town]:
     """The bot of a module, with its COMMUNITY and SETTINGS, and with a mail server if it HAS_MAIL.
 
@@ -125,7 +125,7 @@ def town(
         server = (
             Server(folder, url, given, CLOCKED)
             if getattr(request.module, "REAL", False)
-            else NursedServer(folder, url, given, CLOCKED, nursery=hatchery)
+            else ForkedServer(folder, url, given, CLOCKED, forker=forker)
         )
         if "PLENARY_SMTP_URL" in given:
             server.settings = {**given, "PLENARY_URL": server.url}
@@ -228,17 +228,17 @@ def _describe_mail(mail: MailServerHere) -> dict[str, str]:
     }
 
 
-def _prepare_new_bot(hatchery: Nursery, folder: Path, given: dict[str, str]) -> Server:
+def _prepare_new_bot(forker: Forker, folder: Path, given: dict[str, str]) -> Server:
     """A bot with an empty database, which knows its own address."""
-    server = NursedServer(folder, f"sqlite:///{folder / 'plenary.db'}", given, CLOCKED, nursery=hatchery)
+    server = ForkedServer(folder, f"sqlite:///{folder / 'plenary.db'}", given, CLOCKED, forker=forker)
     server.settings = {**given, "PLENARY_URL": server.url}
     return server
 
 
 @pytest.fixture
-def mail_only_bot(hatchery: Nursery, tmp_path: Path, host: MailHost) -> Iterator[Server]:
+def mail_only_bot(forker: Forker, tmp_path: Path, host: MailHost) -> Iterator[Server]:
     """A new bot without chat platforms. Its secretary is `SOL`."""
-    server = NursedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", nursery=hatchery)
+    server = ForkedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", forker=forker)
     with MailServerHere(host) as mail:
         server.settings = {
             "PLENARY_URL": server.url,
@@ -250,16 +250,16 @@ def mail_only_bot(hatchery: Nursery, tmp_path: Path, host: MailHost) -> Iterator
 
 
 @pytest.fixture
-def town_with_mail(hatchery: Nursery, tmp_path: Path, mail_settings: dict[str, str]) -> Iterator[Town]:
+def town_with_mail(forker: Forker, tmp_path: Path, mail_settings: dict[str, str]) -> Iterator[Town]:
     """A new town without organisations, which sends mail to `mailboxes`."""
     with stand_ins() as (slack, teams):
         given = settings(tmp_path, slack, teams, "logistics") | mail_settings
-        with found_town(_prepare_new_bot(hatchery, tmp_path, given), slack, teams) as town:
+        with found_town(_prepare_new_bot(forker, tmp_path, given), slack, teams) as town:
             yield town
 
 
 @pytest.fixture
-def installable_town(hatchery: Nursery, tmp_path: Path) -> Iterator[Town]:
+def installable_town(forker: Forker, tmp_path: Path) -> Iterator[Town]:
     """A new town without organisations, whose app other workspaces can install."""
     with stand_ins() as (slack, teams):
         given = settings(tmp_path, slack, teams, "logistics") | {
@@ -269,35 +269,35 @@ def installable_town(hatchery: Nursery, tmp_path: Path) -> Iterator[Town]:
             "SLACK_API_URL": slack.api_url,
             "PLENARY_SECRET_KEY": "a secret of the operator’s, long and random",
         }
-        with found_town(_prepare_new_bot(hatchery, tmp_path, given), slack, teams) as town:
+        with found_town(_prepare_new_bot(forker, tmp_path, given), slack, teams) as town:
             yield town
 
 
 @contextmanager
-def _run_town_with_keys(hatchery: Nursery, folder: Path, founding: Founding) -> Iterator[Town]:
+def _run_town_with_keys(forker: Forker, folder: Path, founding: Founding) -> Iterator[Town]:
     url = founding("logistics", folder)
     with stand_ins() as (slack, teams):
         given = {**settings(folder, slack, teams, "logistics"), "PLENARY_KEYS": str(folder / "keys")}
-        with found_town(NursedServer(folder, url, given, CLOCKED, nursery=hatchery), slack, teams) as town:
+        with found_town(ForkedServer(folder, url, given, CLOCKED, forker=forker), slack, teams) as town:
             yield town
 
 
 @pytest.fixture(params=["sqlite", "postgres"])
-def own_town(request: pytest.FixtureRequest, hatchery: Nursery, tmp_path: Path) -> Iterator[Town]:
+def own_town(request: pytest.FixtureRequest, forker: Forker, tmp_path: Path) -> Iterator[Town]:
     """A town for one test, on each database. Its keys and high-water marks are in the folder `keys`."""
-    with _run_town_with_keys(
-        hatchery, tmp_path, request.getfixturevalue(f"{request.param}_founding")
-    ) as town:
+    with _run_town_with_keys(forker, tmp_path, request.getfixturevalue(f"{request.param}_founding")) as town:
         yield town
 
 
 @pytest.fixture(scope="module")
 def replicas(
-    tmp_path_factory: pytest.TempPathFactory, hatchery: Nursery, postgres_founding: Founding
+    tmp_path_factory: pytest.TempPathFactory, forker: Forker, postgres_founding: Founding
 ) -> Iterator[tuple[Town, Server]]:
     """A town, and a second process with the same settings and database."""
-    with _run_town_with_keys(hatchery, tmp_path_factory.mktemp("town"), postgres_founding) as town:
-        first, folder = town.server, tmp_path_factory.mktemp("other")
-        with NursedServer(folder, first.database_url, first.settings, HEEDFUL, nursery=hatchery) as other:
+    with _run_town_with_keys(forker, tmp_path_factory.mktemp("town"), postgres_founding) as town:
+        first = town.server
+        folder = tmp_path_factory.mktemp("other")
+        other = ForkedServer(folder, first.database_url, first.settings, WITHOUT_HEARTBEAT, forker=forker)
+        with other:
             yield town, other
         assert '"level": "error"' not in other.log_text()

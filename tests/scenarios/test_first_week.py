@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from tests.rigs.finding import find_in
-from tests.rigs.nursery import NursedServer, Nursery
+from tests.rigs.forker import ForkedServer, Forker
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
 from tests.scenarios.pages import Page
@@ -42,7 +42,7 @@ EDGE = "edge"
 class Week:
     """A new installation, its people, and the finished parts of the page."""
 
-    server: NursedServer
+    server: ForkedServer
     host: MailHost
     clock: Path
     days: float = 0
@@ -113,7 +113,7 @@ class Week:
 
 
 @contextmanager
-def set_up(hatchery: Nursery, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
+def set_up(forker: Forker, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
     """The state after `plenary setup`. The secretary has opened the link that it prints."""
     host, clock = MailHost(), tmp_path / "clock"
     days = until_first_day()
@@ -121,7 +121,7 @@ def set_up(hatchery: Nursery, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]
     (tmp_path / "community.yaml").write_text(COMMUNITY, "utf-8")
     with MailServerHere(host) as here:
         url = f"sqlite:///{tmp_path / 'plenary.db'}"
-        server = NursedServer(tmp_path, url, {"CLOCK_OFFSET": str(clock)}, CLOCKED, nursery=hatchery)
+        server = ForkedServer(tmp_path, url, {"CLOCK_OFFSET": str(clock)}, CLOCKED, forker=forker)
         printed = server.cli(
             "setup", "--yes", "--community=community.yaml", "--secretary=sol@example.org",
             f"--url={server.url}", f"--smtp-url=smtp://127.0.0.1:{here.port}",
@@ -135,8 +135,8 @@ def set_up(hatchery: Nursery, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]
         assert '"level": "error"' not in server.log_text()
 
 
-def test_the_first_week_goes_as_its_page_says(hatchery: Nursery, tmp_path: Path) -> None:
-    with set_up(hatchery, tmp_path) as (office, sol):
+def test_the_first_week_goes_as_its_page_says(forker: Forker, tmp_path: Path) -> None:
+    with set_up(forker, tmp_path) as (office, sol):
         people = _invited(office, sol)
         office.later(1)
         _prepared(office, sol, *people)

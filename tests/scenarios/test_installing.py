@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.adapters.web.rig import Browser, Page
-from tests.rigs.nursery import NursedServer
+from tests.rigs.forker import ForkedServer
 from tests.rigs.waiting import until
 from tests.scenarios.names import ORGANISATIONS, PEOPLE
 from tests.scenarios.people import counted
@@ -163,7 +163,7 @@ def test_no_token_stands_in_the_database_the_log_or_a_backup(installable_town: T
     partners.add(TEAMS[0])
     partners.install(TEAMS[0])
     server = partners.town.server
-    assert isinstance(server, NursedServer)
+    assert isinstance(server, ForkedServer)
     server.cli("backup", str(tmp_path / "whole.backup"))
     time.sleep(0.1)
 

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from tests.rigs.databases import PostgresServer
-from tests.rigs.nursery import NursedServer
+from tests.rigs.forker import ForkedServer
 from tests.scenarios.people import Person, counted
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
@@ -30,7 +30,7 @@ class Copied:
     """A town of its own, with a copy of its database from before its votes."""
 
     town: Town
-    server: NursedServer
+    server: ForkedServer
     voters: dict[str, Person]
     kept: int
     """a vote that is open in the copy"""
@@ -66,7 +66,7 @@ def make_copy(town: Town, request: pytest.FixtureRequest) -> Copied:
     return Copied(town, server, voters, kept, server.folder / "keys", back)
 
 
-def _copy(request: pytest.FixtureRequest, server: NursedServer) -> Callable[[], None]:
+def _copy(request: pytest.FixtureRequest, server: ForkedServer) -> Callable[[], None]:
     """Copies the database of a stopped server. Returns a function that puts the copy in its place."""
     if server.database_url.startswith("sqlite"):
         file = Path(server.database_url.removeprefix("sqlite:///"))

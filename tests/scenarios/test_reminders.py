@@ -9,7 +9,7 @@ from email.message import EmailMessage
 import pytest
 
 from tests.rigs.finding import code_in
-from tests.rigs.nursery import NursedServer
+from tests.rigs.forker import ForkedServer
 from tests.rigs.waiting import until
 from tests.scenarios.names import ORGANISATIONS, PEOPLE
 from tests.scenarios.people import Person
@@ -117,7 +117,7 @@ class Dozen:
 
     def doctor(self) -> str:
         server = self.town.server
-        assert isinstance(server, NursedServer)
+        assert isinstance(server, ForkedServer)
         return server.run("doctor")[1]
 
     def settled(self) -> str:

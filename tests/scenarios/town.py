@@ -27,7 +27,7 @@ from tests.scenarios.web_person import WebPerson
 from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
 
-CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "hurried.py"))
+CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "serve_without_rate_limits.py"))
 """The command of a bot whose clock the test moves."""
 SEEN = {"requests", "conversations", "identities"}
 """Tables that every answer changes, because requests and visits are stored."""

@@ -18,7 +18,7 @@ from hypothesis import strategies as st
 
 from adapters.encryption.key_folder import KeyFolder, KeysFolderUnusable
 from bot.ports.votes import KeyLost
-from tests.rigs.nursery import Nursery
+from tests.rigs.forker import Forker
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import PATIENCE
 
@@ -252,14 +252,14 @@ def test_a_folder_that_others_may_enter_is_refused_with_the_remedy(tmp_path: Pat
 
 @pytest.mark.parametrize("command", ["serve", "tick"])
 def test_a_start_without_a_usable_folder_ends_with_2_and_says_why(
-    hatchery: Nursery, tmp_path: Path, command: str
+    forker: Forker, tmp_path: Path, command: str
 ) -> None:
     (tmp_path / "file").touch()
     environ = {
         "PATH": os.environ["PATH"], "PLENARY_DATA": str(tmp_path / "data"), "PLENARY_METRICS": "",
         "PLENARY_KEYS": str(tmp_path / "file" / "keys"),
     }  # fmt: skip
-    code, said = hatchery.run(["-m", "bot", command], tmp_path, environ, tmp_path / "log")
+    code, said = forker.run(["-m", "bot", command], tmp_path, environ, tmp_path / "log")
     assert code == 2
     assert said.startswith("PLENARY_KEYS: ")
     assert "Traceback" not in said

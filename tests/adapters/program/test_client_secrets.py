@@ -20,7 +20,7 @@ from bot.facts.client_secrets import plan_secret_warnings
 from bot.prompts.commands.desk import build_desk
 from store import open_store
 from tests.rigs.communities import described
-from tests.rigs.nursery import NursedServer, Nursery
+from tests.rigs.forker import ForkedServer, Forker
 from tests.rigs.office import WORDS, Office
 from tests.rigs.outgoing import claimed
 from tests.rigs.waiting import until
@@ -77,7 +77,7 @@ def test_the_file_takes_a_date_without_quotation_marks(tmp_path: Path) -> None:
 
 
 def test_a_refused_secret_is_reported_although_no_message_waits(
-    tmp_path: Path, database_url: str, hatchery: Nursery
+    tmp_path: Path, database_url: str, forker: Forker
 ) -> None:
     async def read_desk() -> str:
         store = open_store(database_url, parse=described, clock=lambda now: now)
@@ -89,7 +89,7 @@ def test_a_refused_secret_is_reported_although_no_message_waits(
     def serve(password: str, metric: str) -> str:
         """The desk after the bot has tried the secret."""
         given = {"MICROSOFT_APP_PASSWORD": password, DATES[0]: str(datetime.now(UTC).date())}
-        with NursedServer(tmp_path, database_url, teams.environment() | given, nursery=hatchery) as server:
+        with ForkedServer(tmp_path, database_url, teams.environment() | given, forker=forker) as server:
             line = f'plenary_secret_refused{{connection="teams:{teams.tenant}"}} {metric}'.encode()
             until(
                 lambda: (

@@ -10,7 +10,7 @@ from adapters.program.metrics import serve_metrics
 from adapters.program.settings import VARIABLES, Settings, SettingsErrors, read_settings
 from bot.domain.people.people import IdentityKey, Platform
 from tests.rigs.canaries import CANARIES, assert_no_canary
-from tests.rigs.nursery import Nursery
+from tests.rigs.forker import Forker
 from tests.rigs.server import ROOT
 
 
@@ -216,9 +216,9 @@ def test_secretaries_are_named_by_their_accounts() -> None:
     )
 
 
-def test_the_command_ends_with_2_and_says_all_that_is_wrong(hatchery: Nursery, tmp_path: Path) -> None:
+def test_the_command_ends_with_2_and_says_all_that_is_wrong(forker: Forker, tmp_path: Path) -> None:
     environ = {"PATH": os.environ["PATH"], "PLENARY_BOARD": "x", "SLACK_BOT_TOKEN": "xoxb-1"}
-    code, said = hatchery.run(["-m", "bot", "serve"], tmp_path, environ, tmp_path / "log")
+    code, said = forker.run(["-m", "bot", "serve"], tmp_path, environ, tmp_path / "log")
     assert code == 2
     assert "PLENARY_BOARD" in said
     assert "SLACK_SIGNING_SECRET" in said

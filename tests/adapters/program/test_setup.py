@@ -19,7 +19,7 @@ from typing import Any
 import pytest
 
 from adapters.program.settings import read_settings
-from tests.rigs.nursery import Nursery
+from tests.rigs.forker import Forker
 from tests.rigs.server import INHERITED, ROOT
 from tests.rigs.waiting import PATIENCE
 from tests.scenarios.people import tidy
@@ -33,10 +33,10 @@ def environment(folder: Path) -> dict[str, str]:
     return {**INHERITED, "HOME": str(folder), "PYTHONPATH": str(ROOT), "TERM": "dumb"}
 
 
-def run_setup(hatchery: Nursery, folder: Path, *options: str, **variables: str) -> tuple[int, str]:
+def run_setup(forker: Forker, folder: Path, *options: str, **variables: str) -> tuple[int, str]:
     """Runs the command without a terminal; returns its exit code and output."""
     given = environment(folder) | variables
-    return hatchery.run([*COMMAND, *options], folder, given, folder.with_suffix(".log"))
+    return forker.run([*COMMAND, *options], folder, given, folder.with_suffix(".log"))
 
 
 @dataclass
@@ -92,9 +92,9 @@ def settings(folder: Path) -> dict[str, Any]:
 
 
 def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
-    hatchery: Nursery, tmp_path: Path
+    forker: Forker, tmp_path: Path
 ) -> None:
-    code, said = run_setup(hatchery, tmp_path, SECRETARY, "--url=https://plenary.example.org/", "--yes")
+    code, said = run_setup(forker, tmp_path, SECRETARY, "--url=https://plenary.example.org/", "--yes")
 
     assert code == 0, said
     # From 2027 on, a note about the built-in community's mandates follows.
@@ -107,15 +107,15 @@ def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
     assert (read.community, read.secretaries) == ("logistics", ("web:sol@example.org",))
     assert (read.data / "plenary.sqlite").exists()
 
-    _, again = run_setup(hatchery, tmp_path, SECRETARY, "--yes")
+    _, again = run_setup(forker, tmp_path, SECRETARY, "--yes")
     assert "plenary invite-secretary NAME" in again  # the first link is shown only once
 
 
 def test_without_a_terminal_it_names_the_options_that_are_missing_and_writes_nothing(
-    hatchery: Nursery, tmp_path: Path
+    forker: Forker, tmp_path: Path
 ) -> None:
     code, said = run_setup(
-        hatchery, tmp_path, "--url=plenary.example.org", "--teams-app-id=app", SLACK_SIGNING_SECRET="a"
+        forker, tmp_path, "--url=plenary.example.org", "--teams-app-id=app", SLACK_SIGNING_SECRET="a"
     )
 
     assert code == 2
@@ -155,16 +155,16 @@ def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path
 
 
 def test_for_a_trial_it_names_the_port_and_offers_no_sender_that_mail_refuses(
-    hatchery: Nursery, tmp_path: Path, closed_port: int
+    forker: Forker, tmp_path: Path, closed_port: int
 ) -> None:
     given = (SECRETARY, "--url=http://127.0.0.1:4100", f"--smtp-url=smtp://127.0.0.1:{closed_port}", "--yes")
-    code, said = run_setup(hatchery, tmp_path, *given)
+    code, said = run_setup(forker, tmp_path, *given)
 
     assert code == 2
     assert "--mail-from: is missing. " in said
     assert (
         "plenary serve --port 4100\n"
-        in run_setup(hatchery, tmp_path, SECRETARY, "--url=http://127.0.0.1:4100", "--yes")[1]
+        in run_setup(forker, tmp_path, SECRETARY, "--url=http://127.0.0.1:4100", "--yes")[1]
     )
 
 
@@ -183,7 +183,7 @@ def test_stopped_half_way_it_leaves_nothing(tmp_path: Path) -> None:
 
 
 def test_a_file_that_is_there_is_shown_without_secrets_and_kept_unless_told_otherwise(
-    hatchery: Nursery, tmp_path: Path
+    forker: Forker, tmp_path: Path
 ) -> None:
     file = tmp_path / "plenary.toml"
     file.write_text('url = "https://a.org"\n\n[[slack]]\nsigning_secret = "canary"\nbot_token = "canary"\n')
@@ -195,18 +195,18 @@ def test_a_file_that_is_there_is_shown_without_secrets_and_kept_unless_told_othe
         assert "canary" not in shown
         operator.answers("Overwrite it?", "n")
         assert operator.process.wait(PATIENCE) != 0
-    code, said = run_setup(hatchery, tmp_path, SECRETARY)
+    code, said = run_setup(forker, tmp_path, SECRETARY)
 
     assert (code, file.read_text()) == (2, before)
     assert "--yes overwrites it" in said
 
 
-def test_without_a_database_it_keeps_the_earlier_settings(hatchery: Nursery, tmp_path: Path) -> None:
+def test_without_a_database_it_keeps_the_earlier_settings(forker: Forker, tmp_path: Path) -> None:
     file = tmp_path / "plenary.toml"
     file.write_text('url = "https://a.org"\n')
 
     code, said = run_setup(
-        hatchery, tmp_path, SECRETARY, "--yes", PLENARY_DATABASE_URL=f"sqlite:///{file}/none.sqlite"
+        forker, tmp_path, SECRETARY, "--yes", PLENARY_DATABASE_URL=f"sqlite:///{file}/none.sqlite"
     )
 
     assert code == 2, said
@@ -216,12 +216,12 @@ def test_without_a_database_it_keeps_the_earlier_settings(hatchery: Nursery, tmp
 
 @pytest.mark.parametrize(("token", "code"), [("xoxb-1", 0), ("xoxb-2", 1)])
 def test_it_says_what_is_wrong_with_credentials_and_what_to_do(
-    hatchery: Nursery, tmp_path: Path, token: str, code: int
+    forker: Forker, tmp_path: Path, token: str, code: int
 ) -> None:
     with FakeSlack() as slack:
         slack.add_workspace("T1", "xoxb-1")
         given = {"SLACK_API_URL": slack.api_url, "SLACK_SIGNING_SECRET": "a", "SLACK_BOT_TOKEN": token}
-        ended, said = run_setup(hatchery, tmp_path, SECRETARY, "--yes", **given)
+        ended, said = run_setup(forker, tmp_path, SECRETARY, "--yes", **given)
 
     assert ended == code, said
     assert ("Check SLACK_BOT_TOKEN." in said) == (code == 1)

@@ -7,7 +7,7 @@ from adapters.program.server import serve
 from bot.__main__ import main
 
 
-async def unwarmed(app, host, port, started, *rest) -> None:  # type: ignore[no-untyped-def]
+async def serve_without_warm_up(app, host, port, started, *rest) -> None:  # type: ignore[no-untyped-def]
     """Serves without calling `started`."""
 
     async def nothing() -> None:
@@ -18,5 +18,5 @@ async def unwarmed(app, host, port, started, *rest) -> None:  # type: ignore[no-
 
 
 if __name__ == "__main__":
-    startup.serve_http = unwarmed  # type: ignore[assignment]
+    startup.serve_http = serve_without_warm_up  # type: ignore[assignment]
     main()

@@ -66,24 +66,24 @@ class Child:
         self._ended.set()
 
 
-class Nursery:
+class Forker:
     """The connection to the process that forks others."""
 
     def __init__(self, process: subprocess.Popen[str]) -> None:
         self._process = process
         self._children: dict[int, Child] = {}
-        self._born: queue.SimpleQueue[Child | None] = queue.SimpleQueue()
+        self._started: queue.SimpleQueue[Child | None] = queue.SimpleQueue()
         threading.Thread(target=self._listen, daemon=True).start()
 
     def fork(self, argv: Sequence[str], folder: Path, environment: Mapping[str, str], output: Path) -> Child:
         """Runs `python ARGV` as a separate process and appends its output to `output`."""
         assert self._process.stdin
-        wish = {"argv": argv, "cwd": str(folder), "env": dict(environment), "output": str(output)}
-        self._process.stdin.write(json.dumps(wish) + "\n")
+        order = {"argv": argv, "cwd": str(folder), "env": dict(environment), "output": str(output)}
+        self._process.stdin.write(json.dumps(order) + "\n")
         self._process.stdin.flush()
-        born = self._born.get()
-        assert born, "the nursery ended"
-        return born
+        started = self._started.get()
+        assert started, "the forker ended"
+        return started
 
     def run(
         self, argv: Sequence[str], folder: Path, environment: Mapping[str, str], output: Path
@@ -101,40 +101,40 @@ class Nursery:
                 self._children.pop(pid).ended(*code)
             else:
                 self._children[pid] = child = Child(pid)
-                self._born.put(child)
-        self._born.put(None)
+                self._started.put(child)
+        self._started.put(None)
 
 
 @contextmanager
-def nursery() -> Iterator[Nursery]:
+def start_forker() -> Iterator[Forker]:
     """Runs the process while the block runs. All forked processes end with it."""
-    command = [sys.executable, "-m", "tests.rigs.nursery"]
+    command = [sys.executable, "-m", "tests.rigs.forker"]
     with subprocess.Popen(
         command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, start_new_session=True
     ) as process:
         try:
-            yield Nursery(process)
+            yield Forker(process)
         finally:
             assert process.stdin
             process.stdin.close()
 
 
 @dataclass
-class NursedServer(Server):
+class ForkedServer(Server):
     """A `Server` that is started by forking."""
 
-    nursery: Nursery = field(kw_only=True)
+    forker: Forker = field(kw_only=True)
 
     def launch(self) -> None:
         """Starts it without waiting."""
         assert self._process is None, "already started"
         given = [*self.command[1:], "--host", "127.0.0.1", "--port", str(self.port)]
-        self._process = self.nursery.fork(given, self.folder, self._environment(), self.log)  # type: ignore[assignment]
+        self._process = self.forker.fork(given, self.folder, self._environment(), self.log)  # type: ignore[assignment]
 
     def run(self, *arguments: str) -> tuple[int, str]:
         """Runs `plenary ARGUMENTS`; returns exit code and output."""
         argv = [*self.program, *arguments]
-        return self.nursery.run(argv, self.folder, self._environment(), self.folder / "cli.log")
+        return self.forker.run(argv, self.folder, self._environment(), self.folder / "cli.log")
 
     def cli(self, *arguments: str) -> str:
         """Runs `plenary ARGUMENTS` and returns its output; raises AssertionError if it fails."""
@@ -156,18 +156,17 @@ def main() -> None:
     def reap(_number: int, _frame: FrameType | None) -> None:
         while children and (ended := os.waitpid(-1, os.WNOHANG))[0]:
             children.discard(ended[0])
-            _tell(ended[0], os.waitstatus_to_exitcode(ended[1]))
+            _report(ended[0], os.waitstatus_to_exitcode(ended[1]))
 
     signal.signal(signal.SIGCHLD, reap)
     for line in sys.stdin:
-        signal.pthread_sigmask(
-            signal.SIG_BLOCK, {signal.SIGCHLD}
-        )  # so that its id is reported before its end
+        # The child's id must be reported before its end.
+        signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGCHLD})
         pid = os.fork()
         if pid == 0:
             _become(json.loads(line))
         children.add(pid)
-        _tell(pid)
+        _report(pid)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     for pid in children:
@@ -209,26 +208,28 @@ def _warm_up() -> None:
         community.close()
 
 
-def _tell(*numbers: int) -> None:
+def _report(*numbers: int) -> None:
     os.write(1, (" ".join(map(str, numbers)) + "\n").encode())
 
 
-def _become(wish: dict[str, Any]) -> None:
+def _become(order: dict[str, Any]) -> None:
     """Turns this fork into the requested process; does not return."""
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
     os.setsid()
-    os.chdir(wish["cwd"])
+    os.chdir(order["cwd"])
     os.environ.clear()
-    os.environ.update(wish["env"])
-    words = os.open(wish["output"], os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600)
+    os.environ.update(order["env"])
+    words = os.open(order["output"], os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600)
     for source, target in ((os.open(os.devnull, os.O_RDONLY), 0), (words, 1), (words, 2)):
         os.dup2(source, target)
-    sys.stdin, sys.stdout, sys.stderr = os.fdopen(0), os.fdopen(1, "w", 1), os.fdopen(2, "w", 1)
-    os._exit(_ran(wish["argv"]))
+    sys.stdin = os.fdopen(0)
+    sys.stdout = os.fdopen(1, "w", 1)
+    sys.stderr = os.fdopen(2, "w", 1)
+    os._exit(_run_python(order["argv"]))
 
 
-def _ran(argv: list[str]) -> int:
+def _run_python(argv: list[str]) -> int:
     """Runs `python ARGV` in this process and returns the exit code."""
     try:
         if argv[0] == "-m":
