@@ -63,7 +63,6 @@ def upgraded(
         return server
 
     with opened(version, folder, restored) as community:
-        community.people["Maeve"].opens("/chat")  # get this link before the limit for mails is reached
         community.stage.plays((version / "restored.txt").read_text("utf-8"))
         yield community
     if databases:

@@ -20,8 +20,8 @@ from datetime import datetime
 from typing import Protocol
 
 from tests.released.reworded import shows
+from tests.rigs.waiting import PATIENCE
 
-LONGEST_WAIT = 30.0  # seconds
 _LINE = re.compile(r"(?P<who>[\w ]+): (?P<act>.+?)(?: (?P<arrow>[→⇢]) (?P<says>.+))?")
 _PRESS = re.compile(r"\[(.+?)\]\s*(.*)")
 _TOLD = {
@@ -69,7 +69,7 @@ class Stage:
         assert not wrong, "\n\n".join(wrong)
 
     def _line(self, line: re.Match[str]) -> None:
-        end = time.monotonic() + (LONGEST_WAIT if line["arrow"] == "⇢" else 0)
+        end = time.monotonic() + (PATIENCE if line["arrow"] == "⇢" else 0)
         while True:
             try:
                 return self._once(line)

@@ -1,9 +1,10 @@
-"""Runs `plenary serve` as in clocked.py, with higher rate limits of the platforms.
+"""Runs `plenary serve` as in clocked.py, without the limits that count by the real time.
 
-In scenarios months pass within seconds, and everybody is in the same workspace. With the real limits they
-would mostly wait. Time-outs are longer, for slow machines.
+In scenarios months pass within seconds, and everybody is in the same workspace. With the real limits, people
+would be refused and messages would mostly wait. Time-outs are longer, for slow machines.
 """
 
+from adapters.chat.rate_limits import Limits
 from bot.domain.people.people import Platform
 from bot.sending import rate_limits
 from bot.sending.buckets import Rate
@@ -14,11 +15,20 @@ QUICK = Rate(per_second=100, burst=100)
 
 
 def main() -> None:
-    for rates in (TENANT, EDITS, CONVERSATION):
-        rates.update(dict.fromkeys((Platform.SLACK, Platform.TEAMS), QUICK))
-    rate_limits.BY_MAIL = QUICK, QUICK
+    _accept_all_requests()
+    _send_quickly()
     patient.lengthen()
     clocked.main()
+
+
+def _accept_all_requests() -> None:
+    Limits.take = lambda *_: 0.0  # type: ignore[method-assign]
+
+
+def _send_quickly() -> None:
+    for rates in (TENANT, EDITS, CONVERSATION):
+        rates.update(dict.fromkeys((Platform.SLACK, Platform.TEAMS), QUICK))
+    rate_limits.BY_MAIL = (QUICK, QUICK)
 
 
 if __name__ == "__main__":

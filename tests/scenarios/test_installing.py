@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -165,7 +164,7 @@ def test_no_token_stands_in_the_database_the_log_or_a_backup(installable_town: T
     server = partners.town.server
     assert isinstance(server, ForkedServer)
     server.cli("backup", str(tmp_path / "whole.backup"))
-    time.sleep(0.1)
+    partners.town.rests()
 
     tokens = [token.value for token in partners.slack.world.tokens.values() if token.team == TEAMS[0]]
     assert tokens

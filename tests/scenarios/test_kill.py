@@ -24,6 +24,8 @@ pytestmark = pytest.mark.lab
 
 KILLS = 6  # a Yes and a No on each platform; `make faults` kills thousands of times
 DATABASES = ("sqlite", "postgres")
+ANSWER = re.compile(r"(?:write|writev|sendto|sendmsg)\(.*HTTP/1.1 200")
+"""The line of strace in which the bot answers a request."""
 
 
 def _presses(voter: Person, button: str, question: str) -> None:
@@ -76,7 +78,7 @@ def test_a_result_still_comes_and_comes_once_when_the_bot_dies_at_the_close(town
         return sum(text.startswith(question) and any(words in text for words in closed) for text in shown)
 
     until(results)  # may have to wait for the end of a lease of one minute
-    time.sleep(2)
+    town.lets_bot_look()
     assert results() == 1
 
 
@@ -109,7 +111,7 @@ def test_a_polite_stop_waits_for_what_is_being_sent_and_holds_nothing_back(town:
 
     assert code == 0
     assert [row for table in ("slots", "deliveries") for row in tables[table] if row["lease_until"]] == []
-    time.sleep(2)
+    town.lets_bot_look()
     assert shown() == 1
 
 
@@ -131,15 +133,13 @@ def test_the_disk_has_the_ballot_before_the_answer_goes_out(town: Town, tmp_path
     try:
         until(lambda: trace.exists() and trace.stat().st_size > 0)
         voter.client.press(voter.user, voter.sees("Yes", "Is it on disk?"), "Yes")
-        time.sleep(0.5)
+        until(lambda: ANSWER.search(_read_since_press(trace)))
     finally:
         tracing.send_signal(signal.SIGINT)
         tracing.wait(PATIENCE)
-    lines = trace.read_text(errors="replace").splitlines()
-    asked = next(i for i, line in enumerate(lines) if "POST /slack/events" in line)
-    answered = next(
-        i
-        for i, line in enumerate(lines)
-        if i > asked and "HTTP/1.1 200" in line and re.search(r"(write|writev|sendto|sendmsg)\(", line)
-    )
-    assert any("sync(" in line for line in lines[asked:answered])
+    before_answer, *_ = ANSWER.split(_read_since_press(trace))
+    assert "sync(" in before_answer
+
+
+def _read_since_press(trace: Path) -> str:
+    return trace.read_text(errors="replace").partition("POST /slack/events")[2]

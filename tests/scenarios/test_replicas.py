@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 import urllib.request
 from contextlib import closing
 
@@ -55,7 +54,7 @@ def test_a_page_open_on_one_hears_of_a_ballot_on_the_other(replicas: tuple[Town,
     with closing(urllib.request.urlopen(request, timeout=PATIENCE)) as stream:
         told = next(line for line in stream if line.startswith(b"data: {"))
         assert b'"cast": 0' in told
-        time.sleep(2)  # wait for everything that the opening has started
+        town.lets_bot_look()
 
         voter.says(f"vote {number} yes")
         assert next(line for line in stream if b'"cast": 1' in line)

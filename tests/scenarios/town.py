@@ -34,7 +34,7 @@ SEEN = {"requests", "conversations", "identities"}
 TEAM, OTHER_TEAM = "T0HOME001", "T0OTHER02"
 CHANNEL, OTHER_CHANNEL = "C0GENERAL", "C0SECOND1"
 SECRETARIES = tuple(f"U0SECRET{number}" for number in range(1, 9))
-"""Several, because the bot allows two requests per second and person, and scenarios need more."""
+"""Several, for the scenarios that keep the limit of two requests per second and person."""
 PLATFORMS = ("slack", "teams", "web")
 FIRST_DAY = datetime(2027, 1, 4, 9, tzinfo=UTC)
 """When every town starts: on a Monday morning, because prompts wait for decent hours."""
@@ -225,7 +225,7 @@ class Town:
 
         def quiet() -> dict[str, str]:
             before = self._tables()
-            self._let_bot_look()
+            self.lets_bot_look()
             return before if self._tables() == before else {}
 
         before = until(quiet)  # earlier messages are still being sent, within the platform's limit
@@ -234,7 +234,7 @@ class Town:
         changed = {name for name, content in after.items() if content != before[name]} - {*but, "questions"}
         assert not changed, f"changed: {sorted(changed)}"
 
-    def _let_bot_look(self) -> None:
+    def lets_bot_look(self) -> None:
         """Waits for two rounds of the duties, because an edit may only be sent in the second."""
         for _ in range(3):  # the first round may have started earlier
             last = self._last_round()

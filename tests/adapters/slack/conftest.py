@@ -5,9 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from adapters.chat.rate_limits import Limits
 from adapters.slack.gate import Gate
-from bot.sending.buckets import Rate
 from tests.adapters.blocking import BlockingMessenger
 from tests.adapters.slack.rig import (
     CANARY,
@@ -66,8 +64,8 @@ def clean_log(caplog: pytest.LogCaptureFixture) -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def shared_scene() -> Iterator[Scene]:
-    """A scene without rate limits for all tests of a module. They may send it nonsense."""
-    with scene(limits=Limits(Rate(10**6, 10**6), Rate(10**6, 10**6))) as here:
+    """A scene for all tests of a module. They may send it nonsense."""
+    with scene() as here:
         yield here
 
 

@@ -26,6 +26,7 @@ from bot.requests import Reply, Request
 from bot.views import Card, Text
 from tests.adapters.blocking import BlockingMessenger
 from tests.rigs.background import in_background, serve_asgi
+from tests.rigs.request_limits import allow_all
 from tests.rigs.waiting import PATIENCE, until
 from tests.standins.slack import USUAL_SCOPES, Client, FakeSlack
 from tests.standins.slack.delivery import signed
@@ -103,7 +104,7 @@ def scene(
     with serve_workspace() as slack:
         core, usual = Core(), replace(CONNECTION, api_url=slack.api_url, **changes)
         served = [replace(connection, api_url=slack.api_url) for connection in connections]
-        with in_background(_serve(served or (usual,), core, limits or Limits(), warm=warm)) as url:
+        with in_background(_serve(served or (usual,), core, limits or allow_all(), warm=warm)) as url:
             yield Scene(slack, core, slack.client("T1", url))
         until(lambda: slack.sockets == 0)  # the stand-in answers first and then updates its counter
 
@@ -161,6 +162,8 @@ class Got:
     status: int
     headers: dict[str, str]
     body: bytes
+    unread_parts: int
+    """how many parts of the request the gate has not read"""
 
     @property
     def json(self) -> Any:
@@ -189,4 +192,4 @@ def knock(
     asyncio.run(gate(scope, receive, send))
     start, content = sent
     answered = {name.decode(): value.decode() for name, value in start["headers"]}
-    return Got(start["status"], answered, content["body"])
+    return Got(start["status"], answered, content["body"], len(messages))

@@ -85,10 +85,9 @@ def test_one_command_and_one_submission_sent_twice_are_one_request_each(watched:
         (b"[" * 10**7, JSON),
     ],
 )
-def test_a_huge_body_is_refused_quickly_signed_or_not(watched: Scene, body: bytes, kind: str) -> None:
-    started = time.process_time()
+def test_a_huge_body_is_refused_signed_or_not(watched: Scene, body: bytes, kind: str) -> None:
     assert watched.people.send(body, kind).status in (0, 413)  # 0: disconnected while still sending
-    assert time.process_time() - started < 3
+    assert watched.core.requests == []
     assert watched.people.command("UANN", "/wg", "help").ok
 
 

@@ -13,9 +13,9 @@ from adapters.slack.app import SlackApp
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Overloaded
 from bot.requests import ConversationKey, Hints, Reply
-from bot.sending.buckets import Rate
 from bot.views import Actions, Button, Card, Choice, Form, Line, Paragraph, Text
 from tests.adapters.slack.rig import Core, Scene, card, now, scene, speeches
+from tests.rigs.request_limits import allow_each_person
 from tests.rigs.waiting import until
 from tests.standins.slack import Message
 
@@ -441,7 +441,7 @@ def test_an_answer_to_typed_words_is_sent_again_after_a_failure_that_passes(
 
 
 def test_whoever_asks_too_often_is_told_to_wait() -> None:
-    limits = Limits(Rate(2, 0.01), Rate(100, 100))
+    limits = allow_each_person(2)
     with scene(limits=limits) as here:
         assert [here.people.command("UANN", "/wg", "help").status for _ in range(3)] == [200, 200, 429]
         assert here.people.command("UBOB", "/wg", "help").ok

@@ -113,13 +113,14 @@ def test_twelve_megabytes_of_escapes_are_refused_before_they_are_decoded(
 ) -> None:
     body = [b"payload="] + [b"%22" * 100_000] * 40
     headers = {**signed_headers(b"", FORM), "content-length": str(12 * 10**6)}
-    started = time.process_time()
-    got = knock(
-        gate, body, headers if declared else {k: v for k, v in headers.items() if k != "content-length"}
-    )
+    if not declared:
+        del headers["content-length"]
+
+    got = knock(gate, body, headers)
+
     assert got.status == 413
     assert not routed.payloads
-    assert time.process_time() - started < 2  # Bolt took 18 seconds
+    assert got.unread_parts >= (len(body) if declared else len(body) / 2)
 
 
 def test_the_largest_body_is_taken_and_one_byte_more_is_not(gate: Gate) -> None:

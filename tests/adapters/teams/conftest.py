@@ -4,9 +4,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from adapters.chat.rate_limits import Limits
 from tests.adapters.teams.messenger_rig import World, open_world
-from tests.adapters.teams.rig import UNLIMITED, Bot, add_ann, add_customs, serve_teams, teams_bot
+from tests.adapters.teams.rig import Bot, add_ann, add_customs, serve_teams, teams_bot
 from tests.standins.teams import Channel, Client, FakeTeams, User
 
 
@@ -47,8 +46,8 @@ def world(fake: FakeTeams) -> Iterator[World]:
 
 @pytest.fixture(scope="module")
 def shared_bot() -> Iterator[Bot]:
-    """A bot without rate limits for all tests of a module. They may send it nonsense."""
-    with serve_teams() as fake, teams_bot(fake, limits=Limits(UNLIMITED, UNLIMITED)) as bot:
+    """A bot for all tests of a module. They may send it nonsense."""
+    with serve_teams() as fake, teams_bot(fake) as bot:
         yield bot
 
 

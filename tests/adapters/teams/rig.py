@@ -17,15 +17,14 @@ from adapters.chat.rate_limits import Limits
 from adapters.teams import TeamsConnection
 from adapters.teams.app import TeamsApp
 from bot.requests import Reply
-from bot.sending.buckets import Rate
 from bot.views import Card, Text
 from tests.adapters.slack.rig import Core, now, speeches
 from tests.rigs.background import in_background, run_on, serve_asgi
+from tests.rigs.request_limits import allow_all
 from tests.rigs.waiting import PATIENCE
 from tests.standins.teams import App, Channel, FakeTeams, User
 
 T = TypeVar("T")
-UNLIMITED = Rate(burst=10**9, per_second=10**9)
 
 
 def connection(fake: FakeTeams, app: App | None = None, **changes: Any) -> TeamsConnection:
@@ -97,7 +96,7 @@ def teams_bot(
     async def serve(core: Core) -> AsyncIterator[Bot]:
         async with aiohttp.ClientSession() as session:
             app = TeamsApp(
-                [connection(fake)], core, now, speeches, session, limits or Limits(), changes=changes
+                [connection(fake)], core, now, speeches, session, limits or allow_all(), changes=changes
             )
             await app.warm()
             async with serve_asgi(app.asgi) as url:

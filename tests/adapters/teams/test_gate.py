@@ -12,12 +12,11 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.chat.rate_limits import Limits
 from adapters.teams.gate import MOST_BYTES
 from bot.ports import Overloaded
 from bot.requests import Reply, Request
-from bot.sending.buckets import Rate
-from tests.adapters.teams.rig import UNLIMITED, Bot, said, teams_bot
+from tests.adapters.teams.rig import Bot, said, teams_bot
+from tests.rigs.request_limits import allow_each_person
 from tests.standins.teams import ABSENT, FakeTeams
 from tests.standins.teams.shapes import overridden
 
@@ -245,12 +244,12 @@ def test_a_missing_content_type_is_no_fault_of_ours(idle_bot: Bot) -> None:
 
 
 def test_a_flood_of_one_person_is_stopped_and_others_go_on(fake: FakeTeams) -> None:
-    with teams_bot(fake, limits=Limits(Rate(3, 0.1), UNLIMITED)) as bot:
+    with teams_bot(fake, limits=allow_each_person(3)) as bot:
         statuses = [_press(bot)[0] for _ in range(5)]
         status, headers, _ = _press(bot)
 
         assert statuses == [200, 200, 200, 429, 429]
-        assert (status, 1 <= int(headers["retry-after"]) <= 10) == (429, True)
+        assert (status, headers["retry-after"]) == (429, "1")
         assert _press(bot, {"from": {"aadObjectId": "somebody-else"}})[0] == 200
 
 

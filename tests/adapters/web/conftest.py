@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from adapters.chat.rate_limits import Limits
 from adapters.encryption.key_folder import KeyFolder
 from adapters.encryption.signer import Signer
 from adapters.mail import MailServer
@@ -20,9 +19,9 @@ from adapters.web.messenger import WebMessenger
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Transaction
 from bot.requests import Hints
-from bot.sending.buckets import Rate
 from tests.adapters.web.crowd import READER, SizedSite, add_forty_organisations, add_only_member, crowd
 from tests.adapters.web.rig import SECRETARY, Browser, Website, begins, website
+from tests.rigs.request_limits import UNLIMITED
 from tests.scenarios.names import SOL
 
 
@@ -77,15 +76,15 @@ def shared_site(request: pytest.FixtureRequest, shared_story: Path) -> Iterator[
 def api_site(request: pytest.FixtureRequest) -> Iterator[Website]:
     """The shared site, without rate limits for its API."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(routes, "TOKEN", Rate(10**6, 10**6))
-        patch.setattr(routes, "ADDRESS", Rate(10**6, 10**6))
+        patch.setattr(routes, "TOKEN", UNLIMITED)
+        patch.setattr(routes, "ADDRESS", UNLIMITED)
         yield request.getfixturevalue("shared_site")  # a site reads the limits when it starts
 
 
 @pytest.fixture(scope="module")
 def crowded_site(shared_story: Path) -> Iterator[Website]:
     """The story with 40 more organisations and 25 open votes."""
-    with website(shared_story, mail=WebMessenger(), limits=Limits(Rate(10_000, 1_000))) as site:
+    with website(shared_story, mail=WebMessenger()) as site:
         site.run(add_forty_organisations)
         lead = site.member("Aïssa Moussa")
         for number in range(6, 29):

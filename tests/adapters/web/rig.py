@@ -20,6 +20,7 @@ from typing import Any, TypeVar, cast
 from urllib.parse import urlencode, urlsplit
 
 import pytest
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from adapters import clock as calendar
 from adapters import community
@@ -41,7 +42,8 @@ from tests.rigs.background import in_background, run_on, serve_asgi
 from tests.rigs.communities import described
 from tests.rigs.finding import find_in
 from tests.rigs.office import REGISTRY, WORDS
-from tests.rigs.waiting import PATIENCE
+from tests.rigs.request_limits import allow_all
+from tests.rigs.waiting import PATIENCE, until
 
 T = TypeVar("T")
 HTML = "text/html,application/xhtml+xml"
@@ -193,6 +195,21 @@ class Browser:
 
 
 @dataclass
+class OpenRequests:
+    """Counts the requests that an application is working on. It may go on working after its response."""
+
+    app: ASGIApp
+    count: int = 0
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        self.count += 1
+        try:
+            await self.app(scope, receive, send)
+        finally:
+            self.count -= 1
+
+
+@dataclass
 class Website:
     """The running web and its store."""
 
@@ -203,6 +220,12 @@ class Website:
     _loop: asyncio.AbstractEventLoop
     _store: Store
     duties: Duties
+    _requests: OpenRequests
+
+    def sends_what_is_due(self) -> None:
+        """Waits for the work that follows a response, and then sends all messages that are due."""
+        until(lambda: self._requests.count == 0)
+        self.wait(self.duties.tick())
 
     def run(self, work: Callable[[Transaction], T]) -> T:
         """Writes to the store."""
@@ -258,13 +281,16 @@ async def _serve(
     seals = KeyFolder(file.with_name("keys"))
     dispatch = Dispatcher(store, seals, REGISTRY, WORDS, "http://testing", lambda: None, bool(mail))
     show = Stage(cast("Any", store), dispatch, WORDS, clock) if demo else None
+    limits = limits or allow_all()
     app = WebApp(store, core or dispatch, WORDS, url, board, show and Demo(show), limits, mails=bool(mail))
     messengers = {(Platform.WEB, "web"): WebMessenger(), **(show.messengers if show else {})}
     messengers |= {(Platform.WEB, MAIL): mail} if mail else {}
     sender = Sender(PatientStore(store), messengers, show.seconds if show else clock.now().timestamp)
     duties = Duties(store, seals, sender, WORDS, calendar.list_occurrences, "http://testing", app.changed)
-    async with show.perform(duties.tick) if show else nullcontext(), serve_asgi(app.asgi) as address:
-        yield Website(address, f"sqlite:///{file}", clock, app, asyncio.get_running_loop(), store, duties)
+    requests = OpenRequests(app.asgi)
+    loop = asyncio.get_running_loop()
+    async with show.perform(duties.tick) if show else nullcontext(), serve_asgi(requests) as address:
+        yield Website(address, f"sqlite:///{file}", clock, app, loop, store, duties, requests)
         app.close()
     await store.close()
 

@@ -11,14 +11,13 @@ from urllib.parse import urlencode
 
 import pytest
 
-from adapters.chat.rate_limits import Limits
 from adapters.web.pages import home
 from bot.ports import Overloaded
 from bot.requests import Reply, Request
-from bot.sending.buckets import Rate
 from bot.service.dispatch import Dispatcher
 from tests.adapters.web.rig import Website, website
 from tests.rigs.digest import digest
+from tests.rigs.request_limits import allow_each_person
 
 POLICY = dict.fromkeys(
     ("style-src", "script-src", "img-src", "connect-src", "form-action"), "'self'"
@@ -253,7 +252,7 @@ def test_a_page_waits_for_a_busy_store(site: Website, monkeypatch: pytest.Monkey
 
 
 def test_too_many_requests_are_refused_to_one_and_not_to_others(story: Path) -> None:
-    with website(story, limits=Limits(Rate(burst=10, per_second=0.01))) as site:
+    with website(story, limits=allow_each_person(10)) as site:
         ana, grace = site.member("Ana Reyes"), site.member("Grace Wanjiru")
         pages = [ana.get("/votes/3") for _ in range(12)]
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import json
 import re
 import sqlite3
@@ -26,9 +25,7 @@ def asked(site: Website, browser: Browser, address: str) -> Page:
     """Enters a mail address, sends all due mail and returns the page."""
     form = browser.get("/sign-in").form("mail")
     answer = browser.post(form.action, {**form.fields, "mail": address})
-    for _ in range(20):  # background tasks need some time
-        site.wait(site.duties.tick())
-        site.wait(asyncio.sleep(0.01))
+    site.sends_what_is_due()
     return answer
 
 
@@ -222,9 +219,7 @@ def test_everybody_listed_is_invited_comes_in_by_the_letter_and_comes_back_by_th
     assert "Noa Nowhere" in shown.text
     assert "Lena Listed" in shown.text
     assert "Invitations: 0 of 1 sent" in secretary.press(shown, "Send invitations").text
-    for _ in range(20):
-        mail_site.wait(mail_site.duties.tick())
-        mail_site.wait(asyncio.sleep(0.01))
+    mail_site.sends_what_is_due()
 
     assert host.recipients[1:] == ["lena@example.org"]
     assert "Invitations: 1 of 1 sent" in secretary.get("/desk").text
