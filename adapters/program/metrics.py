@@ -39,12 +39,12 @@ BACKLOG_EVERY = 15.0
 def serve_metrics(address: str) -> None:
     """Serves /metrics at HOST:PORT in a separate thread; raises SettingsErrors if this is impossible."""
     host, _, port = address.rpartition(":")
-    logging.getLogger().addHandler(_ErrorCounter(logging.ERROR))
     try:
         start_http_server(int(port), host)
     except OSError as error:
         problem = f"PLENARY_METRICS: {address} cannot be used ({error.strerror}). Set another address."
         raise SettingsErrors([problem]) from None
+    logging.getLogger().addHandler(_ErrorCounter(logging.ERROR))
 
 
 def measure_dispatch(dispatch: Dispatch) -> Dispatch:
