@@ -16,7 +16,7 @@ from tests.rigs.cluster import Cluster, Node, cluster
 from tests.rigs.skipping import needs_postgres, skip_outside_ci
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def traced_hall(tmp_path_factory: pytest.TempPathFactory) -> Iterator[disks.Hall]:
     """Voters and a server whose disk can be made to fail."""
     if not (sys.platform.startswith("linux") and tracing.available() and os.geteuid() == 0):

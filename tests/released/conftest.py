@@ -33,14 +33,14 @@ def version(request: pytest.FixtureRequest) -> Path:
     return Path(__file__).with_name(request.param)
 
 
-@pytest.fixture(scope="module")
-def community(version: Path, tmp_path_factory: pytest.TempPathFactory, serve: Serve) -> Iterator[Opened]:
-    """In its last state. Tests that change something come last."""
-    with opened(version, tmp_path_factory.mktemp("released"), serve) as made:
+@pytest.fixture
+def community(version: Path, tmp_path: Path, serve: Serve) -> Iterator[Opened]:
+    """The community in the state in which that version left it."""
+    with opened(version, tmp_path, serve) as made:
         yield made
 
 
-@pytest.fixture(scope="module", params=["database", *RESTORED])
+@pytest.fixture(params=["database", *RESTORED])
 def upgraded(
     request: pytest.FixtureRequest, version: Path, tmp_path_factory: pytest.TempPathFactory, serve: Serve
 ) -> Iterator[Opened]:

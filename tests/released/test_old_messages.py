@@ -13,7 +13,7 @@ import vobject
 
 from tests.released.acts import again, carried, heading, in_dialog
 from tests.released.mailed import Mailed
-from tests.released.opening import CALENDAR, Opened, Serve, opened
+from tests.released.opening import CALENDAR, Opened
 from tests.released.reworded import replaced, shows
 
 
@@ -86,12 +86,11 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
 
 
 def test_old_ballots_objections_registrations_updates_and_other_forms_have_their_effect(
-    version: Path, tmp_path: Path, serve: Serve
+    community: Opened, version: Path
 ) -> None:
     wrong = []
-    with opened(version, tmp_path, serve) as community:
-        for row in rows(version, "acts"):
-            answer = again(community.people[row["who"]], row["act"])
-            if missing := lacks(answer, row["says"]):
-                wrong.append(f"{row}\nlacks {missing}:\n{answer}")
+    for row in rows(version, "acts"):
+        answer = again(community.people[row["who"]], row["act"])
+        if missing := lacks(answer, row["says"]):
+            wrong.append(f"{row}\nlacks {missing}:\n{answer}")
     assert not wrong, "\n\n".join(wrong)

@@ -1,7 +1,7 @@
-"""Fixtures for scenarios. Those of a module share a bot, and each checks that its log has no errors.
+"""Fixtures for scenarios. Each scenario has a bot of its own, whose log must have no errors.
 
-A scenario with a `platform` runs on one of them in `make test`, in turn, and on the others in `make lab`. The
-bot uses SQLite, unless the module lists its DATABASES. The first of them is used in `make test`.
+A scenario with a `platform` runs on all three. The bot uses SQLite, unless the module lists its DATABASES.
+All but one of these variants are marked `lab`.
 """
 
 from __future__ import annotations
@@ -43,10 +43,10 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     asked = set(metafunc.fixturenames) - marked
     if "town" in asked:
         first, *others = getattr(metafunc.module, "DATABASES", ("sqlite",))
-        metafunc.parametrize("town", _quick(first, *others), indirect=True, scope="module")
+        metafunc.parametrize("town", _mark_others(first, *others), indirect=True)
     if "platform" in asked:
         turn = zlib.crc32(metafunc.function.__name__.encode()) % len(PLATFORMS)
-        metafunc.parametrize("platform", _quick(*PLATFORMS[turn:], *PLATFORMS[:turn]))
+        metafunc.parametrize("platform", _mark_others(*PLATFORMS[turn:], *PLATFORMS[:turn]))
 
 
 def _names(mark: pytest.Mark) -> list[str]:
@@ -54,8 +54,8 @@ def _names(mark: pytest.Mark) -> list[str]:
     return names.split(",") if isinstance(names, str) else list(names)
 
 
-def _quick(first: str, *others: str) -> list[Any]:
-    """`make test` runs a scenario with the first of these, `make lab` with the others."""
+def _mark_others(first: str, *others: str) -> list[Any]:
+    """Marks all variants of a scenario but the first as `lab`."""
     return [first, *(pytest.param(other, marks=pytest.mark.lab) for other in others)]
 
 
@@ -106,13 +106,13 @@ def postgres_founding(
         postgres_server.drop(url)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def town(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, forker: Forker
 ) -> Iterator[Town]:
-    """The bot of a module, with its COMMUNITY and SETTINGS, and with a mail server if it HAS_MAIL.
+    """A new bot with the module's COMMUNITY and SETTINGS, and with a mail server if the module HAS_MAIL.
 
-    If it is REAL, it starts without preparation.
+    If the module is REAL, the bot is started as a program and not forked.
     """
     community = getattr(request.module, "COMMUNITY", "logistics")
     folder = tmp_path_factory.mktemp("town")
@@ -136,32 +136,30 @@ def town(
 @pytest.fixture
 def stage(town: Town) -> Iterator[Town]:
     """The town, without faults after the test. If a test fails, this shows the bot's warnings and plans."""
-    begun = town.server.log.stat().st_size
     yield town
-    said = town.server.log.read_text("utf-8", "replace")[begun:].splitlines()
+    said = town.server.log_text().splitlines()
     print(*(line for line in said if '"level": "info"' not in line), sep="\n")
     print(town.now, *outgoing(town.server.database_url), sep="\n")
     town.slack.heal()
     town.teams.heal()
-    town.assert_nothing_went_wrong(begun)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def company(town: Town) -> Company:
     return Company.met(town)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def circle(town: Town) -> Circle:
     return Circle.met(town)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def authors(town: Town) -> Authors:
     return Authors.met(town)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def formats_group(town: Town) -> list[Person]:
     """Eight organisations in the Formats Group, each with a delegate, on every platform."""
     platforms = ("slack", "teams", "web", "slack", "web", "web", "web", "web")
@@ -171,7 +169,7 @@ def formats_group(town: Town) -> list[Person]:
     return people
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def teams_voters(town: Town) -> list[TeamsPerson]:
     """Two delegates in the group Procurement."""
     delegates = [town.delegate("teams") for _ in range(2)]
@@ -181,7 +179,7 @@ def teams_voters(town: Town) -> list[TeamsPerson]:
     return delegates
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def teams_channel(town: Town, teams_voters: list[TeamsPerson]) -> Channel:
     """The channel with the group's votes. The delegates and somebody without a vote are members."""
     reader = town.newcomer("teams")
@@ -193,29 +191,25 @@ def teams_channel(town: Town, teams_voters: list[TeamsPerson]) -> Channel:
 
 
 @pytest.fixture
-def add_maintainers(stage: Town) -> Iterator[AddPeople]:
-    """Makes new people maintainers during the scenario."""
-    joined: list[Person] = []
+def add_maintainers(stage: Town) -> AddPeople:
+    """Makes new people maintainers."""
 
     def join(*platforms: str, of: str = "") -> list[Person]:
         people = [stage.member(platform, of or next(stage.organisations)) for platform in platforms]
         for person in people:
             assert "You represent" in person.says("join maintainers")
-        joined.extend(people)
         return people
 
-    yield join
-    for person in joined:
-        stage.secretary.says(f"left {person.mail} yes")
+    return join
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def mailboxes() -> MailHost:
-    """The mailboxes behind the mail server of a module."""
+    """The mailboxes behind the mail server of a town."""
     return MailHost()
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def mail_settings(mailboxes: MailHost) -> Iterator[dict[str, str]]:
     with MailServerHere(mailboxes) as mail:
         yield _describe_mail(mail)
@@ -289,7 +283,7 @@ def own_town(request: pytest.FixtureRequest, forker: Forker, tmp_path: Path) -> 
         yield town
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def replicas(
     tmp_path_factory: pytest.TempPathFactory, forker: Forker, postgres_founding: Founding
 ) -> Iterator[tuple[Town, Server]]:

@@ -47,7 +47,7 @@ METHODS = ("chat.postMessage", "chat.update", "conversations.history", "conversa
 
 @dataclass
 class Town:
-    """A bot and the people around it. New people are always different, so that scenarios can share a town."""
+    """A bot and the people around it. New people always get another name."""
 
     server: Server
     slack: FakeSlack
@@ -258,9 +258,9 @@ class Town:
         for tenant in (OTHER_TEAM, self.teams.tenant):
             assert "take part" in self.secretary.says(f"admit {tenant}")
 
-    def assert_nothing_went_wrong(self, log_from: int = 0) -> None:
-        """No secret was revealed, the log has no errors after this byte, and no platform complained."""
-        log = self.server.log.read_bytes()[log_from:]
+    def assert_nothing_went_wrong(self) -> None:
+        """No secret was revealed, the log has no errors, and no platform complained."""
+        log = self.server.log.read_bytes()
         assert_no_canary(log)
         errors = [line for line in log.decode(errors="replace").splitlines() if '"level": "error"' in line]
         assert errors == [], "\n".join(errors)

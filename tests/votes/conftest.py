@@ -1,4 +1,4 @@
-"""Fixtures for the tests of votes: people who may vote, open votes, and offices that a module shares."""
+"""Fixtures for the tests of votes: people who may vote, and open votes."""
 
 from __future__ import annotations
 
@@ -95,28 +95,27 @@ def assembly(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Timely]
         yield office
 
 
-@pytest.fixture(scope="module")
-def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
-    """One office for a whole module. “Clerk” is its secretary."""
-    with Office(tmp_path_factory.mktemp("office")) as made:
-        made.member("Clerk", "secretary")
-        yield made
+@pytest.fixture
+def with_clerk(office: Office) -> Office:
+    """“Clerk” is the secretary."""
+    office.member("Clerk", "secretary")
+    return office
 
 
-@pytest.fixture(scope="module")
-def shared_group(shared: Office) -> Office:
+@pytest.fixture
+def led_group(with_clerk: Office) -> Office:
     """Ana leads Training, where Ben is a representative."""
-    shared.members("Ana", "Ben")
-    shared.joins("Ana", Role.LEAD, Role.REPRESENTATIVE)
-    shared.joins("Ben", Role.REPRESENTATIVE)
-    shared.now += timedelta(days=20)
-    return shared
+    with_clerk.members("Ana", "Ben")
+    with_clerk.joins("Ana", Role.LEAD, Role.REPRESENTATIVE)
+    with_clerk.joins("Ben", Role.REPRESENTATIVE)
+    with_clerk.now += timedelta(days=20)
+    return with_clerk
 
 
-@pytest.fixture(scope="module")
-def steering(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
+@pytest.fixture
+def steering(tmp_path: Path) -> Iterator[Office]:
     """A community in which “voter” has a personal vote."""
-    with Office(tmp_path_factory.mktemp("steering"), "steering") as office:
+    with Office(tmp_path, "steering") as office:
         office.member("clerk", "secretary")
         office.member("voter")
         office.says("voter", "join maintainers")
@@ -127,13 +126,6 @@ def steering(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
 def world(tmp_path: Path) -> Iterator[Endorsing]:
     """The people of the tests for rights, and an output to endorse."""
     with closing(found_with_output(tmp_path)) as made:
-        yield made
-
-
-@pytest.fixture(scope="module")
-def calm_world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endorsing]:
-    """A world without open votes, which several tests can share."""
-    with closing(found_with_output(tmp_path_factory.mktemp("calm"))) as made:
         yield made
 
 

@@ -66,10 +66,8 @@ def state(world: Endorsing, subject: str) -> EndorsementState:
         ("sur formation", "mandate:training:1"),
     ],
 )
-def test_a_motion_is_on_an_output_or_on_a_groups_mandate(
-    calm_world: Endorsing, said: str, subject: str
-) -> None:
-    drafted = rule(calm_world, calm_world.drafted(said))
+def test_a_motion_is_on_an_output_or_on_a_groups_mandate(world: Endorsing, said: str, subject: str) -> None:
+    drafted = rule(world, world.drafted(said))
 
     assert (drafted.subject, drafted.withdraws, drafted.expires) == (subject, False, "")
     assert subject in drafted.canonical()
@@ -131,12 +129,12 @@ def test_the_form_offers_outputs_and_mandates(world: Endorsing) -> None:
 
 
 @pytest.mark.parametrize("words_after", ["on 1", "until 2028-12-31", "withdrawing"])
-def test_rules_that_endorse_nothing_are_about_nothing(calm_world: Endorsing, words_after: str) -> None:
-    reply = refused(calm_world, f"motion training Shall we agree {words_after}")
+def test_rules_that_endorse_nothing_are_about_nothing(world: Endorsing, words_after: str) -> None:
+    reply = refused(world, f"motion training Shall we agree {words_after}")
 
     assert "These rules endorse nothing" in read_words(reply)
     assert "put the question in quotation marks" in read_words(reply)
-    assert not calm_world.says("lead", f"motion training “Shall we agree {words_after}?”").refused
+    assert not world.says("lead", f"motion training “Shall we agree {words_after}?”").refused
 
 
 # Expiry
@@ -168,8 +166,8 @@ def test_an_endorsement_may_have_a_last_day(world: Endorsing) -> None:
         ("2026-11-04", "would end before the vote closes"),
     ],
 )
-def test_a_last_day_that_is_none_or_too_soon_is_refused(calm_world: Endorsing, day: str, said: str) -> None:
-    assert said in read_words(refused(calm_world, f"{MOTION} on 1 until {day}"))
+def test_a_last_day_that_is_none_or_too_soon_is_refused(world: Endorsing, day: str, said: str) -> None:
+    assert said in read_words(refused(world, f"{MOTION} on 1 until {day}"))
 
 
 def test_an_endorsement_with_a_last_day_may_be_renewed_before_it(world: Endorsing) -> None:

@@ -17,9 +17,9 @@ OF_THE_MEETING = [
 ]  # fmt: skip
 
 
-def offered(shared: Office, words: str) -> list[str]:
+def offered(with_clerk: Office, words: str) -> list[str]:
     """The rules to choose from in a command's form."""
-    form = as_form(decode_reply(shared.says("Clerk", words)).view)
+    form = as_form(decode_reply(with_clerk.says("Clerk", words)).view)
     (rules,) = (field for field in form.inputs if isinstance(field, Choice) and field.name == "profile")
     return [value for value, _ in rules.options]
 
@@ -34,12 +34,12 @@ def offered(shared: Office, words: str) -> list[str]:
     ],
 )
 def test_the_form_offers_the_rules_that_the_group_may_use(
-    shared: Office, words: str, expected: list[str]
+    with_clerk: Office, words: str, expected: list[str]
 ) -> None:
-    assert offered(shared, words) == expected
+    assert offered(with_clerk, words) == expected
 
 
-def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(shared: Office) -> None:
+def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(with_clerk: Office) -> None:
     others = {
         profile.slug
         for name in list_communities()
@@ -47,7 +47,7 @@ def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(s
         for profile in community.read_community(*community.find(name)).profiles
     }
 
-    found = offered(shared, "motion")
+    found = offered(with_clerk, "motion")
 
     assert found[:5] == OF_A_GROUP
     assert not (others - {"group-decision"}) & set(found)
@@ -57,93 +57,91 @@ def read(card: Card) -> str:
     return " ".join(plain(part.spans) for part in card.body if isinstance(part, Text))
 
 
-def test_the_preview_in_a_chat_begins_with_the_question_and_says_who_decides(shared_group: Office) -> None:
-    preview = shared_group.chats("Ana", "motion training Adopt the map?")
+def test_the_preview_in_a_chat_begins_with_the_question_and_says_who_decides(led_group: Office) -> None:
+    preview = led_group.chats("Ana", "motion training Adopt the map?")
 
     assert preview.title == "Adopt the map?"
     assert "within 5 days" in read(preview)
     assert [button.label for button in preview.buttons[:3]] == ["Open the vote", "Edit", "Keep as a draft"]
-    assert "Adopt the map?" in str(shared_group.presses("Ana", preview, "Keep as a draft"))
-    assert "only you see it" in shared_group.presses("Ana", preview, "Details").title
-    assert "is open until" in read(shared_group.presses("Ana", preview, "Open the vote"))
+    assert "Adopt the map?" in str(led_group.presses("Ana", preview, "Keep as a draft"))
+    assert "only you see it" in led_group.presses("Ana", preview, "Details").title
+    assert "is open until" in read(led_group.presses("Ana", preview, "Open the vote"))
 
 
-def test_a_question_that_is_sent_twice_is_one_draft(shared_group: Office) -> None:
-    first, second = (shared_group.chats("Ana", "motion training Adopt the route?") for _ in range(2))
+def test_a_question_that_is_sent_twice_is_one_draft(led_group: Office) -> None:
+    first, second = (led_group.chats("Ana", "motion training Adopt the route?") for _ in range(2))
     assert first == second
 
-    later = shared_group.chats("Ana", "motion training Adopt the route? closes in 9d")
+    later = led_group.chats("Ana", "motion training Adopt the route? closes in 9d")
     assert later.buttons[0].args != first.buttons[0].args
 
 
-def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(shared_group: Office) -> None:
-    refusal = shared_group.chats("Ben", "motion Adopt the list?")
+def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(led_group: Office) -> None:
+    refusal = led_group.chats("Ben", "motion Adopt the list?")
     assert refusal.title == "Ana leads Training and can start formal votes"
 
     for _ in range(2):  # people press twice
-        assert "sent it to Ana" in read(shared_group.presses("Ben", refusal, "Send the question"))
+        assert "sent it to Ana" in read(led_group.presses("Ben", refusal, "Send the question"))
 
     (task,) = (
-        button for button in shared_group.chats("Ana", "to do").buttons if button.label == "Prepare the vote"
+        button for button in led_group.chats("Ana", "to do").buttons if button.label == "Prepare the vote"
     )
-    preview = shared_group.chats("Ana", task)
+    preview = led_group.chats("Ana", task)
     assert preview.title == "Adopt the list?"
-    shared_group.presses("Ana", preview, "Open the vote")
-    assert "Prepare the vote" not in str(shared_group.chats("Ana", "to do"))
-    assert "asks this already" in shared_group.presses("Ben", refusal, "Send the question").title
+    led_group.presses("Ana", preview, "Open the vote")
+    assert "Prepare the vote" not in str(led_group.chats("Ana", "to do"))
+    assert "asks this already" in led_group.presses("Ben", refusal, "Send the question").title
 
 
-def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(shared_group: Office) -> None:
+def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(led_group: Office) -> None:
     for question in ("Adopt one?", "adopt one", "Adopt two?", "Adopt three?"):
-        assert "sent it to Ana" in read(shared_group.chats("Ben", f"suggest training {question}"))
-    assert "your last 3 questions" in shared_group.chats("Ben", "suggest training Adopt four?").title
+        assert "sent it to Ana" in read(led_group.chats("Ben", f"suggest training {question}"))
+    assert "your last 3 questions" in led_group.chats("Ben", "suggest training Adopt four?").title
 
-    drafts = shared_group.chats("Ana", "drafts")
+    drafts = led_group.chats("Ana", "drafts")
     assert "three" in str(drafts)
-    shared_group.presses("Ana", drafts, "Discard")
-    assert "sent it to Ana" in read(shared_group.chats("Ben", "suggest training Adopt four?"))
+    led_group.presses("Ana", drafts, "Discard")
+    assert "sent it to Ana" in read(led_group.chats("Ben", "suggest training Adopt four?"))
 
 
-def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(shared_group: Office) -> None:
-    refusal = shared_group.chats("Ben", "motion training Adopt the plan?", "C1")
+def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(led_group: Office) -> None:
+    refusal = led_group.chats("Ben", "motion training Adopt the plan?", "C1")
 
-    assert shared_group.presses("Ben", refusal, "Ask as a quick poll", "C1").title == "Adopt the plan?"
+    assert led_group.presses("Ben", refusal, "Ask as a quick poll", "C1").title == "Adopt the plan?"
 
 
-def test_the_form_in_a_chat_asks_only_what_most_votes_need(shared_group: Office) -> None:
-    form = as_form(shared_group.chats_form("Ana", "motion"))
+def test_the_form_in_a_chat_asks_only_what_most_votes_need(led_group: Office) -> None:
+    form = as_form(led_group.chats_form("Ana", "motion"))
     assert [field.name for field in form.inputs] == ["group", "question", "options", "profile", "closes"]
 
-    shared_group.chats("Ana", "motion training Adopt the timetable?")
-    drafts = as_form(shared_group.chats_form("Ana", "open"))
+    led_group.chats("Ana", "motion training Adopt the timetable?")
+    drafts = as_form(led_group.chats_form("Ana", "open"))
     (choice,) = drafts.inputs
     assert isinstance(choice, Choice)
     assert "Adopt the timetable?" in [label for _, label in choice.options]
 
 
-def test_a_chat_lists_the_open_votes_and_has_all_in_one_menu(shared_group: Office) -> None:
-    shared_group.presses(
-        "Ana", shared_group.chats("Ana", "motion training Adopt the harbour?"), "Open the vote"
-    )
+def test_a_chat_lists_the_open_votes_and_has_all_in_one_menu(led_group: Office) -> None:
+    led_group.presses("Ana", led_group.chats("Ana", "motion training Adopt the harbour?"), "Open the vote")
 
-    shown = shared_group.chats("Ana", "votes").body
+    shown = led_group.chats("Ana", "votes").body
     menu, others = (part for part in shown if isinstance(part, Actions))
 
     assert any("Adopt the harbour?" in plain(part.spans) for part in shown if isinstance(part, Text))
     assert "My to-do list" in [button.label for button in others.buttons]
     harbour = next(button for button in menu.buttons if button.label.endswith("Adopt the harbour?"))
-    assert "Adopt the harbour?" in str(shared_group.chats("Ana", harbour))
+    assert "Adopt the harbour?" in str(led_group.chats("Ana", harbour))
 
 
-def test_options_after_the_question_are_no_part_of_a_yes_or_no_vote(shared_group: Office) -> None:
-    answer = shared_group.says("Ana", "motion training Which city? Rome, Italy; Lima, Peru")
+def test_options_after_the_question_are_no_part_of_a_yes_or_no_vote(led_group: Office) -> None:
+    answer = led_group.says("Ana", "motion training Which city? Rome, Italy; Lima, Peru")
 
     assert "there are no options to name" in answer
     assert "group-choice" in answer
-    assert "Draft" in shared_group.says("Ana", "motion training Adopt the list? It is short, and we need it.")
+    assert "Draft" in led_group.says("Ana", "motion training Adopt the list? It is short, and we need it.")
 
 
-def test_a_close_with_a_minus_is_not_read_without_it(shared: Office) -> None:
+def test_a_close_with_a_minus_is_not_read_without_it(with_clerk: Office) -> None:
     for closes in ("in -3 days", "-3 days"):
-        answer = shared.says("Clerk", f"motion training “Adopt it?” closes {closes}")
+        answer = with_clerk.says("Clerk", f"motion training “Adopt it?” closes {closes}")
         assert "as a time" in answer

@@ -57,34 +57,27 @@ def _add_sol(tx: Transaction) -> None:
     tx.people.grant(member.id, "secretary")
 
 
-@pytest.fixture(scope="module")
-def shared_story(played: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A copy of the story for all tests of a module."""
-    return Path(shutil.copy(played, tmp_path_factory.mktemp("story") / "plenary.sqlite"))
-
-
-@pytest.fixture(scope="module")
-def shared_site(request: pytest.FixtureRequest, shared_story: Path) -> Iterator[Website]:
-    """A site for tests that do not affect each other. If their module has `prepare_site`, it runs first."""
-    with website(shared_story) as site:
-        if hasattr(request.module, "prepare_site"):
-            site.run(request.module.prepare_site)
+@pytest.fixture
+def prepared_site(request: pytest.FixtureRequest, story: Path) -> Iterator[Website]:
+    """The story after the module's `prepare_site`."""
+    with website(story) as site:
+        site.run(request.module.prepare_site)
         yield site
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def api_site(request: pytest.FixtureRequest) -> Iterator[Website]:
-    """The shared site, without rate limits for its API."""
+    """The prepared site, without rate limits for its API."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(routes, "TOKEN", UNLIMITED)
         patch.setattr(routes, "ADDRESS", UNLIMITED)
-        yield request.getfixturevalue("shared_site")  # a site reads the limits when it starts
+        yield request.getfixturevalue("prepared_site")  # a site reads the limits when it starts
 
 
-@pytest.fixture(scope="module")
-def crowded_site(shared_story: Path) -> Iterator[Website]:
+@pytest.fixture
+def crowded_site(story: Path) -> Iterator[Website]:
     """The story with 40 more organisations and 25 open votes."""
-    with website(shared_story, mail=WebMessenger()) as site:
+    with website(story, mail=WebMessenger()) as site:
         site.run(add_forty_organisations)
         lead = site.member("Aïssa Moussa")
         for number in range(6, 29):

@@ -19,26 +19,26 @@ PAGES = (
 
 
 @pytest.mark.lab
-def test_nothing_stands_in_the_way_of_assistive_technology(shared_site: Website, chromium: Browser) -> None:
+def test_nothing_stands_in_the_way_of_assistive_technology(site: Website, chromium: Browser) -> None:
     """Checks all pages in French. In test_widths.py the languages take turns."""
     with context(chromium, "fr") as visitor:
         page = visitor.new_page()
         for path in ("/", "/sign-in", "/nothing"):
-            page.goto(shared_site.url + path)
+            page.goto(site.url + path)
             assert_accessible(page)
     with context(chromium, "fr") as member:
-        page = signed_in(shared_site, member, "Aïssa Moussa")
+        page = signed_in(site, member, "Aïssa Moussa")
         for path in (*PAGES, "/groups/training/standing"):
-            page.goto(shared_site.url + path)
+            page.goto(site.url + path)
             assert_accessible(page)
 
 
 @pytest.mark.lab
-def test_no_answer_stands_in_its_way_either(shared_site: Website, chromium: Browser) -> None:
+def test_no_answer_stands_in_its_way_either(site: Website, chromium: Browser) -> None:
     with context(chromium, "en") as member:
-        page = signed_in(shared_site, member, "Ana Reyes")
+        page = signed_in(site, member, "Ana Reyes")
         for words in ("help", "groups", "update", "show training", "nonsense"):
-            page.goto(f"{shared_site.url}/chat")
+            page.goto(f"{site.url}/chat")
             page.fill("#text", words)
             page.keyboard.press("Enter")
             page.wait_for_selector(".answer")
@@ -113,7 +113,7 @@ def test_a_double_press_sends_one_form(site: Website, chromium: Browser) -> None
         assert sent.count("POST") == 1
 
 
-def test_a_paste_from_word_keeps_the_addresses_of_its_links(shared_site: Website, chromium: Browser) -> None:
+def test_a_paste_from_word_keeps_the_addresses_of_its_links(site: Website, chromium: Browser) -> None:
     html = (
         '<p>The plan: read the <a href="https://example.org/a"><span>plan</span></a> and the '
         '<a href="https://example.org/b">notes\n(é)</a>.</p><p><a href="file:///a.doc">Write</a> to '
@@ -122,8 +122,8 @@ def test_a_paste_from_word_keeps_the_addresses_of_its_links(shared_site: Website
     plain = "The plan: read the plan and the notes (é).\nWrite to ana@example.org"
     with context(chromium, "en") as member:
         member.grant_permissions(["clipboard-read", "clipboard-write"])
-        page = signed_in(shared_site, member, "Ana Reyes")
-        page.goto(f"{shared_site.url}/groups/training")
+        page = signed_in(site, member, "Ana Reyes")
+        page.goto(f"{site.url}/groups/training")
         copy = "(kinds) => navigator.clipboard.write([new ClipboardItem(kinds)])"
         page.evaluate(copy, {"text/html": html, "text/plain": plain})
         page.locator("#news").press("Control+V")
@@ -169,9 +169,9 @@ def test_the_browser_tells_its_zone_when_signing_in(site: Website, chromium: Bro
         assert page.evaluate("document.querySelector('input[name=zone]').value") == "Asia/Bangkok"
 
 
-def test_a_page_loads_little(shared_site: Website, chromium: Browser) -> None:
+def test_a_page_loads_little(site: Website, chromium: Browser) -> None:
     with context(chromium, "fr") as member:
-        page = signed_in(shared_site, member, "Aïssa Moussa")
+        page = signed_in(site, member, "Aïssa Moussa")
         loaded: list[int] = []
 
         def weigh(route: Route) -> None:
@@ -185,7 +185,7 @@ def test_a_page_loads_little(shared_site: Website, chromium: Browser) -> None:
         page.route("**/*", weigh)
         for path in ("/", "/chat", "/votes/1", "/sign-in"):
             loaded.clear()
-            page.goto(shared_site.url + path)
+            page.goto(site.url + path)
             page.wait_for_load_state("networkidle")
 
             assert len(loaded) >= 3, path

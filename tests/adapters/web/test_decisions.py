@@ -35,8 +35,8 @@ def links(page: Page) -> list[str]:
     return [a["href"] for a in page.elements.of("a") if a["href"].startswith(kinds)]
 
 
-def test_a_search_says_what_each_hit_is_and_leads_to_its_page(shared_site: Website) -> None:
-    ana = shared_site.member("Ana Reyes")
+def test_a_search_says_what_each_hit_is_and_leads_to_its_page(prepared_site: Website) -> None:
+    ana = prepared_site.member("Ana Reyes")
     page = ana.get("/decisions?q=portfolio")
 
     assert "4 found for “portfolio”" in page.text
@@ -54,8 +54,8 @@ def test_a_search_says_what_each_hit_is_and_leads_to_its_page(shared_site: Websi
     assert "Genève" in ana.get(links(ana.get("/decisions?q=siege+GENEVE"))[0]).text
 
 
-def test_each_filter_has_an_address(shared_site: Website) -> None:
-    ana = shared_site.member("Ana Reyes")
+def test_each_filter_has_an_address(prepared_site: Website) -> None:
+    ana = prepared_site.member("Ana Reyes")
 
     assert links(ana.get("/decisions?kind=decision")) == ["/decisions/1"]
     assert links(ana.get("/decisions?endorsed=yes&kind=vote")) == ["/votes/1"]
@@ -72,8 +72,8 @@ def test_each_filter_has_an_address(shared_site: Website) -> None:
     assert "25 found for “exercise”" in shown.text
 
 
-def test_older_ones_are_a_press_away(shared_site: Website) -> None:
-    ana = shared_site.member("Ana Reyes")
+def test_older_ones_are_a_press_away(prepared_site: Website) -> None:
+    ana = prepared_site.member("Ana Reyes")
     first = ana.get("/decisions")
     (older,) = [a["href"] for a in first.elements.of("a") if "page=2" in a["href"]]
     second = ana.get(older)
@@ -89,8 +89,8 @@ def test_older_ones_are_a_press_away(shared_site: Website) -> None:
     ["q=%22%2A+AND+NEAR%28", "q=%00", "q=zebra", "q=%F0%9F%90%98", "q=" + "x" * 5000, "q=a&page=999999999999",
      "kind=nothing&group=nobody&when=m0&page=-1", "when=99999", "when=m99999999999999999999", "page=%C2%B2"],
 )  # fmt: skip
-def test_nonsense_is_only_text(shared_site: Website, query: str) -> None:
-    page = shared_site.member("Ana Reyes").get(f"/decisions?{query}")
+def test_nonsense_is_only_text(prepared_site: Website, query: str) -> None:
+    page = prepared_site.member("Ana Reyes").get(f"/decisions?{query}")
 
     assert page.status == 200
     assert ("Nothing found for" in page.text) is (
@@ -98,23 +98,23 @@ def test_nonsense_is_only_text(shared_site: Website, query: str) -> None:
     )
 
 
-def test_finding_nothing_says_what_to_try(shared_site: Website) -> None:
-    page = shared_site.member("Ana Reyes").get("/decisions?q=zebra&kind=vote")
+def test_finding_nothing_says_what_to_try(prepared_site: Website) -> None:
+    page = prepared_site.member("Ana Reyes").get("/decisions?q=zebra&kind=vote")
 
     assert "Nothing found for “zebra” Try fewer words, or only how they begin." in page.text
     assert "/decisions?q=zebra" in [a["href"] for a in page.elements.of("a")]
 
 
-def test_a_visitor_finds_what_the_public_board_shows(shared_site: Website) -> None:
-    visitor = shared_site.visitor()
+def test_a_visitor_finds_what_the_public_board_shows(prepared_site: Website) -> None:
+    visitor = prepared_site.visitor()
 
     assert set(links(visitor.get("/decisions"))) == {"/votes/1", "/votes/2", "/outputs/1"}
     for words in ("exercise", "siege", "workshops", "72 hours"):
         assert links(visitor.get(f"/decisions?q={words.replace(' ', '+')}")) == []
-    assert shared_site.member("Ana Reyes").get("/decisions/2").status == 404  # this item was only discussed
+    assert prepared_site.member("Ana Reyes").get("/decisions/2").status == 404  # this item was only discussed
     for path in ("/updates/1", "/decisions/1", "/outputs/2", "/outputs/99", f"/updates/{2**40}"):
         assert visitor.get(path).form("code"), path
-        assert shared_site.member("Ana Reyes").get(path).status == (404 if "9" in path else 200), path
+        assert prepared_site.member("Ana Reyes").get(path).status == (404 if "9" in path else 200), path
 
 
 @pytest.mark.parametrize("board", ["off", "members"])
@@ -151,9 +151,9 @@ def test_the_board_fits_on_two_screens_of_a_phone(site: Website, chromium: Brows
         assert page.evaluate("document.documentElement.scrollHeight") <= 1600
 
 
-def test_a_search_needs_no_script(shared_site: Website, chromium: Browser) -> None:
+def test_a_search_needs_no_script(prepared_site: Website, chromium: Browser) -> None:
     with context(chromium, "en", java_script_enabled=False) as member:
-        page = signed_in(shared_site, member, "Ana Reyes")
+        page = signed_in(prepared_site, member, "Ana Reyes")
         page.get_by_role("link", name="Decisions").click()
         page.get_by_label("What are you looking for?").fill("geneve")
         page.keyboard.press("Enter")

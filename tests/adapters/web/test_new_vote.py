@@ -37,8 +37,8 @@ def outsider(tx: Transaction) -> str:
     return next(name for name in NAMES if tx.people.find_by_name(name)[0].id not in inside)
 
 
-def test_only_those_who_may_start_a_vote_see_the_doors(shared_site: Website) -> None:
-    lead, member = shared_site.member(LEAD), shared_site.member(MEMBER)
+def test_only_those_who_may_start_a_vote_see_the_doors(prepared_site: Website) -> None:
+    lead, member = prepared_site.member(LEAD), prepared_site.member(MEMBER)
     assert 'href="/start"' in lead.get("/chat").html
     assert 'href="/start?group=training"' in lead.get("/groups/training").html
     assert 'href="/start/decide?group=training"' in lead.get("/start?group=training").html
@@ -50,7 +50,7 @@ def test_only_those_who_may_start_a_vote_see_the_doors(shared_site: Website) -> 
     assert "Only for: the lead or co-lead of the group or the secretariat" in told.text
     assert LEAD in told.text
     assert "Only for" in member.get("/start/decide").text
-    assert "Sign in" in shared_site.visitor().get("/start").text
+    assert "Sign in" in prepared_site.visitor().get("/start").text
 
 
 @pytest.mark.parametrize(
@@ -61,23 +61,23 @@ def test_only_those_who_may_start_a_vote_see_the_doors(shared_site: Website) -> 
     ],
 )
 def test_a_vote_is_started_and_previewed_as_it_will_be_seen(
-    shared_site: Website, door: str, said: dict[str, str], shown: str
+    prepared_site: Website, door: str, said: dict[str, str], shown: str
 ) -> None:
-    lead, question = shared_site.member(LEAD), f"Started by {door}?"
+    lead, question = prepared_site.member(LEAD), f"Started by {door}?"
 
     page = lead.get(f"/start/{door}?group=training")
     preview = lead.fills(page, "question", group="training", question=question, **said)
 
-    (vote,) = asking(shared_site, question)
+    (vote,) = asking(prepared_site, question)
     assert "Is this right?" in preview.text
     assert question in preview.text
     assert shown in preview.text
     assert "Open for" in preview.text
     assert "Who can vote now: 9" in preview.text
-    assert question not in shared_site.member(MEMBER).get("/chat").text
-    assert shared_site.member(MEMBER).get(f"/drafts/{vote.id}").status == 404
+    assert question not in prepared_site.member(MEMBER).get("/chat").text
+    assert prepared_site.member(MEMBER).get(f"/drafts/{vote.id}").status == 404
     assert "is open until" in lead.press(preview, "Open the vote").text
-    assert question in shared_site.member(MEMBER).get("/chat").text
+    assert question in prepared_site.member(MEMBER).get("/chat").text
 
 
 @pytest.mark.parametrize(
@@ -93,9 +93,9 @@ def test_a_vote_is_started_and_previewed_as_it_will_be_seen(
     ],
 )
 def test_an_error_stands_beside_its_field_and_is_corrected_there(
-    shared_site: Website, door: str, field: str, value: str, said: str
+    prepared_site: Website, door: str, field: str, value: str, said: str
 ) -> None:
-    lead, question = shared_site.member(SECRETARY), f"Mended {door} {field} {value}?"
+    lead, question = prepared_site.member(SECRETARY), f"Mended {door} {field} {value}?"
     whole = {"group": "training", "question": question, "options": "Dakar\nNairobi", "closes": ""}
     if door == "decide":
         del whole["options"]
@@ -108,14 +108,14 @@ def test_an_error_stands_beside_its_field_and_is_corrected_there(
     stands = wrong.form("field-question").fields
     assert stands[f"field-{field}"].strip() == value.strip()
     assert 'value="training" selected' in wrong.html or field == "group"
-    assert not asking(shared_site, question)
+    assert not asking(prepared_site, question)
     mended = lead.fills(wrong, "question", **whole | {field: whole.get(field, "")})
     assert "Is this right?" in mended.text
-    assert len(asking(shared_site, question)) == 1
+    assert len(asking(prepared_site, question)) == 1
 
 
-def test_a_member_asks_a_group_at_once_and_everybody_answers_once(shared_site: Website) -> None:
-    asker, lead = shared_site.member(MEMBER), shared_site.member(LEAD)
+def test_a_member_asks_a_group_at_once_and_everybody_answers_once(prepared_site: Website) -> None:
+    asker, lead = prepared_site.member(MEMBER), prepared_site.member(LEAD)
 
     page = asker.get("/start/ask?group=training")
     asked = asker.fills(page, "question", group="training", question="Which day?", options="Mon\nFri")
@@ -128,14 +128,14 @@ def test_a_member_asks_a_group_at_once_and_everybody_answers_once(shared_site: W
     assert "Mon 1" in answered.text
     assert "Fri 1" in answered.text
     assert "Aïssa Moussa" in asker.press(answered, "Who answered").text
-    assert "Which day?" not in shared_site.member(shared_site.run(outsider)).get("/chat").text
+    assert "Which day?" not in prepared_site.member(prepared_site.run(outsider)).get("/chat").text
     asker.press(asker.get("/chat"), "Close the poll")
     assert "with 1 of 2 answers each." in lead.get("/chat").text
 
 
 @pytest.mark.parametrize("name", [MEMBER, LEAD])
-def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(shared_site: Website, name: str) -> None:
-    asker = shared_site.member(name)
+def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(prepared_site: Website, name: str) -> None:
+    asker = prepared_site.member(name)
 
     form = asker.says("poll Which hotel? Ibis, Novotel --several --anonymous")
     before_fold = form.html.partition("More settings")[0]
@@ -152,9 +152,9 @@ def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(shared_site: Website
     [("options", "Dakar", "at least two options"), ("closes", "2020-01-01T10:00", "in the past")],
 )
 def test_an_error_in_a_quick_poll_is_corrected_in_its_form(
-    shared_site: Website, field: str, value: str, said: str
+    prepared_site: Website, field: str, value: str, said: str
 ) -> None:
-    member = shared_site.member(MEMBER)
+    member = prepared_site.member(MEMBER)
     whole = {"group": "training", "question": f"Mended {field}?", "options": "Dakar\nNairobi", "closes": ""}
 
     wrong = member.fills(member.get("/start/ask"), "question", **whole | {field: value})
@@ -163,8 +163,8 @@ def test_an_error_in_a_quick_poll_is_corrected_in_its_form(
     assert "Nairobi" in member.fills(wrong, "question", **whole).form("press").buttons[1][0]
 
 
-def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(shared_site: Website) -> None:
-    secretary, question = shared_site.member(SECRETARY), "Endorse the mandate of Training?"
+def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(prepared_site: Website) -> None:
+    secretary, question = prepared_site.member(SECRETARY), "Endorse the mandate of Training?"
     door = secretary.get("/start/decide?group=global-meeting")
     assert 'value="global-meeting" selected' in door.html
 
@@ -172,46 +172,46 @@ def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(shared_site: Webs
         door, "question", group="global-meeting", question=question, on="mandate:training:1"
     )
 
-    (vote,) = asking(shared_site, question)
+    (vote,) = asking(prepared_site, question)
     assert (vote.rule.profile, vote.rule.subject) == ("endorsement", "mandate:training:1")
     assert "Opens " in preview.text
 
 
-def test_a_form_sent_twice_makes_one_draft(shared_site: Website) -> None:
-    lead = shared_site.member(LEAD)
+def test_a_form_sent_twice_makes_one_draft(prepared_site: Website) -> None:
+    lead = prepared_site.member(LEAD)
     form = lead.get("/start/decide?group=training").form("field-question")
     fields = form.fields | {"field-group": "training", "field-question": "Pressed twice?"}
 
     first, second = (lead.post(form.action, fields) for _ in range(2))
 
-    assert len(asking(shared_site, "Pressed twice?")) == 1
+    assert len(asking(prepared_site, "Pressed twice?")) == 1
     assert first.text == second.text
 
 
-def test_what_was_written_when_the_session_had_ended_comes_back(shared_site: Website) -> None:
-    lead = shared_site.member(LEAD)
+def test_what_was_written_when_the_session_had_ended_comes_back(prepared_site: Website) -> None:
+    lead = prepared_site.member(LEAD)
     page = lead.get("/start/choose?group=training")
-    other = Browser(shared_site.url, cookies=dict(lead.cookies))
+    other = Browser(prepared_site.url, cookies=dict(lead.cookies))
     lead.press(lead.get("/chat"), "Sign out")
 
     other.fills(page, "question", group="training", question="Written too late?", options="Dakar\nNairobi")
-    enter = other.get(f"/sign-in?code={shared_site.code(LEAD)}").form("code")
+    enter = other.get(f"/sign-in?code={prepared_site.code(LEAD)}").form("code")
     back = other.post(enter.action, enter.fields)
 
     assert "Your session had ended" in back.text
     assert back.form("field-options").fields["field-options"].split() == ["Dakar", "Nairobi"]
     assert "Is this right?" in other.fills(back, "question", group="training").text
-    assert len(asking(shared_site, "Written too late?")) == 1
+    assert len(asking(prepared_site, "Written too late?")) == 1
 
 
-def test_a_draft_is_listed_changed_and_discarded(shared_site: Website) -> None:
-    lead = shared_site.member(LEAD)
+def test_a_draft_is_listed_changed_and_discarded(prepared_site: Website) -> None:
+    lead = prepared_site.member(LEAD)
     lead.fills(
         lead.get("/start/decide?group=training"), "question", group="training", question="First words?"
     )
-    (vote,) = asking(shared_site, "First words?")
+    (vote,) = asking(prepared_site, "First words?")
     assert "First words?" in lead.get("/start").text
-    assert "First words?" not in shared_site.member(SECRETARY).get("/start").text
+    assert "First words?" not in prepared_site.member(SECRETARY).get("/start").text
 
     form = lead.get(f"/drafts/{vote.id}/change")
     assert form.form("field-question").fields["field-question"].strip() == "First words?"
@@ -220,22 +220,22 @@ def test_a_draft_is_listed_changed_and_discarded(shared_site: Website) -> None:
     changed = lead.fills(wrong, "question", question="Better words?", closes="2026-09-25T16:30")
     assert "Better words?" in changed.text
     assert "25 Sept, 16:30" in changed.text
-    assert [found.id for found in asking(shared_site, "Better words?")] == [vote.id]
+    assert [found.id for found in asking(prepared_site, "Better words?")] == [vote.id]
 
     assert "Draft discarded" in lead.press(changed, "Discard").text
     assert "Better words?" not in lead.get("/start").text
-    assert shared_site.member(MEMBER).get(f"/votes/{vote.id}").status == 404
+    assert prepared_site.member(MEMBER).get(f"/votes/{vote.id}").status == 404
     assert lead.get(f"/drafts/{vote.id}/change").text == lead.get("/start").text
 
 
-def test_an_earlier_vote_is_a_template(shared_site: Website) -> None:
-    secretary, number = shared_site.member(SECRETARY), 1
-    before = shared_site.run(lambda tx: tx.votes.get(number))
+def test_an_earlier_vote_is_a_template(prepared_site: Website) -> None:
+    secretary, number = prepared_site.member(SECRETARY), 1
+    before = prepared_site.run(lambda tx: tx.votes.get(number))
     assert before
     address = f"/start/decide?like={number}"
     assert f'href="{address}"' in secretary.get(f"/votes/{number}").html
     assert f'href="{address}"' in secretary.get("/start").html
-    assert f'href="{address}"' not in shared_site.member(MEMBER).get(f"/votes/{number}").html
+    assert f'href="{address}"' not in prepared_site.member(MEMBER).get(f"/votes/{number}").html
 
     form = secretary.get(address)
     assert form.form("field-question").fields["field-question"].strip() == choose_name(
@@ -267,12 +267,12 @@ def _looked_at(site: Website, tab: Tab, lead: str) -> list[str]:
 @pytest.mark.lab
 @pytest.mark.parametrize(("language", "scheme"), [("en", "dark"), ("fr", "light")])
 def test_the_pages_are_accessible_and_fit_every_screen(
-    shared_site: Website, chromium: Chromium, language: str, scheme: str
+    prepared_site: Website, chromium: Chromium, language: str, scheme: str
 ) -> None:
-    shared_site.run(lambda tx: tx.people.set(tx.people.find_by_name(SECRETARY)[0].id, language=language))
+    prepared_site.run(lambda tx: tx.people.set(tx.people.find_by_name(SECRETARY)[0].id, language=language))
     with context(chromium, language, color_scheme=scheme) as member:
-        tab = signed_in(shared_site, member, SECRETARY)
-        for address in _looked_at(shared_site, tab, SECRETARY):
+        tab = signed_in(prepared_site, member, SECRETARY)
+        for address in _looked_at(prepared_site, tab, SECRETARY):
             tab.goto(address)
             assert_accessible(tab)  # this check opens everything that is folded
             for width in (360, 768, 1280):
@@ -289,7 +289,6 @@ def test_the_pages_are_accessible_and_fit_every_screen(
                 ".map(one => (one.closest('label') ?? one).getBoundingClientRect().height)"
             )
             assert min(heights) >= 44, address
-    shared_site.run(lambda tx: tx.people.set(tx.people.find_by_name(SECRETARY)[0].id, language="en"))
 
 
 def _tabs_to(tab: Tab, label: str) -> None:
@@ -304,9 +303,9 @@ def _tabs_to(tab: Tab, label: str) -> None:
     raise AssertionError(f"no way to {label!r}")
 
 
-def test_a_vote_is_started_by_keyboard_alone(shared_site: Website, chromium: Chromium) -> None:
+def test_a_vote_is_started_by_keyboard_alone(prepared_site: Website, chromium: Chromium) -> None:
     with context(chromium, "en") as member:
-        tab = signed_in(shared_site, member, LEAD)
+        tab = signed_in(prepared_site, member, LEAD)
         for link in ("Start a vote", "Decide formally"):
             _tabs_to(tab, link)
             tab.keyboard.press("Enter")
@@ -322,15 +321,15 @@ def test_a_vote_is_started_by_keyboard_alone(shared_site: Website, chromium: Chr
         tab.keyboard.press("Enter")
         tab.locator(".answer", has_text="is open until").wait_for()
 
-        assert [vote.state for vote in asking(shared_site, "By keyboard?")] == [VoteState.OPEN]
+        assert [vote.state for vote in asking(prepared_site, "By keyboard?")] == [VoteState.OPEN]
 
 
 def test_without_scripts_an_error_is_corrected_and_the_vote_opened(
-    shared_site: Website, chromium: Chromium
+    prepared_site: Website, chromium: Chromium
 ) -> None:
     with context(chromium, "en", java_script_enabled=False) as member:
-        tab = signed_in(shared_site, member, LEAD)
-        tab.goto(f"{shared_site.url}/start/decide?group=training")
+        tab = signed_in(prepared_site, member, LEAD)
+        tab.goto(f"{prepared_site.url}/start/decide?group=training")
         tab.get_by_label("Question").fill("Without scripts?")
         tab.get_by_label("Closes").fill("2026-09-16T10:00")
         tab.get_by_role("button", name="Preview").click()
@@ -342,4 +341,4 @@ def test_without_scripts_an_error_is_corrected_and_the_vote_opened(
         tab.get_by_role("button", name="Open the vote").click()
         tab.locator(".answer", has_text="is open until").wait_for()
 
-        assert [vote.state for vote in asking(shared_site, "Without scripts?")] == [VoteState.OPEN]
+        assert [vote.state for vote in asking(prepared_site, "Without scripts?")] == [VoteState.OPEN]
