@@ -4,7 +4,7 @@ INSTALL := requirements/install .venv
 PORT ?= 3978
 UV ?= $(BIN)/uv
 
-.PHONY: install demo test lab release simulate faults lint bench mutate texts lock
+.PHONY: install demo test test-all lab release simulate faults lint bench mutate texts lock
 
 # .venv/bin/plenary
 install: .venv/.runtime
@@ -15,17 +15,22 @@ demo: install
 
 # Python keeps its bytecode, otherwise each worker would compile everything in every run.
 PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest
-# Tests also wait, for servers and browsers, so it takes four processes to keep two cores busy.
-WORKERS ?= 4
+IN_PARALLEL = -n $(WORKERS) --dist loadscope --no-loadscope-reorder
+# Tests also wait, for servers and browsers, so it takes more than two processes to keep two cores busy.
+WORKERS ?= 3
 
-# One file or test: make test ARGS="tests/rigs -k digest"
+# The quick suite, without browser and PostgreSQL. Any other tests: make test ARGS="tests/store -k backup"
 test: .venv/.development
-	$(PYTEST) -n $(WORKERS) --dist loadscope --no-loadscope-reorder $(ARGS)
+	$(PYTEST) $(IN_PARALLEL) $(ARGS)
 
-# What takes long: vote storms, power cuts, crashes, PostgreSQL clusters, each row of the bench once.
-lab: WORKERS = 3
+# Every test. The laboratory comes last, because it needs the machine to itself.
+test-all: .venv/.development
+	$(PYTEST) $(IN_PARALLEL) -m "not lab" $(ARGS)
+	$(PYTEST) $(IN_PARALLEL) -m lab $(ARGS)
+
+# Only the laboratory: vote storms, power cuts, crashes, PostgreSQL clusters, each row of the bench once.
 lab: .venv/.development
-	$(PYTEST) -n $(WORKERS) --dist loadscope --no-loadscope-reorder -m lab $(ARGS)
+	$(PYTEST) $(IN_PARALLEL) -m lab $(ARGS)
 
 # Keeps the data, buttons and words of a released version for the tests, in some minutes: make release COMMIT=1a2b3c4
 release: .venv/.development

@@ -1,11 +1,11 @@
-"""Circles of imports that the contracts in `pyproject.toml` miss, because they skip `TYPE_CHECKING`."""
+"""Circles of imports. This is no contract in `pyproject.toml`, because those skip `TYPE_CHECKING`."""
 
 from __future__ import annotations
 
 import grimp
 
 
-def test_imports_for_type_checking_close_no_circle() -> None:
+def test_the_program_and_the_visits_of_the_web_import_in_one_direction() -> None:
     graph = grimp.build_graph("adapters", cache_dir=None)
 
     assert graph.nominate_cycle_breakers("adapters.program") == set()

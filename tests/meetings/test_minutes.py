@@ -21,6 +21,8 @@ from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.office import WORDS
 
+pytestmark = pytest.mark.slow
+
 
 def state(held: HeldMeeting) -> MinutesState:
     note = held.note()

@@ -11,7 +11,7 @@ from bot.prompts import planning
 from tests.meetings.planning import due
 from tests.rigs.office import Office
 
-pytestmark = pytest.mark.usefixtures("movable_meeting")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("movable_meeting")]
 
 DAY = timedelta(days=1)
 FIRST, SECOND = "2027-04-20 14:00", "2027-05-18 14:00"

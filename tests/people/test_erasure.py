@@ -15,6 +15,8 @@ from store.schema.types import Json
 from tests.rigs.office import WORDS, Office
 from tests.scenarios.names import PEOPLE
 
+pytestmark = pytest.mark.slow
+
 PRESENT = PEOPLE[:60]
 GONE = PRESENT[2::5]  # without Ana and Leo, whose names are also part of Hana and Cleo
 

@@ -13,6 +13,8 @@ from bot.ports import Uncertain
 from bot.prompts.upcoming import list_sendings
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming
 
+pytestmark = pytest.mark.slow
+
 
 def test_everybody_gets_their_messages_once_at_the_right_hour_across_a_clock_change(coming: Coming) -> None:
     coming.until(BEGINS + HOUR)

@@ -32,6 +32,8 @@ from tests.rigs.office import WORDS
 from tests.rigs.recorder import Sent
 from tests.rigs.waiting import PATIENCE
 
+pytestmark = pytest.mark.slow
+
 ROLES = ("lead", "co-lead", "focal-point", "clerk")
 
 

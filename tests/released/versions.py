@@ -1,4 +1,4 @@
-"""The released versions, oldest first. `make test` tries the newest, and `make lab` the others."""
+"""The released versions, oldest first. All but the newest belong to the laboratory."""
 
 from pathlib import Path
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from tests.scenarios.town import PLATFORMS, Town
 
 DATABASES = ("postgres", "sqlite")
-"""`make test` only runs this scenario on PostgreSQL."""
+"""PostgreSQL comes first, so that one scenario uses it outside the laboratory."""
 
 
 def test_the_secretariat_sees_who_has_voted_and_voters_only_how_many(stage: Town) -> None:

@@ -18,6 +18,8 @@ from tests.store.scene import waiting
 from tests.votes import running
 from tests.votes.voters import get_vote
 
+pytestmark = pytest.mark.slow
+
 EXTENSION = "extend {} by 2 days because Two delegates are travelling."
 BEFORE = 0.3
 """Seconds before the close at which a race starts."""

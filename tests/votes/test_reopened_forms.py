@@ -8,7 +8,7 @@ from functools import cache
 from typing import Any
 
 import pytest
-from hypothesis import given
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from adapters.slack import SlackConnection, payloads
@@ -29,6 +29,8 @@ from tests.rigs.office import WORDS, Office, as_form
 from tests.scenarios.pages import Page
 from tests.standins.slack.filling import must_be_complete, state_of
 from tests.standins.teams.reading import filled, pressable
+
+pytestmark = pytest.mark.slow
 
 Sent = tuple[str, Args]
 PAGE = Renderer(make_environment(), WebReader(WORDS("en"), "UTC"), Keys("token", "0123456789abcdef"), "")
@@ -88,6 +90,7 @@ def ranked(data: st.DataObject, options: int) -> str:
 
 @everywhere
 @pytest.mark.parametrize("options", [4, 15, 25])
+@settings(suppress_health_check=[HealthCheck.function_scoped_fixture])  # each example opens its own vote
 @given(data=st.data())
 def test_a_ranking_opened_and_sent_unchanged_is_the_same_ballot(
     steering: Office, unchanged: Callable[[Form], Sent], options: int, data: st.DataObject

@@ -23,6 +23,8 @@ from tests.rigs.office import Office, add_person, find_group
 from tests.rigs.server import ROOT
 from tests.votes.voters import get_vote
 
+pytestmark = pytest.mark.slow
+
 COMMUNITY = ROOT / "tests" / "fixtures" / "communities" / "sealed.yaml"
 UNITS = 40
 OPTIONS = ("Alder", "Birch", "Cedar", "Douglas fir", "Elm", "Fig", "Ginkgo", "Hazel")

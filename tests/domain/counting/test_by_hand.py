@@ -66,7 +66,7 @@ def sheet_of(line: by_hand.Line, valid: int) -> object:
 
 
 def seeds(number: int) -> list[Any]:
-    """`make test` tries two of them and `make lab` the others."""
+    """`make test` tries two of them, and the laboratory the others."""
     return [0, 1, *(pytest.param(seed, marks=pytest.mark.lab) for seed in range(2, number))]
 
 

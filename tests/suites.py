@@ -1,0 +1,92 @@
+"""Decides which tests run and in which order. Without a path, `-k` or `-m`, pytest runs the quick suite."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+HERE = Path(__file__).parent
+QUICK = tuple(
+    HERE / name
+    for name in (
+        "commands",
+        "domain",
+        "elections",
+        "groups",
+        "meetings",
+        "people",
+        "prompts",
+        "rights/test_matrix.py",
+        "scenarios/test_basics.py",
+        "test_catalogues.py",
+        "test_manual.py",
+        "tools",
+        "votes",
+    )
+)
+"""The folders and files of the quick suite. pytest does not even import the others, which saves seconds."""
+SLOW_MARKS = ("slow", "lab")
+LARGE_PROGRAMS = frozenset({"chromium", "postgres", "postgres_server"})
+"""The fixtures, and the values of parameters, that start a browser or PostgreSQL."""
+
+LONG_FOLDERS = ("faults", "bench", "typed", "released", "simulation", "scenarios", "rights", "adapters")
+"""These run first, and the short tests of `domain` last, so that all workers end together."""
+
+
+def is_quick_run(config: pytest.Config) -> bool:
+    has_paths = config.args_source is not pytest.Config.ArgsSource.TESTPATHS
+    return not (has_paths or config.getoption("keyword") or config.getoption("markexpr"))
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--reverse", action="store_true", help="run the tests of each folder from last to first")
+
+
+def pytest_report_header(config: pytest.Config) -> list[str]:
+    return ["This is the quick suite. `make test-all` runs every test."] if is_quick_run(config) else []
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    if is_quick_run(config) and not _has_quick_tests(collection_path):
+        return True
+    return None  # pytest decides
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    if is_quick_run(config):
+        config.hook.pytest_deselected(items=[item for item in items if not _is_quick(item)])
+        items[:] = filter(_is_quick, items)
+    if config.getoption("reverse"):
+        items.reverse()
+    items.sort(key=_rank_folder)
+
+
+def pytest_fixture_setup(fixturedef: pytest.FixtureDef[object], request: pytest.FixtureRequest) -> None:
+    """Stops a quick test that asks for a large program in a way that `_is_quick` cannot see."""
+    if is_quick_run(request.config) and fixturedef.argname in LARGE_PROGRAMS:
+        pytest.fail(f"The quick suite must not need {fixturedef.argname}. Mark this test as slow.")
+
+
+def _has_quick_tests(path: Path) -> bool:
+    return any(path.is_relative_to(quick) or quick.is_relative_to(path) for quick in QUICK)
+
+
+def _is_quick(item: pytest.Item) -> bool:
+    is_marked = any(item.get_closest_marker(name) for name in SLOW_MARKS)
+    return not is_marked and LARGE_PROGRAMS.isdisjoint(_list_needs(item))
+
+
+def _list_needs(item: pytest.Item) -> list[str]:
+    """The names of a test's fixtures, and those of its parameters that are words."""
+    fixtures = getattr(item, "fixturenames", ())
+    parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
+    return [*fixtures, *(value for value in parameters if isinstance(value, str))]
+
+
+def _rank_folder(item: pytest.Item) -> int:
+    folder = item.nodeid.removeprefix("tests/").partition("/")[0]
+    if folder in LONG_FOLDERS:
+        return LONG_FOLDERS.index(folder) - len(LONG_FOLDERS)
+    return 1 if folder == "domain" else 0
