@@ -84,6 +84,8 @@ def main() -> None:
         keep(town, people)
     buttons = examples.one_of_each(shown, names() | groups())
     with kept() as stage:
+        stage.plays((STORY / "facts.txt").read_text("utf-8"))
+    with kept() as stage:
         write("buttons", (pressed(stage, *button) for button in buttons))
     with kept() as stage:
         write("acts", done(stage))
