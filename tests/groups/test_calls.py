@@ -133,6 +133,49 @@ def test_the_group_hears_of_a_move_and_a_cancellation_and_calendars_follow(timel
         assert not receive(timely, "call", "call-over")
 
 
+def test_people_with_a_channel_get_a_private_message_only_when_a_call_moves(timely: Timely) -> None:
+    timely.chats("ana", "follow training in en", "C1")
+    timely.chats("ben", "home")
+    timely.says("ana", PLAN)
+    assert not receive(timely, "call-news")
+
+    timely.confirms("ana", "move call 1 16:00")
+
+    assert receive(timely, "call-news").keys() == {"ben"}
+
+
+def test_a_repeated_call_keeps_its_hour_when_the_clocks_change(timely: Timely) -> None:
+    timely.says("ana", "timezone Europe/Rome")
+    timely.says("ana", "call training 2026-10-15 15:00")
+    call = expect(get_call(timely))
+    timely.now = call.ends_at
+
+    timely.presses("ana", receive(timely, "call-over")["ana"], "Again in 4 weeks")
+
+    following = expect(get_call(timely, 2))
+    assert following.starts_at - call.starts_at == 28 * DAY + timedelta(hours=1)
+
+
+def test_the_reminder_for_the_old_time_of_a_call_says_nothing(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+    before = expect(get_call(timely))
+    assert timely.shows("ben", "call", before.id, before.starts_at)
+
+    timely.confirms("ana", "move call 1 2026-09-24 15:00")
+
+    assert timely.shows("ben", "call", before.id, before.starts_at) is None
+
+
+def test_somebody_who_is_away_is_not_reminded_of_a_call(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+    timely.says("ben", "away until 2026-10-01")
+    receive(timely)
+
+    timely.now = expect(get_call(timely)).starts_at - DAY
+
+    assert receive(timely, "call").keys() == {"ana"}
+
+
 def test_a_mail_about_a_call_has_its_calendar_event(timely: Timely) -> None:
     timely.says("ana", PLAN)
 

@@ -111,6 +111,17 @@ def test_a_draft_takes_only_whole_updates_and_says_if_some_do_not_fit(room: Room
     assert text.hint.startswith("Not all updates since")
 
 
+def test_a_draft_has_only_the_updates_since_the_last_meeting(room: Room) -> None:
+    room.says("ana", "update We met in spring.")
+    room.office.now = room.first.ends_at
+    room.says("ana", "update We met in autumn.")
+
+    draft = read_draft(open_form(room))
+
+    assert "autumn" in draft
+    assert "spring" not in draft
+
+
 def test_the_facts_are_added_and_stay_as_they_were_when_the_meeting_began(room: Room) -> None:
     room.office.now += DAY
     add_eve(room, {"training": Role.REPRESENTATIVE})
@@ -134,6 +145,14 @@ def test_a_kept_draft_is_no_report_and_the_co_lead_goes_on_with_it(room: Room) -
     assert list_sent(room) == []
     assert "Half of it" not in room.says("bob", "updates") + room.says("bob", "find Half")
     assert read_draft(open_form(room, "eve")) == "Half of it."
+
+
+def test_a_sent_report_takes_the_place_of_its_draft(room: Room) -> None:
+    assert "Draft kept" in send(room, text="Half of it.", keep="yes")
+
+    room.reports("lead", "All of it.")
+
+    assert read_draft(open_form(room)) == "All of it."
 
 
 def test_a_report_changes_until_the_meeting_begins_and_keeps_its_versions(room: Room) -> None:

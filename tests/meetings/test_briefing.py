@@ -47,6 +47,16 @@ def test_groups_that_need_help_come_first_and_those_without_a_report_last(room: 
     assert "2 reports. Needs help: Training." in room.says("ana", "briefing")
 
 
+def test_a_hidden_report_is_not_in_the_briefing(room: Room) -> None:
+    room.reports("lead", "It names somebody.")
+
+    room.says("clerk", "hide update 1 It names a private person.")
+
+    briefing = read_briefing(room)
+    assert [topic.label for topic in briefing.reports if topic.title == "Training"] == ["No report"]
+    assert "It names" not in repr(briefing)
+
+
 def test_a_draft_is_in_the_briefing_only_once_it_is_handed_in(room: Room) -> None:
     room.says("lead", "motion plenary “Adopt the plan?”")
     room.says("lead", "background vote 1 It costs nothing.")
