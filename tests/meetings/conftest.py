@@ -17,6 +17,14 @@ from tests.meetings.noting import HeldMeeting
 from tests.meetings.planning import DAY, HOUR, ROME
 from tests.rigs.office import NOW, Office
 from tests.rigs.room import Room
+from tests.watching import watch_cards
+
+
+@pytest.fixture(autouse=True)
+def watched_cards() -> Iterator[None]:
+    """Every button sends a command, and no sentence has a gap."""
+    with watch_cards():
+        yield
 
 
 @pytest.fixture
