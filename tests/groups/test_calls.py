@@ -15,6 +15,7 @@ from bot.ports import Transaction
 from bot.prompts.mail_envelopes import build_envelope
 from bot.service.live_cards import render_notice
 from bot.tools.webhook_calls import describe_event
+from bot.views import Button
 from tests.groups.steps import receive
 from tests.rigs.office import WORDS, as_form
 from tests.rigs.outgoing import claimed
@@ -195,6 +196,16 @@ def test_a_closed_poll_for_a_date_offers_the_call(timely: Timely) -> None:
 
     fields = {field.name: getattr(field, "value", "") for field in form.inputs}
     assert "2026-09-18T10:00" in timely.fills("ana", form.command, {**fields, "link": LINK})
+
+
+def test_a_button_plans_a_call_at_once_only_if_it_has_a_link(timely: Timely) -> None:
+    plan = ("training", "2026-09-17 15:00 UTC")
+
+    assert as_form(timely.chats_form("ana", Button("Plan the call", "call", plan)))
+    assert get_call(timely) is None
+
+    timely.chats("ana", Button("Plan the call", "call", (*plan, LINK)))
+    assert expect(get_call(timely)).link == LINK
 
 
 def test_a_straw_poll_of_the_organisations_offers_it_too(timely: Timely) -> None:

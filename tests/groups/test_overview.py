@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.groups.cards import overview
+from bot.requests import Args
 from bot.views import Choice, Table
 from tests.rigs.office import as_form
 from tests.rigs.reading import lines
@@ -33,3 +34,40 @@ def test_a_lead_finds_a_button_to_publish_an_output_and_need_not_choose_their_on
     assert [field.value for field in form.inputs if isinstance(field, Choice)] == ["training"]
     assert "Publish an output" in timely.says("ana", "outputs training")
     assert "Publish an output" not in timely.says("ben", "outputs training")
+
+
+@pytest.mark.parametrize(
+    ("name", "offered"),
+    [
+        ("eva", {"join"}),
+        ("ben", {"update", "leave"}),
+        ("ana", {"update", "leave", "handover", "links"}),
+    ],
+)
+def test_a_group_offers_readers_only_what_their_role_allows(
+    timely: Timely, name: str, offered: set[str]
+) -> None:
+    card = timely.chats(name, "show training")
+
+    commands = {button.command for button in card.buttons}
+
+    assert commands & {"join", "update", "leave", "handover", "links"} == offered
+
+
+@pytest.mark.parametrize("name", ["ana", "eva"])
+def test_no_button_of_a_group_is_refused(timely: Timely, name: str) -> None:
+    timely.says("ben", "update training We met.")
+
+    for button in timely.chats(name, "show training").buttons:
+        assert not timely.asks(name, button.command, Args.from_button(*button.args)).refused, button.label
+
+
+def test_a_chat_shows_a_group_briefly_and_the_table_of_its_people_on_request(timely: Timely) -> None:
+    timely.says("ben", "update training We met.")
+
+    brief = timely.chats("eva", "show training")
+    details = timely.presses("eva", brief, "Details")
+
+    assert "We met." in lines(brief)
+    assert not any(isinstance(element, Table) for element in brief.body)
+    assert any(isinstance(element, Table) for element in details.body)

@@ -14,7 +14,7 @@ from bot.facts.missing import find_missing
 from bot.facts.reports import list_reports
 from bot.ports import Transaction
 from bot.prompts.forecast import forecast_prompts
-from bot.views import Card, Form, Paragraph
+from bot.views import Button, Card, Form, Paragraph
 from tests.rigs.office import as_form, find_group
 from tests.rigs.room import DAY, Room, words
 
@@ -147,6 +147,14 @@ def test_a_kept_draft_is_no_report_and_the_co_lead_goes_on_with_it(room: Room) -
     assert read_draft(open_form(room, "eve")) == "Half of it."
 
 
+def test_the_request_for_the_report_mentions_a_kept_draft(room: Room) -> None:
+    assert "Your draft is not sent yet." not in words(expect(show_request(room, "update")).body)
+
+    send(room, text="Half of it.", keep="yes")
+
+    assert "Your draft is not sent yet." in words(expect(show_request(room, "update")).body)
+
+
 def test_a_sent_report_takes_the_place_of_its_draft(room: Room) -> None:
     assert "Draft kept" in send(room, text="Half of it.", keep="yes")
 
@@ -216,6 +224,88 @@ def test_a_lead_who_posts_an_update_after_being_asked_is_offered_it_as_the_repor
     assert read_draft(form) == "We met twice."
     assert list_sent(room) == []
     assert "Use as the report" not in room.says("ana", "update We met too.")
+
+
+def test_an_answer_to_the_request_is_shown_first_and_then_begins_the_report(room: Room) -> None:
+    preview = room.office.chats("lead", "preview-report training We met twice.")
+
+    form = as_form(room.office.presses("lead", preview, "Finish the report"))
+
+    assert "We met twice." in words(preview.body)
+    assert read_draft(form) == "We met twice."
+    assert list_sent(room) == []
+    assert "We met twice." not in room.says("bob", "updates training")
+
+
+def test_an_answer_to_the_request_can_be_posted_as_an_update_instead(room: Room) -> None:
+    preview = room.office.chats("lead", "preview-report training We met twice.")
+
+    room.office.presses("lead", preview, "Post as update")
+
+    assert "We met twice." in room.says("bob", "updates training")
+    assert list_sent(room) == []
+
+
+def test_a_withdrawn_update_does_not_begin_the_report(room: Room) -> None:
+    offer = room.office.chats("lead", "update We met twice.").buttons[0]
+    room.says("lead", "withdraw 1 yes")
+
+    assert read_draft(as_form(room.office.chats_form("lead", offer))) == ""
+
+
+def test_a_lead_of_two_groups_chooses_the_group_that_has_nothing_to_report(room: Room) -> None:
+    room.office.joins("lead", Role.LEAD, group="procurement")
+    question = room.office.chats("lead", Button("Nothing to report", "report", ("nothing to report",)))
+    assert {button.label for button in question.buttons} == {"Training", "Procurement"}
+    assert list_sent(room) == []
+
+    room.office.presses("lead", question, "Training")
+
+    assert [(report.group_id, report.text) for report in list_sent(room)] == [
+        (room.office.do(find_group).id, "")
+    ]
+
+
+def test_a_lead_of_two_groups_must_name_the_group_of_a_typed_report(room: Room) -> None:
+    room.office.joins("lead", Role.LEAD, group="procurement")
+
+    assert "I find no group" in room.says("lead", "report on track: We met.")
+    assert list_sent(room) == []
+
+
+def test_a_report_says_that_it_is_not_endorsed(room: Room) -> None:
+    room.reports("lead", "All is well.")
+
+    assert "Shared, not endorsed." in room.says("bob", "report training")
+
+
+def test_a_form_without_its_meeting_sends_nothing_and_opens_again(room: Room) -> None:
+    room.says("ana", "update We met.")
+
+    form = open_form(room, typed="send-report training")
+
+    assert "We met." in read_draft(form)
+    assert list_sent(room) == []
+
+
+@pytest.mark.parametrize(
+    ("name", "typed", "event"),
+    [
+        ("ana", "withdraw 1 yes", "update-withdrawn"),
+        ("clerk", "hide update 1 It names a private person.", "update-hidden"),
+        ("lead", "withdraw 2 yes", "report-withdrawn"),
+        ("clerk", "hide update 2 It names a private person.", "report-hidden"),
+    ],
+)
+def test_the_log_says_whether_a_report_or_an_update_was_withdrawn_or_hidden(
+    room: Room, name: str, typed: str, event: str
+) -> None:
+    room.says("ana", "update We met.")
+    room.reports("lead", "All is well.")
+
+    room.says(name, typed)
+
+    assert len(room.office.do(lambda tx: tx.log.list_since(event, tx.now - DAY))) == 1
 
 
 def test_a_secretary_enters_a_report_and_the_focal_point_hears_of_trouble(room: Room) -> None:
