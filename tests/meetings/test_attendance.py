@@ -25,6 +25,15 @@ def answered(office: Office) -> dict[int, Attendance]:
     return {r.organisation_id: r.attendance for r in office.do(lambda tx: tx.sign_ups.registrations(1))}
 
 
+def test_a_meeting_shows_who_comes_in_the_room_and_who_online(
+    office: Office, organisations: Mapping[str, int]
+) -> None:
+    shown = reads(office, "clerk", "meeting 1 everything").splitlines()
+
+    assert f"In the room: 1: {HOME}" in shown
+    assert "Online: 1: Ridge Relief" in shown
+
+
 def test_before_the_session_it_registers_and_asks_who_votes(
     office: Office, organisations: Mapping[str, int]
 ) -> None:

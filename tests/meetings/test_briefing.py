@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
 
@@ -14,6 +15,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.meetings.cards.briefing import Briefing, collect_briefing
 from bot.ports import Transaction
+from tests.elections.electing import Harbour
 from tests.rigs.office import WORDS, find_group
 from tests.rigs.room import Room
 
@@ -108,6 +110,15 @@ def test_a_paper_becomes_an_item_that_its_proposer_describes_until_the_agenda_cl
     assert topic.background == Background("It takes nine days.", (Paper(LINK, "Customs delays"),))
 
 
+def test_the_agenda_of_the_briefing_marks_an_item_until_it_is_accepted(room: Room) -> None:
+    room.says("ana", "item Fleet")
+    assert [slot.title for slot in read_briefing(room).agenda] == ["Fleet (proposed for the agenda)"]
+
+    room.says("clerk", "item 1 accept")
+
+    assert [slot.title for slot in read_briefing(room).agenda] == ["Fleet"]
+
+
 def test_the_form_begins_with_what_is_stored_and_can_empty_it(room: Room) -> None:
     room.says("clerk", "background meeting 1 Welcome to Rome.")
     assert "Welcome to Rome." in room.says("ana", "briefing")
@@ -140,6 +151,16 @@ def test_the_secretariat_accepts_several_items_at_once_and_gives_one_its_time(ro
     ]  # fmt: skip
 
 
+def test_a_form_changes_the_time_of_an_item_and_proposes_no_new_one(room: Room) -> None:
+    room.says("ana", "item Fleet")
+
+    answer = room.office.fills("clerk", "item", {"title": "1", "minutes": "20", "change": "yes"})
+
+    assert "The agenda is changed" in answer
+    items = room.office.do(lambda tx: list_agenda_items(tx, room.first))
+    assert [(item.title, item.minutes) for item in items] == [("Fleet", 20)]
+
+
 def test_an_item_that_does_not_fit_begins_the_next_session_and_no_time_is_guessed() -> None:
     start, hour = datetime(2026, 10, 20, 12, tzinfo=UTC), timedelta(hours=1)
     sessions = [Session(1, 1, Sitting(at, at + hour, "UTC"), "", 0, at) for at in (start, start + 24 * hour)]
@@ -149,3 +170,23 @@ def test_an_item_that_does_not_fit_begins_the_next_session_and_no_time_is_guesse
     ]
 
     assert schedule_items(items, sessions) == {0: start, 1: start + 24 * hour, 2: start + 24.75 * hour}
+
+
+def test_an_election_is_in_the_briefing_of_its_own_meeting_while_people_can_be_nominated(
+    tmp_path: Path,
+) -> None:
+    def list_topics(title: str) -> list[str]:
+        def collect(tx: Transaction) -> Briefing:
+            meeting = next(meeting for meeting in tx.meetings.all() if meeting.title == title)
+            return collect_briefing(tx, meeting, WORDS("en"), "")
+
+        return [topic.label for topic in harbour.do(collect).votes]
+
+    with Harbour(tmp_path, "ab") as harbour:
+        harbour.call("crew until “in 2d” as plain", "a")
+        assert list_topics("soon") == ["Election"]
+        assert list_topics("much later") == []
+
+        harbour.later(days=2)
+
+        assert list_topics("soon") == []

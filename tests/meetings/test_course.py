@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.requests import Args
+from tests.rigs.office import as_card
 from tests.rigs.room import Room, words
 
 
@@ -24,6 +25,18 @@ def test_a_press_takes_the_meeting_to_its_next_item(room: Room) -> None:
     assert "Now: Fuel\nNext: Lunch" in room.says("ana", "agenda")
     assert "Now: Fuel" in words(room.shown("agenda:1").body)
     assert "Now: Lunch" in room.says("chair", "point 3 maintenant")
+
+
+def test_each_item_has_a_button_that_starts_it(room: Room) -> None:
+    for title in ("Fleet", "Fuel"):
+        room.says("clerk", f"item {title}")
+    room.begins(room.first)
+    agenda = as_card(room.office.asks("chair", "agenda", Args.from_text("1")).view)
+    _, second = (button for button in agenda.buttons if button.label == "Start this item")
+
+    room.office.chats("chair", second)
+
+    assert "Now: Fuel" in room.says("ana", "agenda")
 
 
 def test_an_item_pressed_by_mistake_comes_again(room: Room) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -16,10 +17,17 @@ from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_versions import read_content
 from bot.meetings.minutes import ask_next_step, draft_minutes
 from bot.ports import Transaction
-from bot.views import Button
+from bot.views import Button, Paragraph
 from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, read
-from tests.rigs.office import WORDS
+from tests.rigs.office import WORDS, as_form
+
+
+def open_correction(held: HeldMeeting) -> dict[str, str]:
+    """The fields of the form for all parts in English, as they would be sent without a change."""
+    form = as_form(held.office.chats_form("clerk", "correct 1"))
+    boxes = {box.name: box.value for box in form.inputs if isinstance(box, Paragraph)}
+    return dict(form.args) | boxes
 
 pytestmark = pytest.mark.slow
 
@@ -147,6 +155,50 @@ def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(minute
     assert [v.member_id for v in minuted.note().versions] == [clerk] * 4
 
 
+def test_a_correction_of_minutes_from_before_the_summary_replaces_the_words_and_keeps_the_table(
+    minuted: HeldMeeting,
+) -> None:
+    drafted = read_content(minuted.note().latest.content)
+    early = replace(drafted, outcomes=(), corrections={(Part.ATTENDANCE, "en"): "Everybody came."})
+
+    attendance = read(early.part(Part.ATTENDANCE, "en"))
+
+    assert "Everybody came." in attendance
+    assert "Alba Aid | NGO | in the room" in attendance
+
+
+def test_a_form_corrects_only_the_parts_that_were_changed_in_it(minuted: HeldMeeting) -> None:
+    form = open_correction(minuted)
+    assert "Nothing has changed since version 1" in minuted.office.fills("clerk", "correct", form)
+    minuted.says("clerk", "correct 1 updates en The module is late.")
+
+    minuted.office.fills("clerk", "correct", form | {"text-agenda": "Fuel was discussed."})
+
+    corrections = read_content(minuted.note().latest.content).corrections
+    assert corrections == {
+        (Part.UPDATES, "en"): "The module is late.",
+        (Part.AGENDA, "en"): "Fuel was discussed.",
+    }
+
+
+def test_an_old_form_does_not_overwrite_a_newer_correction(minuted: HeldMeeting) -> None:
+    form = open_correction(minuted)
+    minuted.says("clerk", "correct 1 agenda en Fuel was discussed.")
+
+    answer = minuted.office.fills("clerk", "correct", form | {"text-agenda": "Prices were discussed."})
+
+    assert "has changed while you were writing" in answer
+    assert "Fuel was discussed." in read(minuted.edition())
+
+
+def test_an_emptied_box_restores_the_drafted_text(minuted: HeldMeeting) -> None:
+    minuted.says("clerk", "correct 1 agenda en Fuel was discussed.")
+
+    minuted.office.fills("clerk", "correct", open_correction(minuted) | {"text-agenda": ""})
+
+    assert "Alba Aid asked for lower prices." in read(minuted.edition())
+
+
 def test_the_form_of_a_correction_offers_the_words_without_names(minuted: HeldMeeting) -> None:
     form = minuted.says("clerk", "correct 1 updates en")
 
@@ -227,6 +279,16 @@ def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objec
     assert state(held) is MinutesState.AGREED
     assert "Published as NFR 2026/1." in held.says("clerk", "note 1 publish")
     assert "Dede Aid was online on the second day." in read(held.edition(Edition.PUBLIC))
+
+
+def test_nobody_is_asked_to_read_a_correction_once_the_minutes_are_agreed(held: HeldMeeting) -> None:
+    held.circulate()
+    held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+    assert held.office.shows("Alba", "note-corrected", held.first.id, held.office.now)
+
+    held.passes(days=10)
+
+    assert held.office.shows("Alba", "note-corrected", held.first.id, held.office.now) is None
 
 
 def test_a_late_correction_leaves_two_days_to_object_to_it(held: HeldMeeting) -> None:
@@ -314,6 +376,7 @@ def test_the_conversation_that_follows_the_global_meeting_shows_what_is_publishe
     assert "Compte rendu NFR 2026/1" in shown.title
     assert held.note().latest.hash in read(shown)
     assert "http://x.test/notes/1" in repr(shown)
+    assert f"http://x.test/votes/{call}" in repr(shown)
 
 
 def test_the_log_has_number_and_hash(held: HeldMeeting) -> None:

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from bot.domain.groups.groups import Role
+from bot.domain.meetings.meetings import Phase
 from bot.domain.profiles import Body
+from bot.facts.meetings import find_phases
 from bot.facts.missing import Missing, find_missing
-from tests.rigs.office import HOME
+from bot.meetings.cards.missing import list_gaps
+from tests.rigs.office import HOME, WORDS
 from tests.rigs.room import Room
 
 
@@ -61,3 +66,25 @@ def test_an_ordinary_motion_is_no_vote_to_open_until_the_meeting_begins(room: Ro
 
     room.begins(room.first)
     assert "1 vote to open" in room.says("clerk", "desk everything")
+
+
+def test_items_are_due_when_the_agenda_closes_and_everything_else_when_the_meeting_begins(room: Room) -> None:
+    def read_deadlines() -> dict[str, datetime | None]:
+        gaps = room.office.do(lambda tx: list_gaps(tx, room.first, WORDS("en")))
+        return {gap.command: gap.until for gap in gaps}
+
+    room.says("ana", "item “Sharing warehouses”")
+    room.says("clerk", "motion plenary “Adopt the plan?”")
+    room.says("clerk", "hand in 1")
+    closes_at = room.office.do(lambda tx: find_phases(tx, room.first))[Phase.FREEZE]
+
+    deadlines = read_deadlines()
+    assert deadlines["agenda"] == closes_at
+    assert {deadlines[command] for command in ("attendance", "report", "delegate")} == {room.first.starts_at}
+    assert deadlines["role"] is None
+
+    room.office.now = closes_at
+    assert read_deadlines()["agenda"] == room.first.starts_at
+
+    room.begins(room.first)
+    assert read_deadlines()["drafts"] == room.first.ends_at
