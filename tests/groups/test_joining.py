@@ -137,3 +137,12 @@ def test_leads_keep_up_to_five_links_which_only_members_see(joinable: Timely) ->
     assert "not a link" in send("Folder ftp://example.org")
     assert address in joinable.says("ana", "links training")
     assert "no link yet" in send()
+
+
+def test_joining_twice_changes_nothing_and_offers_the_group(joinable: Timely) -> None:
+    joinable.says("ana", "join training")
+
+    again = joinable.chats("ana", "join training")
+
+    assert _roles(joinable, "ana") == [Role.REPRESENTATIVE]
+    assert joinable.presses("ana", again, "Show the group").title == "Training"

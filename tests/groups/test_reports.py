@@ -14,8 +14,9 @@ from bot.facts.missing import find_missing
 from bot.facts.reports import list_reports
 from bot.ports import Transaction
 from bot.prompts.forecast import forecast_prompts
+from bot.requests import Args
 from bot.views import Button, Card, Form, Paragraph
-from tests.rigs.office import as_form, find_group
+from tests.rigs.office import as_card, as_form, find_group
 from tests.rigs.room import DAY, Room, words
 
 
@@ -227,7 +228,10 @@ def test_a_lead_who_posts_an_update_after_being_asked_is_offered_it_as_the_repor
 
 
 def test_an_answer_to_the_request_is_shown_first_and_then_begins_the_report(room: Room) -> None:
-    preview = room.office.chats("lead", "preview-report training We met twice.")
+    request = expect(show_request(room, "update"))
+    answer = expect(expect(request.asks).text)
+    fields = {**dict(answer.args), answer.field: "We met twice."}
+    preview = as_card(room.office.asks("lead", answer.command, Args.from_form(fields)).view)
 
     form = as_form(room.office.presses("lead", preview, "Finish the report"))
 
