@@ -56,8 +56,12 @@ lint: .venv/.development
 bench: .venv/.development
 	$(BIN)/python -m bench $(ARGS)
 
+# Small changes of the code that a test should notice: hours. A sample takes minutes, and a second run tries its survivors:
+# make mutate SAMPLE=200 SEED=2 ARGS='"bot.groups.*" "bot.facts.*"'
+SAMPLE ?= 0
+SEED ?= 1
 mutate: .venv/.development
-	$(BIN)/mutmut run $(ARGS)
+	$(BIN)/python -P tests/mutate.py --sample $(SAMPLE) --seed $(SEED) $(ARGS)
 
 # What the code says and the catalogues lack is added to them untranslated; what nobody says any more goes.
 texts: .venv/.development
