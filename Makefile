@@ -56,7 +56,7 @@ lint: .venv/.development
 bench: .venv/.development
 	$(BIN)/python -m bench $(ARGS)
 
-# Small changes of the code that a test should notice: hours. A sample takes minutes, and a second run tries its survivors:
+# Small changes of the code that a test should notice: days. A sample takes minutes, and a second run tries its survivors:
 # make mutate SAMPLE=200 SEED=2 ARGS='"bot.groups.*" "bot.facts.*"'
 SAMPLE ?= 0
 SEED ?= 1

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 from bot.domain.groups.groups import Role
@@ -14,14 +12,7 @@ from tests.groups.lapsing import Group, found_group
 from tests.groups.steps import founding_again, pass_week
 from tests.rigs.office import Office, add_delegate, find_group
 from tests.rigs.timely import Timely
-from tests.watching import watch_cards
-
-
-@pytest.fixture(autouse=True)
-def watched_cards() -> Iterator[None]:
-    """Every button sends a command, and no sentence has a gap."""
-    with watch_cards():
-        yield
+from tests.rigs.watching import watched_cards  # noqa: F401
 
 
 @pytest.fixture

@@ -17,14 +17,7 @@ from tests.meetings.noting import HeldMeeting
 from tests.meetings.planning import DAY, HOUR, ROME
 from tests.rigs.office import NOW, Office
 from tests.rigs.room import Room
-from tests.watching import watch_cards
-
-
-@pytest.fixture(autouse=True)
-def watched_cards() -> Iterator[None]:
-    """Every button sends a command, and no sentence has a gap."""
-    with watch_cards():
-        yield
+from tests.rigs.watching import watched_cards  # noqa: F401
 
 
 @pytest.fixture

@@ -29,6 +29,7 @@ def open_correction(held: HeldMeeting) -> dict[str, str]:
     boxes = {box.name: box.value for box in form.inputs if isinstance(box, Paragraph)}
     return dict(form.args) | boxes
 
+
 pytestmark = pytest.mark.slow
 
 

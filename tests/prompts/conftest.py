@@ -11,14 +11,7 @@ from bot.domain.groups.groups import Role
 from tests.prompts.prompted import DAY, Coming, Prompted
 from tests.rigs.office import Office, add_person
 from tests.rigs.timely import Timely
-from tests.watching import watch_cards
-
-
-@pytest.fixture(autouse=True)
-def watched_cards() -> Iterator[None]:
-    """Every button sends a command, and no sentence has a gap."""
-    with watch_cards():
-        yield
+from tests.rigs.watching import watched_cards  # noqa: F401
 
 
 @pytest.fixture

@@ -1,9 +1,11 @@
-"""Checks all buttons and sentences that the bot writes in a test, even if the test does not read them."""
+"""Checks all buttons and sentences that the bot writes in a test, even if the test does not read them.
+
+A `conftest.py` switches this on for its folder by importing the fixture.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
 from typing import Any
 
 import pytest
@@ -13,8 +15,8 @@ from bot.views import OPEN_URL, Button, Spans
 from tests.rigs.office import REGISTRY
 
 
-@contextmanager
-def watch_cards() -> Iterator[None]:
+@pytest.fixture(autouse=True)
+def watched_cards() -> Iterator[None]:
     """Fails if a button sends no known command, or if a placeholder has no value.
 
     It fails at the end, because the dispatcher would turn an exception into a polite answer.
