@@ -19,7 +19,8 @@ LONGEST_SHAPE = 20_000
 """Characters of a message whose shape is read. No command takes so long a text."""
 
 _MARKUP = re.compile(r"[\\*\[\]]|(?<![^\W_])_|_(?![^\W_])|<(?=[a-zA-Z][\w+.-]+:)")
-_ADDRESS = re.compile(r"(https?)(://\S+)", re.IGNORECASE)
+_ADDRESSES = re.compile(r"https?://\S+", re.IGNORECASE)
+"""An address, and any others that follow it without a space."""
 _SIMPLE_ADDRESS = re.compile(r"https?://(?:[a-z0-9]+[.-])+[a-z]{2,}(?:[/?#=&_.%+-][a-zA-Z0-9]+)*/?")
 _ENDS_ADDRESS = re.compile(r"[.,;:!?]?(?:\s|$)")
 _ITEM_MARK = re.compile(r"^([ \t]*\d*)([-+.)])(?=[ \t])", re.MULTILINE)
@@ -99,9 +100,12 @@ def _escape(text: str, *, is_followed: bool = False) -> str:
     """An address would take in a backslash, or a mark that follows it, unless its colon is escaped too."""
     escaped = _MARKUP.sub(r"\\\g<0>", text)
     end = len(escaped.rstrip()) if is_followed else None
-    return _ADDRESS.sub(
-        lambda url: f"{url[1]}\\{url[2]}" if "\\" in url[2] or url.end() == end else url[0], escaped
-    )
+
+    def escape_colons(addresses: re.Match[str]) -> str:
+        is_at_risk = "\\" in addresses[0] or addresses.end() == end
+        return addresses[0].replace("://", "\\://") if is_at_risk else addresses[0]
+
+    return _ADDRESSES.sub(escape_colons, escaped)
 
 
 def mend_paste(markdown: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from adapters.slack import rich_text
@@ -74,6 +74,8 @@ RUNS = st.builds(Run, WORDS, st.booleans(), st.booleans(), st.sampled_from(["", 
 
 @settings(derandomize=True, max_examples=400, deadline=None)
 @given(st.lists(RUNS, max_size=4))
+@example([Run("https://a.example/1*https://b.example/2", italic=True)])
+@example([Run("https://a.example/1,https://b.example/2", bold=True)])
 def test_storing_changes_no_word_and_loses_no_link(runs: list[Run]) -> None:
     (line,) = join_lines([ProseLine((Run("A "), *runs, Run(" Z")))])
 
