@@ -31,14 +31,16 @@ def find_languages(tree: dict[str, Any]) -> tuple[str, ...]:
 
 def fill_in_defaults(document: Document) -> tuple[dict[str, Any], list[Problem]]:
     """Adds defaults for missing sections. Also returns errors for those that lack the file's languages."""
-    tree, problems = dict(document.tree), []
+    tree = dict(document.tree)
+    problems = []
     defaults = _read_defaults()
-    languages, spoken = find_languages(tree), frozenset(defaults["organisations"]["member"]["name"])
+    languages = find_languages(tree)
+    spoken = frozenset(defaults["organisations"]["member"]["name"])
     foreign = [language for language in languages if language not in spoken]
     for key, default in defaults.items():
         if key in tree:
             continue
-        if foreign and "name" in str(default):
+        if foreign and _has_names(default):
             what = f"nothing built in for `{key}` in {', '.join(foreign)}"
             problems.append(document.problem(("languages",), what, f"write `{key}:` into the file"))
             continue
@@ -64,6 +66,11 @@ def list_later_prompts(known: Mapping[str, str]) -> Iterator[tuple[str, dict[str
 @cache
 def _read_defaults() -> dict[str, Any]:
     return parse_document((files("manifest") / _DEFAULTS).read_text("utf-8"), _DEFAULTS).tree
+
+
+def _has_names(section: object) -> bool:
+    """Whether a section of the defaults or one of its entries has a `name`, which needs a translation."""
+    return isinstance(section, dict) and ("name" in section or any(map(_has_names, section.values())))
 
 
 def _pick_languages(languages: Iterable[str], value: Any, spoken: frozenset[str]) -> Any:  # noqa: ANN401 - a tree of YAML values

@@ -7,7 +7,7 @@ from itertools import pairwise
 
 import pytest
 
-from adapters.community import CommunityErrors, read_community
+from adapters.community import CommunityErrors, defaults, read_community
 from adapters.community.document import LARGEST
 from adapters.file_problems import Problem
 from bot.domain.profiles import Share
@@ -333,6 +333,16 @@ def test_what_is_built_in_only_in_english_and_french_must_be_written_in_other_la
         (3, "write `organisations:` into the file"),
         (3, "write `profiles:` into the file"),
     ]
+
+
+def test_a_default_needs_no_translation_because_its_key_contains_the_word_name(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    rule = {"about": "eve", "before": ["2 days"]}
+    monkeypatch.setitem(defaults._read_defaults()["prompts"], "name-tags", rule)
+    source = "community: rat\nname: Rat\nlanguages: [de]\ngroups: {rat: {kind: plenary, name: Rat}}\n"
+
+    assert "write `prompts:` into the file" not in [problem.remedy for problem in problems_of(source)]
 
 
 def test_profiles_of_seats_need_seats() -> None:
