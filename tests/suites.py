@@ -1,4 +1,4 @@
-"""Decides which tests run and in which order. Without a path, `-k` or `-m`, pytest runs the quick suite."""
+"""Decides which tests run and in which order. Without a path or a filter, pytest runs the quick suite."""
 
 from __future__ import annotations
 
@@ -36,11 +36,20 @@ LONG_FOLDERS = ("faults", "bench", "typed", "released", "simulation", "scenarios
 
 def is_quick_run(config: pytest.Config) -> bool:
     has_paths = config.args_source is not pytest.Config.ArgsSource.TESTPATHS
-    return not (has_paths or config.getoption("keyword") or config.getoption("markexpr"))
+    has_filter = any(config.getoption(name, None) for name in ("keyword", "markexpr", "lf"))
+    return not (has_paths or has_filter)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--reverse", action="store_true", help="run the tests of each folder from last to first")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Names a mistyped path, because pytest with several workers only says that no tests ran."""
+    for argument in config.getoption("file_or_dir"):
+        path = argument.partition("::")[0]
+        if not (config.invocation_params.dir / path).exists():
+            raise pytest.UsageError(f"There is no file or folder {path}.")
 
 
 def pytest_report_header(config: pytest.Config) -> list[str]:

@@ -80,7 +80,11 @@ def test_every_route_has_a_row_and_every_row_a_route(web_world: WebWorld, client
     routes = list_routes(client.webs["public"])
     requests = [fill_in_request(request, web_world, "visitor") for request in REQUESTS.values()]
 
-    assert {find_route(request, routes) for request in requests} == name_routes(routes) | PROBES
+    with_row = {find_route(request, routes) for request in requests}
+    served = name_routes(routes) | PROBES
+
+    assert served - with_row == set(), "Add a row for each of these routes to tests/rights/routes.py."
+    assert with_row - served == set(), "These rows of tests/rights/routes.py have no route."
 
 
 def test_the_route_of_every_platform_is_listed() -> None:
