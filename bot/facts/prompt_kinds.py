@@ -1,4 +1,7 @@
-"""The types with which each subject declares its private messages and reminders."""
+"""The types with which each subject declares its private messages and reminders.
+
+A field that takes a sentence takes it in English, inside `marked(…)`, so that it gets translated.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +37,7 @@ class PromptKind:
     afterwards: Render | None = None
     """builds the card that an old message shows once `card` has nothing left to say"""
     topic: str | Callable[[Transaction, Prompt, Speech], str] = _ANY_TOPIC
-    """a marked sentence or a function; the title of an old message that has no card any more"""
+    """the title of an old message that has no card any more"""
     waits: bool = False
     """whether it waits for a suitable hour of its reader and is sent with everything else due then"""
     has_secret: bool = False
@@ -44,7 +47,7 @@ class PromptKind:
     optional: bool = False
     """whether it is left out for people who have asked for fewer messages"""
     why: str | Callable[[Transaction, Prompt, Member, Speech], Text] | None = None
-    """a marked sentence or a function; says why its reader gets it, under a mail and on request"""
+    """says why its reader gets it, in a mail's footer and after *Why?*. Every `Reminder` needs it"""
     calendar: Callable[[Transaction, Prompt, Speech, str], Sequence[Event]] | None = None
     """lists the events that are attached to a mail"""
     by_mail: Callable[[Transaction, Prompt, Member, Card, Speech, str], Card] | None = None
@@ -82,11 +85,13 @@ class PromptKind:
 
 @dataclass(frozen=True, slots=True)
 class Recipient:
-    """Somebody who still has to act, for a unit or themselves. Reminders before `since` were not for them."""
+    """Somebody who should get a reminder."""
 
     member: Member
     unit: str = ""
+    """the unit for which they act; empty if they act for themselves"""
     since: datetime = BEGINNING_OF_TIME
+    """they only get the reminders that are due from this time on"""
 
 
 def _is_meeting_start(_tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
@@ -95,34 +100,34 @@ def _is_meeting_start(_tx: Transaction, deadline: Deadline, meeting: Meeting) ->
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reminder(PromptKind):
-    """A kind of message that is sent at the times of the community's rules `about: NAME`."""
+    """A kind of message whose times come from the community file. A rule there names it in `about`."""
 
     deadlines: Callable[[Transaction], Iterable[Deadline]]
     """lists its current deadlines, each with its subject"""
     readers: Callable[[Transaction, Deadline, PromptRule, History], Iterable[Recipient]]
     """lists the people who still need the reminder; every planning calls it again"""
     whom: str
-    """the word for these people in the community file"""
+    """a new or existing word for these people in the community file, such as `leads` or `secretary`"""
     waits: bool = True
     is_to_do: bool = True
     asks_nothing: bool = False
     """whether it only informs. It is then on nobody's to-do list, whatever `is_to_do` says"""
     has_start: bool = False
-    """whether its deadlines run from a real instant, so that a rule can send it at the opening or half-way"""
+    """whether its subject has a start, as a vote has. A rule can then send it at the start or half-way"""
     opening: PromptKind | None = None
-    """the kind that is sent in its place at the opening; a pause does not stop that message"""
+    """the kind that is sent at that start instead. People get it even if they have paused reminders"""
     punctual: bool = False
     """whether it is sent at its exact time, also outside the reader's hours; it should not `wait` then"""
     can_nudge: Callable[[Transaction, Deadline], bool] | None = None
     """says whether the secretariat can send an extra reminder about a deadline; None means never"""
     channel_key: Callable[[Transaction, Deadline], str] | None = None
-    """builds the key of the same message for the channels of the global meeting"""
+    """builds a slot's key, if the channels of the global meeting should show the reminder too"""
     repeats: Reminder | None = None
-    """another reminder that asks the same question; a message with both shows only the later one"""
+    """the reminder whose question this one asks again. If both are due, only the later one is shown"""
     label: str = ""
-    """its marked name in the list of a meeting's coming messages; without one it is not listed"""
+    """its name under *What Plenary will send* on a meeting's page; without one it is not listed there"""
     belongs_to: Callable[[Transaction, Deadline, Meeting], bool] = _is_meeting_start
-    """says whether a deadline belongs in that list for a meeting"""
+    """says whether *What Plenary will send* lists a deadline for this meeting"""
 
     @property
     def names(self) -> tuple[str, ...]:

@@ -15,7 +15,7 @@ from bot.domain.prompts.daytime import TIME_TO_ACT, find_latest_decent, find_nex
 
 @dataclass(frozen=True, slots=True)
 class Prompt:
-    """A message that asks a member, or somebody who acts for a unit, to do something before `deadline`."""
+    """A private message that is planned for one member. It may ask them to act before `deadline`."""
 
     key: str
     """unique: the subject, the rule and the reader"""
