@@ -271,3 +271,17 @@ def test_a_lead_gives_actions_in_the_group_and_they_are_on_no_agenda(timely: Tim
         lambda tx: tx.meetings.add("Next", tx.now + 9 * DAY, tx.now + 10 * DAY, "UTC", "next")
     )
     assert not timely.do(lambda tx: tx.actions.list_carried_over(meeting))
+
+
+def test_the_list_of_a_groups_calls_plans_a_call_for_that_group(timely: Timely) -> None:
+    (plan,) = timely.chats("ana", "calls training").buttons
+
+    assert (plan.command, plan.args) == ("call", ("training",))
+
+
+def test_a_call_is_not_repeated_in_the_past(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+    timely.later(days=50)
+
+    assert "in the past" in timely.reads("ana", "repeat call 1")
+    assert get_call(timely, 2) is None

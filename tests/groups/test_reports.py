@@ -416,3 +416,10 @@ def test_the_start_page_has_the_news_of_ones_groups_and_settings_last(room: Room
         "Write an update"
     }
     assert "Secretariat" in [button.label for button in room.office.chats("clerk", "home everything").buttons]
+
+
+def test_no_news_pressed_twice_is_noted_once(room: Room) -> None:
+    for _ in range(2):
+        room.says("ana", "no-news training")
+
+    assert room.says("bob", "updates training").count("Nothing to report.") == 1

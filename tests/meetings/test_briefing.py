@@ -190,3 +190,19 @@ def test_an_election_is_in_the_briefing_of_its_own_meeting_while_people_can_be_n
         harbour.later(days=2)
 
         assert list_topics("soon") == []
+
+
+def test_a_report_in_the_briefing_names_its_author(room: Room) -> None:
+    room.reports("lead", "Two modules are done.")
+
+    assert read_briefing(room).reports[0].byline[0] == "lead"
+
+
+def test_an_endorsement_in_the_briefing_links_to_the_output(room: Room) -> None:
+    room.says("lead", f"output training “Customs guide” {LINK}")
+    room.says("lead", "motion global-meeting “Endorse the guide?” as endorsement on “Customs guide”")
+    room.says("lead", "hand in 1")
+
+    (vote,) = read_briefing(room).votes
+
+    assert [paper.url for paper in vote.background.papers] == [LINK]

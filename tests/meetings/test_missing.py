@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.meetings import Phase
 from bot.domain.profiles import Body
 from bot.facts.meetings import find_phases
 from bot.facts.missing import Missing, find_missing
 from bot.meetings.cards.missing import list_gaps
+from bot.views import Fields, plain
 from tests.rigs.office import HOME, WORDS
 from tests.rigs.room import Room
 
@@ -88,3 +90,10 @@ def test_items_are_due_when_the_agenda_closes_and_everything_else_when_the_meeti
 
     room.begins(room.first)
     assert read_deadlines()["drafts"] == room.first.ends_at
+
+
+def test_the_secretarys_reminder_counts_what_is_missing(room: Room) -> None:
+    card = expect(room.office.shows("clerk", "missing", room.first.id, room.first.starts_at))
+
+    (counts,) = (element for element in card.body if isinstance(element, Fields))
+    assert str(len(missing(room).updates)) in [plain(count) for _, count in counts.pairs]
