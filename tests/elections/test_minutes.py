@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.domain.meetings.minutes import Part
 from bot.meetings.cards import minutes_parts, minutes_persons
 from bot.requests import Reply, encode_reply
@@ -9,6 +11,8 @@ from bot.views import Card, Element
 from tests.elections.electing import Founded, Harbour
 from tests.meetings.noting import read
 from tests.rigs.office import WORDS
+
+pytestmark = pytest.mark.slow
 
 NAMES = {"a": "Aline", "b": "Bruno", "c": "Clara", "d": "Dario", "e": "Emil"}
 

@@ -7,7 +7,7 @@ import pytest
 from tests.groups.steps import pass_week
 from tests.rigs.timely import Timely
 
-pytestmark = pytest.mark.usefixtures("quiet_week")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quiet_week")]
 
 
 def test_news_come_once_and_not_to_their_author_or_in_a_quiet_week(timely: Timely) -> None:

@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tests.rigs.forker import ForkedServer, Forker
+
+pytestmark = pytest.mark.slow
 
 LIST = "name,class,delegate,mail\nHarbour Aid,ngo,Ana Reyes,ana@example.org\n"
 

@@ -25,6 +25,8 @@ from tests.rigs.office import WORDS, as_form, find_group
 from tests.rigs.reading import read_words
 from tests.votes.endorsing import Endorsing
 
+pytestmark = pytest.mark.slow
+
 MOTION = "motion plenary “Endorse it?” as endorsement"
 
 
