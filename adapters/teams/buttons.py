@@ -35,7 +35,9 @@ def fit_labels(buttons: Sequence[Button], among: Sequence[Element]) -> tuple[lis
     are_distinct = len({label[:SHORT_LABEL] for label in whole}) == len({*whole})
     if are_distinct and max(map(len, whole), default=0) <= LONGEST_LABEL:
         return whole, []
-    short, lines, letters = [], [], _find_letters(among)
+    short = []
+    lines = []
+    letters = _find_letters(among)
     for number, label in enumerate(whole, 1):
         if len(label) <= SHORT_LABEL:
             short.append(label)
@@ -87,7 +89,8 @@ def render_rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog:
 
 def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) -> Block:
     """One menu of buttons that differ in their last argument, and a button that sends the choice."""
-    name, (first, *_) = f"{MENU}{number}", actions.buttons
+    name = f"{MENU}{number}"
+    first = actions.buttons[0]
     choices = [(button.args[-1], button.label) for button in actions.buttons]
     needed = {"isRequired": True, "errorMessage": speech.words("This is needed.")}
     menu = render_choices({"id": name, "label": actions.menu, **needed}, choices, "", style="compact")

@@ -65,7 +65,8 @@ def render_view(view: View, reader: Reader, speeches: Speeches, *, dialog: bool 
     card = render(view)
     while len(orjson.dumps(card)) > LARGEST_CARD:
         if shorter := shorten_view(view):
-            view, card = shorter, render(shorter, shortened=True)
+            view = shorter
+            card = render(shorter, shortened=True)
         elif isinstance(view, Form):
             view = ranking.refer_elsewhere(view, speech, "Teams")
             card = render(view)

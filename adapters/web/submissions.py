@@ -77,7 +77,8 @@ async def carry_out(
         reply = await site.dispatch(asked)
     except Overloaded:
         raise Refused(503, "too busy just now; nothing was done", 2) from None
-    answer, back = Answer(reply), visit.back
+    answer = Answer(reply)
+    back = visit.back
     try:
         # The request may have changed the reader's language, time zone, name or rights.
         after = await site.identify(request)

@@ -132,7 +132,8 @@ def _unlink_addresses(runs: Sequence[Run]) -> tuple[Run, ...]:
     """Makes text of the addresses that every reader of Markdown recognises, because people edit it."""
     plain = list(runs)
     for at, run in enumerate(runs):
-        before, after = runs[at - 1].text[-1:] if at else "", "".join(r.text for r in runs[at + 1 : at + 3])
+        before = runs[at - 1].text[-1:] if at else ""
+        after = "".join(r.text for r in runs[at + 1 : at + 3])
         is_apart = not before.strip() and _ENDS_ADDRESS.match(after)
         if run == Run(run.url, url=run.url) and is_apart and _SIMPLE_ADDRESS.fullmatch(run.url):
             plain[at] = Run(run.url)

@@ -26,7 +26,8 @@ from bot.views import Text
 
 def ask_if_signed_up(ctx: Context, meeting: Meeting, change: Text) -> None:
     if list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
-        ctx.final, ctx.loses = True, change
+        ctx.final = True
+        ctx.loses = change
 
 
 def tell_of_session(ctx: Context, before: Meeting, was: Session) -> None:

@@ -91,10 +91,12 @@ def _write_sign_in(
     tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
 ) -> tuple[str, Card] | None:
     """A link for signing in. For listed people it also proves their address."""
-    listed, invited = is_only_listed(tx, member), prompt.kind != MAIL_SIGN_IN.name
+    listed = is_only_listed(tx, member)
+    invited = prompt.kind != MAIL_SIGN_IN.name
     if invited and not listed:
         return None  # they have come another way
-    code, until = secrets.token_urlsafe(24), prompt.deadline if invited else tx.now + SIGN_IN
+    code = secrets.token_urlsafe(24)
+    until = prompt.deadline if invited else tx.now + SIGN_IN
     tx.codes.issue(code, "sign-in", {"member": member.id, "address": member.mail if listed else ""}, until)
     link = f"{url}/sign-in?code={code}"
     if prompt.kind == MAIL_WELCOME.name:

@@ -46,7 +46,9 @@ def forecast_prompts(tx: Transaction, until: datetime) -> list[ForecastPrompt]:
 
 def _forecast_case(tx: Transaction, case: Case, until: datetime) -> Iterator[ForecastPrompt]:
     """The reminders of one case, assuming that nobody acts."""
-    history, rule, deadline = find_history(tx, case), case.rule, case.deadline
+    history = find_history(tx, case)
+    rule = case.rule
+    deadline = case.deadline
     unanswered = {member: list(sent) for member, sent in history.items()}
     for recipient, dues in schedule_readers(tx, case, history):
         sent = unanswered.setdefault(recipient.member.id, [])
@@ -66,7 +68,8 @@ def _list_left(
     tx: Transaction, case: Case, dues: tuple[rules.Due, ...], history: History, recipient: Recipient
 ) -> list[rules.Due]:
     """The latest past occasion and the coming ones, unless something was sent for them."""
-    past, sent = sum(due.at <= tx.now for due in dues), history.get(recipient.member.id, ())
+    past = sum(due.at <= tx.now for due in dues)
+    sent = history.get(recipient.member.id, ())
     return [
         due
         for due in dues[max(past - 1, 0) :]

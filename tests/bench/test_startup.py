@@ -40,7 +40,8 @@ async def cast_without_warming(folder: Path) -> str:
     url = f"sqlite:///{folder / 'plenary.db'}"
     with FakeTeams() as fake:
         async with Sink(TEAM) as sink:
-            slack, teams = SlackBallots(VOTERS, sink), TeamsBallots(VOTERS, fake)
+            slack = SlackBallots(VOTERS, sink)
+            teams = TeamsBallots(VOTERS, fake)
             people = {
                 Platform.SLACK: (TEAM, slack.people),
                 Platform.TEAMS: (fake.tenant, [user.aad_id for user in teams.people]),
@@ -50,7 +51,8 @@ async def cast_without_warming(folder: Path) -> str:
             command = (sys.executable, "-m", "tests.rigs.serve_without_warm_up", "serve")
             server = Server(folder, url, environment, command)
             with server:
-                (vote,), lot = seeded.votes, Press.lot(VOTERS, 1)
+                (vote,) = seeded.votes
+                lot = Press.lot(VOTERS, 1)
                 for requests in (slack.requests(vote.slack, lot), teams.requests(vote.teams, lot)):
                     run = await send(server.port, [requests])
                     assert [answer.status for answer in run.answers] == [200] * VOTERS

@@ -57,7 +57,8 @@ def test_a_count_is_kept_whole_and_without_a_name(founded: Founded) -> None:
     kept = part(harbour)
 
     assert not any(name in encode_reply(Reply(kept)) for name in NAMES.values())
-    public, members = read(Card("", minutes_persons.hide_persons(kept.body), "en")), named(harbour, kept.body)
+    public = read(Card("", minutes_persons.hide_persons(kept.body), "en"))
+    members = named(harbour, kept.body)
     assert "Seat | Elected\nPilot | Organisation a" in public
     assert "Seat | Elected\nPilot | Aline (Organisation a)" in members
     assert "A. Aline (Organisation a) | 2 | 3" in members

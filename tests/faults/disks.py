@@ -34,7 +34,8 @@ CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "clocked.py"))
 CHOICES = {"Yes": "yes", "No": "no", "Abstain": "abstain"}
 SIZE = 48_000_000
 """Size in bytes of the disk that is filled."""
-KEPT, REFUSED = "You can change it until", "Nothing changed"
+KEPT = "You can change it until"
+REFUSED = "Nothing changed"
 UNKNOWN = "I am not sure this was saved"
 
 
@@ -137,7 +138,8 @@ def hall(folder: Path, voters: int = 1) -> Iterator[Hall]:
 
 def run(hall: Hall, name: str, seed: int) -> Outcome:
     """Tests one fault of the disk during a separate vote."""
-    chance, outcome = Random(seed), Outcome(name)
+    chance = Random(seed)
+    outcome = Outcome(name)
     number = hall.town.opens("training", f"Does the disk hold, {name} {seed}?")
     voters = [Voter(person, home, number, chance.sample([*CHOICES], k=3)) for person, home in hall.voters]
     for voter in voters:

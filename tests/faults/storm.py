@@ -216,7 +216,8 @@ class Storm:
             now = time.monotonic()
             self.rested = now - began
             if tables.unsent != left:
-                left, moved = tables.unsent, now
+                left = tables.unsent
+                moved = now
             if _at_rest(tables):
                 return tables
             if self.rested > LONGEST:
@@ -277,7 +278,8 @@ Line = tuple[dict[str, object], list[str]]
 def _side_by_side(given: argparse.Namespace) -> Iterator[Line]:
     """Yields the figures and messages of each run as soon as it ends."""
     context = multiprocessing.get_context("spawn")
-    seeds, lines = context.SimpleQueue(), context.SimpleQueue()
+    seeds = context.SimpleQueue()
+    lines = context.SimpleQueue()
     for seed in (*range(given.seed, given.seed + given.runs), *[None] * given.jobs):
         seeds.put(seed)
     workers = [

@@ -75,7 +75,8 @@ def test_an_organisation_whose_last_person_declines_stays_signed_up_with_nobody_
         assert f"{HOME} is signed up, but none of its people is expected." in answer
         assert ": online" not in answer
     assert "With nobody expected" in answer
-    meeting, delegate = now_is(office), office.do(lambda tx: tx.people.find_by_name("delegate")[0])
+    meeting = now_is(office)
+    delegate = office.do(lambda tx: tx.people.find_by_name("delegate")[0])
     assert office.do(lambda tx: [*describe_tasks(tx, meeting, delegate, WORDS("en"))]) == []
     assert answered(office)[organisations[HOME]] is Attendance.ONLINE
 

@@ -24,7 +24,8 @@ LINK = "https://files.example.org/customs.pdf"
 
 def report(room: Room, slug: str, text: str, state: ReportState) -> None:
     def add(tx: Transaction) -> None:
-        group, (lead,) = find_group(tx, slug), tx.people.find_by_name("lead")
+        group = find_group(tx, slug)
+        (lead,) = tx.people.find_by_name("lead")
         author = lead.id, room.office.home(tx).id
         update = tx.updates.add(group.id, *author, text, room.first.id)
         tx.updates.make_report(update.id, ReportContent(text, state), UpdateKind.REPORT, *author)
@@ -162,7 +163,8 @@ def test_a_form_changes_the_time_of_an_item_and_proposes_no_new_one(room: Room) 
 
 
 def test_an_item_that_does_not_fit_begins_the_next_session_and_no_time_is_guessed() -> None:
-    start, hour = datetime(2026, 10, 20, 12, tzinfo=UTC), timedelta(hours=1)
+    start = datetime(2026, 10, 20, 12, tzinfo=UTC)
+    hour = timedelta(hours=1)
     sessions = [Session(1, 1, Sitting(at, at + hour, "UTC"), "", 0, at) for at in (start, start + 24 * hour)]
     items = [
         Item(number, 1, "", ItemKind.DISCUSSION, ItemState.ACCEPTED, number, start, minutes=minutes)

@@ -14,7 +14,8 @@ from tests.rigs.office import Office
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("movable_meeting")]
 
 DAY = timedelta(days=1)
-FIRST, SECOND = "2027-04-20 14:00", "2027-05-18 14:00"
+FIRST = "2027-04-20 14:00"
+SECOND = "2027-05-18 14:00"
 
 
 def test_chair_and_secretariat_are_told_of_votes_left_open_but_not_who_moved_it(office: Office) -> None:
@@ -42,7 +43,8 @@ def test_wherever_it_has_been_each_prompt_comes_once_and_for_the_date_it_has(
     for date in dates:
         office.confirms("clerk", f"meeting 1 date {date}")
     begins = office.do(lambda tx: tx.meetings.upcoming())[0].starts_at
-    asked, office.now = 0, begins - 70 * DAY
+    asked = 0
+    office.now = begins - 70 * DAY
     while office.now < begins - DAY:
         office.now += DAY
         prompts = office.do(planning.compute_plan).prompts

@@ -21,7 +21,8 @@ from bot.views import Card
 from tests.rigs.finding import code_in
 from tests.rigs.office import WORDS, Office
 
-ANA, HARBOUR = "ana@example.org", "Harbour Aid"
+ANA = "ana@example.org"
+HARBOUR = "Harbour Aid"
 ROW = OrganisationRow(HARBOUR, "ngo", True, "", "Ana Reyes", "", ANA, "")
 
 

@@ -21,7 +21,9 @@ def test_everybody_gets_their_messages_once_at_the_right_hour_across_a_clock_cha
     coming.says("clerk", "decide “The next meeting is in Nairobi”")
     coming.until(BEGINS + 9 * DAY)
 
-    closed, eve, call = BEGINS - 7 * DAY - HOUR, BEGINS - DAY, BEGINS - HOUR / 4
+    closed = BEGINS - 7 * DAY - HOUR
+    eve = BEGINS - DAY
+    call = BEGINS - HOUR / 4
     for user in ("ana", "al", "ben", "general"):
         assert coming.times(user, "Briefing") == [closed], user
     assert [coming.times(user, "begins tomorrow") for user in ("ana", "al", "ben")] == [[eve], [eve], []]

@@ -68,7 +68,8 @@ class World:
 
     def vote(self, state: VoteState, *steps: StepKind, result: Result | None = None, **rule: Any) -> int:
         """A vote of the group before the meeting. Only Ana's organisation can vote."""
-        tx, unit = self.tx, Unit(f"o{self.home.id}", self.home.name)
+        tx = self.tx
+        unit = Unit(f"o{self.home.id}", self.home.name)
         profile = next(p for p in tx.community.profiles if p.kind is rule.get("kind", Kind.MOTION))
         options = OPTIONS if profile.kind is Kind.MOTION else ()
         asked = replace(draft_rule(profile, (("en", "Shall we?"),), options), units=(unit.id,), **rule)
@@ -116,10 +117,13 @@ class World:
         return self.vote(state)
 
     def election(self, state: ElectionState) -> int:
-        tx, profile = self.tx, next(p for p in self.tx.community.profiles if p.election)
-        seat, rules = next(s for s in tx.seats.all() if s.slug == "sag-ngo-1"), profile.election
+        tx = self.tx
+        profile = next(p for p in self.tx.community.profiles if p.election)
+        seat = next(s for s in tx.seats.all() if s.slug == "sag-ngo-1")
+        rules = profile.election
         assert rules
-        asked, closes_at = (("en", "Who?"),), tx.now + DAY
+        asked = (("en", "Who?"),)
+        closes_at = tx.now + DAY
         made = tx.elections.call(
             seat.group_id, [seat.slug], profile.slug, rules, asked, self.ana.id, closes_at, None
         )
@@ -199,7 +203,8 @@ class World:
         return self.group.id
 
     def report(self) -> int:
-        sender, stalled = (self.ben.id, self.home.id), ReportContent("No trainers.", ReportState.STALLED)
+        sender = (self.ben.id, self.home.id)
+        stalled = ReportContent("No trainers.", ReportState.STALLED)
         update = self.tx.updates.add(self.group.id, *sender, stalled.text, self.meeting.id)
         return self.tx.updates.make_report(update.id, stalled, UpdateKind.REPORT, *sender).id
 
@@ -356,17 +361,17 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
 @pytest.mark.parametrize("name", [name for name in KINDS if name not in WITH_SECRET | {REWRITTEN.name}])
 def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, name: str) -> None:
     def happens(tx: Transaction) -> None:
-        (ana,), (ben,), meeting = (
-            tx.people.find_by_name("Ana"),
-            tx.people.find_by_name("Ben"),
-            tx.meetings.next(),
-        )
+        (ana,) = tx.people.find_by_name("Ana")
+        (ben,) = tx.people.find_by_name("Ben")
+        meeting = tx.meetings.next()
         assert meeting
         group = find_group(tx)
         about = HAPPENS[name](World(tx, idle_office.home(tx), ana, ben, group, meeting))
         subject, unit = about if isinstance(about, tuple) else (about, "")
-        prompt, reader = Prompt("1", name, subject, tx.now, meeting.starts_at, unit), tx.people.member(ana.id)
-        kind, said = KINDS[name], [WORDS(language) for language in languages()]
+        prompt = Prompt("1", name, subject, tx.now, meeting.starts_at, unit)
+        reader = tx.people.member(ana.id)
+        kind = KINDS[name]
+        said = [WORDS(language) for language in languages()]
         assert all(kind.name_topic(tx, prompt, speech) for speech in said)
         assert kind.why or not isinstance(kind, Reminder)
         assert all(kind.explain(tx, prompt, reader, speech) for speech in said if kind.why)

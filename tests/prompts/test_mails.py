@@ -15,7 +15,8 @@ def write_mail(bot: Prompted, reader: int, *about: tuple[str, int]) -> Mail:
     """One mail with a part for each kind and subject."""
     cards: list[tuple[Prompt, Card]] = []
     for kind, subject in about:
-        prompt, render = Prompt("", kind, subject, bot.now, bot.now, "", reader), KINDS[kind].card
+        prompt = Prompt("", kind, subject, bot.now, bot.now, "", reader)
+        render = KINDS[kind].card
         assert render
         card = bot.do(lambda tx: render(tx, prompt, tx.people.member(reader), WORDS("en"), ""))  # noqa: B023
         cards.append((prompt, card or WORDS("en").card("Training this week")))

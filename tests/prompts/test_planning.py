@@ -93,7 +93,8 @@ def test_a_clock_set_forward_sends_nothing_twice_that_is_under_way(bot: Prompted
 
     def shown(tx: Transaction) -> None:
         tx.accounts.meet(ana, here, Hints(zone="UTC", reference="there"))
-        conversation, (vote,) = tx.conversations.get(here), tx.votes.list_in_state(states=("open",))
+        conversation = tx.conversations.get(here)
+        (vote,) = tx.votes.list_in_state(states=("open",))
         assert conversation
         tx.slots.show(f"vote:{vote.id}", conversation.id)
 
@@ -388,7 +389,8 @@ def test_after_a_lost_answer_the_same_message_is_looked_up_or_marked_as_a_repeat
 def test_a_moment_in_which_the_store_is_busy_holds_no_prompt_back_until_a_lease_or_a_minute_ends(
     bot: Prompted, monkeypatch: pytest.MonkeyPatch, step: str
 ) -> None:
-    begins, refusals = pkgutil.resolve_name(step), [Overloaded("busy")]
+    begins = pkgutil.resolve_name(step)
+    refusals = [Overloaded("busy")]
 
     def busy_at_first(*given: Any) -> Any:
         if refusals:

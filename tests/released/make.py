@@ -43,7 +43,8 @@ from tests.standins.teams import Message, User, text_of  # noqa: E402
 Json = dict[str, Any]
 STORY = Path(__file__).with_name("story")
 BEGUN = datetime(2026, 1, 12, 9, tzinfo=UTC)
-ENGLISH, ELSEWHERE = {"locale": "en-GB"}, {"team": OTHER_TEAM}
+ENGLISH = {"locale": "en-GB"}
+ELSEWHERE = {"team": OTHER_TEAM}
 PEOPLE = {
     "Ines Marlow": ("slack", "Saltmarsh Trust", "delegate", {}),
     "Joan Pike": ("slack", "Saltmarsh Trust", "alternate", {}),
@@ -211,7 +212,8 @@ def kept() -> Iterator[Stage]:
 
 def pressed(stage: Stage, who: str, act: Json) -> Json:
     """An old button with the title and subject of its answer. For a refusal, its start."""
-    person, args = stage.people[who], examples.said(act)[1:]
+    person = stage.people[who]
+    args = examples.said(act)[1:]
     answer = acts.again(person, act)
     title = acts.heading(person)
     about = ""

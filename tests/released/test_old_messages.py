@@ -72,7 +72,8 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
 ) -> None:
     wrong = []
     for row in rows(version, "buttons"):
-        person, (title, about) = community.people[row["who"]], row["says"]
+        person = community.people[row["who"]]
+        title, about = row["says"]
         answer = again(person, row["act"])
         if any(words in answer for words in replaced(title, about)):
             continue

@@ -115,7 +115,8 @@ class Week:
 @contextmanager
 def set_up(forker: Forker, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
     """The state after `plenary setup`. The secretary has opened the link that it prints."""
-    host, clock = MailHost(), tmp_path / "clock"
+    host = MailHost()
+    clock = tmp_path / "clock"
     days = until_first_day()
     clock.write_text(str(days * 86400))
     (tmp_path / "community.yaml").write_text(COMMUNITY, "utf-8")

@@ -35,7 +35,8 @@ class Partners:
     def add(self, team: str) -> SlackPerson:
         """Adds a workspace without the app."""
         place = TEAMS.index(team)
-        name, user = PEOPLE[place], f"U1PERSON{place:02}"
+        name = PEOPLE[place]
+        user = f"U1PERSON{place:02}"
         mail = f"{name.lower().replace(' ', '.')}@partner.example"
         self.slack.add_workspace(team, None)
         self.slack.add_user(team, user, name, email=mail, locale="en-GB")
@@ -105,12 +106,15 @@ def _admitted(partners: Partners) -> None:
 
 def test_workspaces_install_the_app_and_a_vote_outlives_that_some_leave(installable_town: Town) -> None:
     partners = Partners(installable_town)
-    town, clerk = partners.town, partners.town.secretary
+    town = partners.town
+    clerk = partners.town.secretary
     _listed(partners)
     _admitted(partners)
     number = town.opens("training", "Do we share trucks?")
 
-    left, severed, moved = TEAMS[:5], TEAMS[5:7], TEAMS[7]
+    left = TEAMS[:5]
+    severed = TEAMS[5:7]
+    moved = TEAMS[7]
     for team in left:
         assert counted(partners.people[team].says(f"vote {number} yes"))
         partners.leave(team)
@@ -144,7 +148,8 @@ def test_workspaces_install_the_app_and_a_vote_outlives_that_some_leave(installa
 def test_a_link_to_install_works_once_and_in_its_own_browser(installable_town: Town) -> None:
     partners = Partners(installable_town)
     partners.add(TEAMS[0])
-    browser, other = Browser(partners.town.server.url), Browser(partners.town.server.url)
+    browser = Browser(partners.town.server.url)
+    other = Browser(partners.town.server.url)
     back = partners.agreed(browser, TEAMS[0])
 
     assert "took too long, or was used before" in follow(other, back).text

@@ -47,7 +47,8 @@ def test_no_acknowledged_ballot_is_lost_by_a_kill(town: Town) -> None:
         voter.says(f"vote {number}")
 
     for kill in range(KILLS):
-        voter, button = voters[kill % 3], ("Yes", "No")[kill % 2]
+        voter = voters[kill % 3]
+        button = ("Yes", "No")[kill % 2]
         town.later(seconds=150)  # on Teams an earlier choice within two minutes is taken for a resend
         _presses(voter, button, question if voter.platform != "web" else "")
         town.server.kill()

@@ -112,7 +112,8 @@ def test_without_the_marks_a_vote_gets_an_old_number_and_no_ballot_of_the_old_on
     own_town: Town, request: pytest.FixtureRequest
 ) -> None:
     copied = make_copy(own_town, request)
-    question, ranking = copied.opens("Is this one gone?"), copied.opens("Where was it?", CITIES)
+    question = copied.opens("Is this one gone?")
+    ranking = copied.opens("Where was it?", CITIES)
     for voter in copied.voters.values():
         voter.says(f"vote {question}")
 

@@ -46,7 +46,8 @@ def test_codes_and_sessions_of_one_process_hold_in_the_other(replicas: tuple[Tow
 
 def test_a_page_open_on_one_hears_of_a_ballot_on_the_other(replicas: tuple[Town, Server]) -> None:
     town, other = replicas
-    voter, watcher = town.delegate("slack"), town.delegate("web")
+    voter = town.delegate("slack")
+    watcher = town.delegate("web")
     number = town.opens("training", "Do they hear?", voter, watcher, closes="in 20d")
     page = browser(watcher, other)
     cookie = "; ".join(f"{one.name}={one.value}" for one in page.jar)

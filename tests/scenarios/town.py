@@ -31,8 +31,10 @@ CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "serve_without_rate_lim
 """The command of a bot whose clock the test moves."""
 SEEN = {"requests", "conversations", "identities"}
 """Tables that every answer changes, because requests and visits are stored."""
-TEAM, OTHER_TEAM = "T0HOME001", "T0OTHER02"
-CHANNEL, OTHER_CHANNEL = "C0GENERAL", "C0SECOND1"
+TEAM = "T0HOME001"
+OTHER_TEAM = "T0OTHER02"
+CHANNEL = "C0GENERAL"
+OTHER_CHANNEL = "C0SECOND1"
 SECRETARIES = tuple(f"U0SECRET{number}" for number in range(1, 9))
 """Several, for the scenarios that keep the limit of two requests per second and person."""
 PLATFORMS = ("slack", "teams", "web")
@@ -196,12 +198,14 @@ class Town:
             self.later(days=FOUNDING_DAYS + 1)
 
     def _secretary(self, user: str) -> SlackPerson:
-        name, mail = f"Secretary {user[-1]}", f"{user.lower()}@lead.example"
+        name = f"Secretary {user[-1]}"
+        mail = f"{user.lower()}@lead.example"
         self.slack.add_user(TEAM, user, name, email=mail, locale="en-GB")
         return self._slack(TEAM, user, name, mail)
 
     def _on_slack(self, name: str, team: str, locale: str, zone: str) -> SlackPerson:
-        user, mail = f"U{next(self._users):08d}", f"{_address(name)}@{team.lower()}.example"
+        user = f"U{next(self._users):08d}"
+        mail = f"{_address(name)}@{team.lower()}.example"
         self.slack.add_user(team, user, name, email=mail, tz=zone, locale=locale)
         return self._slack(team, user, name, mail)
 

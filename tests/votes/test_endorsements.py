@@ -188,7 +188,8 @@ def test_an_endorsement_with_a_last_day_may_be_renewed_before_it(world: Endorsin
 
 
 def test_while_one_vote_is_about_a_version_another_is_refused_with_the_way_to_it(world: Endorsing) -> None:
-    twin, number = world.drafted("on 1", "The same?"), world.drafted("on 1")
+    twin = world.drafted("on 1", "The same?")
+    number = world.drafted("on 1")
     assert not world.says("secretary", f"open {number}").refused  # opens with the meeting
 
     for attempt in (f"{MOTION} on 1", f"open {twin}"):

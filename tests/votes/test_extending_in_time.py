@@ -40,7 +40,8 @@ class Racing(Timely):
         self.ahead = at - datetime.now(UTC)
 
     def stops(self, at: datetime) -> None:
-        self.now, self.ahead = at, None
+        self.now = at
+        self.ahead = None
 
     def race(self, number: int, delay: float) -> bool:
         """Closes the vote, extends it `delay` seconds after the start, and returns whether it was
@@ -97,7 +98,8 @@ def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
     with Racing(tmp_path, url=database_url) as racing:
         running.begin(racing)
         _, closes = racing.vote(1)
-        refuse, waited = extending._refuse_close, threading.Event()
+        refuse = extending._refuse_close
+        waited = threading.Event()
 
         def slowly(*arguments: object) -> None:
             refuse(*arguments)  # type: ignore[arg-type]

@@ -96,7 +96,8 @@ def test_a_ranking_opened_and_sent_unchanged_is_the_same_ballot(
     steering: Office, unchanged: Callable[[Form], Sent], options: int, data: st.DataObject
 ) -> None:
     """With lists of places and with number fields, which replace them if there are many options."""
-    office, vote = steering, open_schulze_vote(steering, options)
+    office = steering
+    vote = open_schulze_vote(steering, options)
     assert "ou" in office.says("voter", f"vote {vote} {ranked(data, options)}")
     (before,) = stands(office, vote)
     form = as_form(office.asks("voter", "fill", Args.from_button(str(vote))).view)

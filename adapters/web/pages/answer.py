@@ -79,7 +79,8 @@ async def show_answer(site: Site, visit: Visit, answer: Answer, at: str = "", st
 async def render_answer(
     site: Site, visit: Visit, answer: Answer, status: int = 200, at: str = "", page: Content | None = None
 ) -> Response:
-    view, visit = answer.reply.view, replace(visit, back=answer.back)
+    view = answer.reply.view
+    visit = replace(visit, back=answer.back)
     form = view if isinstance(view, Form) else None
     return await site.page(
         visit, "answer.html", site.make_renderer(visit, at=at), status=status, answer=answer, page=page,

@@ -26,7 +26,8 @@ def _list_messages(tx: Transaction, visit: Visit) -> list[Content]:
 
     Once a message is outdated, its `card` is None and `about` names its subject.
     """
-    member, speech = expect(visit.member), visit.speech
+    member = expect(visit.member)
+    speech = visit.speech
     messages: dict[tuple[str, int, str], Content] = {}
     for prompt, at in tx.messages.list_sent_to(member.id, MOST):
         key = (prompt.kind, prompt.subject_id, prompt.unit)

@@ -129,5 +129,6 @@ def build_report_form(
     )
     intro = speech.text("{group}’s report for {meeting}", group=group, meeting=meeting)
     args = (("group", group.slug), ("meeting", str(meeting.id)))
-    title, submit = speech.words("Finish the report"), speech.words("Send the report")
+    title = speech.words("Finish the report")
+    submit = speech.words("Send the report")
     return Form(title, "send-report", inputs, submit, speech.language, args, (intro,))

@@ -74,7 +74,8 @@ def write_update(ctx: Context) -> Reply:
     group, name, text = _split_group(ctx)
     objective = ctx.text("objective")
     if name and not objective and (numbered := _OBJECTIVE.match(text)):
-        objective, text = numbered[1], text[numbered.end() :]
+        objective = numbered[1]
+        text = text[numbered.end() :]
     if not text:
         return _show_form(ctx, group or _find_usual_group(ctx), {"objective": objective})
     if name and not objective and _may_begin_text(ctx, name, text):
@@ -91,7 +92,8 @@ def write_update(ctx: Context) -> Reply:
 
 def _split_group(ctx: Context) -> tuple[Group | None, str, str]:
     """The group, the words that were typed for it, and the text. The beginning of a name is enough."""
-    text, is_typed = ctx.text("text"), bool(ctx.request.args.line)
+    text = ctx.text("text")
+    is_typed = bool(ctx.request.args.line)
     if group := ctx.optional_group():
         return group, ctx.words["group"] if is_typed else "", text
     word, *rest = text.split(maxsplit=1) or [""]
@@ -112,7 +114,8 @@ def _may_begin_text(ctx: Context, name: str, text: str) -> bool:
     if name[0].isupper():
         begins_sentence = first.isupper() and word in ctx.list_spellings("update", "we")
         return first.isalnum() and not begins_sentence
-    following, known = ctx.list_spellings("update", "of"), ctx.speech.vocabulary
+    following = ctx.list_spellings("update", "of")
+    known = ctx.speech.vocabulary
     verbs = following - (known.words("small") - known.words("yes or no"))  # “training materials are ready”
     is_ordinary = not ctx.optional_group() and known.is_word(fold_text(name))  # “train services resume”
     is_subject = is_ordinary or not verbs.isdisjoint(split_texts(text)[:2])
@@ -136,7 +139,8 @@ def _may_misname_group(ctx: Context, text: str) -> bool:
     word, following = (*ctx.request.args.tokens, "", "")[:2]
     if not (ctx.request.args.line and word and text.startswith(word)):
         return False
-    match, rest = find_group([word], ctx.tx.groups.all()), text.removeprefix(word).strip()
+    match = find_group([word], ctx.tx.groups.all())
+    rest = text.removeprefix(word).strip()
     is_near = len(word) > 3 and bool(match.several or match.nearest)
     is_apart = word.islower() and following[:1].isupper()
     if _OBJECTIVE.match(rest) or (is_near and is_apart):
@@ -154,7 +158,8 @@ def list_postable(ctx: Context) -> list[Group]:
 
 def _find_usual_group(ctx: Context) -> Group | None:
     """The channel's group, the reader's only group, or the one that they were asked about."""
-    followed, own = ctx.followed_group(), list_postable(ctx)
+    followed = ctx.followed_group()
+    own = list_postable(ctx)
     if followed and followed.id != ctx.tx.groups.plenary.id:
         return followed
     candidates = own if len(own) == 1 else [group for group in _list_asked_groups(ctx) if group in own]
@@ -280,7 +285,8 @@ def _preview(ctx: Context, text: str, group: Group | None) -> Reply:
 
 
 def _show_draft(ctx: Context, draft: UpdateDraft, group: Group | None) -> Reply:
-    own, written = list_postable(ctx), ctx.request.written
+    own = list_postable(ctx)
+    written = ctx.request.written
     is_copy = written and not (written.line or ctx.request.origin)  # from the menu of a message
     note = ctx.muted("I post a copy. Editing the message will not change it.") if is_copy else None
     if group is None:
@@ -314,7 +320,8 @@ def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Re
 )
 def post_draft(ctx: Context) -> Reply:
     """Without a group, it asks for one. A second press shows the update that the first has posted."""
-    draft, group = find_draft(ctx, ctx.text("number")), ctx.optional_group()
+    draft = find_draft(ctx, ctx.text("number"))
+    group = ctx.optional_group()
     if draft.update_id and (update := ctx.tx.updates.get(draft.update_id)):
         return show_posted(ctx, update)
     if group is None:
@@ -357,7 +364,8 @@ def find_draft(ctx: Context, number: str) -> UpdateDraft:
 )
 def note_no_news(ctx: Context) -> Reply:
     """It counts as taking part, like “nothing to report”, but no channel shows it."""
-    group, coming = ctx.optional_group(), list_coming_meetings(ctx.tx)[:1]
+    group = ctx.optional_group()
+    coming = list_coming_meetings(ctx.tx)[:1]
     _require_group(ctx, group)
     groups = (
         [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]

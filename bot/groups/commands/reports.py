@@ -57,7 +57,8 @@ def open_report(ctx: Context) -> Reply:
     own = _list_reported_groups(ctx) or [
         g for g in list_reporting_groups(ctx.tx) if g.id in list_own_groups(ctx)
     ]
-    group, text = ctx.optional_group() or (own[0] if len(own) == 1 else None), ctx.text("text")
+    group = ctx.optional_group() or (own[0] if len(own) == 1 else None)
+    text = ctx.text("text")
     if group is None:
         return _ask_for_group(ctx, own or list_reporting_groups(ctx.tx), text)
     if not text and not ctx.is_allowed(Action.REPORT, Target(group_id=group.id)):
@@ -127,7 +128,8 @@ def show_report_form(
     """The form with the draft, or with another text instead of the draft's."""
     draft, hint = report_drafts.find_draft(ctx.tx, group, meeting, ctx.speech)
     if text:
-        draft, hint = replace(draft, text=check_text(text, LONGEST_REPORT)), ""
+        draft = replace(draft, text=check_text(text, LONGEST_REPORT))
+        hint = ""
     return Reply(
         build_report_form(group, meeting, replace(draft, state=state or draft.state), hint, ctx.speech)
     )
@@ -231,7 +233,8 @@ def preview_report(ctx: Context) -> Reply:
     title="Finish the report",
 )
 def begin_report(ctx: Context) -> Reply:
-    group, number = ctx.group(), ctx.number("update")
+    group = ctx.group()
+    number = ctx.number("update")
     meeting = find_open_meeting(ctx, group)
     draft = None if number else find_draft(ctx, ctx.text("number"))
     update = ctx.tx.updates.get((draft.update_id or 0) if draft else number)

@@ -27,8 +27,10 @@ from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, questions, votes
 
 MOST_VOTES = 5
-MOST_NEWS, EXCERPT = 3, 140
-"""How many updates the start page shows, and how many characters of each."""
+MOST_NEWS = 3
+"""How many updates the start page shows."""
+EXCERPT = 140
+"""How many characters of each update it shows."""
 
 
 def render_start(

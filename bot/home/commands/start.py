@@ -47,7 +47,8 @@ def _is_first_message(ctx: Context) -> bool:
 
 def add_introduction(ctx: Context, reply: Reply) -> Reply:
     """Adds what Plenary is to the answer to a newcomer's first typed command."""
-    card, is_new = reply.view, not ctx.member.is_in_community
+    card = reply.view
+    is_new = not ctx.member.is_in_community
     if not (is_new and ctx.request.args.line and isinstance(card, Card) and _is_first_message(ctx)):
         return reply
     line = start_cards.explain_plenary(ctx.tx, ctx.speech)

@@ -122,7 +122,8 @@ def _list_labels(tx: Transaction, election: Election, speech: Speech) -> dict[st
 
 def _render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     sites = ", ".join(f"{site.name} ({site.zone})" for site in tx.sites.of_meeting(meeting.id))
-    begins, ends = speech.words("Begins"), speech.words("Ends")
+    begins = speech.words("Begins")
+    ends = speech.words("Ends")
     pairs: list[tuple[str, Cell]] = [(begins, meeting.starts_at), (ends, meeting.ends_at)]
     if sites:
         pairs.append((speech.words("Sites"), sites))
@@ -146,7 +147,8 @@ _PRESENT = {
 
 
 def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    marks, presences = tx.attendance.of_meeting(meeting.id), find_minuted_presences(tx, meeting)
+    marks = tx.attendance.of_meeting(meeting.id)
+    presences = find_minuted_presences(tx, meeting)
     if not presences:
         return []
     counts: list[tuple[str, Cell]] = [

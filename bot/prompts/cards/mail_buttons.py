@@ -78,7 +78,9 @@ def _list_cards(tx: Transaction, pressed: Button, member: Member, speech: Speech
         for render in (kinds.render_prompt, kinds.render_afterwards):
             if card := render_part(partial(render, tx, prompt, member, speech, url), None):
                 yield card
-    for meeting in tx.meetings.upcoming() if member.organisation_id else ():
+    if not member.organisation_id:
+        return
+    for meeting in tx.meetings.upcoming():
         yield speech.card(
             ask_whether_coming(speech),
             meetings.render_line(meeting, speech),

@@ -65,7 +65,8 @@ def offer_call_after_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[v
     figures = find_shown_figures(tx, vote) if vote.rule.straw else None
     if not isinstance(figures, Contest) or vote.group_id == tx.groups.plenary.id:
         return []
-    zone, best = tx.people.member(vote.mover_id).zone, {}
+    zone = tx.people.member(vote.mover_id).zone
+    best = {}
     for option in (offered for offered in vote.rule.options if offered.key in figures.count.winners):
         name = choose_name(option.names, speech.language)
         dates = find_dates(name, vote.drafted_at, zone, speech.vocabulary)
@@ -79,7 +80,8 @@ def _offer_call(
     tx: Transaction, group_id: int | None, dates: Mapping[str, datetime], speech: Speech
 ) -> list[views.Button]:
     """A button for each date that is not past. After a tie, the buttons name their options."""
-    group, label = [] if group_id is None else [tx.groups.get(group_id).slug], speech.words("Plan the call")
+    group = [] if group_id is None else [tx.groups.get(group_id).slug]
+    label = speech.words("Plan the call")
     return [
         views.Button(f"{label} ({name})" if len(dates) > 1 else label, "call", (*group, f"{at:%F %R} UTC"))
         for name, at in dates.items()
@@ -116,7 +118,8 @@ def _read_moment(option: str) -> views.Moment:
 
 def _render_buttons(poll: QuickPoll, speech: Speech, *, is_charted: bool) -> Sequence[views.Actions]:
     """A button for each option; more than five options are one menu, and named above it or in a chart."""
-    options, more = _build_option_buttons(poll), _build_menu(poll, speech)
+    options = _build_option_buttons(poll)
+    more = _build_menu(poll, speech)
     if len(options) <= MOST_BUTTONS:
         return (views.Actions((*options, *more)),)
     names = "" if is_charted or poll.dates else " · ".join(poll.options)

@@ -49,7 +49,8 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
         is_public = vote.rule.secrecy is Secrecy.OPEN
         own = name_choice(vote.rule, ballot.choice, speech) if ballot and is_public else ""
         own_vote = speech.say("Your vote: {choice}.", choice=own) if own else ()
-        settled, button = endorsements.say_settled(tx, vote, speech), build_details_button(vote, speech)
+        settled = endorsements.say_settled(tx, vote, speech)
+        button = build_details_button(vote, speech)
         words = join_sentences(settled, say_outcome(tx, vote, speech), own_vote)
     elif vote.state is VoteState.OPEN and ballot:
         until = speech.say("Until {at} you can change it.", at=vote.closes_at)

@@ -27,7 +27,9 @@ from manifest import list_communities
 from tests.adapters.community.conftest import COUNCIL
 
 HALF = Share(Fraction(1, 2), at_least=False)
-HOUR, DAY, WEEK = timedelta(hours=1), timedelta(days=1), timedelta(weeks=1)
+HOUR = timedelta(hours=1)
+DAY = timedelta(days=1)
+WEEK = timedelta(weeks=1)
 
 
 def profile(community: Community, slug: str) -> Profile:

@@ -103,7 +103,8 @@ def test_a_key_that_cannot_be_read_for_now_is_not_lost(keys_folder: Path) -> Non
 
 
 def test_a_replica_notices_at_once_that_a_key_is_gone(keys_folder: Path) -> None:
-    one, other = KeyFolder(keys_folder), KeyFolder(keys_folder)
+    one = KeyFolder(keys_folder)
+    other = KeyFolder(keys_folder)
     sealed = one.seal(12, PLACE, "yes", 3)
     assert other.unseal(12, PLACE, sealed) == "yes"
     one.destroy(12)
@@ -121,7 +122,8 @@ def test_making_a_key_again_changes_nothing(keys_folder: Path) -> None:
 
 
 def test_the_key_of_a_quicker_replica_stays(keys_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    link, quicker = os.link, []
+    link = os.link
+    quicker = []
 
     def overtaken(source: Path, target: Path) -> None:
         monkeypatch.setattr(os, "link", link)
@@ -208,8 +210,10 @@ def test_destroying_a_key_leaves_those_whose_number_begins_alike(keys_folder: Pa
 def test_a_key_is_on_the_disk_before_its_name_and_its_name_before_anything_is_sealed(
     keys_folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    keys, steps = KeyFolder(keys_folder), []
-    fsync, link = os.fsync, os.link
+    keys = KeyFolder(keys_folder)
+    steps = []
+    fsync = os.fsync
+    link = os.link
 
     def synced(descriptor: int) -> None:
         steps.append("folder" if stat.S_ISDIR(os.fstat(descriptor).st_mode) else "key")

@@ -102,7 +102,8 @@ def scene(
 ) -> Iterator[Scene]:
     """Serves the application for that workspace, with `changes` to its connection, or for `connections`."""
     with serve_workspace() as slack:
-        core, usual = Core(), replace(CONNECTION, api_url=slack.api_url, **changes)
+        core = Core()
+        usual = replace(CONNECTION, api_url=slack.api_url, **changes)
         served = [replace(connection, api_url=slack.api_url) for connection in connections]
         with in_background(_serve(served or (usual,), core, limits or allow_all(), warm=warm)) as url:
             yield Scene(slack, core, slack.client("T1", url))

@@ -324,7 +324,8 @@ def test_no_change_of_a_genuine_payload_is_a_5xx(watched: Scene) -> None:
         for _ in range(data.draw(st.integers(1, 3))):
             payload = _changed(payload, data) if payload else payload
         if "command" in payload:
-            body, kind = urlencode({k: str(v) for k, v in payload.items()}).encode(), None
+            body = urlencode({k: str(v) for k, v in payload.items()}).encode()
+            kind = None
         else:
             body, kind = (form_of(payload), None) if form else (json.dumps(payload).encode(), JSON)
         delivery = watched.people.send(body, kind) if kind else watched.people.send(body)

@@ -310,7 +310,8 @@ def prepare_once(factory: pytest.TempPathFactory, name: str, fill: Callable[[Pat
 
 async def play_story(file: Path) -> None:
     """Plays `story.py` into a new SQLite file."""
-    clock, seals = Clock(FOUNDED - datetime.now(UTC)), KeyFolder(file.with_name("keys"))
+    clock = Clock(FOUNDED - datetime.now(UTC))
+    seals = KeyFolder(file.with_name("keys"))
     store = open_store(f"sqlite:///{file}", parse=described, clock=clock.shift, inline=True)
     await store.run(_found)
     messengers = {(persona.platform, persona.tenant): WebMessenger() for persona in CAST}

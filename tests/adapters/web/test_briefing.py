@@ -23,7 +23,8 @@ def hand_in_reports(site: Website, lines: int = 1) -> None:
     """Every group reports, and the last one needs help."""
 
     def add(tx: Transaction) -> None:
-        (lead,), groups = tx.people.find_by_name("Omar Haddad"), list_reporting_groups(tx)
+        (lead,) = tx.people.find_by_name("Omar Haddad")
+        groups = list_reporting_groups(tx)
         assert lead.organisation_id is not None
         for group in groups:
             if earlier := tx.updates.find_report(group.id, 2):

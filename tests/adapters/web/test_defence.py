@@ -218,7 +218,8 @@ def test_a_page_waits_for_a_busy_moment_and_asks_to_come_again_after_a_long_one(
 ) -> None:
     ana = site.member("Ana Reyes")
     fields = ana.get("/chat").form("text").fields | {"text": "vote 3 yes"}
-    answer, busy = Dispatcher.__call__, [Overloaded]
+    answer = Dispatcher.__call__
+    busy = [Overloaded]
 
     async def answered(dispatcher: Dispatcher, request: Request) -> Reply:
         if busy:
@@ -239,7 +240,8 @@ def test_a_page_waits_for_a_busy_moment_and_asks_to_come_again_after_a_long_one(
 
 def test_a_page_waits_for_a_busy_store(site: Website, monkeypatch: pytest.MonkeyPatch) -> None:
     ana = site.member("Ana Reyes")
-    built, busy = home.build_home, [Overloaded, Overloaded]
+    built = home.build_home
+    busy = [Overloaded, Overloaded]
 
     def built_later(*args: Any) -> Any:
         if busy:
@@ -253,7 +255,8 @@ def test_a_page_waits_for_a_busy_store(site: Website, monkeypatch: pytest.Monkey
 
 def test_too_many_requests_are_refused_to_one_and_not_to_others(story: Path) -> None:
     with website(story, limits=allow_each_person(10)) as site:
-        ana, grace = site.member("Ana Reyes"), site.member("Grace Wanjiru")
+        ana = site.member("Ana Reyes")
+        grace = site.member("Grace Wanjiru")
         pages = [ana.get("/votes/3") for _ in range(12)]
 
         assert pages[0].status == 200

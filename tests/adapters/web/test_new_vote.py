@@ -15,7 +15,8 @@ from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Website
 from tests.rigs.office import find_group
 
-LEAD, MEMBER = "Aïssa Moussa", "Grace Wanjiru"
+LEAD = "Aïssa Moussa"
+MEMBER = "Grace Wanjiru"
 
 
 def prepare_site(tx: Transaction) -> None:
@@ -38,7 +39,8 @@ def outsider(tx: Transaction) -> str:
 
 
 def test_only_those_who_may_start_a_vote_see_the_doors(prepared_site: Website) -> None:
-    lead, member = prepared_site.member(LEAD), prepared_site.member(MEMBER)
+    lead = prepared_site.member(LEAD)
+    member = prepared_site.member(MEMBER)
     assert 'href="/start"' in lead.get("/chat").html
     assert 'href="/start?group=training"' in lead.get("/groups/training").html
     assert 'href="/start/decide?group=training"' in lead.get("/start?group=training").html
@@ -63,7 +65,8 @@ def test_only_those_who_may_start_a_vote_see_the_doors(prepared_site: Website) -
 def test_a_vote_is_started_and_previewed_as_it_will_be_seen(
     prepared_site: Website, door: str, said: dict[str, str], shown: str
 ) -> None:
-    lead, question = prepared_site.member(LEAD), f"Started by {door}?"
+    lead = prepared_site.member(LEAD)
+    question = f"Started by {door}?"
 
     page = lead.get(f"/start/{door}?group=training")
     preview = lead.fills(page, "question", group="training", question=question, **said)
@@ -95,7 +98,8 @@ def test_a_vote_is_started_and_previewed_as_it_will_be_seen(
 def test_an_error_stands_beside_its_field_and_is_corrected_there(
     prepared_site: Website, door: str, field: str, value: str, said: str
 ) -> None:
-    lead, question = prepared_site.member(SECRETARY), f"Mended {door} {field} {value}?"
+    lead = prepared_site.member(SECRETARY)
+    question = f"Mended {door} {field} {value}?"
     whole = {"group": "training", "question": question, "options": "Dakar\nNairobi", "closes": ""}
     if door == "decide":
         del whole["options"]
@@ -115,7 +119,8 @@ def test_an_error_stands_beside_its_field_and_is_corrected_there(
 
 
 def test_a_member_asks_a_group_at_once_and_everybody_answers_once(prepared_site: Website) -> None:
-    asker, lead = prepared_site.member(MEMBER), prepared_site.member(LEAD)
+    asker = prepared_site.member(MEMBER)
+    lead = prepared_site.member(LEAD)
 
     page = asker.get("/start/ask?group=training")
     asked = asker.fills(page, "question", group="training", question="Which day?", options="Mon\nFri")
@@ -164,7 +169,8 @@ def test_an_error_in_a_quick_poll_is_corrected_in_its_form(
 
 
 def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(prepared_site: Website) -> None:
-    secretary, question = prepared_site.member(SECRETARY), "Endorse the mandate of Training?"
+    secretary = prepared_site.member(SECRETARY)
+    question = "Endorse the mandate of Training?"
     door = secretary.get("/start/decide?group=global-meeting")
     assert 'value="global-meeting" selected' in door.html
 
@@ -229,7 +235,8 @@ def test_a_draft_is_listed_changed_and_discarded(prepared_site: Website) -> None
 
 
 def test_an_earlier_vote_is_a_template(prepared_site: Website) -> None:
-    secretary, number = prepared_site.member(SECRETARY), 1
+    secretary = prepared_site.member(SECRETARY)
+    number = 1
     before = prepared_site.run(lambda tx: tx.votes.get(number))
     assert before
     address = f"/start/decide?like={number}"

@@ -165,7 +165,8 @@ def test_a_link_changes_nothing_and_asks_only_if_its_button_would(
 
 
 def test_a_form_that_a_link_has_opened_keeps_a_refused_text(site: Website) -> None:
-    ana, text = site.member("Ana Reyes"), "word " * 700
+    ana = site.member("Ana Reyes")
+    text = "word " * 700
     form = follow(ana, "update", "training").form("field-text")
     refused = ana.post(form.action, form.fields | {"field-group": "training", "field-text": text})
     assert text.strip() in refused.html.partition("<textarea")[2]
@@ -239,7 +240,8 @@ def test_everybody_listed_is_invited_comes_in_by_the_letter_and_comes_back_by_th
 
 
 def test_the_link_for_fewer_mails_needs_no_sign_in(mail_site: Website, host: MailHost) -> None:
-    secretary, reader = mail_site.visitor(), mail_site.visitor()
+    secretary = mail_site.visitor()
+    reader = mail_site.visitor()
     asked(mail_site, secretary, SOL)
     secretary.press(secretary.get(f"/sign-in?code={code(host)}"), "Sign in")
     (sol,) = mail_site.run(lambda tx: tx.people.find_by_name(SOL))

@@ -89,7 +89,8 @@ def test_a_second_count_written_from_the_statute_agrees(seed: int) -> None:
 def test_it_agrees_where_surpluses_tie_and_cascade(seed: int) -> None:
     """With few first preferences, several candidates reach the quota at once, often with equal surpluses."""
     chance = random.Random(2000 + seed)
-    surpluses, together = Counter[SettledBy](), 0
+    surpluses = Counter[SettledBy]()
+    together = 0
     for _ in range(400):
         names = "ABCDEFG"
         firsts = [chance.choice("ABC") for _ in range(chance.randint(2, 9))]

@@ -24,7 +24,9 @@ from bot.domain.prompts.prompts import (
 )
 
 MONDAY = datetime(2026, 9, 7, 9, tzinfo=UTC)
-MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
+MINUTE = timedelta(minutes=1)
+HOUR = timedelta(hours=1)
+DAY = timedelta(days=1)
 INSTANT = timedelta(microseconds=1)
 ROUND_THE_CLOCK = Hours(time(0), time(23, 59))
 BALLOTS = PromptRule(
