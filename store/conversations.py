@@ -48,12 +48,13 @@ class Conversations(Subject):
         )
         if before is None or key.id == to:
             return
+        # This comes first because it waits for a sender that is just storing a reference with the old id.
+        waiting = update(slots).where(slots.c.conversation_id == before.id)
+        self._sql.execute(waiting.values(parked="", lease_until=None))
         for table, message in ((slots, slots.c.reference), (remarks, remarks.c.message)):
             here = (table.c.conversation_id == before.id, message.startswith(f"{key.id}:", autoescape=True))
             renamed = literal(to).concat(func.substr(message, len(key.id) + 1))
             self._sql.execute(update(table).where(*here).values({message.name: renamed}))
-        waiting = update(slots).where(slots.c.conversation_id == before.id)
-        self._sql.execute(waiting.values(parked="", lease_until=None))
         kept = update(conversations).where(conversations.c.id == before.id)
         if now is not None:
             own = select(slots.c.key).where(slots.c.conversation_id == before.id)

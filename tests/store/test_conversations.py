@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+import threading
 from collections.abc import Callable
 from datetime import timedelta
 
@@ -11,7 +13,8 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Hints
-from tests.store.scene import Database, account, group_id, person
+from tests.rigs.waiting import PATIENCE, until
+from tests.store.scene import Database, account, group_id, person, waiting
 
 BEFORE = ConversationKey(Platform.SLACK, "T1", "G1", personal=False)
 NOW = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
@@ -90,3 +93,26 @@ def test_a_conversation_follows_a_group_until_it_does_not(database: Database, tr
 
     assert (follower.id, follower.follows, follower.languages) == (channel, training, ("fr", "en"))
     assert database.read(lambda tx: tx.conversations.followers(training)) == []
+
+
+def test_a_message_that_is_recorded_while_its_channel_gets_a_new_id_can_be_edited(postgres: Database) -> None:
+    postgres.run(lambda tx: person(tx, "Ann"))
+    postgres.run(lambda tx: tx.slots.show("vote:1", _written_in(tx, BEFORE)))
+    (posted,) = postgres.run(lambda tx: tx.slots.claim((Platform.SLACK, "T1"), 1, timedelta(minutes=1)))
+    is_recorded = threading.Event()
+
+    def record(tx: Transaction) -> None:
+        tx.slots.mark_sent(posted, "G1:17.5", tx.now)
+        is_recorded.set()
+        until(lambda: waiting(postgres))
+
+    def move(tx: Transaction) -> None:
+        assert is_recorded.wait(PATIENCE)
+        tx.conversations.move(BEFORE, "C1")
+
+    async def run_both() -> None:
+        await asyncio.gather(postgres.store.run(record), postgres.store.run(move))
+
+    asyncio.run(run_both())
+
+    assert postgres.read(lambda tx: tx.slots.find_key(NOW, "C1:17.5")) == "vote:1"
