@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.commands.context import DueTimer
+from bot.commands.due_timers import DueTimer
 from bot.ports.timers import TimerKind
 from bot.service.duties import STEPS
 from tests.rigs.office import Office

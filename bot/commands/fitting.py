@@ -9,7 +9,8 @@ from datetime import timedelta
 from functools import cached_property
 from itertools import chain
 
-from bot.commands.context import Command, Context, Param, Takes
+from bot.commands.command import Command, Param, Takes
+from bot.commands.context import Context
 from bot.commands.parsing import NameLengths, place_words
 from bot.commands.registry import Registry
 from bot.commands.unused_words import split_leftovers

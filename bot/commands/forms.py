@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 
-from bot.commands.context import Command, Context, Param, Takes
+from bot.commands.command import Command, Param, Takes
+from bot.commands.context import Context
 from bot.commands.parsing import write_tokens
 from bot.commands.values import replace_mentions
 from bot.domain.refusal import Refusal, phrase

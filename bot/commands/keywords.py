@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from bot.commands.context import Command, Param, Takes
+from bot.commands.command import Command, Param, Takes
 from bot.domain.instants import find_instant_start
 from bot.domain.item_lists import announces_items, drop_marks
 from bot.domain.spelling import fold_text

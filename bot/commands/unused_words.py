@@ -6,7 +6,8 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TypeVar
 
-from bot.commands.context import Command, Context, Takes
+from bot.commands.command import Command, Takes
+from bot.commands.context import Context
 from bot.domain.groups.groups import find_group
 from bot.domain.people.mail import split_address
 from bot.domain.typed_words import split_texts

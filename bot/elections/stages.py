@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from bot.commands.context import Steps
+from bot.commands.due_timers import Steps
 from bot.domain.community import Names
 from bot.domain.counting.choices import write_option_key
 from bot.domain.elections.candidates import STANDING, Candidate, Consent, list_standing

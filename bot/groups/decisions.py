@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group
 from bot.domain.refusal import Refusal, phrase

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.commands.context import DueTimer
+from bot.commands.due_timers import DueTimer
 from bot.domain.keys import Key, join_key
 from bot.facts.people import list_mandate_partners
 from bot.facts.prompts import replan_prompts, tell

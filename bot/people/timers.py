@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.commands.context import Steps
+from bot.commands.due_timers import Steps
 from bot.people.absences import begin_absence
 from bot.people.erasure import erase_expired
 from bot.people.workspaces import tell_about_cuts, warn_about_secrets

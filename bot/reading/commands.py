@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.commands.context import Takes
+from bot.commands.command import Takes
 from bot.commands.fitting import FREE, NUMBERED, Attempt
 from bot.commands.unused_words import split_leftovers
 from bot.reading.line import LONGEST_READ, OPENING, Line

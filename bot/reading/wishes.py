@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 
-from bot.commands.context import Command, Param, Takes
+from bot.commands.command import Command, Param, Takes
 from bot.commands.forms import ASK, ask_for_one_group
 from bot.domain.instants import is_by
 from bot.domain.policy import Action

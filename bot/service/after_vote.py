@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.commands.context import AfterVote
+from bot.commands.due_timers import AfterVote
 from bot.domain.votes.votes import Vote
 from bot.elections.results import apply_result, handle_no_result, keep_winners
 from bot.groups.lifecycle import close_if_over

@@ -16,7 +16,8 @@ from functools import cached_property
 from typing import TypeVar
 
 from bot.commands.access import Asker, find_actor
-from bot.commands.context import Command, Context
+from bot.commands.command import Command
+from bot.commands.context import Context
 from bot.commands.registry import Registry
 from bot.people.identities import identify_sender
 from bot.phrases import Speech, Speeches

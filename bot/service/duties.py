@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from bot.commands.context import DueTimer, Steps
+from bot.commands.due_timers import DueTimer, Steps
 from bot.domain.keys import Key, split_key
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.refusal import Refusal

@@ -7,7 +7,8 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from bot.commands.context import Command, Context, Effect
+from bot.commands.command import Command, Effect
+from bot.commands.context import Context
 from bot.commands.rich_text import note_files
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text

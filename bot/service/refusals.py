@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bot.commands.context import Command
+from bot.commands.command import Command
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import replace_ids
 from bot.people.cards.enquiries import offer_secretariat

@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from difflib import get_close_matches
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.commands.parsing import write_tokens
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect

@@ -5,7 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 from bot.commands.access import Asker
-from bot.commands.context import Command, Context, Value
+from bot.commands.command import Command
+from bot.commands.context import Context, Value
 from bot.commands.params import write_example
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people.identities import identify_sender

@@ -9,7 +9,8 @@ from uuid import uuid4
 
 import pytest
 
-from bot.commands.context import Command, Context, Param, Takes
+from bot.commands.command import Command, Param, Takes
+from bot.commands.context import Context
 from bot.commands.registry import Registry, Router
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal

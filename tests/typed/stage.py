@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TypeVar
 from unittest.mock import patch
 
-from bot.commands.context import Command
+from bot.commands.command import Command
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform

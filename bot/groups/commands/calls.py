@@ -7,7 +7,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.forms import show_form
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.commands.params import GROUP, read_language
 from bot.commands.registry import Router
 from bot.domain.expecting import expect

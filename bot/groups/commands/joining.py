@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.params import EVERYTHING, I_AM_SURE, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
 from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, JOINABLE, LEADING, Group, Role, require_active

@@ -6,7 +6,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.commands.forms import show_form
 from bot.commands.params import GROUP, offer_names
 from bot.commands.registry import Router

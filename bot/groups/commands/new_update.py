@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.commands.context import AGAIN, Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import AGAIN, Context
 from bot.commands.forms import build_form
 from bot.commands.params import OWN_GROUP, list_own_groups
 from bot.commands.registry import Router

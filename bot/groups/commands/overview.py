@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bot.commands.context import Context, Effect
+from bot.commands.command import Effect
+from bot.commands.context import Context
 from bot.commands.params import EVERYTHING, GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind

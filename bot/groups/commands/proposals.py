@@ -7,7 +7,8 @@ from collections.abc import Container, Mapping
 from dataclasses import replace
 from itertools import chain, count
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.params import offer_names
 from bot.commands.registry import Router

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, Group

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
-from bot.commands.context import Command
+from bot.commands.command import Command
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.people.cards.enquiries import offer_secretariat

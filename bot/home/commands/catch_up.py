@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase

@@ -6,7 +6,8 @@ from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from itertools import islice
 
-from bot.commands.context import Command, Context, Effect, Param, Takes
+from bot.commands.command import Command, Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.forms import show_form
 from bot.commands.params import list_own_groups, shorten_name, write_example
 from bot.commands.registry import Router

@@ -6,7 +6,8 @@ import re
 from dataclasses import replace
 from datetime import datetime, time
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.commands.forms import show_form
 from bot.commands.registry import Router
 from bot.domain.instants import read_instant, write_moment

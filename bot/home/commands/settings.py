@@ -6,7 +6,8 @@ import re
 import secrets
 from operator import attrgetter
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.params import read_language
 from bot.commands.registry import Router
 from bot.domain.keys import Key

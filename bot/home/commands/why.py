@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from datetime import timedelta
 
 from bot.commands.access import build_refusal, build_unconfirmed_refusal
-from bot.commands.context import Command, Context, Effect, Param, Takes
+from bot.commands.command import Command, Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.forms import name_form
 from bot.commands.params import EVERYTHING
 from bot.commands.registry import Router

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import secrets
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.policy import Action

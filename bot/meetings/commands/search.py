@@ -5,7 +5,8 @@ from __future__ import annotations
 from textwrap import shorten
 from urllib.parse import urlencode
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.meetings.cards.search import Hit, list_hits, read_search

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.forms import show_form
 from bot.commands.params import CLASS, I_AM_SURE, ORGANISATION, read_class
 from bot.commands.registry import Router

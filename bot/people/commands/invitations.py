@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from bot.commands.context import Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
 from bot.commands.params import ORGANISATION, suggest_example
 from bot.commands.registry import Router
 from bot.domain.expecting import expect

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.context import Context, Effect
+from bot.commands.command import Effect
+from bot.commands.context import Context
 from bot.commands.params import I_AM_SURE, PERSON
 from bot.commands.registry import Router
 from bot.domain.people.people import Member, Platform

@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from bot.commands.context import Context, Param
+from bot.commands.command import Param
+from bot.commands.context import Context
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
 from bot.domain.votes.stamps import drop_stamp, parse_vote_number, stamp_number

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.params import I_AM_SURE
 from bot.commands.registry import Router
 from bot.domain.policy import Action

@@ -8,7 +8,8 @@ from base64 import b64encode
 from datetime import datetime
 from enum import StrEnum
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect

@@ -6,7 +6,8 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.context import Context, Effect
+from bot.commands.command import Effect
+from bot.commands.context import Context
 from bot.commands.params import VOTE
 from bot.commands.registry import Router
 from bot.domain.expecting import expect

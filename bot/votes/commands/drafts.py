@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.params import EVERYTHING, GROUP, VOTE, find_language, list_languages
 from bot.commands.registry import Router
 from bot.commands.values import read_move

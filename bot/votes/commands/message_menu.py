@@ -6,7 +6,8 @@ import re
 from collections.abc import Collection
 from dataclasses import replace
 
-from bot.commands.context import Context, Effect, Param, Takes
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.commands.values import replace_mentions
 from bot.domain.policy import Action

@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from bot.commands.context import AGAIN, Context, Param, Takes
+from bot.commands.command import Param, Takes
+from bot.commands.context import AGAIN, Context
 from bot.commands.forms import show_form
 from bot.commands.params import GROUP
 from bot.commands.registry import Router

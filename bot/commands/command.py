@@ -1,0 +1,159 @@
+"""How a command and its parameters are declared."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from functools import cached_property
+from itertools import zip_longest
+from typing import TYPE_CHECKING, Required, TypedDict
+
+from bot.domain.policy import Action, depends_on_group, depends_on_people
+from bot.domain.refusal import Refusal
+from bot.domain.text_limits import LIMIT
+from bot.requests import Reply
+
+if TYPE_CHECKING:
+    from bot.commands.context import Context
+
+Handler = Callable[["Context"], Reply]
+Options = Callable[["Context"], Sequence[tuple[str, str]]]
+"""Lists the values that a parameter can have, each with its label."""
+Stored = Callable[["Context"], str]
+"""Reads the value that is stored for a parameter."""
+Writes = Callable[["Context"], object]
+"""Finds out whether a request will write. See `Command.writes_if`."""
+Helps = Callable[["Context", Refusal], Refusal]
+"""Improves a refusal. See `Command.helps`."""
+
+
+class Takes(StrEnum):
+    """Which words of a typed line a parameter takes."""
+
+    WORD = "one word"
+    LINE = "one quoted passage, or all the words left"
+    LINES = "the quoted passages that are left, one per line"
+    TEXT = "everything left, as it was typed"
+    GROUP = "the longest name of a group"
+    ORGANISATION = "the longest name of an organisation"
+    MEETING = "the longest name of a meeting, or its number"
+    PERSON = "a mention, a mail address or a name"
+    NUMBER = "a number, with or without #"
+    ZONE = "a time zone or a city"
+    HOURS = "from one hour of the day to another"
+    MOMENT = "a date, an hour or a length of time, as people write them"
+    WHEN = "a date or time that follows a text and ends the line"
+    NUMBERED = "an optional number after #"
+    FLAG = "its keyword alone"
+
+
+@dataclass(frozen=True, slots=True)
+class Param:
+    """One parameter of a command. If it has `after`, people type that English keyword before its value."""
+
+    name: str
+    takes: Takes
+    label: str
+    optional: bool = False
+    after: str = ""
+    hint: str = ""
+    options: Options | None = None
+    day: bool = False
+    """whether a date without a time is enough"""
+    moves: bool = False
+    """whether it is the new time of a planned event or deadline. The handler reads it with `read_move`"""
+    several: bool = False
+    """whether several of its options may be chosen"""
+    stored: Stored | None = None
+    """returns the stored value, which a form shows until the reader changes it"""
+    rare: bool = False
+    """whether few people need it, so that the short form in a chat leaves it out"""
+    typed_only: bool = False
+    """whether people can only give it by typing. A form has an input for it only if they have done so"""
+    shaped: bool = False
+    """whether the handler gets the text as Markdown, with its lines, lists, emphasis, links and files"""
+    limit: int = LIMIT
+    """the greatest number of characters that a form accepts for this text"""
+
+
+class Effect(StrEnum):
+    """What a command does to the store."""
+
+    READS = "it never writes, and answers from a snapshot"
+    WRITES = "it runs once: a request that comes again gets the stored answer"
+    REPEATS = "it writes, and a request that comes again may simply run again"
+    CASTS = "like REPEATS, but it casts a ballot, so many people may send it at the same moment"
+
+
+@dataclass(frozen=True)
+class Command:
+    """One command. Unless it `is_simple`, its handler must call `authorise`, or nothing is committed."""
+
+    name: str
+    handler: Handler
+    actions: tuple[Action, ...]
+    summary: str
+    example: str
+    params: tuple[Param, ...] = ()
+    effect: Effect = Effect.WRITES
+    writes_if: Writes | None = None
+    """for a command that only sometimes writes. This function runs first, on a read-only snapshot.
+    If it returns a true value, the handler may write; otherwise the handler runs on the snapshot"""
+    hidden: bool = False
+    """whether the help and the suggestions for a mistyped command leave it out"""
+    tells: bool = False
+    """whether it can send messages to several people. A button or form then shows a preview and asks first"""
+    helps: Helps | None = None
+    """gets the refusal for somebody who may not use the command, and returns a more helpful one"""
+    title: str = ""
+    """the title of its form; by default the summary"""
+    lists: str = ""
+    """another command that runs if somebody types only this one's name: `vote` alone runs `votes`"""
+
+    @property
+    def reads(self) -> bool:
+        return self.effect is Effect.READS
+
+    @property
+    def casts(self) -> bool:
+        return self.effect is Effect.CASTS
+
+    @property
+    def takes_question(self) -> bool:
+        return any(param.name == "question" for param in self.params)
+
+    @cached_property
+    def required(self) -> tuple[Param, ...]:
+        return tuple(p for p in self.params if not p.optional)
+
+    @cached_property
+    def is_simple(self) -> bool:
+        """Whether `authorise_command` can check the rights, so that the handler need not.
+
+        The command must have one action, and that may depend only on the sender and on the group they name.
+        """
+        action, *others = self.actions
+        names_group = any(param.name == "group" for param in self.required)
+        return not (others or depends_on_people(action)) and (names_group or not depends_on_group(action))
+
+    @cached_property
+    def positional(self) -> tuple[tuple[Param, Param | None], ...]:
+        """The parameters without a keyword. Each is paired with the next, which shows where it ends."""
+        params = [p for p in self.params if not p.after]
+        return tuple(zip_longest(params, params[1:]))
+
+
+class CommandFields(TypedDict, total=False):
+    """The fields of `Command` that `Router.command` takes by keyword."""
+
+    summary: Required[str]
+    example: Required[str]
+    params: tuple[Param, ...]
+    effect: Effect
+    writes_if: Writes | None
+    hidden: bool
+    tells: bool
+    helps: Helps | None
+    title: str
+    lists: str
