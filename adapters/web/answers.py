@@ -25,13 +25,13 @@ class Answer:
 
     @property
     def asks(self) -> bool:
-        return self.form is not None or isinstance(self.reply.view, Form)
+        return self.form is not None or self.reply.is_question or isinstance(self.reply.view, Form)
 
     @property
     def news(self) -> Card | None:
         """What to say above the page that the reader is back on; None if it needs a page of its own."""
         card = self.reply.view
-        if self.form or not isinstance(card, Card) or (card.buttons and card.title.endswith("?")):
+        if self.form or not isinstance(card, Card) or self.reply.is_question:
             return None
         body = (
             replace(part, buttons=tuple(button for button in part.buttons if button.command != "home"))

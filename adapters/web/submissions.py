@@ -22,6 +22,7 @@ from adapters.web.pages.report import find_working_group
 from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Visit, own_path
+from bot.commands.proposals import SURE
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.votes import stamps
 from bot.domain.votes.remarks import RemarkKind
@@ -29,7 +30,6 @@ from bot.domain.votes.votes import UNOPENED_STATES
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Overloaded, Transaction
-from bot.prompts.previews import SURE
 from bot.requests import Args, Reply, Request
 from bot.service.all_commands import all_commands
 from bot.service.refusals import quote_written
@@ -82,7 +82,7 @@ async def carry_out(
     try:
         # The request may have changed the reader's language, time zone, name or rights.
         after = await site.identify(request)
-        is_sent = not reply.refused and asked.command in OF_DESK and SURE in asked.args.fields
+        is_sent = not reply.refused and asked.command in OF_DESK and SURE in asked.args.by_name
         if is_sent and back in ("", "/chat", "/desk"):
             return site.redirect("/desk")  # the desk shows the progress
         if page := _find_report_page(asked, reply):

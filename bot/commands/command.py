@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from enum import StrEnum
 from functools import cached_property
 from itertools import zip_longest
@@ -13,6 +14,7 @@ from bot.domain.policy import Action, depends_on_group, depends_on_people
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import LIMIT
 from bot.requests import Reply
+from bot.views import Form
 
 if TYPE_CHECKING:
     from bot.commands.context import Context
@@ -22,6 +24,10 @@ Options = Callable[["Context"], Sequence[tuple[str, str]]]
 """Lists the values that a parameter can have, each with its label."""
 Stored = Callable[["Context"], str]
 """Reads the value that is stored for a parameter."""
+ReadStored = Callable[["Context"], "Saved | None"]
+"""Reads what a form changes. See `Command.stored`."""
+BuildForm = Callable[["Context", Mapping[str, str]], Form]
+"""Builds a form with these values filled in. See `Command.form`."""
 Writes = Callable[["Context"], object]
 """Finds out whether a request will write. See `Command.writes_if`."""
 Helps = Callable[["Context", Refusal], Refusal]
@@ -43,6 +49,7 @@ class Takes(StrEnum):
     ZONE = "a time zone or a city"
     HOURS = "from one hour of the day to another"
     MOMENT = "a date, an hour or a length of time, as people write them"
+    PERIOD = "a date with an hour, and perhaps the hour at which it ends"
     WHEN = "a date or time that follows a text and ends the line"
     NUMBERED = "an optional number after #"
     FLAG = "its keyword alone"
@@ -67,14 +74,31 @@ class Param:
     """whether several of its options may be chosen"""
     stored: Stored | None = None
     """returns the stored value, which a form shows until the reader changes it"""
+    key: bool = False
+    """whether it says which thing the command changes. A form carries it without an input"""
+    leads_text: bool = False
+    """whether it is a group whose name could also be the first word of the text that follows it"""
     rare: bool = False
-    """whether few people need it, so that the short form in a chat leaves it out"""
+    """whether few people need it, so that a form folds it away"""
     typed_only: bool = False
     """whether people can only give it by typing. A form has an input for it only if they have done so"""
     shaped: bool = False
     """whether the handler gets the text as Markdown, with its lines, lists, emphasis, links and files"""
     limit: int = LIMIT
     """the greatest number of characters that a form accepts for this text"""
+
+
+@dataclass(frozen=True, slots=True)
+class Saved:
+    """What a form changes, as it is stored now."""
+
+    values: Mapping[str, str]
+    """by parameter, as a form shows and sends them"""
+    by: str = ""
+    """the name of the person who saved it last, if that is known"""
+    at: datetime | None = None
+    is_draft: bool = False
+    """whether sending it untouched is a step, because nobody has sent it yet"""
 
 
 class Effect(StrEnum):
@@ -102,12 +126,21 @@ class Command:
     If it returns a true value, the handler may write; otherwise the handler runs on the snapshot"""
     hidden: bool = False
     """whether the help and the suggestions for a mistyped command leave it out"""
-    tells: bool = False
-    """whether it can send messages to several people. A button or form then shows a preview and asks first"""
+    never_asks: bool = False
+    """whether it acts at once however many people get a message, as an update or a ballot does"""
+    only_shows: bool = False
+    """whether it stores no more than a preview, a private link or a bookmark, so that a guess may run it"""
     helps: Helps | None = None
     """gets the refusal for somebody who may not use the command, and returns a more helpful one"""
     title: str = ""
     """the title of its form; by default the summary"""
+    submit: str = ""
+    """names the act on the button of its form and of a proposal; by default the title"""
+    stored: ReadStored | None = None
+    """authorises, and reads the thing that the `key` parameters name; None if the request makes a new one.
+    Its form then begins with these values, and neither changes them untouched nor overwrites newer ones"""
+    form: BuildForm | None = None
+    """builds its form with `build_form`, if that needs more than an input for each parameter"""
     lists: str = ""
     """another command that runs if somebody types only this one's name: `vote` alone runs `votes`"""
 
@@ -153,7 +186,11 @@ class CommandFields(TypedDict, total=False):
     effect: Effect
     writes_if: Writes | None
     hidden: bool
-    tells: bool
+    never_asks: bool
+    only_shows: bool
     helps: Helps | None
     title: str
+    submit: str
+    stored: ReadStored | None
+    form: BuildForm | None
     lists: str

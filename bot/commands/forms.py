@@ -1,14 +1,20 @@
-"""Forms for commands, shown when a required value is missing."""
+"""The form of a command, which all platforms show, and its values in words."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
+from datetime import date
 
 from bot.commands.command import Command, Param, Takes
-from bot.commands.context import Context
+from bot.commands.context import Context, Value
 from bot.commands.parsing import write_tokens
+from bot.commands.proposals import EDIT
+from bot.commands.seen_values import SEEN, write_seen
 from bot.commands.values import replace_mentions
+from bot.domain.groups.groups import Group
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes import stamps
@@ -16,12 +22,15 @@ from bot.phrases import Speech
 from bot.requests import Reply
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
 
-ASK = "ask"
-"""A form with this field first shows who would get which message."""
+_DAY = re.compile(r"(\d{4}-\d\d-\d\d)(.*)")
 
 
 def name_form(command: Command, speech: Speech) -> str:
     return speech.words(command.title or command.summary)
+
+
+def name_act(command: Command, speech: Speech) -> str:
+    return speech.words(command.submit or command.title or command.summary)
 
 
 def show_form(
@@ -40,27 +49,75 @@ def show_form(
     return Reply(replace(form, args=(*form.args, *args)))
 
 
+def open_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """The running command's one form. It begins with what is stored, and with `values` on top of that."""
+    command = ctx.command
+    has_keys = all(param.name in ctx.values for param in command.params if param.key and not param.optional)
+    saved = command.stored(ctx) if command.stored and has_keys else None
+    shown = {**saved.values, **values} if saved else values
+    form = command.form(ctx, shown) if command.form else build_form(ctx, command, shown)
+    if saved is None:
+        return form
+    # A question in between must not hide what somebody else has saved since the form was first opened.
+    seen = ctx.request.args.by_name.get(SEEN) or write_seen(saved.values)
+    return replace(form, args=(*form.args, (SEEN, seen)))
+
+
 def build_form(
     ctx: Context, command: Command, values: Mapping[str, str], intro: tuple[Element, ...] = ()
 ) -> Form:
-    """A form with an input for each parameter. Known values are filled in."""
+    """A form with an input for each parameter, and known values filled in.
+
+    If it is not known which thing the command changes, the form asks only for that.
+    """
     vote = values.get("vote", "")
-    prefilled = {name: replace_mentions(ctx, value) for name, value in values.items()} | {
-        "vote": stamps.drop_stamp(vote)
-    }
-    asks = ((ASK, "first"),) if command.tells else ()
-    is_short = ctx.is_brief and not any(param.after and param.name in values for param in command.params)
-    params = [param for param in command.params if not (param.rare and is_short)]
-    params = [param for param in params if not param.typed_only or param.name in values]
+    prefilled = {name: replace_mentions(ctx, value) for name, value in values.items()}
+    prefilled["vote"] = stamps.drop_stamp(vote)
+    keys = tuple((p.name, values[p.name]) for p in command.params if p.key and values.get(p.name))
+    unknown = [p for p in command.params if p.key and not (p.optional or values.get(p.name))]
+    params = unknown or [p for p in command.params if _has_input(p, values)]
+    hidden = (*keys, *([(EDIT, "yes")] if unknown else ()))
     return Form(
         name_form(command, ctx.speech),
         command.name,
         tuple(_build_input(ctx, param, _fill(ctx, param, prefilled)) for param in params),
-        ctx.speech.words("Send"),
+        ctx.speech.words("Go on") if unknown else name_act(command, ctx.speech),
         ctx.language,
-        args=(*asks, *(((stamps.FIELD, vote),) if vote != prefilled["vote"] else ())),
+        args=(*hidden, *([(stamps.FIELD, vote)] if vote != prefilled["vote"] else ())),
         intro=intro,
+        folded=tuple(param.name for param in params if param.rare and not values.get(param.name)),
     )
+
+
+def _has_input(param: Param, values: Mapping[str, str]) -> bool:
+    return not (param.key or param.name == "yes") and (param.name in values or not param.typed_only)
+
+
+def describe_values(ctx: Context, values: Mapping[str, Value]) -> Iterator[Element]:
+    """The values of the running command in words: short ones with their labels, and then its texts."""
+    given = [param for param in ctx.command.params if values.get(param.name) and param.name != "yes"]
+    short = [param for param in given if param.takes not in (Takes.TEXT, Takes.LINES)]
+    if short:
+        yield ctx.speech.fields(
+            (ctx.speech.words(p.label), _name_value(ctx, p, values[p.name])) for p in short
+        )
+    for param in given:
+        if param not in short:
+            text = str(values[param.name])
+            yield ctx.speech.prose(text) if param.shaped else ctx.speech.paragraph(text)
+
+
+def _name_value(ctx: Context, param: Param, value: Value) -> str:
+    if not isinstance(value, str):
+        return value.title_in(ctx.language) if isinstance(value, Group) else value.name
+    if param.takes is Takes.FLAG:
+        return ctx.speech.words("yes")
+    if param.takes in (Takes.MOMENT, Takes.WHEN) and (
+        day := _DAY.fullmatch(ctx.exact.get(param.name, value))
+    ):
+        with suppress(ValueError):
+            return f"{ctx.speech.weekday(date.fromisoformat(day[1]))}{day[2]}"
+    return dict(param.options(ctx) if param.options else ()).get(value, stamps.drop_stamp(value))
 
 
 def _fill(ctx: Context, param: Param, given: Mapping[str, str]) -> str:
@@ -93,6 +150,8 @@ def _find_format(param: Param) -> Holds:
             return "day" if param.day else "moment"
         case Takes.HOURS:
             return "hours"
+        case Takes.PERIOD:
+            return "period"
         case _:
             return ""
 

@@ -26,8 +26,8 @@ from bot.views import Text
 
 def ask_if_signed_up(ctx: Context, meeting: Meeting, change: Text) -> None:
     if list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
-        ctx.final = True
-        ctx.loses = change
+        title = ctx.speech.words("Change {meeting}?", meeting=meeting)
+        ctx.confirm(title, change, yes=ctx.speech.words("Change the meeting"))
 
 
 def tell_of_session(ctx: Context, before: Meeting, was: Session) -> None:

@@ -1,4 +1,4 @@
-"""Shows who would get which message, before a button or form sends it to several people."""
+"""Shows who would get which message, before it is sent."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.commands.context import Context
-from bot.commands.forms import ASK, name_form
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.arrivals import Arrival, Stage
@@ -16,19 +15,13 @@ from bot.facts.addresses import find_private_address
 from bot.facts.people import describe_member
 from bot.ports.messenger import BY_MAIL
 from bot.prompts import kinds
-from bot.requests import Reply
-from bot.views import Card, Element, Form, Input, Paragraph, Several, Strong, Style, Text
+from bot.views import Card, Element, Several, Strong, Style, Text
 
 MOST_TICKS = 100
 """How many people a form can offer to leave out. Platforms do not accept more."""
 MOST_NAMES = 8
 MOST_SHOWN = 3
 """How many messages to show as they read. For others only the title is shown."""
-SEVERAL = 2
-LONGEST_CARRIED = 500
-"""Longest text that a form carries invisibly, in characters. A longer one is shown as a field."""
-SURE = "sure"
-"""The form field that says that the preview was shown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,52 +51,18 @@ def _render_card(ctx: Context, prompt: Prompt) -> Card | None:
     )
 
 
-def ask_before_telling(ctx: Context) -> Reply | None:
-    """The question to ask if the command that has just run would send messages to several people.
-
-    Commands typed completely are only questioned if they cannot be undone, and forms if they ask for it.
-    """
-    args = ctx.request.args
-    if not (args.pressed or ASK in args.fields or (ctx.final and not args.fields)):
-        return None
-    messages = preview_messages(ctx, ctx.tx.deliveries.planned)
-    count = len({reader for message in messages for reader in message.readers})
-    if count < SEVERAL and not ctx.loses:
-        return None
-    title, submit = name_form(ctx.command, ctx.speech), ctx.speech.words("I am sure")
-    if count:
-        title = ctx.speech.count_words("Tell {count} person?", "Tell {count} people?", count)
-        submit = ctx.speech.words("Yes, tell them")
-    fields = {name: value for name, value in {**args.fields, **ctx.words}.items() if name != ASK}
-    long = [param for param in ctx.command.params if len(fields.get(param.name, "")) > LONGEST_CARRIED]
-    long_fields = (Paragraph(p.name, ctx.speech.words(p.label), fields.pop(p.name)) for p in long)
-    intro = (*([ctx.loses] if ctx.loses else ()), *describe_messages(ctx, messages, named=True))
-    return build_question(ctx, title, submit, fields, intro, *long_fields)
-
-
-def offer_sending(
+def confirm_sending(
     ctx: Context,
     title: str,
-    submit: str,
-    args: Mapping[str, str],
+    yes: str,
     messages: Sequence[Message],
     ways: Mapping[int, str],
     notes: Iterable[Element] = (),
-) -> Reply:
+) -> None:
     """Asks whether to send messages, and to whom. `ways` says how each person gets theirs."""
     ticks = _build_ticks(ctx, ways) if 0 < len(ways) <= MOST_TICKS else ()
-    return build_question(
-        ctx, title, submit, args, (*notes, *describe_messages(ctx, messages, named=not ticks)), *ticks
-    )
-
-
-def build_question(
-    ctx: Context, title: str, submit: str, args: Mapping[str, str], intro: Iterable[Element], *inputs: Input
-) -> Reply:
-    """Asks whether to send messages, with a form whose `args` send them."""
-    note = ctx.muted("Nothing is sent yet.")
-    sure = (*args.items(), (SURE, "yes"))
-    return Reply(Form(title, ctx.command.name, inputs, submit, ctx.language, sure, (note, *intro)))
+    shown = describe_messages(ctx, messages, named=not ticks)
+    ctx.confirm(title, ctx.muted("Nothing is sent yet."), *notes, *shown, yes=yes, inputs=ticks)
 
 
 def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
@@ -114,7 +73,7 @@ def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
 
 def list_chosen(ctx: Context, readers: Collection[int]) -> list[int]:
     """The readers who were selected; all of them if nobody was asked."""
-    ticked = ctx.request.args.fields.get("to")
+    ticked = ctx.request.args.by_name.get("to")
     if ticked is None:
         return [*readers]
     left = [reader for reader in readers if str(reader) in ticked.split(",")]

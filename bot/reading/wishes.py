@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 
 from bot.commands.command import Command, Param, Takes
-from bot.commands.forms import ASK, ask_for_one_group
+from bot.commands.forms import ask_for_one_group
 from bot.domain.instants import is_by
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
@@ -56,8 +56,7 @@ def read_wish(line: Line, likely: str = "") -> Meant | None:
         if is_hidden or len(left) > (_MOST_LEFT if likely and shows else 0):
             continue
         if all(param.name in values for param in command.required) if shows else not line.is_unclear:
-            asks = {ASK: "first"} if command.name == "delegate" else {}
-            return command.name, Args.from_form(values | asks)
+            return command.name, Args.from_form(values)
     return None
 
 

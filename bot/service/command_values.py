@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import build_form
+from bot.commands.forms import open_form
 from bot.commands.params import list_own_groups
 from bot.commands.parsing import place_words
+from bot.commands.proposals import EDIT
 from bot.commands.rich_text import shape_values
+from bot.commands.seen_values import SEEN
 from bot.commands.unused_words import Watched, split_leftovers
 from bot.commands.values import measure_names, resolve_values
 from bot.domain.policy import can_be_allowed
@@ -18,7 +20,8 @@ from bot.domain.prose import LONGEST_SHAPE
 from bot.domain.refusal import Refusal
 from bot.domain.votes import stamps
 from bot.requests import Reply
-from bot.views import Element, Style
+from bot.service.saved_forms import merge_with_saved
+from bot.views import Element, Form, Style
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.questions import say_question
 from bot.votes.lookup import may_see
@@ -28,7 +31,33 @@ LONGEST_QUOTE = 90
 
 
 def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
-    """Fills the context's values. Returns a form if one is missing, or if typed words have no place."""
+    """Fills the context's values. Returns a form if it is asked for, a value is missing or words are left."""
+    raw, left = _place_words(ctx, keywords)
+    args = ctx.request.args
+    if SEEN in args.fields and EDIT not in args.fields and (saved := _read_saved(ctx, raw)):
+        merged = merge_with_saved(ctx, saved)
+        if isinstance(merged, Reply):
+            return merged
+        ctx.request = replace(ctx.request, args=replace(args, fields=merged))
+        raw, left = _place_words(ctx, keywords)
+    try:
+        ctx.words = raw = shape_values(ctx, raw)
+    except Refusal as refusal:
+        return _ask_to_shorten(ctx, raw, refusal)
+    is_complete = all(raw.get(param.name, "").strip() for param in ctx.command.required)
+    if not is_complete or left or EDIT in args.by_name:
+        _refuse_form(ctx)
+        return _show_form(ctx, raw, left)
+    ctx.values = resolve_values(ctx, raw)
+    if args.line and not ctx.command.casts:
+        used: set[str] = set()
+        ctx.values = Watched(ctx.values, used)
+        ctx.words = Watched(raw, used)
+    return None
+
+
+def _place_words(ctx: Context, keywords: Mapping[str, str]) -> tuple[dict[str, str], str]:
+    """The words of each parameter, with those that go without saying, and the words that have no place."""
     names = measure_names(ctx, ctx.command.params)
     here = ctx.followed_group() if Takes.GROUP in names else None
     raw, unplaced = place_words(ctx.command, ctx.request.args, keywords, names, here=here is not None)
@@ -38,20 +67,22 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     if here and any(p.name == "group" and not p.optional for p in ctx.command.params):
         raw.setdefault("group", here.slug)
     missing = [p for p in ctx.command.required if not raw.get(p.name, "").strip()]
-    if raw and [p.takes for p in missing] == [Takes.GROUP] and (only := _find_only_group(ctx, missing[0])):
-        raw[missing.pop().name] = only
-    try:
-        ctx.words = raw = shape_values(ctx, raw)
-    except Refusal as refusal:
-        return _ask_to_shorten(ctx, raw, refusal)
-    if not missing and not left:
-        ctx.values = resolve_values(ctx, raw)
-        if ctx.request.args.line and not ctx.command.casts:
-            used: set[str] = set()
-            ctx.values, ctx.words = Watched(ctx.values, used), Watched(raw, used)
-        return None
-    _refuse_form(ctx)
-    return _show_form(ctx, raw, left)
+    for param in missing:
+        is_last = bool(raw) and missing == [param]
+        if (param.key or (is_last and param.takes is Takes.GROUP)) and (only := _find_only(ctx, param)):
+            raw[param.name] = only
+    return raw, left
+
+
+def _read_saved(ctx: Context, raw: Mapping[str, str]) -> Saved | None:
+    _resolve_keys(ctx, raw)
+    return ctx.command.stored(ctx) if ctx.command.stored else None
+
+
+def _resolve_keys(ctx: Context, raw: Mapping[str, str]) -> None:
+    """Looks up which thing the command changes, before its other values are complete."""
+    keys = {param.name for param in ctx.command.params if param.key}
+    ctx.values = resolve_values(ctx, {name: words for name, words in raw.items() if name in keys})
 
 
 def ask_about_unused(ctx: Context) -> Reply | None:
@@ -71,7 +102,14 @@ def _show_form(ctx: Context, raw: Mapping[str, str], left: str) -> Reply:
             "I do not understand “{words}” here.", Style.NOTICE, words=left[:LONGEST_QUOTE]
         )
         intro = (notice, *intro)
-    return Reply(build_form(ctx, ctx.command, raw, intro), refused=bool(left))
+    return Reply(_open_form(ctx, raw, intro), refused=bool(left))
+
+
+def _open_form(ctx: Context, raw: Mapping[str, str], intro: tuple[Element, ...]) -> Form:
+    _resolve_keys(ctx, raw)
+    emptied = {name: "" for name, text in ctx.request.args.fields.items() if not text}
+    form = open_form(ctx, {**emptied, **raw} if SEEN in ctx.request.args.fields else raw)
+    return replace(form, intro=(*intro, *form.intro))
 
 
 def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> Reply:
@@ -81,12 +119,8 @@ def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> 
         raise too_long
     _refuse_form(ctx)
     ctx.words = raw
-    form = build_form(
-        ctx,
-        ctx.command,
-        raw,
-        (ctx.speech.paragraph(*ctx.speech.phrase(too_long.phrase), style=Style.NOTICE),),
-    )
+    notice = ctx.speech.paragraph(*ctx.speech.phrase(too_long.phrase), style=Style.NOTICE)
+    form = _open_form(ctx, raw, (notice,))
     asked_for = {field.name for field in form.inputs}
     return Reply(replace(form, args=tuple(pair for pair in fields.items() if pair[0] not in asked_for)))
 
@@ -105,9 +139,10 @@ def _refuse_form(ctx: Context) -> None:
         ctx.authorise(ctx.command.actions[0])
 
 
-def _find_only_group(ctx: Context, param: Param) -> str | None:
-    """The group to use without asking, if there is only one choice for the reader."""
-    groups = [ctx.tx.groups.get(g).slug for g in list_own_groups(ctx)] if param.options else []
-    offered = {slug for slug, _ in param.options(ctx)} if param.options else set()
-    mine = [slug for slug in groups if slug in offered] or list(offered)
-    return mine[0] if len(mine) == 1 else None
+def _find_only(ctx: Context, param: Param) -> str | None:
+    """The value to use without asking, if there is only one choice for the reader. Their own groups count."""
+    offered = [value for value, _ in param.options(ctx)] if param.options else []
+    if offered and param.takes is Takes.GROUP:
+        own = {ctx.tx.groups.get(group_id).slug for group_id in list_own_groups(ctx)}
+        offered = [slug for slug in offered if slug in own] or offered
+    return offered[0] if len(offered) == 1 else None

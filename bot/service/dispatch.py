@@ -28,21 +28,18 @@ from bot.ports.webhooks import Caller
 from bot.prompts.cards.mail_buttons import describe_press
 from bot.reading.messages import read_edit, read_overheard
 from bot.reading.reader import read_line
-from bot.requests import LONGEST_LINE, Args, Reply, Request, decode_reply, split_command
+from bot.requests import LONGEST_LINE, TYPED, Args, Reply, Request, decode_reply, split_command
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.command_values import fill_values
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
+from bot.service.placing import place_reply
 from bot.service.refusals import answer_failure, answer_too_long, answer_unknown, answer_unsure
-from bot.views import Form
 
 STORE_SECONDS = 20.0
 """How long to wait for the database. After that the reader gets an answer, and the work may still be done.
 
 The store refuses work that could not begin in eight seconds, so work that began has at least twelve."""
-
-TYPED = "typed"
-"""The command of a button that stands for a typed line, which is read again."""
 
 T = TypeVar("T")
 
@@ -84,7 +81,7 @@ class Dispatcher:
             request = await self._understand(request)
             request, command = self._choose_command(request)
             reply = await self._answer(request, command)
-            reply = _adapt_to_typing(reply, request, line)
+            reply = place_reply(reply, request, command, line)
         except Unchanged as unchanged:  # the words were not understood
             reply = unchanged.reply
         except (Overloaded, NotForUs):
@@ -125,7 +122,7 @@ class Dispatcher:
             return False
         command, args = self.registry.resolve(request.command or "home", request.args)
         if command is None:
-            return bool(args.fields)
+            return bool(args.by_name)
         is_ballot = command.casts and 0 < len(args.tokens) <= 3 and args.tokens[0].isdecimal()
         return not args.line or not args.tokens or is_ballot
 
@@ -278,18 +275,6 @@ def _find_speaker(tx: Transaction, request: Request) -> KnownPerson:
         raise NotForUs
     member = tx.people.member(identity.member_id)
     return KnownPerson(identity, member, find_actor(tx, request.identity, member).admitted, noted=False)
-
-
-def _adapt_to_typing(reply: Reply, request: Request, line: str) -> Reply:
-    """Typed words may press a button, but have no message that its answer could replace, and open no form."""
-    if not line:
-        return reply
-    if isinstance(reply.view, Form):
-        pressed = (request.command, *request.args.tokens)
-        return replace(reply, opens=pressed if request.args.pressed else (TYPED, line))
-    if request.is_edit:  # the answer to its earlier words can be replaced
-        return reply
-    return replace(reply, replaces=False) if reply.replaces and request.conversation.personal else reply
 
 
 def _name_for_log(request: Request) -> str:

@@ -9,13 +9,14 @@ from dataclasses import dataclass
 
 from bot.commands.command import Command, Effect
 from bot.commands.context import Context
+from bot.commands.proposals import LONGEST_ONCE, ONCE, MustAsk
 from bot.commands.rich_text import note_files
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.facts.questions import Question, find_question
 from bot.home.commands.start import add_introduction
-from bot.prompts.previews import ask_before_telling
 from bot.requests import Reply, decode_reply, encode_reply
+from bot.service.asking import ask_first, find_proposal
 from bot.service.command_values import ask_about_unused, fill_values
 from bot.service.last_questions import is_private_message
 from bot.service.refusals import answer_refusal
@@ -39,11 +40,13 @@ class MustWrite:
 
 @contextmanager
 def catch_refusals(ctx: Context) -> Iterator[None]:
-    """Turns a refusal in this block into a reply in the reader's language."""
+    """Turns a refusal or a question in this block into a reply in the reader's language."""
     try:
         yield
     except Refusal as refusal:
         raise Unchanged(add_introduction(ctx, answer_refusal(refusal, ctx.speech))) from None
+    except MustAsk as question:
+        raise Unchanged(note_files(ctx, ask_first(ctx, question.proposal))) from None
 
 
 def run_reading(ctx: Context, keywords: Mapping[str, str]) -> Reply | MustWrite:
@@ -69,8 +72,6 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
         if reply is None:
             ctx.authorise_command()
             reply = _call_handler(ctx)
-    if ctx.command.tells and (preview := ask_before_telling(ctx)):
-        raise Unchanged(preview)
     if runs_once and not ctx.secret:
         ctx.tx.requests.store_answer(key, encode_reply(reply))
     if is_private_message(ctx.request):
@@ -80,18 +81,22 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
 
 def _call_handler(ctx: Context) -> Reply:
     events_before = ctx.tx.log.appended
+    changes_before = ctx.tx.changes
     reply = ctx.command.handler(ctx)
     if not ctx.asked:
         raise AssertionError(f"{ctx.command.name} did not ask the policy")
     if ctx.tx.log.appended > events_before and (form := ask_about_unused(ctx)):
         raise Unchanged(form)
+    if proposal := find_proposal(ctx, has_changed=ctx.tx.changes > changes_before):
+        raise MustAsk(proposal)
     return add_introduction(ctx, note_files(ctx, reply))
 
 
 def _identify_request(ctx: Context) -> str:
-    """The key of a stored answer. A form that is sent again with the same values is the same request."""
+    """The key of a stored answer. A form or a “yes” that comes again unchanged is the same request."""
     request = ctx.request
-    if not request.form:
+    form = request.args.by_name.get(ONCE, "")[:LONGEST_ONCE] or request.form
+    if not form:
         return ctx.request_key
-    values = json.dumps((request.command, sorted(request.args.fields.items())))
-    return f"{ctx.identity.id}:{request.form}:{hash_text(values)[:24]}"
+    values = json.dumps((request.command, sorted(request.args.by_name.items())))
+    return f"{ctx.identity.id}:{form}:{hash_text(values)[:24]}"

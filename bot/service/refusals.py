@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from bot.commands.command import Command
+from bot.commands.proposals import ONCE
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import replace_ids
 from bot.people.cards.enquiries import offer_secretariat
@@ -85,9 +86,9 @@ def answer_busy(request: Request, speech: Speech) -> Reply:
 
 def _offer_retry(request: Request, speech: Speech) -> tuple[Actions, ...]:
     """The same button again, because this answer may replace the message that had it."""
-    if not request.args.pressed:
+    if not (request.args.pressed or ONCE in request.args.by_name):
         return ()
-    return (Actions((Button(speech.words("Try again"), request.command, request.args.tokens),)),)
+    return (Actions((Button(speech.words("Try again"), request.command, request.args.to_button()),)),)
 
 
 def quote_written(reply: Reply, written: Iterable[str], speech: Speech) -> Reply:

@@ -104,7 +104,8 @@ def _match_vote(ctx: Context, vote: Vote) -> stamps.StampMatch:
         return stamps.match_stamp(vote, args.tokens[:1])
     if args.fields:
         return stamps.match_stamp(vote, args.fields.get(stamps.FIELD, "").split())
-    return stamps.StampMatch.THIS
+    named = args.named.get("vote", "")
+    return stamps.StampMatch.THIS if named == stamps.drop_stamp(named) else stamps.match_stamp(vote, [named])
 
 
 def refuse_other_vote(ctx: Context, vote: Vote) -> None:

@@ -76,6 +76,8 @@ class Sql:
         self.snapshot = snapshot
         """whether this transaction only reads"""
         self.may_write = True
+        self.changes = 0
+        """how many statements have tried to change something"""
         self._read: dict[Hashable, Any] = {}
         """what `remember` has read"""
         self._whole: dict[Build, Mapping[Any, list[Any]]] = {}
@@ -148,6 +150,7 @@ class Sql:
     def _begin_change(self) -> None:
         if not self.may_write:
             raise WouldWrite
+        self.changes += 1
         self._read.clear()
 
     def run(self, build: Build, /, **values: Any) -> int:  # noqa: ANN401 - columns of any type

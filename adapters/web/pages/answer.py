@@ -18,7 +18,6 @@ from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.facts import votes as facts
 from bot.ports import CommitUnknown, Overloaded, Transaction
-from bot.prompts.previews import SURE
 from bot.views import Card, Form
 
 log = logging.getLogger("plenary.web")
@@ -85,7 +84,7 @@ async def render_answer(
     return await site.page(
         visit, "answer.html", site.make_renderer(visit, at=at), status=status, answer=answer, page=page,
         shows_ballot=form is not None and answer.form is not None and not form.inputs,
-        lists_readers=form is not None and SURE in dict(form.args),  # nothing is sent yet
+        lists_readers=form is not None and answer.reply.is_question,
         leads_home=isinstance(view, Card) and any(button.command == "home" for button in view.buttons),
         of_desk=form is not None and form.command in OF_DESK,
     )  # fmt: skip

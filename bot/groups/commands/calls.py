@@ -230,7 +230,6 @@ def _lock_coming(ctx: Context) -> Call:
         LASTS,
     ),
     title="Change the call",
-    tells=True,
 )
 def move_call(ctx: Context) -> Reply:
     before, zone = _lock_coming(ctx), ctx.member.zone
@@ -244,7 +243,12 @@ def move_call(ctx: Context) -> Reply:
         return _show_planned(ctx, call)
     name = Strong(cards.name_call(ctx.tx, call, ctx.speech))
     was, at = before.starts_at, call.starts_at
-    ctx.ask_first(ctx.speech.text("{name} would begin {at} instead of {was}.", name=name, was=was, at=at))
+    if ctx.tx.deliveries.planned:
+        ctx.confirm(
+            ctx.speech.words("Move the call?"),
+            ctx.speech.text("{name} would begin {at} instead of {was}.", name=name, was=was, at=at),
+            yes=ctx.speech.words("Move the call"),
+        )
     return _show_planned(ctx, call, ctx.muted("Before, it was {was}.", was=was))
 
 
@@ -272,14 +276,16 @@ def _read_change(ctx: Context, before: Call) -> Call:
     example="cancel call 1",
     params=(CALL,),
     title="Cancel the call",
-    tells=True,
 )
 def cancel_call(ctx: Context) -> Reply:
     before = _lock_coming(ctx)
     call = _change_call(ctx, before, replace(before, cancelled_at=ctx.now))
     name = Strong(cards.name_call(ctx.tx, call, ctx.speech))
-    ctx.final = True
-    ctx.loses = ctx.speech.text("{name} on {at} would be cancelled.", name=name, at=call.starts_at)
+    ctx.confirm(
+        ctx.speech.words("Cancel the call?"),
+        ctx.speech.text("{name} on {at} would be cancelled.", name=name, at=call.starts_at),
+        yes=ctx.speech.words("Cancel the call"),
+    )
     return Reply(cards.render_call(ctx.tx, call, ctx.speech))
 
 

@@ -45,7 +45,6 @@ STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", Group
     Action.REST_GROUP,
     summary="Approve, extend, complete, rest, revive or close a group under a decision",
     example="group {group} close under “Decision 4” report “All modules are on the site.”",
-    tells=True,
     params=(GROUP, STEP, *(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON))),
     title="Change a group",
 )
@@ -137,10 +136,16 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
     ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
     state = ending if ctx.tx.votes.open_in(group.id) else ENDINGS[ending]
     decision = read_decision(ctx, group)
-    ctx.final = True
-    return _take_step(
+    reply = _take_step(
         ctx, group, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
     )
+    ctx.confirm(
+        ctx.speech.words("End {group}?", group=group),
+        ctx.speech.text("You cannot undo this."),
+        yes=ctx.speech.words("End the group"),
+        erases=True,
+    )
+    return reply
 
 
 def _explain_ending(ctx: Context, group: Group, *, led: bool) -> Element:

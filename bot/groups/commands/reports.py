@@ -246,7 +246,6 @@ def begin_report(ctx: Context) -> Reply:
 @router.command(
     "ask for news",
     Action.REPORT,
-    tells=True,
     summary="Ask the organisations of your group that have not written for news",
     example="ask for news {group}",
     params=(REPORTED,),

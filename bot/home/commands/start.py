@@ -169,6 +169,18 @@ def answer_thanks(ctx: Context) -> Reply:
 
 
 @router.command(
+    "never mind",
+    Action.HELP,
+    effect=Effect.READS,
+    hidden=True,
+    summary="Leave everything as it is",
+    example="never mind",
+)
+def drop_question(ctx: Context) -> Reply:
+    return replace(ctx.done("All right. Nothing changed."), replaces=True)
+
+
+@router.command(
     "unsubscribe",
     Action.BASICS,
     effect=Effect.READS,

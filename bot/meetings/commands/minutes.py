@@ -53,7 +53,6 @@ STEP = Param("step", Takes.WORD, "Step", optional=True, options=offer_names("not
     Action.ADMINISTER,
     summary="The minutes of a meeting: read, draft, send round, publish",
     example="note 1 draft",
-    tells=True,
     params=(replace(MEETING, optional=True), STEP),
     title="Minutes",
 )
@@ -238,8 +237,11 @@ def _publish(ctx: Context) -> Reply:
     ctx.log("note-published", key, number=numbered, hash=published.latest.hash)
     show_to_community(ctx.tx, key)
     replan_prompts(ctx.tx)  # for the link to the minutes
-    if ctx.in_chat:  # a page has said it next to the button
-        ctx.loses = ctx.speech.text("Published minutes get their number and can no longer change.")
+    ctx.confirm(
+        ctx.speech.words("Publish the minutes of {meeting}?", meeting=meeting),
+        ctx.speech.text("Published minutes get their number and can no longer change."),
+        yes=ctx.speech.words("Publish the minutes"),
+    )
     return _show_minutes(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))
 
 

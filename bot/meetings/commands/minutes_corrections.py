@@ -39,7 +39,6 @@ AS_DRAFTED = "-"
     Action.ADMINISTER,
     summary="Correct a part of the minutes",
     example="correct 1 agenda en The pilot was discussed at length.",
-    tells=True,
     params=(
         MEETING,
         Param("part", Takes.WORD, "Part", optional=True, options=offer_names("note part", Part)),

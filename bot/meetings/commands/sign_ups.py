@@ -32,11 +32,10 @@ from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Button, Element, Form, Strong, Style, Text, plain
+from bot.views import Button, Element, Strong, Style, Text, plain
 
 router = Router()
 
-SURE = "sure"
 """The form field that says that the reader has seen the consequence."""
 
 
@@ -183,8 +182,8 @@ def sign_off(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)
     was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
     attendees = list_attendees(ctx.tx, meeting, organisation.id)
-    if was_signed_up and SURE not in ctx.request.args.fields:
-        return Reply(_ask_before_signing_off(ctx, meeting, organisation, list(attendees)))
+    if was_signed_up:
+        _confirm_signing_off(ctx, meeting, organisation, list(attendees))
     for member_id in attendees:
         ctx.tx.sign_ups.answer(meeting.id, organisation.id, Attendance.NO, member_id)
     _register(ctx, meeting, organisation, Attendance.NO)
@@ -198,9 +197,9 @@ def sign_off(ctx: Context) -> Reply:
     )
 
 
-def _ask_before_signing_off(
+def _confirm_signing_off(
     ctx: Context, meeting: Meeting, organisation: Organisation, attendees: list[int]
-) -> Form:
+) -> None:
     speech, names = ctx.speech, [ctx.tx.people.member(member).name for member in attendees[:MOST_NAMED]]
     intro = [
         speech.text(
@@ -212,9 +211,8 @@ def _ask_before_signing_off(
     ]
     if attendees:
         intro.append(speech.text("Signed up now: {names}.", names=speech.join_some(names, len(attendees))))
-    args = (("meeting", str(meeting.id)), ("organisation", organisation.name), (SURE, "yes"))
-    title, submit = speech.words("Take back sign-up"), speech.words("I am sure")
-    return Form(title, ctx.command.name, (), submit, ctx.language, args, tuple(intro))
+    title = speech.words("Take back the sign-up of {organisation}?", organisation=organisation.name)
+    ctx.confirm(title, *intro, yes=speech.words("Take back sign-up"), erases=True)
 
 
 def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:

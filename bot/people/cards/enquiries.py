@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.forms import ASK
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
@@ -29,7 +28,7 @@ def render_enquiry(
         speech.paragraph(enquiry.text),
         speech.button("Reply", "reply", number, style=Style.PRIMARY, form=True),
     )
-    return replace(card, asks=Asks(text=TextAnswer("reply", "text", (("message", number), (ASK, "first")))))
+    return replace(card, asks=Asks(text=TextAnswer("reply", "text", (("message", number),))))
 
 
 def render_enquiry_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:

@@ -6,16 +6,14 @@ from datetime import timedelta
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.forms import ASK
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
+from bot.domain.text_limits import check_text
 from bot.facts.prompts import list_secretary_ids, renew_requests, tell
 from bot.people.prompts import ENQUIRY, ENQUIRY_REPLY
 from bot.requests import Reply
-from bot.views import Style
 
 router = Router()
 
@@ -61,7 +59,6 @@ def contact(ctx: Context) -> Reply:
     params=(Param("message", Takes.NUMBER, "Number"), Param("text", Takes.TEXT, "Reply")),
 )
 def reply(ctx: Context) -> Reply:
-    """Words that were typed after the message are shown first, because they may be meant for Plenary."""
     enquiry = ctx.tx.enquiries.get(ctx.number("message"))
     if enquiry is None or not enquiry.text:
         raise Refusal("I do not have this message any more.")
@@ -70,12 +67,8 @@ def reply(ctx: Context) -> Reply:
     with name_parameter("text"):
         text = check_text(ctx.text("text"))
     writer = ctx.tx.people.member(enquiry.member_id)
-    if ASK in ctx.request.args.fields:
-        if len(text) > LONGEST_ARGUMENT:
-            raise Refusal("Send such a long reply with the form.").offer("Reply", "reply", str(enquiry.id))
-        send = ctx.button("Send", "reply", str(enquiry.id), text, style=Style.PRIMARY)
-        title = ctx.speech.words("Send this to {person}?", person=writer.name)
-        return ctx.show(title, ctx.speech.paragraph(text), send)
+    title = ctx.speech.words("Send this to {person}?", person=writer.name)
+    ctx.propose(title, ctx.speech.paragraph(text), yes=ctx.speech.words("Send the reply"))
     ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
     tell(ctx.tx, Key.ENQUIRY.of(enquiry.id, "reply"), ENQUIRY_REPLY, enquiry.id, [writer.id])
     renew_requests(ctx.tx, ENQUIRY, enquiry.id)

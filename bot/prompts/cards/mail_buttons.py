@@ -6,11 +6,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from bot.commands.command import Param
 from bot.commands.context import Context
-from bot.domain.groups.groups import Group
+from bot.commands.forms import describe_values
 from bot.domain.people.people import Member
-from bot.domain.votes.stamps import drop_stamp, parse_vote_number, stamp_number
+from bot.domain.votes.stamps import parse_vote_number, stamp_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.page_parts import render_part
 from bot.meetings.cards import meetings
@@ -31,7 +30,7 @@ def describe_press(ctx: Context) -> Card:
     The labels never come from the link, so a link cannot say one thing and do another.
     """
     speech = ctx.speech
-    pressed = Button(speech.words("Send"), ctx.command.name, ctx.request.args.tokens, Style.PRIMARY)
+    pressed = Button(speech.words("Send"), ctx.command.name, ctx.request.args.to_button(), Style.PRIMARY)
     note = ctx.muted("Nothing is sent yet.")
     for card in _list_cards(ctx.tx, pressed, ctx.member, speech, ctx.url):
         if chosen := next((button for button in card.buttons if _is_same(button, pressed)), None):
@@ -42,19 +41,7 @@ def describe_press(ctx: Context) -> Card:
             )
             texts = (part for part in card.body if not isinstance(part, Actions))
             return speech.card(card.title, *texts, note, *buttons)
-    values = [
-        (speech.words(p.label), _name_value(ctx, p)) for p in ctx.command.params if p.name in ctx.values
-    ]
-    return speech.card(
-        speech.words(ctx.command.summary), speech.fields(values) if values else None, note, pressed
-    )
-
-
-def _name_value(ctx: Context, param: Param) -> str:
-    value = ctx.values[param.name]
-    if isinstance(value, str):
-        return dict(param.options(ctx) if param.options else ()).get(value, drop_stamp(value))
-    return value.title_in(ctx.language) if isinstance(value, Group) else value.name
+    return speech.card(speech.words(ctx.command.summary), *describe_values(ctx, ctx.values), note, pressed)
 
 
 def _is_same(button: Button, pressed: Button) -> bool:

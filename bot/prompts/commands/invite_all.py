@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 
-from bot.commands.command import Param, Takes
 from bot.commands.context import Context
+from bot.commands.params import I_AM_SURE
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.people.codes import INVITATION
@@ -30,7 +31,7 @@ router = Router()
     Action.ADMINISTER,
     summary="Invite them all by mail, and see who has come",
     example="invitations",
-    params=(Param("send", Takes.FLAG, "Send them", optional=True, after="send"),),
+    params=(replace(I_AM_SURE, after="send"),),
 )
 def invitations(ctx: Context) -> Reply:
     """Shows who would be invited and how far invitations have come. “send” sends them."""
@@ -39,11 +40,10 @@ def invitations(ctx: Context) -> Reply:
             "Mail is not set up here.", remedy="Invite people one by one, and give each their code."
         ).offer("Invite a person", "invite")
     progress = _find_progress(ctx)
-    if "send" in ctx.values:
+    if progress.ready:
+        _confirm_invitations(ctx, progress)
         _send_invitations(ctx, previews.list_chosen(ctx, [member.id for member in progress.ready]))
         progress = _find_progress(ctx)
-    elif progress.ready:
-        return _offer_invitations(ctx, progress)
     look = (ctx.button("Look again", "invitations"),) if progress.on_the_way or progress.sent else ()
     cut = ctx.tx.senders.list_broken().get(BY_MAIL)
     trouble = workspaces.explain_repair(BY_MAIL, cut, ctx.speech) if cut and progress.on_the_way else ()
@@ -52,17 +52,14 @@ def invitations(ctx: Context) -> Reply:
     )
 
 
-def _offer_invitations(ctx: Context, progress: InvitationProgress) -> Reply:
+def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
     title = ctx.speech.count("Invite {count} person?", "Invite {count} people?", len(progress.ready))
     until, first = ctx.now + INVITATION, progress.ready[0]
     invitation = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.speech)
     messages = [previews.Message(invitation, tuple(member.id for member in progress.ready))]
     ways = {member.id: f"{member.mail} · {previews.name_language(ctx, member)}" for member in progress.ready}
     notes = mail_cards.render_progress(ctx.tx, progress, ctx.speech)
-    args = {"send": "send"}
-    return previews.offer_sending(
-        ctx, plain(title), ctx.speech.words("Send invitations"), args, messages, ways, notes
-    )
+    previews.confirm_sending(ctx, plain(title), ctx.speech.words("Send invitations"), messages, ways, notes)
 
 
 def _find_progress(ctx: Context) -> InvitationProgress:

@@ -41,7 +41,7 @@ def _prepare_nudge(ctx: Context) -> Nudge | None:
 
     If somebody acts in the meantime, their reminder is skipped when it is sent.
     """
-    return _calculate_nudge(ctx) if "yes" in ctx.values else None
+    return _calculate_nudge(ctx) if ctx.is_sure else None
 
 
 @router.command(
@@ -82,9 +82,8 @@ def _calculate_nudge(ctx: Context) -> Nudge:
     reached = {member: arrival for member, arrival in readers.items() if not arrival.why}
     if not reached:
         return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, lost, ctx.speech)))
-    if "yes" not in ctx.values:
-        offered = [prompt for prompt in prompts if prompt.member_id in reached]
-        return Nudge(_offer_reminders(ctx, offered, reached, lost))
+    if not ctx.is_sure:
+        _confirm_reminders(ctx, [prompt for prompt in prompts if prompt.member_id in reached], reached, lost)
     chosen = previews.list_chosen(ctx, reached)
     # People whose connection is cut get their reminders once it works again.
     reminded = {*chosen, *(member.id for member, why in lost if why in CUT_OFF)}
@@ -97,15 +96,12 @@ def _foresee_arrivals(ctx: Context, prompts: Iterable[Prompt]) -> dict[int, Arri
     return find_arrivals(ctx.tx, {member: PlannedPrompt(prompt) for member, prompt in readers.items()})
 
 
-def _offer_reminders(
+def _confirm_reminders(
     ctx: Context, prompts: list[Prompt], reached: Mapping[int, Arrival], lost: Lost
-) -> Reply:
+) -> None:
     title = ctx.speech.count("Remind {count} person?", "Remind {count} people?", len(reached))
     messages = previews.preview_messages(ctx, prompts)
     listed = reached.items() if len(reached) <= previews.MOST_TICKS else ()
     ways = {reader: previews.describe_way(ctx, ctx.tx.people.member(reader), c) for reader, c in listed}
-    args = {"yes": "yes", "about": ctx.text("about"), "vote": ctx.text("vote")}
     notes = reminders.render_lost(ctx.tx, lost, ctx.speech)
-    return previews.offer_sending(
-        ctx, plain(title), ctx.speech.words("Send reminders"), args, messages, ways, notes
-    )
+    previews.confirm_sending(ctx, plain(title), ctx.speech.words("Send reminders"), messages, ways, notes)

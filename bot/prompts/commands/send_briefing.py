@@ -28,7 +28,7 @@ router = Router()
     example="brief 1",
     title="Briefing",
     params=(MEETING, I_AM_SURE),
-    writes_if=lambda ctx: "yes" in ctx.values,
+    writes_if=lambda ctx: ctx.is_sure,
 )
 def brief(ctx: Context) -> Reply:
     """Stores only the secretary's own copy. The planner adds the others in steps, so no ballot waits."""
@@ -37,16 +37,16 @@ def brief(ctx: Context) -> Reply:
         raise Refusal("The meeting has begun, so I no longer send its briefing.")
     if not is_switched_on(tx, BRIEFING):
         raise Refusal("The briefing is switched off.", remedy="The operator can change that.")
-    if "yes" not in ctx.values:
+    if not ctx.is_sure:
         channels = len(tx.conversations.followers(tx.groups.plenary.id))
         audience = count_audience(len(list_briefed(tx, meeting)), channels, ctx.speech)
         message = previews.Message(render_briefing(tx, meeting, ctx.speech, ctx.url), ())
         intro = (
+            ctx.muted("Nothing is sent yet."),
             ctx.speech.text("It goes {audience}.", audience=audience),
             *previews.describe_messages(ctx, [message]),
         )
-        title, args = ctx.speech.words("Send the briefing?"), {"meeting": str(meeting.id), "yes": "yes"}
-        return previews.build_question(ctx, title, ctx.speech.words("Send it"), args, intro)
+        ctx.confirm(ctx.speech.words("Send the briefing?"), *intro, yes=ctx.speech.words("Send it"))
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
         key = join_key(BRIEFING_AGAIN.name, meeting.id, write_stamp(ctx.now))
         tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)

@@ -96,7 +96,6 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
     *OPENING,
     summary="Stop a vote, or set its result aside before it is final",
     example="void 12 The question names the wrong version.",
-    tells=True,
     params=(VOTE, REASON),
     title="Cancel a vote",
 )
@@ -109,10 +108,16 @@ def void(ctx: Context) -> Reply:
         raise Refusal(
             "The result of vote {number} is final.", number=vote.id, remedy="A new vote can decide otherwise."
         )
-    ctx.final = True
-    if ctx.tx.ballots.current_ballots(vote.id):
-        ctx.loses = ctx.speech.text("What people have voted will be lost. You cannot undo this.")
+    has_ballots = bool(ctx.tx.ballots.current_ballots(vote.id))
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason)
+    ctx.confirm(
+        ctx.speech.words("Cancel vote {number}?", number=vote.id),
+        ctx.speech.text("What people have voted will be lost. You cannot undo this.")
+        if has_ballots
+        else None,
+        yes=ctx.speech.words("Cancel the vote"),
+        erases=True,
+    )
     if vote.mover_id != ctx.member.id and is_private(ctx.tx, vote):
         return ctx.show(ctx.speech.words("Draft discarded"), ctx.button("See votes", "votes"))
     card = render_vote(ctx.tx, read_vote(ctx.tx, vote.id), ctx.speech, ctx.url)

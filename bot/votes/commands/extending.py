@@ -51,7 +51,6 @@ def _write_close(ctx: Context) -> str:
     *OPENING,
     summary="Give an open vote more time",
     example="extend 12 by 2 days because Two delegates are travelling.",
-    tells=True,
     params=(
         replace(VOTE, options=_list_extendable),
         Param(
@@ -73,13 +72,15 @@ def extend(ctx: Context) -> Reply:
     closes_at = put_off(read_move(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone)
     _refuse_close(ctx, vote, closes_at)
     _postpone_close(ctx, vote, closes_at, reason)
-    ctx.ask_first(
+    ctx.confirm(
+        ctx.speech.words("Extend vote {number}?", number=vote.id),
         ctx.speech.text(
             "Vote {number} closes {was}. It would close {at}.",
             number=vote.id,
             was=vote.closes_at,
             at=closes_at,
-        )
+        ),
+        yes=ctx.speech.words("Extend the vote"),
     )
     return ctx.show(
         ctx.speech.words("Vote {number} closes later", number=vote.id),

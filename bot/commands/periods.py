@@ -1,0 +1,34 @@
+"""A day with two hours, as the forms of calls and sessions show and send it."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from bot.domain.instants import LONGEST, to_local, write_moment
+
+_FROM_TO = re.compile(r"(?<![\dT:-])(\d\d?)[:h](\d\d) ?[-–] ?(\d\d?)[:h](\d\d)")
+
+
+@dataclass(frozen=True, slots=True)
+class PeriodWords:
+    start: str
+    """the words for its beginning, for `read_move`"""
+    length: timedelta | None
+    """None if the words name no end. An end before the beginning is on the next day"""
+
+
+def write_period(starts_at: datetime, ends_at: datetime, zone: str) -> str:
+    """For example “2027-05-14 15:00-16:30”."""
+    return f"{write_moment(starts_at, zone)}-{to_local(ends_at, zone):%H:%M}"
+
+
+def split_period(words: str) -> PeriodWords:
+    """Splits “Friday 15:00-16:30” into “Friday 15:00” and 90 minutes."""
+    span = _FROM_TO.search(words)
+    if span is None:
+        return PeriodWords(words, None)
+    hour, minute, last_hour, last_minute = map(int, span.groups())
+    length = timedelta(hours=last_hour - hour, minutes=last_minute - minute) % LONGEST
+    return PeriodWords(words.replace(span[0], f"{span[1]}:{span[2]}"), length)

@@ -1,0 +1,44 @@
+"""What Plenary asks before it acts. `bot.service.asking` decides when, and shows it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.views import Button, Element, Input
+
+SURE = "sure"
+"""The value with which the button of a question says what the reader has agreed to."""
+CONFIRMED = "yes"
+"""They have read the command's own warning."""
+PROPOSED = "proposed"
+"""They have read a proposal without a warning."""
+ONCE = "asked-in"
+"""The value that identifies a question, so that a second press on its button does nothing more."""
+LONGEST_ONCE = 8
+EDIT = "open-form"
+"""The value with which a button asks for the command's form, with the other values filled in."""
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """A question with one button that names the act. All its texts are translated."""
+
+    title: str
+    body: tuple[Element | Button | None, ...]
+    yes: str
+    is_warning: bool = False
+    """whether Plenary asks it however the command arrives"""
+    erases: bool = False
+    """whether it erases something or ends a role, so that only a press counts and no typed word"""
+    inputs: tuple[Input, ...] = ()
+    """what the reader can still choose, such as who gets a message"""
+    later: int = 0
+    """how many people get a message that this request does not plan itself"""
+
+
+class MustAsk(Exception):
+    """Ends a handler. Its changes are rolled back, and the reader gets the question."""
+
+    def __init__(self, proposal: Proposal) -> None:
+        super().__init__(proposal.title)
+        self.proposal = proposal

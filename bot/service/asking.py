@@ -1,0 +1,125 @@
+"""Decides whether Plenary asks before it acts, and builds that question.
+
+It asks if a handler calls `Context.confirm`, if it has guessed a command that changes something, and if many
+people would get a message.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from bot.commands.command import Takes
+from bot.commands.context import Context, Value
+from bot.commands.forms import describe_values, name_act, name_form
+from bot.commands.proposals import CONFIRMED, EDIT, LONGEST_ONCE, ONCE, PROPOSED, SURE, Proposal
+from bot.domain.groups.groups import Group
+from bot.domain.people.people import Member
+from bot.domain.spelling import hash_text
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.prompts.previews import describe_messages, preview_messages
+from bot.requests import Args, Reply
+from bot.views import Button, Element, Form, Paragraph, Style
+
+MANY = 5
+"""From this many people on, a command that sends them a message asks first."""
+LONGEST_CARRIED = 500
+"""Characters of the longest text that a form carries without showing it."""
+
+
+def find_proposal(ctx: Context, *, has_changed: bool) -> Proposal | None:
+    """What to ask instead of keeping what a handler has done; None if it can stay."""
+    if not has_changed or ctx.is_sure or SURE in ctx.request.args.by_name:
+        return None
+    proposal = ctx.proposals[-1] if ctx.proposals else None
+    is_guess = ctx.request.is_guess and not ctx.command.only_shows
+    if is_guess or (not ctx.command.never_asks and _count_readers(ctx, proposal) >= MANY):
+        return proposal or _propose_values(ctx)
+    return None
+
+
+def _count_readers(ctx: Context, proposal: Proposal | None) -> int:
+    """How many people get a message. Secretaries do not count, because reading it is their job."""
+    readers = {prompt.member_id for prompt in ctx.tx.deliveries.planned} - {None, ctx.member.id}
+    if len(readers) >= MANY:
+        readers -= {secretary.id for secretary in ctx.tx.people.list_with_role("secretary")}
+    return len(readers) + (proposal.later if proposal else 0)
+
+
+def _propose_values(ctx: Context) -> Proposal:
+    title = ctx.speech.words("{act}?", act=name_form(ctx.command, ctx.speech))
+    return Proposal(title, tuple(describe_values(ctx, ctx.values)), name_act(ctx.command, ctx.speech))
+
+
+def ask_first(ctx: Context, proposal: Proposal) -> Reply:
+    """The question. Its button sends all values again; if they are too long for one, it is a form."""
+    values = _write_values(ctx)
+    agreed = {
+        SURE: CONFIRMED if proposal.is_warning else PROPOSED,
+        ONCE: hash_text(ctx.request_key)[:LONGEST_ONCE],
+    }
+    texts = [part for part in proposal.body if part is not None and not isinstance(part, Button)]
+    others = [part for part in proposal.body if isinstance(part, Button)]
+    body = (*texts, *_describe_readers(ctx, proposal))
+    if proposal.inputs or sum(map(len, values.values())) > LONGEST_ARGUMENT:
+        return Reply(_build_question_form(ctx, proposal, {**values, **agreed}, body), is_question=True)
+    style = Style.DANGER if proposal.erases else Style.PRIMARY
+    yes = Button(proposal.yes, ctx.command.name, _pack(ctx, {**values, **agreed}).to_button(), style)
+    edit = _offer_form(ctx, values) if _can_edit(ctx, proposal) else None
+    return Reply(ctx.speech.card(proposal.title, *body, yes, edit, *others), is_question=True)
+
+
+def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
+    messages = preview_messages(ctx, ctx.tx.deliveries.planned)
+    if proposal.is_warning and messages:
+        yield from describe_messages(ctx, messages, named=True)
+    elif count := len({reader for message in messages for reader in message.readers}) + proposal.later:
+        yield ctx.speech.count_text(
+            "{count} person gets a message.", "{count} people get a message.", count, Style.MUTED
+        )
+
+
+def _write_values(ctx: Context) -> dict[str, str]:
+    """Everything that the request has said, in words that mean the same when the button is pressed."""
+    sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in (SURE, ONCE)}
+    return {**sent, **{name: _write_value(value) for name, value in ctx.values.items()}, **ctx.exact}
+
+
+def _write_value(value: Value) -> str:
+    match value:
+        case str():
+            return value
+        case Group():
+            return value.slug
+        case Member():
+            return f"#{value.id}"
+        case _:
+            return value.name
+
+
+def _pack(ctx: Context, values: Mapping[str, str]) -> Args:
+    return Args.from_form(values) if ctx.request.args.fields else Args.from_names(values)
+
+
+def _can_edit(ctx: Context, proposal: Proposal) -> bool:
+    """Whether a form would offer more than the choice of the thing that the question is about."""
+    chosen = (Takes.NUMBER, Takes.MEETING, Takes.FLAG, Takes.GROUP, Takes.PERSON, Takes.ORGANISATION)
+    written = [param for param in ctx.command.params if param.takes not in chosen and not param.key]
+    return any(param.name in ctx.values for param in written) and not proposal.erases
+
+
+def _offer_form(ctx: Context, values: Mapping[str, str]) -> Button:
+    return ctx.button("Edit", ctx.command.name, *_pack(ctx, {**values, EDIT: "yes"}).to_button(), form=True)
+
+
+def _build_question_form(
+    ctx: Context, proposal: Proposal, values: Mapping[str, str], intro: tuple[Element, ...]
+) -> Form:
+    long = [param for param in ctx.command.params if len(values.get(param.name, "")) > LONGEST_CARRIED]
+    texts = [
+        Paragraph(p.name, ctx.speech.words(p.label), values[p.name], limit=p.limit, shaped=p.shaped)
+        for p in long
+    ]
+    inputs = (*proposal.inputs, *texts)
+    shown = {field.name for field in inputs}
+    hidden = tuple(pair for pair in _pack(ctx, values).to_fields().items() if pair[0] not in shown)
+    return Form(proposal.title, ctx.command.name, inputs, proposal.yes, ctx.language, hidden, intro)
