@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Insert, Select, bindparam, select
@@ -18,13 +19,18 @@ class LastQuestions(Subject):
         row = self._sql.row(_question, identity=identity.id, member=identity.member_id)
         return "" if row is None else row.question
 
+    def get_time(self, identity: Identity) -> datetime | None:
+        """When the question was stored."""
+        row = self._sql.row(_question, identity=identity.id, member=identity.member_id)
+        return None if row is None else row.at
+
     def put(self, identity: Identity, question: str) -> None:
         """Stores it for the account's present member: the request may have merged the earlier one."""
         self._sql.run(_put, identity=identity.id, asked=question, now=self._sql.now)
 
 
 def _question() -> Select[Any]:
-    return select(questions.c.question).where(
+    return select(questions.c.question, questions.c.at).where(
         questions.c.identity_id == bindparam("identity"), questions.c.member_id == bindparam("member")
     )
 

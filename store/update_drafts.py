@@ -24,6 +24,10 @@ class UpdateDrafts(Subject):
         typed = update_drafts.c.origin == origin, update_drafts.c.member_id == member_id
         return self._first(partial(read_row, UpdateDraft), select(update_drafts).where(*typed))
 
+    def find_latest(self, member_id: int) -> UpdateDraft | None:
+        own = select(update_drafts).where(update_drafts.c.member_id == member_id)
+        return self._first(partial(read_row, UpdateDraft), own.order_by(update_drafts.c.id.desc()).limit(1))
+
     def reword(self, draft_id: int, text: str) -> None:
         self._sql.update(update_drafts, draft_id, text=text)
 

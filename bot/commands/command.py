@@ -130,6 +130,8 @@ class Command:
     """whether it acts at once however many people get a message, as an update or a ballot does"""
     only_shows: bool = False
     """whether it stores no more than a preview, a private link or a bookmark, so that a guess may run it"""
+    shows_numbered: bool = False
+    """whether it only shows something if it gets no more than a number, so that a question may ask for it"""
     helps: Helps | None = None
     """gets the refusal for somebody who may not use the command, and returns a more helpful one"""
     title: str = ""
@@ -147,6 +149,11 @@ class Command:
     @property
     def reads(self) -> bool:
         return self.effect is Effect.READS
+
+    @property
+    def answers_questions(self) -> bool:
+        """Whether it shows something when plain words ask for it, as they give at most a name or a number."""
+        return self.reads or self.shows_numbered or self.name in ("vote", "meeting", "note")  # TEMPORARY
 
     @property
     def casts(self) -> bool:
@@ -188,6 +195,7 @@ class CommandFields(TypedDict, total=False):
     hidden: bool
     never_asks: bool
     only_shows: bool
+    shows_numbered: bool
     helps: Helps | None
     title: str
     submit: str

@@ -21,12 +21,10 @@ from bot.domain.instants import is_exact
 from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_texts
 from bot.domain.zones import find_zones
-from bot.requests import Args, Meant, split_command
-
-_ONLY_SHOW = frozenset({"vote", "meeting", "my data", "note", "left"})
-"""Commands that change nothing if they get only a number or a person."""
+from bot.requests import Args, split_command
 
 _CLOCK = re.compile(r"\d[:h]\d\d|\dh\b|\d ?[ap]m\b")
+_CODE = re.compile(r"\S*[\d@/]\S*")
 
 FREE = (Takes.TEXT, Takes.LINES, Takes.LINE)
 """Kinds of parameters that can have any words."""
@@ -48,10 +46,6 @@ class Attempt:
     """the parameters whose words do not fit"""
 
     @property
-    def meant(self) -> Meant:
-        return self.command.name, self.args
-
-    @property
     def fits(self) -> bool:
         return not (self.left or self.wrong)
 
@@ -60,10 +54,25 @@ class Attempt:
         return any(param.takes in FREE for param in self.command.params)
 
     @property
+    def free_texts(self) -> list[str]:
+        """The values that could be any words. A ballot has none, because its vote has the options."""
+        free = (param for param in self.given if _is_free(param, self.values[param.name]))
+        return [] if self.command.casts else [self.values[param.name] for param in free]
+
+    @property
     def is_only_text(self) -> bool:
         """Whether all words are one text, so that any sentence with this first word fits."""
         is_free = [param.takes in FREE and not param.after for param in self.given]
         return is_free == [True] and not self.args.is_quoted(0)
+
+
+def _is_free(param: Param, words: str) -> bool:
+    """Whether it is a text, and no choice, length, code or address."""
+    if param.takes not in FREE or param.options:
+        return False
+    is_length = bool(param.after) and words[:1].isdecimal() and len(words.split()) < 3
+    is_code = param.takes is Takes.LINE and bool(_CODE.fullmatch(words))
+    return not (is_length or is_code)
 
 
 @dataclass(frozen=True)
@@ -77,10 +86,6 @@ class Fitter:
     def names(self) -> NameLengths:
         """Measures the names that any command takes."""
         return measure_names(self.ctx, (p for c in self.registry.commands.values() for p in c.params))
-
-    def only_shows(self, command: Command) -> bool:
-        """Whether it changes nothing when plain words ask for it, as they give at most a name or number."""
-        return command.reads or command.name in _ONLY_SHOW
 
     def try_command(self, text: str) -> Attempt | None:
         """None if the text begins with no command."""
@@ -101,7 +106,9 @@ class Fitter:
         values, _ = place_words(command, Args.from_text(text), keywords, self.names, here=True)
         if "question" in values and rest.strip():
             return values
-        settings, _ = place_words(command, Args.from_text(rest * bool(mark)), keywords, self.names, here=True)
+        settings, _ = place_words(
+            command, Args.from_text(rest if mark else ""), keywords, self.names, here=True
+        )
         return {**settings, "question": f"{question}{mark}" or text}
 
     def accepts(self, command: Command, param: Param, words: str) -> bool:
@@ -124,13 +131,12 @@ class Fitter:
             case Takes.MOMENT:
                 is_first = not param.after and self.is_first_day(words)
                 back = ctx.means("choice", "back", words)
-                is_call = command.name == "call" and bool(_CLOCK.search(words))  # it sorts its own words
-                return is_call or (not is_first and (back or self.is_date(words, moves=param.moves)))
+                return not is_first and (back or self.is_date(words, moves=param.moves))
+            case Takes.PERIOD:  # with an hour, its command can say what is wrong with the rest
+                return bool(_CLOCK.search(words)) or self.is_date(words, moves=param.moves)
             case Takes.PERSON:
                 return self._is_person(words)
-            case Takes.LINE if param.name == "name":
-                return self._is_name(words, command)
-            case Takes.TEXT if command.name == "update":  # “update training please” has no text
+            case Takes.TEXT if param.shaped:  # “update training please” has no text
                 courtesy = ctx.speech.vocabulary.blank_phrases("courtesy", split_texts(words))
                 return any(courtesy) or not courtesy
             case Takes.HOURS:
@@ -166,15 +172,6 @@ class Fitter:
         is_prose = (len(tokens) > 1 and tokens[0] in small) or sum(map(str.islower, words.split())) > 3
         is_sentence = is_prose and not self.ctx.tx.people.find_by_name(words)
         return not (is_sentence or any(map(str.isdecimal, tokens)))
-
-    def _is_name(self, words: str, command: Command) -> bool:
-        """Whether it can be a name. “Name of the meeting” and “name Ana our delegate” have none."""
-        known, spoken = self.ctx.speech.vocabulary, split_texts(words)
-        if command.name == "name" and not known.words("staff").isdisjoint(spoken):
-            return False
-        asks = all(map(known.is_known, spoken)) or spoken[0] in known.words("introducing", "single")
-        is_prose = command.name == "name" and len(spoken) > 5 and spoken[0] in known.words("small")
-        return not ((asks or is_prose) and words[:1].islower())
 
     def is_date(self, words: str, *, moves: bool = False) -> bool:
         return is_exact(words) or bool(self.find_dates(words, moves=moves))

@@ -20,7 +20,7 @@ Wish = tuple[frozenset[str], ...]
 
 _NEVER_MENDED = frozenset({
     "because", "acknowledging", "nothing", "moving", "earlier", "clock", "own clock", "no place", "hedging",
-    "negating",
+    "negating", "agreeing",
 })  # fmt: skip
 
 

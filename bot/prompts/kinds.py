@@ -17,7 +17,7 @@ from bot.facts.page_parts import render_part
 from bot.facts.prompt_kinds import PromptKind, Reminder
 from bot.facts.prompts import RECENT, REWRITTEN, build_rewriting
 from bot.facts.to_do import find_open_duties
-from bot.groups import calls
+from bot.groups import calls, unposted
 from bot.groups import prompts as groups
 from bot.meetings import announcements, briefing
 from bot.meetings import prompts as meetings
@@ -29,7 +29,9 @@ from bot.prompts.cards.reminders import gather_cards
 from bot.views import Card
 from bot.votes import prompts as votes
 
-_DECLARING_MODULES = (votes, groups, calls, meetings, briefing, announcements, elections, people, weekly_news)
+_DECLARING_MODULES = (
+    votes, groups, calls, unposted, meetings, briefing, announcements, elections, people, weekly_news,
+)  # fmt: skip
 
 
 def _list_declared() -> Iterator[PromptKind]:
@@ -54,6 +56,7 @@ AWAITED = frozenset(kind.name for kind in KINDS.values() if kind.awaited)
 URGENT = frozenset(kind.name for kind in KINDS.values() if kind.is_urgent)
 ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.is_on_desk)
 QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question)
+_FOR_NEWS = frozenset({groups.NEWS_ASKED.name, unposted.UNPOSTED.name})
 _OF_FEW = QUESTIONS - {name for name, kind in REMINDERS.items() if kind.whom in ("everybody", "members")}
 """Questions to so few people that each planning can check whether they are still open."""
 
@@ -125,6 +128,22 @@ def list_duties(
     prompts = sorted(latest.values(), key=lambda prompt: prompt.deadline)
     cards = (render_part(partial(render_prompt, tx, duty, member, speech, url), None) for duty in prompts)
     return [(prompt.deadline, card) for prompt, card in zip(prompts, cards, strict=True) if card]
+
+
+def list_open_questions(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Card]:
+    """The questions that a member has got and not answered yet, the newest first."""
+    sent = [prompt for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT)]
+    asking = (
+        prompt
+        for prompt in sent
+        if prompt.kind in ASKING or prompt.kind in QUESTIONS or prompt.kind in _FOR_NEWS
+    )
+    latest: dict[object, Prompt] = {}
+    for prompt in asking:
+        same = _identify_question(prompt) if prompt.kind in ASKING else (prompt.kind, prompt.subject_id)
+        latest.setdefault(same, prompt)
+    cards = (render_part(partial(render_prompt, tx, p, member, speech, url), None) for p in latest.values())
+    return [card for card in cards if card and card.buttons]
 
 
 def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:

@@ -1,1 +1,1 @@
-"""Finds the command that a line in plain words asks for."""
+"""The framework for typed lines: their words, the commands that they fit, and how certain that is."""

@@ -2,18 +2,24 @@
 
 from __future__ import annotations
 
+import re
+
 from bot.commands.command import Takes
 from bot.commands.fitting import FREE, NUMBERED, Attempt
 from bot.commands.unused_words import split_leftovers
+from bot.domain.spelling import fold_text
+from bot.domain.typed_words import split_texts
 from bot.reading.line import LONGEST_READ, OPENING, Line
-from bot.requests import Args, Meant, split_command
+from bot.requests import Args, split_command
 
+_COLON = re.compile(r":(?![\d/])")
+"""Not that of an hour or an address."""
 _NAMED = (Takes.GROUP, Takes.ORGANISATION, Takes.MEETING)
 
 
 def read_command(line: Line) -> Attempt | None:
     """The command, if every word fits. Polite words around it and one wrong letter are ignored."""
-    plain = _strip_courtesy(line)
+    plain = strip_courtesy(line)
     for text in dict.fromkeys((line.text, plain)):
         attempt = line.fitter.try_command(text) or _try_mended(text, line)
         if attempt and attempt.fits:
@@ -22,6 +28,43 @@ def read_command(line: Line) -> Attempt | None:
             if text == plain or not is_search:
                 return attempt
     return None
+
+
+def is_marked(line: Line, attempt: Attempt) -> bool:
+    """Whether the command's free text, if it has any, is marked as such.
+
+    It is marked if it follows `/wg` or a mention of Plenary, follows a colon, or is in quotation marks.
+    """
+    if _may_begin_with_group(line, attempt) or _is_no_name(line, attempt):
+        return False
+    if line.is_addressed:
+        return True
+    args = attempt.args
+    quoted = {token for at, token in enumerate(args.tokens) if args.is_quoted(at)}
+    if all(text in quoted or quoted.issuperset(text.splitlines()) for text in attempt.free_texts):
+        return True
+    colon = _COLON.search(line.text)
+    opening = read_command(Line(line.text[: colon.start()], line.fitter)) if colon else None
+    return opening is not None and opening.command is attempt.command and not opening.free_texts
+
+
+def _is_no_name(line: Line, attempt: Attempt) -> bool:
+    """Whether a name goes on like a sentence: “name of the meeting”, “name Ana our delegate”."""
+    name = attempt.values.get("name", "") if attempt.is_only_text else ""
+    if not name[:1].isalpha():
+        return False
+    return line.has("staff") or (name[0].islower() and line.vocabulary.is_known(split_texts(name)[0]))
+
+
+def _may_begin_with_group(line: Line, attempt: Attempt) -> bool:
+    """Whether the first word of the text could also be meant as its group."""
+    lacks_group = any(param.leads_text and param not in attempt.given for param in attempt.command.params)
+    if not (lacks_group and attempt.free_texts) or attempt.args.is_quoted(0):
+        return False
+    words = attempt.args.tokens
+    names = line.fitter.names[Takes.GROUP]
+    is_slight = line.vocabulary.is_slight(fold_text(words[0]), in_text=True)
+    return bool(names.measure(words)) or (names.resembles(words[0]) and not is_slight)
 
 
 def _try_mended(text: str, line: Line) -> Attempt | None:
@@ -33,7 +76,7 @@ def _try_mended(text: str, line: Line) -> Attempt | None:
     return None if attempt and attempt.is_only_text and not attempt.command.reads else attempt
 
 
-def _strip_courtesy(line: Line) -> str:
+def strip_courtesy(line: Line) -> str:
     """The line without polite words at its ends. A text for others keeps its end."""
     kept = [at for at, word in enumerate(line.plain) if word]
     if not kept:
@@ -46,23 +89,7 @@ def _strip_courtesy(line: Line) -> str:
     return line.text[start:end].strip(" ,;–-")
 
 
-def read_invitation(line: Line) -> Meant | None:
-    """An invitation in which the organisation does not come first: “invite Ana Reyes from Harbour Aid”."""
-    attempt = line.fitter.try_command(_strip_courtesy(line))
-    if attempt is None or attempt.command.name != "invite" or len(line.organisations) != 1:
-        return None
-    organisation, small = line.organisations[0], line.vocabulary.words("small")
-    verb, named = next(at for at, word in enumerate(line.plain) if word), organisation.places
-    words = ((at, word) for at, word in enumerate(line.plain) if word)
-    in_name = [at for at, word in words if word not in small or line.before(at).endswith(".")]
-    sides = ([at for at in in_name if verb < at < named.start], [at for at in in_name if at >= named.stop])
-    parts = [line.between(side) for side in sides if side]
-    if not parts or (len(parts) > 1 and all(" " in part or "@" not in part for part in parts)):
-        return None  # “Ana from Harbour Aid, her address is …”
-    return "invite", Args.from_form({"organisation": organisation.value, "name": " ".join(parts)})
-
-
-def read_wrong_value(line: Line) -> Meant | None:
+def read_wrong_value(line: Line) -> Attempt | None:
     """The command, if only its date cannot be read, or only a name before a keyword, “#1” or quoted texts."""
     attempt = line.attempt
     if attempt is None or attempt.left or not attempt.wrong or not all(attempt.values.values()):
@@ -72,10 +99,10 @@ def read_wrong_value(line: Line) -> Meant | None:
     is_formal = has_rest or (rest and all(map(attempt.args.is_quoted, rest)))
     is_named = is_formal and all(param.takes in _NAMED for param in attempt.wrong)
     is_dated = all(p.after not in ("", "from") and p.takes is Takes.MOMENT for p in attempt.wrong)
-    return attempt.meant if is_named or is_dated else None
+    return attempt if is_named or is_dated else None
 
 
-def read_wrong_word(line: Line) -> Meant | None:
+def read_wrong_word(line: Line) -> Attempt | None:
     """A command that changes something, with one wrong word next to a number or name: “tiebreak 2 abstain”.
 
     Its texts must be quoted or begin with a capital, because “cancel two of the sessions” is a sentence.
@@ -89,10 +116,10 @@ def read_wrong_word(line: Line) -> Meant | None:
     is_set_off = line.has_quotes or all(text[:1].isupper() for text in texts)
     is_wrong = [param.takes for param in attempt.wrong] in ([Takes.NUMBER], [Takes.WORD])
     is_step = len(attempt.args.tokens) == len(attempt.given) == 2
-    return attempt.meant if is_wrong and is_set_off and (is_numbered or is_step) else None
+    return attempt if is_wrong and is_set_off and (is_numbered or is_step) else None
 
 
-def read_refusable(line: Line) -> Meant | None:
+def read_refusable(line: Line) -> Attempt | None:
     """A command as in the help with a wrong value or words too many, so that its answer can explain that."""
     attempt = line.attempt
     if attempt is None or attempt.fits or any(param.name in NUMBERED for param in attempt.wrong):
@@ -103,4 +130,4 @@ def read_refusable(line: Line) -> Meant | None:
     is_plain = attempt.command.reads and all(map(line.vocabulary.is_word, line.texts))  # “briefing pack”
     kinds = (*FREE, Takes.MOMENT, *[Takes.MEETING] * is_plain)
     is_sentence = any(not param.after and (is_long or param.takes in kinds) for param in wrong)
-    return None if is_sentence or (rest and (wrong or not attempt.given)) else attempt.meant
+    return None if is_sentence or (rest and (wrong or not attempt.given)) else attempt

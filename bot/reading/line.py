@@ -60,6 +60,12 @@ class Line:
             return near.pop() if len(near) == 1 else word
         return self._group_names.correct_word(word)
 
+    @property
+    def is_addressed(self) -> bool:
+        """Whether it follows `/wg` or a mention of Plenary. Other lines in a channel are only overheard."""
+        request = self.ctx.request
+        return request.is_addressed or not (request.conversation.personal or request.unasked)
+
     def has(self, *kinds: str) -> bool:
         """Whether it has a word of these classes of the vocabulary."""
         return not self.vocabulary.words(*kinds).isdisjoint(self.texts)
@@ -110,6 +116,16 @@ class Line:
             return True
         is_question = self.text.rstrip(' "”»').endswith("?") and None not in find("request", self.texts)
         return is_question or None in find("unclear", self.texts)
+
+    @cached_property
+    def is_question(self) -> bool:
+        """Whether it asks something. “Can you add us?” is a request."""
+        find = self.vocabulary.blank_phrases
+        if self.text.rstrip(' "”»').endswith("?"):
+            return None not in find("request", self.texts)
+        return None in find("asking", [*filter(None, self.plain)])[:1] and not self.text.rstrip().endswith(
+            "."
+        )
 
     @property
     def ballot(self) -> str:

@@ -6,15 +6,13 @@ from collections.abc import Callable, Mapping, Sequence
 
 from bot.commands.command import Command, Param, Takes
 from bot.commands.forms import ask_for_one_group
-from bot.domain.instants import is_by
-from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, phrase
 from bot.domain.vocabulary import Wish
 from bot.reading.line import Line, Named
-from bot.requests import Args, Meant
+from bot.reading.readings import Reading
+from bot.requests import Args
 
-_LONGEST_VALUE, _MOST_LEFT = 8, 3
-"""Most words in a date, in hours or in a time zone, and most words without a meaning."""
+_LONGEST_VALUE = 8
+"""Most words in a date, in hours or in a time zone."""
 _PARSED = (Takes.MOMENT, Takes.ZONE, Takes.HOURS)
 _SIGNS: Mapping[str, Callable[[Line], object]] = {
     "{group}": lambda line: line.groups,
@@ -42,46 +40,21 @@ def find_wished(line: Line, commands: Sequence[tuple[str, Sequence[Wish]]]) -> d
     return wished
 
 
-def read_wish(line: Line, likely: str = "") -> Meant | None:
-    """The command in which every word has a meaning. A question changes nothing.
-
-    If the examples say that a command is `likely`, and it only shows something, a few words may be left.
-    """
-    wished = find_wished(line, [pair for pair in line.vocabulary.wants if likely in ("", pair[0])]).items()
+def read_wish(line: Line) -> Reading | None:
+    """The command in which every word has a meaning. A question changes nothing."""
+    wished = find_wished(line, line.vocabulary.wants).items()
     wishes = ((line.ctx.commands[name], places) for name, several in wished for places in several)
     for command, places in sorted(wishes, key=lambda wish: -len(wish[1])):
         values, left = _fill_params(line, command, places)
-        shows = line.fitter.only_shows(command) and command.name != "find"  # “where do I find …”
         is_hidden = command.reads and not any(map(line.ctx.is_allowed, command.actions))
-        if is_hidden or len(left) > (_MOST_LEFT if likely and shows else 0):
+        if is_hidden or left:
             continue
-        if all(param.name in values for param in command.required) if shows else not line.is_unclear:
-            return command.name, Args.from_form(values)
+        is_search = any(param.takes is Takes.TEXT for param in command.required)  # “where do I find …”
+        is_complete = all(param.name in values for param in command.required)
+        if is_complete if command.answers_questions and not is_search else not line.is_unclear:
+            # “Ana is the delegate” may only be a remark.
+            return Reading(command.name, Args.from_names(values), line.is_addressed and not line.people)
     return None
-
-
-def ask_to_move(line: Line) -> None:
-    """Asks the secretary who gives a meeting another date without saying so: “meeting 1 by 2 weeks”."""
-    known, ctx = line.vocabulary, line.ctx
-    if line.is_unclear or not ctx.is_allowed(Action.ADMINISTER):
-        return
-    wishes = [pair for pair in known.wants if pair[0] == "meeting"]
-    named = find_wished(line, wishes).get("meeting", [set()])[0]
-    moving = {at for at, word in enumerate(line.texts) if word in known.words("postponing")}
-    numbers = [number for number in line.numbers if number.places.start - 1 in named]
-    if not (named and (moving or numbers)):
-        return
-    taken = {*named, *moving, *(at for number in numbers for at in number.places)}
-    start, meeting = max(taken) + 1, ctx.tx.meetings.next()
-    others = {line.plain[at] for at in range(start) if at not in taken} - known.words("small")
-    when = line.between(at for at in range(start, len(line.words)) if line.plain[at])
-    number = numbers[0].value if numbers else str(meeting.id) if meeting else ""
-    if number and others <= {None} and line.fitter.is_date(when, moves=True):
-        later = line.fitter.find_dates(f"by {when}")  # “postpone it a week” counts from its date
-        needs_by = later and is_by(later[0]) and later != line.fitter.find_dates(when)
-        when, label = f"by {when}" if needs_by else when, phrase("Move it: {when}", when=when)
-        asked = Refusal("Shall I move the meeting?").offer(label, "meeting", number, "date", when)
-        raise asked.offer("See the meeting", "meeting", number)
 
 
 def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[str, str], Sequence[int]]:
@@ -96,10 +69,6 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
         if len(different) == 1:
             values[param.name] = names[0].value
             taken |= {at for named in names for at in named.places}
-    if command.name == "left":  # “Ana has left Harbour Aid”, “I have left my organisation”
-        taken |= {at for named in line.organisations for at in named.places}
-        if line.has("me"):
-            values.setdefault("person", "me")
     left = _find_parsed(
         line, command, values, [at for at, w in enumerate(line.plain) if w and at not in taken]
     )
@@ -114,7 +83,7 @@ def _is_small(line: Line, at: int, command: Command) -> bool:
     if is_dated and word in known.words("beginning") and not line.has("ending"):
         return False  # “away from Friday” has no last day
     is_filler = word in known.words("small", "us", *(param.name for param in command.params))
-    return is_filler or (asks and line.fitter.only_shows(command))
+    return is_filler or (asks and command.answers_questions)
 
 
 def _find_parsed(line: Line, command: Command, values: dict[str, str], left: Sequence[int]) -> Sequence[int]:
@@ -157,7 +126,7 @@ def _list_named(line: Line, param: Param) -> Sequence[Named]:
             return ()
 
 
-def read_text(line: Line) -> Meant | None:
+def read_text(line: Line) -> Reading | None:
     """A command with a text for others, which follows a colon, a dash, a quotation mark or “that”."""
     at, text = line.split_text()
     opening, small = Line(line.before(at), line.fitter), line.vocabulary.words("small", "group", "that")
@@ -165,13 +134,16 @@ def read_text(line: Line) -> Meant | None:
     for name, several in find_wished(opening, line.vocabulary.tells).items() if text else ():
         taken = set(group.places).union(*several)
         if all(not word or at in taken or word in small for at, word in enumerate(opening.plain)):
-            return name, Args.from_form({"group": group.value, **line.fitter.place_text(name, text)})
+            values = {"group": group.value, **line.fitter.place_text(name, text)}
+            return Reading(name, Args.from_names(values), line.is_addressed)
     return None
 
 
-def read_question(line: Line) -> Meant | None:
+def read_question(line: Line) -> Reading | None:
     """A question to a group that the line does not name: “motion Adopt the list?”."""
     if not line.attempt or not line.attempt.command.takes_question or line.groups or len(line.words) < 2:
         return None
     name = line.attempt.command.name
-    return name, Args.from_form(line.fitter.place_text(name, line.text[line.words[1].start :]))
+    values = line.fitter.place_text(name, line.text[line.words[1].start :])
+    is_marked = line.is_addressed or line.is_separated(1) or line.attempt.args.is_quoted(0)
+    return Reading(name, Args.from_names(values), is_marked)

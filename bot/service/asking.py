@@ -7,6 +7,7 @@ people would get a message.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
 from bot.commands.command import Takes
 from bot.commands.context import Context, Value
@@ -16,9 +17,10 @@ from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
 from bot.domain.spelling import hash_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.phrases import Speeches
 from bot.prompts.previews import describe_messages, preview_messages
 from bot.requests import Args, Reply
-from bot.views import Button, Element, Form, Paragraph, Style
+from bot.views import Actions, Button, Element, Form, Paragraph, Style
 
 MANY = 5
 """From this many people on, a command that sends them a message asks first."""
@@ -66,6 +68,21 @@ def ask_first(ctx: Context, proposal: Proposal) -> Reply:
     yes = Button(proposal.yes, ctx.command.name, _pack(ctx, {**values, **agreed}).to_button(), style)
     edit = _offer_form(ctx, values) if _can_edit(ctx, proposal) else None
     return Reply(ctx.speech.card(proposal.title, *body, yes, edit, *others), is_question=True)
+
+
+def add_other_readings(reply: Reply, others: tuple[Button, ...], speeches: Speeches) -> Reply:
+    """The answer to a guess, with a button for each other thing that the words may mean."""
+    card = reply.view
+    if isinstance(card, Form):
+        return reply
+    known = {button.label for button in card.buttons}
+    new = tuple(button for button in others if button.label not in known)
+    if not new:
+        return reply
+    if reply.is_question and isinstance(last := card.body[-1], Actions) and not last.menu:
+        return replace(reply, view=replace(card, body=(*card.body[:-1], Actions((*last.buttons, *new)))))
+    question = speeches(card.language).text("Did you mean something else?", Style.MUTED)
+    return replace(reply, view=replace(card, body=(*card.body, question, Actions(new))))
 
 
 def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:

@@ -19,6 +19,8 @@ from bot.commands.access import Asker, find_actor
 from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.commands.registry import Registry
+from bot.domain.refusal import Refusal
+from bot.home.commands.start import add_introduction
 from bot.people.identities import identify_sender
 from bot.phrases import Speech, Speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction, WouldWrite
@@ -26,15 +28,24 @@ from bot.ports.people import KnownPerson, NotIntroduced
 from bot.ports.votes import Seals
 from bot.ports.webhooks import Caller
 from bot.prompts.cards.mail_buttons import describe_press
-from bot.reading.messages import read_edit, read_overheard
-from bot.reading.reader import read_line
+from bot.reading.readings import Reading, Understood
 from bot.requests import LONGEST_LINE, TYPED, Args, Reply, Request, decode_reply, split_command
 from bot.service.after_vote import AFTER_VOTE
+from bot.service.asking import add_other_readings
+from bot.service.chat_messages import read_edit, read_overheard
 from bot.service.command_values import fill_values
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
 from bot.service.placing import place_reply
-from bot.service.refusals import answer_failure, answer_too_long, answer_unknown, answer_unsure
+from bot.service.refusals import (
+    answer_failure,
+    answer_refusal,
+    answer_too_long,
+    answer_unknown,
+    answer_unsure,
+)
+from bot.service.typed_lines import PROPOSE, read_line
+from bot.views import Button
 
 STORE_SECONDS = 20.0
 """How long to wait for the database. After that the reader gets an answer, and the work may still be done.
@@ -78,12 +89,14 @@ class Dispatcher:
         try:
             if request.is_link:
                 return await self._answer_link(*self._choose_command(request))
-            request = await self._understand(request)
+            request, others = await self._understand(request)
             request, command = self._choose_command(request)
-            reply = await self._answer(request, command)
+            reply = add_other_readings(await self._answer(request, command), others, self.speeches)
             reply = place_reply(reply, request, command, line)
         except Unchanged as unchanged:  # the words were not understood
             reply = unchanged.reply
+            if reply.is_question:  # it is for the writer alone, also under a vote
+                return reply
         except (Overloaded, NotForUs):
             raise
         except CommitUnknown as error:
@@ -99,25 +112,31 @@ class Dispatcher:
 
     # Step 1: which command the words mean
 
-    async def _understand(self, request: Request) -> Request:
-        """Returns the request with the command that its words mean; raises `Unchanged` to ask instead."""
+    async def _understand(self, request: Request) -> tuple[Request, tuple[Button, ...]]:
+        """The request with the command that its words mean, and other readings. Raises `Unchanged` to ask."""
         if len(request.args.line) > LONGEST_LINE:
             raise Unchanged(answer_too_long(request.args.line, self._guess_speech(request)))
         if self._is_plain(request):
-            return request
+            return request, ()
         if request.unasked:
-            return await self._read(lambda tx: self._overhear(tx, request))
-        try:
-            return await self._read_or_introduce(lambda tx: self._interpret(tx, request))
-        except Unchanged as unchanged:
-            await self._questions.note(request, unchanged.reply)
-            raise
+            understood = await self._read(lambda tx: self._overhear(tx, request))
+        else:
+            understood = await self._read_or_introduce(lambda tx: self._interpret(tx, request))
+        if isinstance(understood, Reply):
+            await self._questions.note(request, understood)
+            raise Unchanged(understood)
+        # Of those who talk to each other, only somebody who casts a ballot gets an answer.
+        stays_silent = request.unasked and not self.registry.commands[understood.command].casts
+        meant = replace(request, command=understood.command, args=understood.args, unasked=stays_silent)
+        return replace(meant, is_guess=not understood.is_certain), understood.others
 
     def _is_plain(self, request: Request) -> bool:
         """Whether it comes from a button or a form, or is a line that can mean only one thing.
 
         A button that opens a form again carries the line that asked for it, which may begin with any word.
         """
+        if request.is_guess:
+            return True
         if request.is_edit or (request.unasked and not request.args.pressed):
             return False
         command, args = self.registry.resolve(request.command or "home", request.args)
@@ -126,31 +145,30 @@ class Dispatcher:
         is_ballot = command.casts and 0 < len(args.tokens) <= 3 and args.tokens[0].isdecimal()
         return not args.line or not args.tokens or is_ballot
 
-    def _overhear(self, tx: Transaction, request: Request) -> Request:
-        """The command in what people say to each other. Only somebody who casts a ballot gets an answer."""
-        meant = read_overheard(request.args.line, self._build_context(tx, request), self.registry)
-        if meant is None:
+    def _overhear(self, tx: Transaction, request: Request) -> Understood:
+        """What people say to each other, if it is a ballot or a comment."""
+        understood = read_overheard(request.args.line, self._build_context(tx, request), self.registry)
+        if understood is None:
             raise NotForUs
-        command, args = meant
-        return replace(request, command=command, args=args, unasked=not self.registry.commands[command].casts)
+        return understood
 
-    def _interpret(self, tx: Transaction, request: Request) -> Request:
-        """The command in plain words. If a newcomer's first words are no command, they get the start page."""
+    def _interpret(self, tx: Transaction, request: Request) -> Understood:
+        """What plain words mean. If a newcomer's first words are no command, they get the start page."""
         is_new = not tx.is_snapshot and tx.accounts.get(request.identity) is None
         ctx = self._build_context(tx, request)
         if request.args.line and not request.is_edit and (answer := tx.requests.get_answer(ctx.request_key)):
-            raise Unchanged(decode_reply(answer))  # sent again, the same words would answer the next question
+            return decode_reply(answer)  # sent again, the same words would answer the next question
         ctx.question = self._questions.recall(ctx)
         line = request.args.line or " ".join((request.command, *request.args.tokens))
+        understood: Understood
         try:
-            with catch_refusals(ctx):
-                command, args = (read_edit if request.is_edit else read_line)(line, ctx, self.registry)
-            if not is_new or self.registry.resolve(command, args)[0]:
-                return replace(request, command=command, args=args)
-        except Unchanged:
-            if not is_new:
-                raise
-        return replace(request, command="home", args=Args())
+            understood = (read_edit if request.is_edit else read_line)(line, ctx, self.registry)
+        except Refusal as refusal:
+            understood = answer_refusal(refusal, ctx.speech)
+        if isinstance(understood, Reply):
+            return Reading("home", Args()) if is_new else add_introduction(ctx, understood)
+        is_known = self.registry.resolve(understood.command, understood.args)[0] is not None
+        return understood if is_known or not is_new else Reading("home", Args())
 
     def _choose_command(self, request: Request) -> tuple[Request, Command | None]:
         """Returns the request with the arguments for its command, and the command if we know it."""
@@ -262,10 +280,10 @@ class Dispatcher:
 
 def _unpack_typed_line(request: Request) -> Request:
     """Turns the press on a button that stands for a typed line into that line."""
-    if request.command != TYPED or not request.args.pressed or request.is_link:
+    if request.command not in (TYPED, PROPOSE) or not request.args.pressed or request.is_link:
         return request
     word, args = split_command(request.args.source)
-    return replace(request, command=word, args=args)
+    return replace(request, command=word, args=args, is_guess=request.command == PROPOSE)
 
 
 def _find_speaker(tx: Transaction, request: Request) -> KnownPerson:

@@ -87,7 +87,8 @@ def _call_handler(ctx: Context) -> Reply:
         raise AssertionError(f"{ctx.command.name} did not ask the policy")
     if ctx.tx.log.appended > events_before and (form := ask_about_unused(ctx)):
         raise Unchanged(form)
-    if proposal := find_proposal(ctx, has_changed=ctx.tx.changes > changes_before):
+    has_changed = ctx.tx.changes > changes_before and not reply.is_question
+    if proposal := find_proposal(ctx, has_changed=has_changed):
         raise MustAsk(proposal)
     return add_introduction(ctx, note_files(ctx, reply))
 

@@ -7,10 +7,11 @@ import logging
 
 from bot.commands.context import Context
 from bot.domain.people.people import IdentityKey, Platform
-from bot.facts.questions import Question, find_question, load_question
+from bot.facts.questions import FRESH, Question, find_question, load_question
 from bot.ports import Store, Transaction
-from bot.prompts.kinds import render_prompt
+from bot.prompts.kinds import join_cards, render_prompt
 from bot.requests import Reply, Request
+from bot.views import Card
 
 LONGEST_DELAY = 1.0
 """Seconds that an answer waits until its question is stored."""
@@ -25,6 +26,19 @@ def is_private_message(request: Request) -> bool:
     return request.conversation.personal and not (request.unasked or is_page or request.in_chat is False)
 
 
+def find_replied_card(ctx: Context) -> Card | None:
+    """The message that typed words reply to, as it reads now, if Plenary has sent it by itself."""
+    request = ctx.request
+    message = ctx.tx.messages.find(request.answers, ctx.member.id) if request.answers else None
+    if message is None:
+        return None
+    cards = (
+        (prompt, render_prompt(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url)) for prompt in message.prompts
+    )
+    open_cards = [(prompt, card) for prompt, card in cards if card]
+    return join_cards(open_cards, ctx.speech) if open_cards else ctx.speech.card("")
+
+
 class LastQuestions:
     """The questions of answers that have written nothing else. Such answers do not wait for a busy store."""
 
@@ -37,9 +51,11 @@ class LastQuestions:
         """Stores the question of a reply. It is kept in memory until that has succeeded."""
         if not is_private_message(request):
             return
-        key, question = request.identity, find_question(reply).dump()
+        key = request.identity
+        asked = find_question(reply)
+        question = asked.dump()
         outdated = await self._store.read(lambda tx: _read_question(tx, key))
-        if outdated is None or outdated == question:
+        if outdated is None or (outdated == question and asked.no is None):  # a proposal has its time
             self.drop(request)
             return
         self._unsaved[key] = unsaved = {outdated: question}
@@ -63,19 +79,17 @@ class LastQuestions:
             log.warning("the last question was not stored", exc_info=True)
 
     def recall(self, ctx: Context) -> Question:
-        """What typed words may answer. A reply to an unknown message can only be a text."""
+        """What typed words may answer. If they reply to a message that Plenary has sent, that one counts."""
         if not ctx.request.conversation.personal:
             return Question()
+        if card := find_replied_card(ctx):
+            return find_question(Reply(card))
         stored = ctx.tx.last_questions.get(ctx.identity)
-        latest = load_question(self._unsaved.get(ctx.request.identity, {}).get(stored, stored))
-        if not ctx.request.answers:
-            return latest
-        message = ctx.tx.messages.find(ctx.request.answers, ctx.member.id)
-        if message is None:
-            return Question(latest.buttons, text=latest.text)
-        cards = (render_prompt(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url) for prompt in message.prompts)
-        asked = {find_question(Reply(card)) for card in cards if card}
-        return asked.pop() if len(asked) == 1 else Question()
+        if unsaved := self._unsaved.get(ctx.request.identity, {}).get(stored):
+            return load_question(unsaved)
+        latest = load_question(stored)
+        asked_at = ctx.tx.last_questions.get_time(ctx.identity) if latest.no else None
+        return latest if asked_at and ctx.now - asked_at <= FRESH else latest.expire()
 
     def drop(self, request: Request) -> None:
         """Forgets an unsaved question, because the one of this request's answer is stored."""

@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.addresses import build_mail_address, find_private_address
 from bot.facts.prompts import REWRITTEN, replan_prompts
-from bot.facts.questions import find_question
+from bot.facts.questions import load_question
 from bot.meetings.announcements import is_too_late
 from bot.people import code_mails
 from bot.phrases import Speech, Speeches
@@ -24,7 +24,6 @@ from bot.prompts import kinds
 from bot.prompts.cards import reminders as reminder_cards
 from bot.prompts.mail_envelopes import build_envelope
 from bot.prompts.planning import find_delivery_time
-from bot.requests import Reply
 from bot.sending import Parcel
 from bot.service import live_cards
 from bot.views import Card
@@ -262,9 +261,7 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
                 after_sending(tx, delivery.prompt)
         is_new = sent[0].prompt.kind != REWRITTEN.name
         if identity := tx.accounts.get(address.person) if is_new and address.person else None:
-            question = find_question(Reply(card))
-            if address.connection == BY_MAIL:  # it may be unread, so a word alone must not cast a ballot
-                question = replace(question, vote="")
+            question = load_question(tx.last_questions.get(identity)).overtake(card)
             tx.last_questions.put(identity, question.dump())
 
     def again(tx: Transaction, at: datetime, tried: bool) -> None:

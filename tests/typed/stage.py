@@ -17,6 +17,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Store, Transaction
 from bot.requests import ConversationKey, Hints, Reply, Request, encode_reply, split_command
 from bot.service.dispatch import Dispatcher
+from store.last_questions import LastQuestions
 from store.log import Log
 from store.people import People
 from tests.rigs.office import Office
@@ -52,7 +53,7 @@ class _TakenBack(Exception):
 
 
 class Undoing:
-    """A store that rolls back every transaction after its answer."""
+    """A store that rolls back every transaction after its answer. Only the text of a preview stays."""
 
     def __init__(self, store: Store) -> None:
         self._store = store
@@ -61,8 +62,10 @@ class Undoing:
         found: list[T] = []
 
         def tried(tx: Transaction) -> None:
-            found.append(work(tx))
-            raise _TakenBack
+            with patch.object(LastQuestions, "put"):
+                found.append(work(tx))
+            if not (isinstance(found[0], Reply) and found[0].is_question):
+                raise _TakenBack
 
         with suppress(_TakenBack):
             await self._store.run(tried, batched=batched)
@@ -76,18 +79,19 @@ class Undoing:
 class Remembering(Dispatcher):
     """Runs each command once: the state is always the same, and so is the answer."""
 
-    answers: dict[str, Reply] = field(default_factory=dict)
-    changing: dict[int, str] = field(default_factory=dict)
-    """what a command has written, by the id of its answer"""
+    answers: dict[str, tuple[Reply, str]] = field(default_factory=dict)
+    changes: list[str] = field(default_factory=list)
+    """what the latest commands have written"""
 
     async def _answer(self, request: Request, command: Command | None) -> Reply:
-        key = repr(replace(request, id="", args=replace(request.args, line="")))
+        key = repr(replace(request, id="", is_addressed=False, args=replace(request.args, line="")))
         if key not in self.answers:
             with _noted() as changes:
-                self.answers[key] = reply = await super()._answer(request, command)
-            if changes and not reply.refused:
-                self.changing[id(reply)] = " ".join(changes)
-        return self.answers[key]
+                reply = await super()._answer(request, command)
+            self.answers[key] = reply, "" if reply.refused or reply.is_question else " ".join(changes)
+        reply, written = self.answers[key]
+        self.changes.append(written)
+        return reply
 
 
 def prepare_office(folder: Path) -> Office:
@@ -132,11 +136,12 @@ class Stage:
         self._dispatch = Remembering(**{**given, "store": Undoing(office.store)})
         office._dispatch = self._dispatch
 
-    def types(self, who: str, line: str) -> Answer:
-        """Types a line and returns the answer."""
-        reply = self.office.asks(who, *split_command(line))
-        changing = self._dispatch.changing
-        return Answer(reply, id(reply) in changing, changing.get(id(reply), ""))
+    def types(self, who: str, line: str, *, is_addressed: bool = False) -> Answer:
+        """Types a line in private, or after `/wg`, and returns the answer."""
+        self._dispatch.changes.clear()
+        reply = self.office.asks(who, *split_command(line), is_addressed=is_addressed)
+        changes = "".join(self._dispatch.changes)
+        return Answer(reply, bool(changes), changes)
 
 
 @contextmanager

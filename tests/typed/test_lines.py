@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from bot.requests import Args, Reply, encode_reply
-from bot.views import Card
+from bot.views import Card, Element, Form, Text, plain
 from tests.rigs.office import REGISTRY
 from tests.typed.stage import Stage
 
@@ -54,12 +54,12 @@ class Judge:
         self._stage = stage
         self._types = cache(stage.types)
 
-    def verdict(self, line: Line) -> str:
+    def verdict(self, line: Line, *, is_addressed: bool) -> str:
         """“understood”, “asked” if nothing has changed, or “misread”."""
-        answer = self._types(line.who, line.typed)
+        answer = self._types(line.who, line.typed, is_addressed=is_addressed)
         if line.command:
-            meant = _told(self._types(line.who, line.command).text)
-            is_done = _told(answer.text) == meant
+            meant = self._agree(line.who, self._types(line.who, line.command, is_addressed=True).reply)
+            is_done = _told(answer.reply) == meant
             pressed = self._press_buttons(line.who, answer.reply, None if line.is_offered else 1)
             understood = is_done or (not answer.changed and meant in pressed)
         else:
@@ -67,11 +67,19 @@ class Judge:
             understood = not answer.changed and all(name.casefold() in text for name in line.names)
         return "understood" if understood else "misread" if answer.changed else "asked"
 
+    def _agree(self, who: str, reply: Reply) -> str:
+        """What a command does once its question, if it has one, is answered."""
+        return _told(self._stage.office.agrees(who, reply))
+
     def _press_buttons(self, who: str, reply: Reply, most: int | None) -> Iterator[str]:
-        """The answers to the first buttons of an answer."""
-        for button in reply.view.buttons[:most] if isinstance(reply.view, Card) else ():
-            pressed = self._stage.office.asks(who, button.command, Args.from_button(*button.args))
-            yield _told(encode_reply(pressed))
+        """The answers to the first buttons of an answer, and to the one that leaves out a group's name."""
+        yield self._agree(who, reply)
+        buttons = reply.view.buttons if isinstance(reply.view, Card) else []
+        shortening = [button for button in buttons if button.command == "update" and reply.is_question]
+        for button in (*buttons[:most], *shortening):
+            yield self._agree(
+                who, self._stage.office.asks(who, button.command, Args.from_button(*button.args))
+            )
 
 
 @cache
@@ -79,16 +87,29 @@ def find_judge(stage: Stage) -> Judge:
     return Judge(stage)
 
 
-def _told(text: str) -> str:
-    """An answer without repeated input and without the receipt of a ballot."""
+def _told(reply: Reply) -> str:
+    """An answer without repeated input, the receipt of a ballot, other guesses, and what a form begins with."""
+    view = reply.view
+    if isinstance(view, Form):
+        return f"the form {view.command}"
+    end = next((at for at, part in enumerate(view.body) if _offers_others(part)), None)
+    text = encode_reply(Reply(replace(view, body=view.body[:end])))
     return re.sub(r"“[^”]*”|\?q=[^\"]*|\b\w{4}-\w{4}-\w{4}\b", "“”", text)
 
 
+def _offers_others(part: Element) -> bool:
+    return isinstance(part, Text) and plain(part.spans) == "Did you mean something else?"
+
+
+WAYS = pytest.mark.parametrize("is_addressed", [False, True], ids=["in private", "after the command word"])
+
+
+@WAYS
 @pytest.mark.parametrize("file", LINES, ids=lambda file: file.stem)
 @pytest.mark.timeout(600)
-def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path) -> None:
+def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path, is_addressed: bool) -> None:
     judge = find_judge(stage)
-    found = {line: judge.verdict(line) for line in lines(file)}
+    found = {line: judge.verdict(line, is_addressed=is_addressed) for line in lines(file)}
 
     assert [line for line, what in found.items() if what == "misread"] == []
     asked = [line for line, what in found.items() if what == "asked"]
@@ -97,12 +118,19 @@ def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path
     )
 
 
+@WAYS
 @pytest.mark.parametrize("file", RELEASED, ids=lambda file: f"{file.parent.name}-{file.stem}")
 @pytest.mark.timeout(600)
-def test_a_released_line_does_what_it_did_or_has_that_as_its_first_button(stage: Stage, file: Path) -> None:
+def test_a_released_line_does_what_it_did_or_has_that_as_its_first_button(
+    stage: Stage, file: Path, is_addressed: bool
+) -> None:
     """The words of answers to doubtful lines may change."""
     judge = find_judge(stage)
-    assert [line for line in lines(file) if judge.verdict(replace(line, names=())) != "understood"] == []
+    verdicts = {
+        line: judge.verdict(replace(line, names=()), is_addressed=is_addressed) for line in lines(file)
+    }
+
+    assert [line for line, what in verdicts.items() if what != "understood"] == []
 
 
 @pytest.mark.parametrize(

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import timedelta
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import AGAIN, Context
@@ -13,36 +11,29 @@ from bot.commands.forms import build_form
 from bot.commands.params import OWN_GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.commands.rich_text import refuse_edit
-from bot.commands.values import resolve_values
 from bot.domain.community import GroupKind, choose_name
-from bot.domain.groups.groups import Group, find_group
+from bot.domain.groups.groups import MOST_NAME_WORDS, Group, find_group
 from bot.domain.groups.updates import ReportContent, Update, UpdateDraft, check_objective
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
-from bot.domain.spelling import fold_text, read_number
-from bot.domain.text_limits import check_text
-from bot.domain.typed_words import split_texts
+from bot.domain.spelling import read_number
+from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
 from bot.facts.groups import find_objectives
-from bot.facts.meetings import find_meeting_at, list_coming_meetings
-from bot.facts.reports import is_silent, list_groups_without_news
+from bot.facts.meetings import list_coming_meetings
+from bot.facts.reports import list_groups_without_news
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
-from bot.requests import Reply
-from bot.views import Button, Style
+from bot.groups.unposted import ANSWERED_WITHIN, ask_again_tomorrow, list_awaiting_news
+from bot.requests import Args, Reply
+from bot.views import Button, Form, Style
 from bot.votes.cards import endorsements
 
 router = Router()
 
-ANSWERED_WITHIN = timedelta(weeks=2)
-"""For this long, an update without a group answers the latest request for news."""
-FEWEST_WORDS = 3
-"""A shorter text without a group or a capital letter is shown before it is posted."""
 DRAFT_FIELD = "draft"
-_OBJECTIVE = re.compile(r"#([1-9][0-9]?)[:.,)–-]*\s+")
 
 
-def _list_objectives(ctx: Context) -> list[tuple[str, str]]:
-    group = find_group(ctx.words.get("group", "").split(), ctx.tx.groups.all()).group
+def _list_objectives(ctx: Context, group: Group | None) -> list[tuple[str, str]]:
     stated = find_objectives(ctx.tx, group, ctx.now) if group else {}
     return [(str(n), f"{n}. {choose_name(goal.texts, ctx.language)}") for n, goal in stated.items()]
 
@@ -56,10 +47,19 @@ OBJECTIVE = Param(
     "Objective",
     optional=True,
     hint="Its number in the mandate, for example 2",
-    options=_list_objectives,
 )
 ANY_GROUP = replace(OWN_GROUP, optional=True)
 DRAFT = Param("number", Takes.NUMBER, "Draft")
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """The form for a new update. It offers objectives if the group has any."""
+    group = find_group(values.get("group", "").split(), ctx.tx.groups.all()).group
+    _require_group(ctx, group)
+    objectives = _list_objectives(ctx, group)
+    objective = replace(OBJECTIVE, options=lambda _: objectives)
+    params = (OWN_GROUP, TEXT, objective) if objectives or values.get("objective") else (OWN_GROUP, TEXT)
+    return build_form(ctx, replace(ctx.commands["update"], params=params), values)
 
 
 @router.command(
@@ -67,89 +67,26 @@ DRAFT = Param("number", Takes.NUMBER, "Draft")
     Action.TAKE_PART,
     summary="Post news to one of your groups",
     example="update {group} #1 The module was tested in Dakar.",
-    params=(ANY_GROUP, OBJECTIVE, replace(TEXT, optional=True)),
+    params=(replace(ANY_GROUP, leads_text=True), OBJECTIVE, replace(TEXT, optional=True)),
     title="Write an update",
+    submit="Post it",
+    form=_build_form,
+    never_asks=True,
 )
 def write_update(ctx: Context) -> Reply:
-    """Posts at once if the group and the text are certain. Otherwise it shows the text first."""
-    group, name, text = _split_group(ctx)
-    objective = ctx.text("objective")
-    if name and not objective and (numbered := _OBJECTIVE.match(text)):
-        objective = numbered[1]
-        text = text[numbered.end() :]
-    if not text:
-        return _show_form(ctx, group or _find_usual_group(ctx), {"objective": objective})
-    if name and not objective and _may_begin_text(ctx, name, text):
-        return _preview(
-            ctx, f"{name} {text}", group if group in list_postable(ctx) else _find_usual_group(ctx)
-        )
-    if group is None and (_may_misname_group(ctx, text) or _may_be_a_wish(ctx, text)):
-        return _preview(ctx, text, _find_usual_group(ctx))
-    if (group := group or _find_usual_group(ctx)) is None:
-        return _preview(ctx, f"#{objective} {text}" if objective else text, None)
-    number = ctx.request.args.fields.get(DRAFT_FIELD)
-    return _post(ctx, group, text, objective, find_draft(ctx, number) if number else None)
-
-
-def _split_group(ctx: Context) -> tuple[Group | None, str, str]:
-    """The group, the words that were typed for it, and the text. The beginning of a name is enough."""
+    """Posts at once if the group and the text are certain. Otherwise it proposes the text."""
     text = ctx.text("text")
-    is_typed = bool(ctx.request.args.line)
-    if group := ctx.optional_group():
-        return group, ctx.words["group"] if is_typed else "", text
-    word, *rest = text.split(maxsplit=1) or [""]
-    is_slight = ctx.speech.vocabulary.is_slight(fold_text(word), in_text="".join(rest)[:1].islower())
-    if not is_typed or ctx.text("objective") or is_slight:
-        return None, "", text
-    group = find_group([word], ctx.tx.groups.all()).group
-    return (group, word, "".join(rest)) if group else (None, "", text)
-
-
-def _may_begin_text(ctx: Context, name: str, text: str) -> bool:
-    """Whether a group's name may be the first word of the text: “Training of trainers took place”."""
-    _, _, after = ctx.request.args.source.partition(name)
-    first = after.lstrip(" ")[:1]
-    if not (name.removesuffix(",")[-1:].isalnum() and after[:1] == " ") or is_nothing(ctx, text):
-        return False
-    word = fold_text(text.split(maxsplit=1)[0])
-    if name[0].isupper():
-        begins_sentence = first.isupper() and word in ctx.list_spellings("update", "we")
-        return first.isalnum() and not begins_sentence
-    following = ctx.list_spellings("update", "of")
-    known = ctx.speech.vocabulary
-    verbs = following - (known.words("small") - known.words("yes or no"))  # “training materials are ready”
-    is_ordinary = not ctx.optional_group() and known.is_word(fold_text(name))  # “train services resume”
-    is_subject = is_ordinary or not verbs.isdisjoint(split_texts(text)[:2])
-    goes_on = is_subject and word not in ctx.list_spellings("update", "we")
-    return first.islower() and (word in following or word.endswith("ed") or goes_on)
-
-
-def _may_be_a_wish(ctx: Context, text: str) -> bool:
-    """Whether the words may be for Plenary and not for a group: “update my time zone”, “update 12”."""
-    words = text.split()
-    if not ctx.request.args.line or text[0].isupper() or is_nothing(ctx, text):
-        return False
-    return len(words) < FEWEST_WORDS or ctx.means("update", "my", words[0])
-
-
-def _may_misname_group(ctx: Context, text: str) -> bool:
-    """Whether the first word may be meant as a group that Plenary cannot find.
-
-    If it clearly is, as in “trainng We met”, a refusal offers the nearest groups.
-    """
-    word, following = (*ctx.request.args.tokens, "", "")[:2]
-    if not (ctx.request.args.line and word and text.startswith(word)):
-        return False
-    match = find_group([word], ctx.tx.groups.all())
-    rest = text.removeprefix(word).strip()
-    is_near = len(word) > 3 and bool(match.several or match.nearest)
-    is_apart = word.islower() and following[:1].isupper()
-    if _OBJECTIVE.match(rest) or (is_near and is_apart):
-        try:
-            resolve_values(ctx, {"group": word, "text": rest})
-        except Refusal as refusal:
-            raise refusal.offer("It is all text", "preview-update", text) from None
-    return is_near or is_apart or word.endswith(":")
+    objective = ctx.text("objective")
+    group = ctx.optional_group() or _find_usual_group(ctx)
+    if not text:
+        return Reply(_build_form(ctx, {"group": group.slug if group else "", "objective": objective}))
+    if group and is_nothing(ctx, text):
+        title = ctx.speech.words("Tell {group} that you have nothing to report?", group=group)
+        ctx.propose(title, yes=ctx.speech.words("Nothing to report"))
+    elif ctx.request.is_guess or group is None:
+        return _preview(ctx, text, objective)
+    number = ctx.request.args.by_name.get(DRAFT_FIELD)
+    return _post(ctx, group, text, objective, find_draft(ctx, number) if number else None)
 
 
 def list_postable(ctx: Context) -> list[Group]:
@@ -168,28 +105,14 @@ def _find_usual_group(ctx: Context) -> Group | None:
 
 
 def _list_asked_groups(ctx: Context) -> Sequence[Group]:
-    """The groups for which the latest request still waits for the reader's answer."""
-    kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name, prompts.REPORT_DUE.name)
-    for prompt, sent_at in ctx.tx.messages.list_sent_to(ctx.member.id, 1, kinds):
-        if sent_at < ctx.now - ANSWERED_WITHIN:
-            break
-        if prompt.kind == prompts.NEWS_DUE.name:
-            meeting = find_meeting_at(ctx.tx, prompt.deadline)
-            return list_groups_without_news(ctx.tx, ctx.member, meeting) if meeting else ()
-        group = ctx.tx.groups.get(prompt.subject_id)
-        if is_silent(ctx.tx, group, ctx.member, prompt.due_at) or publishing.find_awaiting_meeting(
-            ctx, group
-        ):
-            return (group,)
-    return ()
-
-
-def _show_form(ctx: Context, group: Group | None, values: dict[str, str], *args: tuple[str, str]) -> Reply:
-    _require_group(ctx, group)
-    ctx.words = {**values, "group": group.slug if group else ""}
-    objective = (OBJECTIVE,) if values.get("objective") or _list_objectives(ctx) else ()
-    command = replace(ctx.commands["update"], params=(OWN_GROUP, TEXT, *objective))
-    return Reply(replace(build_form(ctx, command, ctx.words), args=args))
+    """The groups whose request for news or for a report waits for the reader's answer."""
+    if awaiting := list_awaiting_news(ctx.tx, ctx.member):
+        return awaiting
+    requests = ctx.tx.messages.list_sent_to(ctx.member.id, 1, [prompts.REPORT_DUE.name])
+    groups = (
+        ctx.tx.groups.get(p.subject_id) for p, sent_at in requests if sent_at >= ctx.now - ANSWERED_WITHIN
+    )
+    return [group for group in groups if publishing.find_awaiting_meeting(ctx, group)]
 
 
 def _require_group(ctx: Context, group: Group | None) -> None:
@@ -239,16 +162,14 @@ def show_posted(ctx: Context, update: Update, offer: Button | None = None) -> Re
     return ctx.show(
         ctx.speech.words("Thank you: report sent")
         if meeting
-        else ctx.speech.words("Thank you: update posted to {group}", group=group),
+        else ctx.speech.words("Posted to {group}", group=group),
         *cards.render_content(ctx.tx, update, ctx.speech),
         cards.render_author(ctx.tx, update, ctx.speech) if update.version > 1 else None,
         ctx.muted("It goes to {meeting}.", meeting=meeting) if meeting else None,
         ctx.speech.text("{group}’s report is still missing.", group=group) if offer else None,
         *endorsements.render_endorsed_mandates(ctx.tx, [group], ctx.speech, ctx.url),
-        endorsements.render_not_endorsed(ctx.speech),
         offer,
         *offer_changes(ctx, update),
-        None if offer else ctx.button("Read updates", "updates", group.slug),
     )
 
 
@@ -272,27 +193,50 @@ def offer_changes(ctx: Context, update: Update) -> tuple[Button, ...]:
     example="preview-update {group} The module was tested in Dakar.",
     params=(ANY_GROUP, TEXT),
     title="Write an update",
+    submit="Preview",
 )
 def preview_update(ctx: Context) -> Reply:
-    return _preview(ctx, ctx.text("text"), ctx.optional_group() or _find_usual_group(ctx))
+    return _preview(ctx, ctx.text("text"), "")
 
 
-def _preview(ctx: Context, text: str, group: Group | None) -> Reply:
+def _preview(ctx: Context, text: str, objective: str) -> Reply:
+    """Keeps a text and proposes to post it. Somebody who was asked for news is asked again the next day."""
+    first_words = find_group(text.split(maxsplit=MOST_NAME_WORDS), list_postable(ctx))
+    named = None if "group" in ctx.values or ctx.command.name != "update" else first_words.group
+    group = ctx.optional_group() or named or _find_usual_group(ctx)
     if ctx.request.is_edit:
-        return _revise(ctx, text, "", group)
+        return _revise(ctx, text, objective, group)
     _require_group(ctx, group)
     draft = ctx.tx.update_drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None)
-    return _show_draft(ctx, draft, group)
+    awaiting = list_awaiting_news(ctx.tx, ctx.member)
+    no_news = None
+    if awaiting and (group is None or group in awaiting):
+        ask_again_tomorrow(ctx.tx, draft)
+        no_news = cards.offer_no_news([group] if group else awaiting, ctx.speech)
+    shortened = _offer_without_name(ctx, named, text, first_words.taken) if named else None
+    return _show_draft(ctx, draft, group, shortened, no_news, objective=objective)
 
 
-def _show_draft(ctx: Context, draft: UpdateDraft, group: Group | None) -> Reply:
+def _offer_without_name(ctx: Context, group: Group, text: str, length: int) -> Button | None:
+    """The other reading of a text that begins with a group's name: the name only says where it goes."""
+    *name, rest = text.split(maxsplit=length)
+    if not name or len(rest) > LONGEST_ARGUMENT:
+        return None
+    args = Args.from_names({"group": group.slug, "text": rest.lstrip(",–—- ")})
+    return ctx.button("Post without “{word}”", "update", *args.to_button(), word=" ".join(name))
+
+
+def _show_draft(
+    ctx: Context, draft: UpdateDraft, group: Group | None, *more: Button | None, objective: str = ""
+) -> Reply:
     own = list_postable(ctx)
     written = ctx.request.written
     is_copy = written and not (written.line or ctx.request.origin)  # from the menu of a message
     note = ctx.muted("I post a copy. Editing the message will not change it.") if is_copy else None
-    if group is None:
-        return Reply(cards.ask_for_group(draft, own, ctx.speech, note))
-    return Reply(cards.render_preview(draft, group, ctx.speech, note, has_others=len(own) > 1))
+    another = ctx.button("Another group", "post-update", str(draft.id)) if group and len(own) > 1 else None
+    groups = [group] if group else own
+    card = cards.render_preview(draft, groups, ctx.speech, note, *more, another, objective=objective)
+    return Reply(card, is_question=True)
 
 
 def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Reply:
@@ -316,8 +260,9 @@ def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Re
     hidden=True,
     summary="Post a text that I have shown you",
     example="post-update 12 {group}",
-    params=(DRAFT, ANY_GROUP),
+    params=(DRAFT, ANY_GROUP, OBJECTIVE),
     title="Write an update",
+    never_asks=True,
 )
 def post_draft(ctx: Context) -> Reply:
     """Without a group, it asks for one. A second press shows the update that the first has posted."""
@@ -327,7 +272,7 @@ def post_draft(ctx: Context) -> Reply:
         return show_posted(ctx, update)
     if group is None:
         return _show_draft(ctx, draft, None)
-    return _post(ctx, group, draft.text, "", draft)
+    return _post(ctx, group, draft.text, ctx.text("objective"), draft)
 
 
 @router.command(
@@ -337,19 +282,37 @@ def post_draft(ctx: Context) -> Reply:
     effect=Effect.READS,
     summary="Change a text before it is posted",
     example="edit-preview 12 {group}",
-    params=(DRAFT, ANY_GROUP),
+    params=(DRAFT, ANY_GROUP, OBJECTIVE),
     title="Write an update",
 )
 def edit_draft(ctx: Context) -> Reply:
     draft = find_draft(ctx, ctx.text("number"))
     if draft.update_id and (update := ctx.tx.updates.get(draft.update_id)):
         return show_posted(ctx, update)
-    return _show_form(ctx, ctx.optional_group(), {"text": draft.text}, (DRAFT_FIELD, str(draft.id)))
+    form = _build_form(ctx, {**ctx.words, "text": draft.text})
+    return Reply(replace(form, args=((DRAFT_FIELD, str(draft.id)),)))
+
+
+@router.command(
+    "drop-preview",
+    Action.TAKE_PART,
+    hidden=True,
+    summary="Drop a text that I have shown you",
+    example="drop-preview 12",
+    params=(DRAFT,),
+    title="Write an update",
+)
+def drop_draft(ctx: Context) -> Reply:
+    draft = find_draft(ctx, ctx.text("number"))
+    if draft.update_id and (update := ctx.tx.updates.get(draft.update_id)):
+        return show_posted(ctx, update)
+    ctx.tx.update_drafts.reword(draft.id, "")
+    return ctx.show(ctx.speech.words("Not posted"), ctx.speech.prose(draft.text))
 
 
 def find_draft(ctx: Context, number: str) -> UpdateDraft:
     draft = ctx.tx.update_drafts.get(read_number(number))
-    if draft is None or draft.member_id != ctx.member.id:
+    if draft is None or draft.member_id != ctx.member.id or not (draft.text or draft.update_id):
         raise Refusal("I no longer have this text.").offer("Write an update", "update")
     return draft
 
@@ -368,6 +331,7 @@ def note_no_news(ctx: Context) -> Reply:
     group = ctx.optional_group()
     coming = list_coming_meetings(ctx.tx)[:1]
     _require_group(ctx, group)
+    ctx.propose(ctx.speech.words("Answer that you have no news?"), yes=ctx.speech.words("No news"))
     groups = (
         [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]
     )

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.commands.command import Command
+from bot.commands.command import Command, Param, Takes
+from bot.commands.context import Context
+from bot.commands.proposals import EDIT
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, phrase
-from bot.people.cards.enquiries import offer_secretariat
+from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.phrases import Speech, marked
+from bot.requests import Args, Reply
+from bot.views import Button
 
 _MOST_GUESSES = 3
 
@@ -23,7 +26,7 @@ class Offer:
     args: str = ""
     """separated by blanks. It is only offered if the sentence has a value for each placeholder"""
     acts: bool = False
-    """whether a press changes something at once, or offers to remove the reader. It needs a certain guess"""
+    """whether it is a whole command, which Plenary can propose. It needs a certain guess"""
     action: Action | None = None
     """what the reader must be allowed to do, if the command does several things"""
     accompanies: bool = False
@@ -43,7 +46,7 @@ _VOTE = (Offer(marked("Show vote {number}"), "vote", "{vote}"), _VOTES)
 _GROUPS = Offer(marked("See groups"), "groups")
 _GROUP = Offer(marked("Show {group}"), "show", "{group}")
 _MEETING = Offer(marked("See the meeting"), "meeting")
-_SIGN_UP = Offer(marked("Sign up"), "attend")
+_SIGN_UP = Offer(marked("Sign up for the global meeting"), "attend")
 _ME = Offer(marked("My profile"), "me")
 _UPDATES = (
     Offer(marked("Updates: {group}"), "updates", "{group}"),
@@ -58,6 +61,7 @@ _MINUTES = Offer(marked("Read the minutes"), "note")
 _ACTIONS = Offer(marked("See the actions"), "actions")
 _DELEGATES = Offer(marked("Who votes for {organisation}"), "delegates", "{organisation}")
 _MY_DATA = Offer(marked("See my data"), "my data")
+_SEARCH = Offer(marked("Search for these words"), "find", "{text}")
 _FEWER = Offer(marked("Fewer messages"), "unsubscribe")
 
 # The reader sees the first offer of an intention that fits the sentence.
@@ -147,6 +151,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "calls": (Offer(marked("Calls: {group}"), "calls", "{group}"), _CALLS),
     "call": (
+        Offer(marked("Plan a call: {date}"), "call", "{date}", acts=True),
         Offer(marked("Plan a call: {group}"), "call", "{group}"),
         Offer(marked("Plan a call"), "call"),
         *_also(_CALLS),
@@ -162,15 +167,26 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "plan meeting": (Offer(marked("Plan a meeting"), "meeting", "new", action=Action.ADMINISTER),),
     "sign up": (_SIGN_UP,),
-    "in the room": (Offer(marked("I will be in the room"), "attend", "{meeting} in", acts=True), _SIGN_UP),
-    "online": (Offer(marked("I will join online"), "attend", "{meeting} online", acts=True), _SIGN_UP),
-    "not coming": (Offer(marked("I am not coming"), "attend", "{meeting} no", acts=True), _SIGN_UP),
+    "in the room": (
+        Offer(marked("Attend the global meeting in the room"), "attend", "{meeting} in", acts=True),
+        _SIGN_UP,
+    ),
+    "online": (
+        Offer(marked("Attend the global meeting online"), "attend", "{meeting} online", acts=True),
+        _SIGN_UP,
+    ),
+    "not coming": (
+        Offer(marked("Not coming to {group}’s call"), "miss call", "{call}"),
+        Offer(marked("Not coming to the global meeting"), "attend", "{meeting} no", acts=True),
+        Offer(marked("Sign up for the global meeting"), "attend", "{meeting}"),
+        _CALLS,
+    ),
     "agenda": (Offer(marked("See the agenda"), "agenda"),),
     "item": (Offer(marked("Propose an item"), "item"),),
     "paper": (Offer(marked("Hand in a paper"), "paper"),),
     "briefing": (_BRIEFING,),
     "brief": (Offer(marked("Send the briefing"), "brief"), *_also(_BRIEFING)),
-    "decisions": (Offer(marked("See the decisions"), "decisions"),),
+    "decisions": (Offer(marked("See the decisions"), "decisions"), *_also(_SEARCH)),
     "decide": (Offer(marked("Record a decision"), "decide"),),
     "minutes": (_MINUTES,),
     "correct": (Offer(marked("Correct the minutes"), "correct"), *_also(_MINUTES)),
@@ -270,15 +286,63 @@ def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer,
     )
 
 
-def ask_what_is_meant(
-    offers: Iterable[Offer], values: Mapping[str, str], labels: Mapping[str, str], typed: str, speech: Speech
-) -> Refusal:
-    """The first offers as buttons with the sentence's values, and a way to reach a person."""
-    question = Refusal("What would you like to do?")
-    labelled: dict[str, Offer] = {}
-    for offer in offers:
-        labelled.setdefault(speech.words(offer.label, **labels), offer)
-    for label, offer in [*labelled.items()][:_MOST_GUESSES]:
-        args = (word.format_map(values) for word in offer.args.split())
-        question.offer(phrase("{name}", name=label), offer.command, *args)
-    return offer_secretariat(question, typed)
+_KEPT: Mapping[str, tuple[Takes, ...]] = {
+    "group": (Takes.GROUP,),
+    "person": (Takes.PERSON,),
+    "organisation": (Takes.ORGANISATION,),
+    "date": (Takes.PERIOD, Takes.MOMENT, Takes.WHEN),
+    "link": (),
+    "told": (Takes.TEXT, Takes.LINE),
+}
+"""What a proposal or a form keeps of a sentence, with the kinds of parameters that can take it."""
+_SAME = {"own": "group", "other": "group", "address": "person", "since": "date", "until": "date"}
+"""Placeholders that stand for one of these."""
+
+
+def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> dict[str, Param]:
+    """The parameter for each value of the sentence. An offer with words of its own takes no further ones."""
+    if command.answers_questions or offer.args not in ("", "{group}", "{date}"):
+        return {}
+    found = {}
+    for kind in _KEPT.keys() & values.keys():
+        fitting = (param for param in command.params if param.name == kind or param.takes in _KEPT[kind])
+        if param := next(fitting, None):
+            found[kind] = param
+    return found
+
+
+def list_lost(offer: Offer, command: Command, values: Mapping[str, str]) -> set[str]:
+    """What the sentence names and the offer has no place for."""
+    kept = {*(_SAME.get(name, name) for name in offer.placeholders), *_find_params(offer, command, values)}
+    return _KEPT.keys() & values.keys() - kept
+
+
+def build_button(
+    offer: Offer,
+    values: Mapping[str, str],
+    labels: Mapping[str, str],
+    ctx: Context,
+    *,
+    opens_form: bool = True,
+) -> Button:
+    """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
+    label = ctx.speech.words(offer.label, **labels)
+    params = _find_params(offer, ctx.commands[offer.command], values)
+    if params.keys() <= offer.placeholders - {"date"}:
+        return Button(label, offer.command, tuple(word.format_map(values) for word in offer.args.split()))
+    named = {param.name: values[kind] for kind, param in sorted(params.items())}
+    args = Args.from_names({**named, EDIT: "yes"} if opens_form else named)
+    return Button(label, offer.command, args.to_button(), form=opens_form)
+
+
+def offer_secretariat(typed: str, speech: Speech) -> Button:
+    """The button that passes the words on. With too many, it opens a form."""
+    return speech.button(
+        "Write to the secretariat", "contact", *([typed] if len(typed) <= LONGEST_ARGUMENT else ())
+    )
+
+
+def ask_what_is_meant(buttons: Sequence[Button], typed: str, speech: Speech) -> Reply:
+    """The first guesses, and a way to reach a person."""
+    title = speech.words("What would you like to do?")
+    return Reply(speech.card(title, *buttons[:_MOST_GUESSES], offer_secretariat(typed, speech)), refused=True)

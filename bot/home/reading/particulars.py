@@ -9,8 +9,8 @@ from bot.commands.params import list_own_groups
 from bot.commands.rich_text import shape_words
 from bot.domain.periods import Period, PeriodReader
 from bot.domain.text_limits import LONGEST_ARGUMENT
-from bot.reading.ballots import find_likely_vote
 from bot.reading.line import Line
+from bot.votes.reading.ballots import find_likely_vote
 
 _AFTER = {"after", "apres", "despues"}
 """These belong to a date, and also stay in the sentence: “no messages after 7pm” is no pause until then."""
@@ -69,11 +69,23 @@ class Particulars:
             values["address"] = values["person"]
         if vote := find_likely_vote(self._line):
             values["vote"] = self.labels["number"] = str(vote.id)
-        if meeting := ctx.tx.meetings.next():
-            values["meeting"] = str(meeting.id)
+        self._add_event()
         latest = ctx.tx.updates.list_latest(None, _LATEST_UPDATES)
         if updates := [u for u in latest if u.member_id == ctx.member.id and u.text and not u.withdrawn_at]:
             values["update"] = str(updates[0].id)
+
+    def _add_event(self) -> None:
+        """The next call, if the line is about one or about a group. Otherwise it may be about the meeting."""
+        ctx = self._line.ctx
+        named = self.values.get("group")
+        if not named and ctx.list_spellings("verb", "call").isdisjoint(self._line.texts):
+            if meeting := ctx.tx.meetings.next():
+                self.values["meeting"] = str(meeting.id)
+            return
+        groups = [group.id for group in ctx.tx.groups.all() if group.slug == named] or list_own_groups(ctx)
+        if call := next(iter(ctx.tx.calls.list_coming(groups)), None):
+            self.values["call"] = str(call.id)
+            self.labels.setdefault("group", ctx.tx.groups.get(call.group_id).name_in(ctx.language))
 
     def _take_names(self) -> None:
         line, speech = self._line, self._line.ctx.speech

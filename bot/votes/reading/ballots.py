@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.commands.context import Context
 from bot.commands.fitting import FREE
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
@@ -10,16 +11,22 @@ from bot.domain.votes.stamps import parse_vote_number, stamp_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, list_open_votes
 from bot.reading.line import Line
-from bot.requests import Args, Meant
-from bot.votes.ballot_confirmation import ask_in_which, cast_unless_changed
+from bot.reading.readings import Reading, Understood
+from bot.requests import Args
 from bot.votes.choices import build_ballot_reader, build_motion_reader, guess_choice
-from bot.votes.replies import find_answered_vote, find_matching, read_lone_choice
+from bot.votes.reading.replies import (
+    find_answered_vote,
+    find_matching,
+    is_awaited,
+    offer_ballots,
+    read_lone_choice,
+)
 
 _LONGEST_CHOICE = 10
 """In words. A longer sentence may turn its choice round, and gets the vote with all its buttons."""
 
 
-def read_ballot(line: Line) -> Meant | None:
+def read_ballot(line: Line) -> Understood | None:
     """A ballot, if its vote is clear and every other word belongs to one choice."""
     if line.is_unclear or line.has_odd_number or "?" in line.text or _begins_a_text(line):
         return None
@@ -30,8 +37,11 @@ def read_ballot(line: Line) -> Meant | None:
     vote = _find_numbered(line)
     reader = build_ballot_reader(line.ctx, vote.rule) if vote else build_motion_reader(line.ctx)
     choice = reader.read(line.ballot, alone=False).choice
-    number = stamp_number(vote) if vote else line.vote.value
-    return ("vote", Args.from_button(number, choice)) if choice else None
+    if not choice:
+        return None
+    if vote and not line.is_addressed:
+        return offer_ballots([(vote, choice)], line.ctx)
+    return Reading("vote", Args.from_button(stamp_number(vote) if vote else line.vote.value, choice), True)
 
 
 def _begins_a_text(line: Line) -> bool:
@@ -42,7 +52,7 @@ def _begins_a_text(line: Line) -> bool:
     return bool(attempt.args.tokens) and any(p.takes in FREE and not p.after for p in attempt.command.params)
 
 
-def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None:
+def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood | None:
     """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
     named = find_likely_vote(line, may_be_only=intention == "ballot")
     has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
@@ -50,12 +60,14 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Meant | None
     is_plain = len(line.text.partition(". ")[0].split()) <= _LONGEST_CHOICE or line.has("because")
     choices = _guess_choices(line, loosely=is_own and (has_options or (intention == "ballot" and is_plain)))
     if choices and not (line.is_unclear or line.has_odd_number):
-        raise ask_in_which(choices, line.ctx)
+        return offer_ballots(choices, line.ctx)
     is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
     is_choice = intention == "vote" or (intention == "ballot" and is_own)
     if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
-        return "vote", Args.from_button(stamp_number(named))
-    return ("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
+        return Reading("vote", Args.from_button(stamp_number(named)))
+    return (
+        Reading("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
+    )
 
 
 def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
@@ -87,7 +99,7 @@ def _find_by_question(line: Line) -> Vote | None:
     return votes[named.pop()] if len(named) == 1 else None
 
 
-def _read_unnumbered(line: Line) -> Meant | None:
+def _read_unnumbered(line: Line) -> Understood | None:
     """The only open vote with this choice, if the line says that it votes or replies to that vote."""
     ctx, answered = line.ctx, find_answered_vote(line.ctx)
     every = [answered] if answered else list_open_votes(line.ctx.tx)
@@ -97,16 +109,31 @@ def _read_unnumbered(line: Line) -> Meant | None:
     words = line.answer if ctx.request.conversation.personal else line.ballot
     choices = find_matching(likely, words, ctx, plain=not is_named, mended=False)
     if len(choices) == 1 and (is_named or line.votes or choices[0][1] == ABSTAIN):
-        return cast_unless_changed(*choices[0], ctx)
+        return offer_ballots(choices, ctx)
     return None
 
 
-def read_asked_ballot(line: Line, asked: str) -> Meant | None:
-    """A choice in the vote that the conversation has just asked about."""
-    vote = find_open_vote(line.ctx.tx, parse_vote_number(asked)) if asked else None
-    if vote is None or line.is_unclear or "?" in line.text or asked != stamp_number(vote):
+def find_asked_vote(ctx: Context) -> Vote | None:
+    """The open vote that the conversation has just asked about."""
+    asked = ctx.question.vote
+    vote = find_open_vote(ctx.tx, parse_vote_number(asked)) if asked else None
+    return vote if vote and asked == stamp_number(vote) else None
+
+
+def read_asked_ballot(line: Line) -> Understood | None:
+    """A choice in that vote."""
+    vote = find_asked_vote(line.ctx)
+    if vote is None or line.is_unclear or "?" in line.text:
         return None
     if line.numbers and (line.votes or vote.rule.kind is Kind.MOTION):
         return None
     choice = read_lone_choice(line.answer.strip(" ,"), vote, line.ctx)
-    return cast_unless_changed(vote, choice, line.ctx) if choice else None
+    return offer_ballots([(vote, choice)], line.ctx) if choice else None
+
+
+def list_lone_choices(line: Line) -> list[tuple[Vote, str]]:
+    """The reader's open votes in which the line is a choice, first those that still wait for them."""
+    ctx = line.ctx
+    own = [vote for vote in list_open_votes(ctx.tx) if ctx.tx.voters.find_unit_of(vote, ctx.member.id)]
+    own.sort(key=lambda vote: not is_awaited(vote, ctx))
+    return find_matching(own, line.answer, ctx, plain=True, mended=False)

@@ -11,7 +11,9 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
-from bot.requests import Args, Meant
+from bot.reading.readings import Reading, Understood
+from bot.requests import Args
+from bot.votes.cards.proposals import propose_ballots
 from bot.votes.choices import build_ballot_reader
 from bot.votes.remarks import find_answered, find_discussed_vote
 
@@ -34,20 +36,34 @@ def is_awaited(vote: Vote | None, ctx: Context) -> bool:
     return bool(vote and acting and find_silent_unit(ctx.tx, vote, acting[0].id))
 
 
-def read_reply(typed: str, ctx: Context) -> Meant | None:
+def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context) -> Understood:
+    """Proposes the choices. Somebody who cannot vote there gets the command's explanation instead."""
+    own = [
+        (v, choice)
+        for v, choice in choices
+        if find_open_vote(ctx.tx, v.id) and ctx.tx.voters.find_unit_of(v, ctx.member.id)
+    ]
+    if own and not ctx.request.is_edit:
+        return propose_ballots(ctx, own)
+    vote, choice = choices[0]
+    # An edit can change only the ballot that its own message has cast.
+    return Reading("vote", Args.from_button(stamp_number(vote), choice), is_certain=ctx.request.is_edit)
+
+
+def read_reply(typed: str, ctx: Context) -> Understood | None:
     """The answer to the vote or poll that the words reply to, if they are one choice and nothing else."""
     (kind, number), words = find_answered(ctx), _THUMBS.get(typed.strip(), typed.strip())
     if kind == "poll":
         return _read_poll_answer(words, int(number), ctx)
     vote = find_answered_vote(ctx)
     choice = read_lone_choice(words, vote, ctx) if vote and is_awaited(vote, ctx) else ""
-    return ("vote", Args.from_button(stamp_number(vote), choice)) if vote and choice else None
+    return offer_ballots([(vote, choice)], ctx) if vote and choice else None
 
 
-def read_comment(typed: str, ctx: Context) -> Meant | None:
+def read_comment(typed: str, ctx: Context) -> Reading | None:
     """A comment, if somebody writes something under a vote that is no command."""
     vote = find_discussed_vote(ctx)
-    return ("comment", Args.from_button(stamp_number(vote), typed)) if vote else None
+    return Reading("comment", Args.from_button(stamp_number(vote), typed), is_certain=True) if vote else None
 
 
 def find_matching(
@@ -75,7 +91,7 @@ def read_lone_choice(words: str, vote: Vote, ctx: Context) -> str:
     return _pick(words, [option.key for option in vote.rule.options])
 
 
-def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Meant | None:
+def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Reading | None:
     poll = ctx.tx.quick_polls.get(poll_id)
     if poll is None or not poll.is_open(ctx.now):
         return None
@@ -87,7 +103,7 @@ def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Meant | None:
     for key in ("yes", "no"):  # 👍 is a yes
         if not number and fold_text(words) in (spoken := ctx.list_spellings("choice", key)):
             number = next((place for name, place in by_name.items() if name in spoken), "")
-    return ("answer", Args.from_button(str(poll.id), number)) if number else None
+    return Reading("answer", Args.from_button(str(poll.id), number), is_certain=True) if number else None
 
 
 def _pick(words: str, keys: Sequence[str]) -> str:

@@ -1,21 +1,41 @@
-"""Guesses what a sentence means from example sentences, and offers it as buttons."""
+"""Guesses what a sentence means from example sentences. It shows or proposes the best guess, and offers others."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from dataclasses import replace
 from functools import cached_property
 
 from bot.commands.params import list_own_groups
 from bot.domain.groups.groups import find_group
-from bot.domain.policy import can_be_allowed
-from bot.domain.refusal import Refusal
-from bot.home.cards.guesses import ENDING, OFFERS, TELLING, Offer, ask_what_is_meant, list_offers
-from bot.reading.line import Line
-from bot.reading.particulars import Particulars
-from bot.reading.wishes import read_wish
-from bot.requests import Args, Meant
+from bot.domain.policy import Action, can_be_allowed
+from bot.home.cards.guesses import (
+    ENDING,
+    OFFERS,
+    TELLING,
+    Offer,
+    ask_what_is_meant,
+    build_button,
+    list_lost,
+    list_offers,
+    offer_secretariat,
+)
+from bot.home.reading.particulars import Particulars
+from bot.reading.line import LONGEST_READ, Line
+from bot.reading.readings import Reading, read_as_press
+from bot.requests import Args, Reply
+from bot.views import Button
 
-_POSSIBLE, _LIKELY, _SURE, _CERTAIN = 0.02, 0.3, 0.45, 0.7
-"""The probability for a button, for the best guess, to offer an ending, and to offer an act."""
+_POSSIBLE = 0.02
+"""The least probability of a guess that gets a button."""
+_PLAUSIBLE = 0.1
+"""The same next to an answer or a proposal."""
+_LIKELY = 0.3
+_SURE = 0.45
+"""The least probability of a guess that is answered at once, or that offers to end something."""
+_CERTAIN = 0.7
+"""The least probability of a guess that is proposed."""
+_MOST_OTHERS = 2
 _STATEMENT = 6
 """From this many words on, a statement may be news."""
 
@@ -76,20 +96,10 @@ class Guess:
         is_statement = len(line.words) > 3 and not line.text.endswith("?")
         return is_news and is_statement and bool(list_own_groups(self._ctx))
 
-    def find_forbidden(self) -> Meant | None:
-        """The guess itself if the reader may not do it, so that its refusal can say who may."""
-        offers = list_offers(self.certain, self._ctx.commands)
-        has_other = any(self._choose_offers(name) for name, chance in self._chances.items() if chance > 0.1)
-        if not offers or has_other or self._line.is_unclear or any(map(self._is_allowed, offers)):
-            return None
-        return offers[-1].command, Args.from_button(*offers[-1].args.split())
+    def may_run(self, intention: str) -> bool:
+        return any(map(self._is_allowed, list_offers(intention, self._ctx.commands)))
 
-    def find_shown(self) -> Meant | None:
-        """The guess itself, if it only shows something and the plain words ask for it too."""
-        offers = () if self.sure in ("members", "move meeting") else self._choose_offers(self.sure)
-        return read_wish(self._line, offers[0].command) if offers and not offers[0].action else None
-
-    def find_unknown_name(self) -> Meant | None:
+    def find_unknown_name(self) -> Reading | None:
         """The command with a group or a language that does not exist, so that its refusal can say so."""
         line, known, name = self._line, self._line.vocabulary, self.sure
         param = {"join": "group", "language": "language"}.get(name)
@@ -99,19 +109,75 @@ class Guess:
         if not param or param in self._particulars.values or len(odd) != 1 or line.is_unclear:
             return None
         group = find_group([line.between(odd)], self._ctx.tx.groups.all()).group
-        return None if group else (name, Args.from_form({param: line.between(odd)}))
+        return None if group else Reading(name, Args.from_names({param: line.between(odd)}))
 
-    def ask(self) -> Refusal:
+    def read(self) -> Reading | None:
+        """The best guess, if it only shows something or has all its values. Another question is a search."""
+        if self.may_be_news and (self.certain == "news" or len(self._typed) > LONGEST_READ):
+            return self.read_as_news()
+        is_question = self._line.is_question
+        offers = self._list_offers(_PLAUSIBLE)
+        best = self._choose_offers(self.sure)
+        if best and (self._only_shows(best[0]) or (not is_question and self._can_propose(best[0]))):
+            others = self._build_buttons(offer for offer in offers if offer != best[0])
+            button = build_button(
+                best[0], self._particulars.values, self._particulars.labels, self._ctx, opens_form=False
+            )
+            return replace(read_as_press(button), others=others[:_MOST_OTHERS])
+        if is_question and not best and self._ctx.is_allowed(Action.SEE):
+            others = (
+                *self._build_buttons(offers)[:_MOST_OTHERS],
+                offer_secretariat(self._typed, self._ctx.speech),
+            )
+            return Reading("find", Args.from_button(self._typed), others=others)
+        return None
+
+    def _only_shows(self, offer: Offer) -> bool:
+        command = self._ctx.commands[offer.command]
+        is_complete = len(offer.args.split()) >= len(command.required)
+        return (
+            (command.answers_questions or command.only_shows)
+            and is_complete
+            and not (offer.acts or offer.action)
+        )
+
+    def _can_propose(self, offer: Offer) -> bool:
+        """Whether the offer is a whole command that keeps every date, link, person and group of the line."""
+        values = self._particulars.values
+        return offer.acts and not list_lost(offer, self._ctx.commands[offer.command], values)
+
+    def ask(self) -> Reply:
         """The question with the guesses. If none is good, only the less unlikely ones get a button."""
         best = self._find_first(_LIKELY)
-        least = 0.1 if best in ("", "other", "contact") else _POSSIBLE
+        offers = self._list_offers(_PLAUSIBLE if best in ("", "other", "contact") else _POSSIBLE)
+        if not offers and best != "contact":
+            offers = [*OFFERS["help"]]
+        return ask_what_is_meant(self._build_buttons(offers), self._typed, self._ctx.speech)
+
+    def offer_as_news(self) -> tuple[Button, ...]:
+        """The button that proposes the whole line as an update, if the reader is in a group."""
+        fits = self.read_as_news() and "text" in self._particulars.values
+        return self._build_buttons(OFFERS["news"][:1]) if fits else ()
+
+    def read_as_news(self) -> Reading | None:
+        if not list_own_groups(self._ctx):
+            return None
+        return Reading("preview-update", Args.from_names({"text": self._typed}))
+
+    def _list_offers(self, least: float) -> list[Offer]:
         names = [name for name, chance in self._chances.items() if chance >= least]
         offers = [offer for name in names for offer in self._choose_offers(name)]
         if self.sure not in ("other", "contact"):  # the last of three, unless it is a better guess
             offers[2:2] = self._choose_offers("news")
-        offers = offers or [*OFFERS["help"] * (best != "contact")]
-        values, labels = self._particulars.values, self._particulars.labels
-        return ask_what_is_meant(offers, values, labels, self._typed, self._ctx.speech)
+        return offers
+
+    def _build_buttons(self, offers: Iterable[Offer]) -> tuple[Button, ...]:
+        """One button for each label."""
+        labelled: dict[str, Button] = {}
+        for offer in offers:
+            button = build_button(offer, self._particulars.values, self._particulars.labels, self._ctx)
+            labelled.setdefault(button.label, button)
+        return tuple(labelled.values())
 
     def _choose_offers(self, intention: str) -> list[Offer]:
         """The first that the reader may use and that the sentence has the values for, and its companions."""

@@ -1,0 +1,1 @@
+"""Guesses what a sentence means, whatever its subject."""

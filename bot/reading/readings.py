@@ -1,0 +1,27 @@
+"""What Plenary makes of a typed line."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.requests import Args, Reply
+from bot.views import Button
+
+
+@dataclass(frozen=True, slots=True)
+class Reading:
+    """A command that words may mean. It can change something only if it `is_certain`; otherwise it proposes."""
+
+    command: str
+    args: Args
+    is_certain: bool = False
+    others: tuple[Button, ...] = ()
+    """what else the words may mean"""
+
+
+Understood = Reading | Reply
+"""The command to run, or the question to ask instead."""
+
+
+def read_as_press(button: Button, *, is_certain: bool = False) -> Reading:
+    return Reading(button.command, Args.from_button(*button.args), is_certain)

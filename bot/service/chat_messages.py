@@ -1,0 +1,89 @@
+"""Reads chat messages that are not new lines for Plenary: edits, and what people say to each other."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+
+from bot.commands.context import Context
+from bot.commands.fitting import Fitter
+from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.registry import Registry
+from bot.commands.rich_text import refuse_edit
+from bot.domain.refusal import Refusal
+from bot.domain.votes.remarks import is_discussed, shorten_comment
+from bot.domain.votes.stamps import stamp_number
+from bot.facts.questions import find_question
+from bot.reading.line import Line
+from bot.reading.readings import Reading, Understood
+from bot.requests import Args, Reply
+from bot.service.typed_lines import read_line
+from bot.votes.choices import build_ballot_reader
+from bot.votes.reading.replies import find_answered_vote, is_awaited, read_reply
+from bot.votes.remarks import find_discussed_vote, find_place
+
+_LONGEST_BALLOT = 5
+_LONGEST_CHOICE = 2
+"""In words. A longer line is for the other people."""
+
+
+def read_edit(typed: str, ctx: Context, registry: Registry) -> Reading:
+    """The command that changes the message's update, preview, comment or ballot. Refuses all other edits.
+
+    The ballot is refused later, unless this message has cast the one that counts.
+    """
+    understood = _try_to_read(typed, ctx, registry)
+    reading = understood if isinstance(understood, Reading) else Reading("", Args())
+    source = ctx.member.id, ctx.request.origin
+    if ctx.tx.updates.find_by_origin(*source) or ctx.tx.update_drafts.find_by_origin(*source):
+        if reading.command not in ("update", "preview-update"):
+            reading = Reading("preview-update", Args.from_names({"text": typed}))
+        return replace(reading, is_certain=True, others=())
+    place = find_place(ctx)
+    is_comment = reading.command in ("comment", "unclear") and place and ctx.tx.remarks.find_by_message(place)
+    if reading.command == "vote" or is_comment:
+        return replace(reading, is_certain=True, others=())
+    raise refuse_edit()
+
+
+def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood | None:
+    """An edit of a comment, a ballot or a comment. Other messages mean nothing to Plenary."""
+    place = find_place(ctx)
+    if remark := ctx.tx.remarks.find_by_message(place) if place else None:
+        if not typed.strip():
+            return Reading(
+                "unsay", Args.from_names({"remark": str(remark.id), SURE: CONFIRMED}), is_certain=True
+            )
+        return Reading("reword", Args.from_button(str(remark.id), shorten_comment(typed)), is_certain=True)
+    line = Line(typed, Fitter(ctx, registry))
+    return (None if line.is_unclear else read_reply(typed, ctx)) or _read_ballot(line) or _read_comment(line)
+
+
+def _read_ballot(line: Line) -> Understood | None:
+    """“vote 12 yes” anywhere, or “yes” under a vote from somebody who has not voted yet."""
+    is_answer = not line.numbers and is_awaited(find_answered_vote(line.ctx), line.ctx)
+    if len(line.words) > _LONGEST_BALLOT or not (is_answer or (line.votes and line.vote)):
+        return None
+    understood = _try_to_read(line.text, line.ctx, line.fitter.registry)
+    if isinstance(understood, Reply):
+        return understood if understood.is_question and find_question(understood).vote else None
+    return understood if understood and understood.command == "vote" and understood.args.tokens[1:] else None
+
+
+def _read_comment(line: Line) -> Reading | None:
+    """A comment under a vote. A choice alone may answer anything there."""
+    vote = find_discussed_vote(line.ctx) if line.ctx.request.message and line.text.strip() else None
+    if vote is None or not is_discussed(vote):
+        return None
+    reader = build_ballot_reader(line.ctx, vote.rule)
+    if len(line.words) <= _LONGEST_CHOICE and reader.read(line.ballot, mended=False).choice:
+        return None
+    return Reading(
+        "comment", Args.from_button(stamp_number(vote), shorten_comment(line.text)), is_certain=True
+    )
+
+
+def _try_to_read(typed: str, ctx: Context, registry: Registry) -> Understood | None:
+    with suppress(Refusal):
+        return read_line(typed, ctx, registry)
+    return None

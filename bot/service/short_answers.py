@@ -1,0 +1,190 @@
+"""Reads typed words as the answer to a question: yes, no, the label of a button, or a text that was asked for."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from bot.commands.context import Context
+from bot.domain.typed_words import split_texts
+from bot.facts.questions import NEVER_MIND, Question, find_question
+from bot.prompts.kinds import list_open_questions
+from bot.reading.line import Line
+from bot.reading.readings import Reading, Understood, read_as_press
+from bot.requests import Args, Reply
+from bot.service.last_questions import find_replied_card
+from bot.views import Actions, Button, Card, Element, Strong, Style, Text
+from bot.votes.cards.proposals import propose_ballot, remind_to_press
+from bot.votes.choices import build_motion_reader
+from bot.votes.reading.ballots import find_asked_vote, list_lone_choices, read_asked_ballot
+
+_SAYS_SOMETHING = re.compile(r"\w|[\U0001f000-\U0001ffff]")
+"""A word or a picture, not only signs."""
+_LONGEST_THANKS = 3
+_LONGEST_LABEL = 8
+_LONGEST_QUESTION = 12
+"""In words. A longer text that ends with a question mark may still be news."""
+
+
+def read_courtesy(line: Line) -> Understood | None:
+    """The answer to words that are only polite, or only acknowledge a message. “ok” accepts a proposal."""
+    known = line.vocabulary
+    ctx = line.ctx
+    words = [*filter(None, line.plain)]
+    is_noted = ctx.request.conversation.personal or not ctx.request.answers
+    is_polite = None in line.plain[:1] and _are_addressees(line, words)
+    if words and not (is_polite or (is_noted and known.is_phrase("acknowledging", words))):
+        return None
+    if known.is_phrase("declining", line.texts) and ctx.question.no:
+        return read_as_press(ctx.question.no, is_certain=True)
+    if known.is_phrase("agreeing", words) and (ctx.question.proposed or ctx.question.no):
+        return _read_yes_or_no(line, "yes")
+    greets = None in known.blank_phrases("greeting", line.texts)
+    return Reading("thanks" if _SAYS_SOMETHING.search(line.text) and not greets else "home", Args())
+
+
+def _are_addressees(line: Line, words: Sequence[str]) -> bool:
+    """Whether the words after a greeting only say whom it is for: “good morning all”."""
+    known = line.vocabulary
+    greets = None in known.blank_phrases("greeting", line.texts)
+    return greets and known.words("everything").issuperset(words)
+
+
+def read_thanks(line: Line) -> Reading | None:
+    """A few words that begin with thanks, name nothing and ask for nothing: “thanks, that helps”."""
+    begins = "".join(line.texts[:1])
+    thanks = any(
+        len(begins) > 4 and word.startswith(begins) for word in line.ctx.list_spellings("verb", "thanks")
+    )
+    asks = "?" in line.text or None in line.vocabulary.blank_phrases("request", line.texts)
+    is_short = sum(map(bool, line.plain)) <= _LONGEST_THANKS and not (line.groups or line.numbers)
+    return Reading("thanks", Args()) if thanks and is_short and not asks else None
+
+
+def read_short_answer(line: Line) -> Understood | None:
+    """What the line means if it is only the label of a button, a yes, a no or a choice in a vote."""
+    ctx = line.ctx
+    words = tuple(filter(None, line.plain))
+    if line.text.endswith("?") or len(line.words) > len(words) + 4 or len(words) > _LONGEST_LABEL:
+        return None
+    if not ctx.request.conversation.personal:
+        return None
+    word = _find_yes_or_no(line)
+    if word and ctx.question.no and not ctx.question.vote:
+        return _read_yes_or_no(line, word)
+    if word:
+        return _ask_which_question(line)
+    return _read_label(line) or read_asked_ballot(line)
+
+
+def _find_yes_or_no(line: Line) -> str:
+    if line.votes or line.numbers:
+        return ""
+    if line.vocabulary.is_phrase("agreeing", [*filter(None, line.plain)]):
+        return "yes"
+    choice = build_motion_reader(line.ctx).read(line.answer, plain=True, mended=False).choice
+    return choice if choice in ("yes", "no") else ""
+
+
+def _read_yes_or_no(line: Line, word: str) -> Understood | None:
+    """The answer to the proposal that the writer's own last line has got."""
+    ctx = line.ctx
+    question = ctx.question
+    if word == "no" and question.no:
+        return read_as_press(question.no, is_certain=True)
+    if question.takes_yes and question.proposed:
+        return read_as_press(question.proposed, is_certain=True)
+    if question.no and (vote := find_asked_vote(ctx)):
+        return remind_to_press(ctx, vote)
+    if question.no and question.proposed:
+        erasing = replace(question.proposed, style=Style.DANGER)
+        return Reply(
+            ctx.speech.card(ctx.speech.words("Press the button if you are sure"), erasing), is_question=True
+        )
+    if question.no:
+        return Reply(ctx.speech.card(ctx.speech.words("Send the form if you are sure")), refused=True)
+    return _ask_which_question(line)
+
+
+def _ask_which_question(line: Line) -> Understood | None:
+    """Shows the questions that a yes or a no may answer. It answers none of them."""
+    ctx = line.ctx
+    question = ctx.question
+    asked_ballot = read_asked_ballot(line)
+    if asked_ballot and not question.proposed:
+        return asked_ballot
+    ballots = [] if find_replied_card(ctx) else list_lone_choices(line)
+    others = [card for card in _list_questions(ctx) if not find_question(Reply(card)).vote]
+    answers = [question.proposed] if question.proposed else _list_answers(question)
+    if answers and not any(answers[0].args == button.args for card in others for button in card.buttons):
+        others.insert(0, ctx.speech.card(ctx.speech.words("My last question"), *answers))
+    if not others:
+        return remind_to_press(ctx, vote) if question.no and (vote := find_asked_vote(ctx)) else None
+    votes = [propose_ballot(ctx, vote, choice).view for vote, choice in ballots]
+    cards = [*others[:1], *(card for card in votes[:1] if isinstance(card, Card)), *others[1:2]]
+    return Reply(_join_questions(ctx, cards), refused=True)
+
+
+def _list_answers(question: Question) -> list[Button]:
+    """The buttons of which one says no, such as the ways to attend a meeting."""
+    commands = {button.command for button in question.buttons if button.args[-1:] == ("no",)}
+    return [button for button in question.buttons if button.command in commands]
+
+
+def _join_questions(ctx: Context, cards: Sequence[Card]) -> Card:
+    body: list[Element] = []
+    for card in cards:
+        buttons = tuple(button for button in card.buttons if button.command != NEVER_MIND.command)
+        texts = [part for part in card.body if isinstance(part, Text)][:1]
+        body += [ctx.speech.paragraph(Strong(card.title)), *texts, Actions(buttons)]
+    return ctx.speech.card(ctx.speech.words("Which question do you mean?"), *body)
+
+
+def _list_questions(ctx: Context) -> list[Card]:
+    """The question that the words reply to, or all that Plenary has sent and that are still open."""
+    if replied := find_replied_card(ctx):
+        return [replied] if replied.buttons else []
+    return list_open_questions(ctx.tx, ctx.member, ctx.speech, ctx.url)
+
+
+def _read_label(line: Line) -> Reading | None:
+    """The button with this label. It is pressed only if no other question is open; otherwise it proposes."""
+    ctx = line.ctx
+    latest = _find_labelled(line, ctx.question)
+    if latest and ctx.question.no:  # the proposal for their own last line
+        return read_as_press(latest[0], is_certain=True)
+    questions = [find_question(Reply(card)) for card in _list_questions(ctx)]
+    matches = [_find_labelled(line, question) for question in questions]
+    buttons = latest or [button for some in matches for button in some]
+    if len({(button.command, button.args) for button in buttons}) != 1:
+        return None
+    return read_as_press(buttons[0], is_certain=all(matches) and len(matches) < 2)
+
+
+def _find_labelled(line: Line, question: Question) -> list[Button]:
+    words = tuple(filter(None, line.plain))
+    spellings = {words, split_texts(line.text)}
+    named = [button for button in question.buttons if not spellings.isdisjoint(_list_names(button, line.ctx))]
+    if not named and question.text and line.vocabulary.is_phrase("nothing", words):
+        return [button for button in question.buttons if _says_nothing(button, line)]
+    return named
+
+
+def _says_nothing(button: Button, line: Line) -> bool:
+    """Whether its label is one of the ways to say that there is no news."""
+    return line.vocabulary.is_phrase("nothing", split_texts(button.label))
+
+
+def _list_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
+    """Its label, and for a way to attend also “remote” or “in person”."""
+    ways = ctx.list_spellings("attendance", "".join(button.args[1:2])) if button.command == "attend" else ()
+    return {split_texts(name) for name in (button.label, *ways)} - {("no",), ("in",)}
+
+
+def read_text_answer(typed: str, line: Line) -> Reading | None:
+    """Any statement, if the last question asks for a text."""
+    asked = line.ctx.question.text
+    if asked is None or (len(line.words) < _LONGEST_QUESTION and line.text.endswith("?")):
+        return None
+    return Reading(asked.command, Args.from_names({**dict(asked.args), asked.field: typed}))

@@ -1,0 +1,215 @@
+"""Reads a typed line: as the answer to a question, as a command, or else with guesses.
+
+Only a certain reading can change something. For any other, `asking.py` turns the change into a proposal.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from dataclasses import replace
+
+from bot.commands.context import Context
+from bot.commands.fitting import FREE, Attempt, Fitter
+from bot.commands.forms import name_form
+from bot.commands.proposals import EDIT
+from bot.commands.registry import Registry
+from bot.domain.policy import can_be_allowed
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.home.reading.guesses import Guess
+from bot.meetings.reading import read_new_date
+from bot.people.reading import read_invitation
+from bot.reading import commands, wishes
+from bot.reading.line import LONGEST_READ, Line
+from bot.reading.readings import Reading, Understood
+from bot.requests import Args, split_command
+from bot.service.short_answers import read_courtesy, read_short_answer, read_text_answer, read_thanks
+from bot.views import Button
+from bot.votes.reading import ballots
+from bot.votes.reading.deadlines import put_deadline_last
+from bot.votes.reading.replies import read_comment, read_reply
+
+PROPOSE = "propose-line"
+"""The command of a button that proposes a typed line as the command that it begins with."""
+_PASTED = {
+    "link": re.compile(r"\W*([A-HJ-NP-Z2-9]{5}[-–—][A-HJ-NP-Z2-9]{5})\W*", re.IGNORECASE),
+    "receipt": re.compile(r"\W*([A-Z0-9]{4}(?:[-–—][A-Z0-9]{4}){2})\W*", re.IGNORECASE),
+}
+"""Codes that people paste without their command."""
+_STRAW = re.compile(r"^\s*straw[ -](?=poll\b)", re.IGNORECASE)
+_PLAIN_WORDS: tuple[Callable[[Line], Understood | None], ...] = (
+    ballots.read_ballot,
+    read_invitation,
+    wishes.read_text,
+    wishes.read_wish,
+)
+"""In this order, because a ballot is shorter than a text, and a text may contain any words."""
+_LONGEST_WISH = 9
+"""In words. After `/wg`, a longer line that begins with a command is never taken for another wish."""
+
+
+def read_line(typed: str, ctx: Context, registry: Registry) -> Understood:
+    line = put_deadline_last(Line(_STRAW.sub("", typed), Fitter(ctx, registry)))
+    guess = Guess(line, typed)
+    if understood := read_courtesy(line):
+        return understood
+    if typed.lstrip().startswith(">"):  # a quotation, as in mails
+        return read_text_answer(typed, line) or guess.ask()
+    if ctx.request.answers and not line.is_unclear and (understood := read_reply(typed, ctx)):
+        return understood
+    for command, pattern in _PASTED.items():
+        if code := pattern.fullmatch(typed):
+            return Reading(command, Args.from_button(re.sub(r"[–—]", "-", code[1]).upper()), is_certain=True)
+    exact = commands.read_command(line)
+    is_bare = exact is None or (not exact.args.tokens and bool(exact.command.params))
+    return (
+        read_new_date(line)
+        or (read_short_answer(line) if is_bare else None)
+        or (_read_exact(typed, line, exact, guess) if exact else None)
+        or _read_sentence(typed, line, guess)
+    )
+
+
+def _read_exact(typed: str, line: Line, exact: Attempt, guess: Guess) -> Understood | None:
+    """A line in which every word has a place in the command that it begins with, unless it asks Plenary."""
+    if _may_ask_plenary(line, exact):
+        return None
+    if not line.has_quotes and (wish := wishes.read_text(line)):  # “poll in Training: …”
+        is_same = wish.command == exact.command.name
+        if is_same or exact.is_only_text:
+            return replace(wish, is_certain=wish.is_certain or (is_same and commands.is_marked(line, exact)))
+    reading = Reading(exact.command.name, exact.args, commands.is_marked(line, exact))
+    is_sentence = not (reading.is_certain or exact.command.name == "update")
+    if _asks_for_something_else(line, exact, guess, is_marked=reading.is_certain):
+        likelier = _read_sentence(typed, line, guess, as_command=False)
+        if isinstance(likelier, Reading) and likelier.command == exact.command.name and not likelier.args:
+            return replace(reading, is_certain=False, others=likelier.others)  # its form would lose the words
+        return _offer_command_too(likelier, line, exact)
+    if (
+        is_sentence
+        and _is_statement(line, exact, guess)
+        and (news := read_text_answer(typed, line) or guess.read_as_news())
+    ):
+        return _offer_command_too(news, line, exact)
+    return (
+        replace(reading, others=guess.offer_as_news()) if is_sentence and line.text[:1].isupper() else reading
+    )
+
+
+def _asks_for_something_else(line: Line, exact: Attempt, guess: Guess, *, is_marked: bool) -> bool:
+    """Whether the examples know the line as another wish: “update my time zone”."""
+    name = exact.command.name
+    if _may_fit_by_chance(line, exact, guess) and guess.contradicts(name):
+        return True
+    if not exact.is_only_text or (is_marked and not line.is_addressed) or line.is_separated(1):
+        return False
+    is_short = 1 + exact.command.reads < len(line.words) <= _LONGEST_WISH and "\n" not in line.text
+    return is_short and guess.outweighs(name, fits=True) and guess.sure != "news"
+
+
+def _is_statement(line: Line, exact: Attempt, guess: Guess) -> bool:
+    """Whether it reads as one sentence, of which the command's word is a part: “Name tags are printed”."""
+    goes_on = line.text[:1].isupper() and exact.args.tokens[0][:1].islower() and len(line.words) > 3
+    if not goes_on or line.is_question:
+        return False
+    is_plain = not line.has("personal") and guess.certain != exact.command.name
+    return is_plain or guess.may_be_news or bool(line.ctx.question.text) or not _may_run(line, exact)
+
+
+def _may_run(line: Line, exact: Attempt) -> bool:
+    return any(can_be_allowed(line.ctx.actor, action) for action in exact.command.actions)
+
+
+def _may_fit_by_chance(line: Line, exact: Attempt, guess: Guess) -> bool:
+    """Whether the words only happen to fit: “action 2 is finished”, “vote 1 has a mistake, cancel it”."""
+    command = exact.command
+    first = "".join(exact.args.tokens[:1])
+    if line.has_quotes or len(exact.args.tokens) < 3 or any(param.after for param in exact.given):
+        return False
+    if command.casts:
+        return guess.certain == "void" and guess.may_run("void") and not ballots.read_ballot(line)
+    if command.name == "update":
+        return first.isdecimal() and guess.certain in ("edit", "withdraw", "hide update")
+    is_loose = (
+        not _may_run(line, exact)
+        or command.name in ("find", "mail")
+        or set(command.required) - set(exact.given)
+    )
+    return bool(is_loose) and (not first.isdecimal() or exact.given[0].takes in FREE)
+
+
+def _may_ask_plenary(line: Line, exact: Attempt) -> bool:
+    """Whether a question may be for Plenary, and not part of a text for others: “update on training?”."""
+    if not line.is_unclear or exact.command.reads or not exact.free_texts or line.has_quotes:
+        return False
+    if line.is_separated(1) or exact.command.takes_question or (line.is_addressed and not exact.is_only_text):
+        return False
+    is_numbered = "".join(exact.args.tokens[:1]).isdecimal()  # “comment 1 …”, though French asks “Comment ?”
+    return not is_numbered and exact.args.tokens[0].islower()
+
+
+def _offer_command_too(understood: Understood, line: Line, exact: Attempt) -> Understood:
+    """Adds the button that leads to the proposal of the command which the line begins with."""
+    ctx = line.ctx
+    if not isinstance(understood, Reading):
+        return understood
+    if not _may_run(line, exact) or len(line.text) > LONGEST_ARGUMENT:
+        return replace(understood, is_certain=False)
+    button = Button(name_form(exact.command, ctx.speech), PROPOSE, (line.text,))
+    return replace(understood, is_certain=False, others=(button, *understood.others))
+
+
+def _read_sentence(typed: str, line: Line, guess: Guess, *, as_command: bool = True) -> Understood:
+    """A line that is no command as it is. `as_command`, it may be one with a mistake."""
+    wrong_value = commands.read_wrong_value(line) if as_command else None
+    mistaken = _read_attempt(line, wrong_value) or (wishes.read_question(line) if as_command else None)
+    if mistaken and (mistaken.is_certain or not line.ctx.question.text):
+        return mistaken
+    # Spelling mistakes are corrected only if the words make no sense as they are.
+    lines = (line, Line(line.text, line.fitter, mended=True)) if len(typed) <= LONGEST_READ else ()
+    wished = next(filter(None, (read(words) for words in lines for read in _PLAIN_WORDS)), None)
+    wished = wished or wishes.read_text(line)
+    is_long_search = (
+        isinstance(wished, Reading) and wished.command == "find" and sum(map(bool, line.plain)) > 3
+    )
+    if is_long_search and guess.sure != "find":
+        wished = None  # “I am looking for the report of Training”
+    answer = None if wished and (line.is_addressed or line.is_unclear) else read_text_answer(typed, line)
+    if answer and not (isinstance(wished, Reading) and wished.command in ("update", answer.command)):
+        return answer if wished is None else _offer_wish_too(answer, wished, line)
+    understood = wished or mistaken or read_comment(typed, line.ctx)
+    return understood or (_read_mistake(line, guess) if as_command else None) or _guess(typed, line, guess)
+
+
+def _offer_wish_too(answer: Reading, wished: Understood, line: Line) -> Understood:
+    """After a request for a text, “we are away until Friday” may be that text. A ballot is none."""
+    if not isinstance(wished, Reading) or line.ctx.commands[wished.command].answers_questions:
+        return wished
+    label = name_form(line.ctx.commands[wished.command], line.ctx.speech)
+    values = Args.from_names({**wished.args.named, EDIT: "yes"})
+    return replace(answer, others=(Button(label, wished.command, values.to_button(), form=True),))
+
+
+def _read_attempt(line: Line, attempt: Attempt | None) -> Reading | None:
+    if attempt is None:
+        return None
+    return Reading(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
+
+
+def _read_mistake(line: Line, guess: Guess) -> Understood | None:
+    """A command whose answer can say what is wrong with it, unless the line is more likely something else."""
+    refusable = commands.read_refusable(line)
+    is_overruled = guess.contradicts if len(line.words) < 3 else guess.outweighs
+    return (
+        _read_attempt(line, refusable if line.has_odd_number or line.has_quotes else None)
+        or _read_attempt(line, commands.read_wrong_word(line))
+        or ballots.guess_vote(line, guess.certain, may_be_news=guess.may_be_news)
+        or _read_attempt(line, refusable if refusable and not is_overruled(refusable.command.name) else None)
+    )
+
+
+def _guess(typed: str, line: Line, guess: Guess) -> Understood:
+    is_known = line.attempt or line.people or any(map(line.vocabulary.is_word, line.texts))
+    if len(line.words) < 3 and not is_known and not guess.sure and not line.is_unclear:
+        return Reading(*split_command(typed))  # the answer offers similar commands
+    return guess.find_unknown_name() or read_thanks(line) or guess.read() or guess.ask()

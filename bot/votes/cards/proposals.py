@@ -1,0 +1,67 @@
+"""Proposes a ballot, because words that are no command never cast one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bot.commands.context import Context
+from bot.domain.profiles import Secrecy
+from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.votes import Vote
+from bot.facts.votes import find_counting_ballot
+from bot.requests import Reply
+from bot.views import Button, Style, Text, Typed, plain
+from bot.votes.cards.ballots import build_ballot_buttons, name_choice, write_example_ballot
+from bot.votes.cards.questions import name_question, say_question
+
+
+def propose_ballot(ctx: Context, vote: Vote, choice: str) -> Reply:
+    """Asks whether to cast or change a ballot. A secret choice that is already cast is not repeated."""
+    speech = ctx.speech
+    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
+    ballot = find_counting_ballot(ctx.tx, vote, acting[0]) if acting else None
+    new = name_choice(vote.rule, choice, speech)
+    if ballot and vote.rule.secrecy is not Secrecy.OPEN:
+        title = speech.words("Change your vote to {new}?", new=new)
+    elif ballot and ballot.choice != choice:
+        old = name_choice(vote.rule, ballot.choice, speech)
+        title = speech.words("Change your vote from {old} to {new}?", old=old, new=new)
+    elif acting and not vote.rule.personal:
+        title = speech.words("Vote {choice} for {organisation}?", choice=new, organisation=acting[0].name)
+    else:
+        title = speech.words("Vote {choice}?", choice=new)
+    is_repeated = ctx.question.no is not None and ctx.question.vote == stamp_number(vote)
+    typed = f"{speech.name('verb', 'vote')} {vote.id} {new.lower()}"
+    card = speech.card(
+        title,
+        speech.paragraph(*say_question(vote.rule, speech)),
+        _explain_pressing(ctx, typed) if is_repeated else None,
+        speech.button("Vote {choice}", "vote", stamp_number(vote), choice, style=Style.PRIMARY, choice=new),
+        speech.button("Not a vote", "never mind"),
+    )
+    return Reply(card, is_question=True)
+
+
+def propose_ballots(ctx: Context, choices: Sequence[tuple[Vote, str]]) -> Reply:
+    """The same if the words are a choice in one or several votes."""
+    if len(choices) == 1:
+        return propose_ballot(ctx, *choices[0])
+    speech = ctx.speech
+    buttons = []
+    for vote, choice in choices:
+        question = plain(say_question(vote.rule, speech))
+        label = f"{name_choice(vote.rule, choice, speech)}{speech.words(': ')}{question}"
+        buttons.append(Button(label, "vote", (stamp_number(vote), choice)))
+    return Reply(speech.card(speech.words("In which vote?"), *buttons), refused=True)
+
+
+def remind_to_press(ctx: Context, vote: Vote) -> Reply:
+    """The answer to “ok” after a proposed ballot, whose choice is not stored."""
+    speech = ctx.speech
+    how = _explain_pressing(ctx, write_example_ballot(vote, speech))
+    card = speech.card(name_question(vote.rule, speech), how, build_ballot_buttons(vote, speech))
+    return Reply(card, is_question=True)
+
+
+def _explain_pressing(ctx: Context, typed: str) -> Text:
+    return ctx.speech.text("Press the button, or type {command}.", command=Typed(typed))

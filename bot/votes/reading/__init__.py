@@ -1,0 +1,1 @@
+"""Reads ballots and the ends of votes in plain words."""
