@@ -37,8 +37,8 @@ def is_marked(line: Line, attempt: Attempt) -> bool:
     """
     if _may_begin_with_group(line, attempt) or _is_no_name(line, attempt):
         return False
-    if line.is_addressed:
-        return True
+    if line.is_addressed:  # a number alone more likely names something: “update 12”
+        return not (attempt.is_only_text and "".join(attempt.free_texts).isdecimal())
     args = attempt.args
     quoted = {token for at, token in enumerate(args.tokens) if args.is_quoted(at)}
     if all(text in quoted or quoted.issuperset(text.splitlines()) for text in attempt.free_texts):

@@ -22,7 +22,7 @@ log = logging.getLogger("plenary.dispatch")
 def is_private_message(request: Request) -> bool:
     """Whether the answer continues a private conversation. Looking at a page does not."""
     args = request.args
-    is_page = request.identity.platform is Platform.WEB and not (args.line or args.pressed or args.fields)
+    is_page = request.identity.platform is Platform.WEB and not (args.line or args.pressed or args.by_name)
     return request.conversation.personal and not (request.unasked or is_page or request.in_chat is False)
 
 

@@ -58,7 +58,9 @@ def read_thanks(line: Line) -> Reading | None:
         len(begins) > 4 and word.startswith(begins) for word in line.ctx.list_spellings("verb", "thanks")
     )
     asks = "?" in line.text or None in line.vocabulary.blank_phrases("request", line.texts)
-    is_short = sum(map(bool, line.plain)) <= _LONGEST_THANKS and not (line.groups or line.numbers)
+    is_short = sum(map(bool, line.plain)) <= _LONGEST_THANKS and not (
+        line.groups or line.numbers or line.votes
+    )
     return Reading("thanks", Args()) if thanks and is_short and not asks else None
 
 
@@ -186,5 +188,7 @@ def read_text_answer(typed: str, line: Line) -> Reading | None:
     """Any statement, if the last question asks for a text."""
     asked = line.ctx.question.text
     if asked is None or (len(line.words) < _LONGEST_QUESTION and line.text.endswith("?")):
+        return None
+    if len(line.words) < _LONGEST_LABEL and _find_yes_or_no(line):
         return None
     return Reading(asked.command, Args.from_names({**dict(asked.args), asked.field: typed}))

@@ -165,20 +165,29 @@ def _read_sentence(typed: str, line: Line, guess: Guess, *, as_command: bool = T
     mistaken = _read_attempt(line, wrong_value) or (wishes.read_question(line) if as_command else None)
     if mistaken and (mistaken.is_certain or not line.ctx.question.text):
         return mistaken
-    # Spelling mistakes are corrected only if the words make no sense as they are.
-    lines = (line, Line(line.text, line.fitter, mended=True)) if len(typed) <= LONGEST_READ else ()
-    wished = next(filter(None, (read(words) for words in lines for read in _PLAIN_WORDS)), None)
-    wished = wished or wishes.read_text(line)
-    is_long_search = (
-        isinstance(wished, Reading) and wished.command == "find" and sum(map(bool, line.plain)) > 3
-    )
-    if is_long_search and guess.sure != "find":
-        wished = None  # “I am looking for the report of Training”
+    wished = _read_plain_words(typed, line, guess)
     answer = None if wished and (line.is_addressed or line.is_unclear) else read_text_answer(typed, line)
     if answer and not (isinstance(wished, Reading) and wished.command in ("update", answer.command)):
         return answer if wished is None else _offer_wish_too(answer, wished, line)
     understood = wished or mistaken or read_comment(typed, line.ctx)
     return understood or (_read_mistake(line, guess) if as_command else None) or _guess(typed, line, guess)
+
+
+def _read_plain_words(typed: str, line: Line, guess: Guess) -> Understood | None:
+    """A wish in which every word has a place. Spelling is corrected only if the words make no sense as they are."""
+    if len(typed) > LONGEST_READ:
+        return wishes.read_text(line)
+    wished = (
+        _try_readers(line) or read_thanks(line) or _try_readers(Line(line.text, line.fitter, mended=True))
+    )
+    is_search = isinstance(wished, Reading) and wished.command == "find"
+    if is_search and sum(map(bool, line.plain)) > 3 and guess.sure != "find":
+        return None  # “I am looking for the report of Training”
+    return wished
+
+
+def _try_readers(line: Line) -> Understood | None:
+    return next(filter(None, (read(line) for read in _PLAIN_WORDS)), None)
 
 
 def _offer_wish_too(answer: Reading, wished: Understood, line: Line) -> Understood:
@@ -212,4 +221,4 @@ def _guess(typed: str, line: Line, guess: Guess) -> Understood:
     is_known = line.attempt or line.people or any(map(line.vocabulary.is_word, line.texts))
     if len(line.words) < 3 and not is_known and not guess.sure and not line.is_unclear:
         return Reading(*split_command(typed))  # the answer offers similar commands
-    return guess.find_unknown_name() or read_thanks(line) or guess.read() or guess.ask()
+    return guess.find_unknown_name() or guess.read() or guess.ask()

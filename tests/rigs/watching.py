@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 
 from bot.phrases import Speech, Value
+from bot.service.typed_lines import PROPOSE
 from bot.views import OPEN_URL, Button, Spans
 from tests.rigs.office import REGISTRY
 
@@ -27,7 +28,7 @@ def watched_cards() -> Iterator[None]:
 
     def check_button(button: Button, *args: Any, **fields: Any) -> None:
         make_button(button, *args, **fields)
-        is_known = button.command == OPEN_URL or button.command in REGISTRY.commands
+        is_known = button.command in (OPEN_URL, PROPOSE) or button.command in REGISTRY.commands
         has_gap = any(part in (None, "None") for part in (button.label, *button.args))
         if has_gap or not is_known:
             mistakes.append(f"This button does not work: {button}")

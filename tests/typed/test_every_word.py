@@ -29,7 +29,11 @@ def test_a_word_that_is_added_to_an_example_is_stored_or_stops_the_command(stage
     example = stage.office.do(lambda tx: write_example(WORDS("en"), REGISTRY.commands[name], tx.community))
     lines = add_word(example.replace(" 12", " 1"))
 
-    answers = {(who, line): stage.types(who, line) for line in lines for who in ("lead", "secretary")}
+    answers = {
+        (who, line): stage.types(who, line, is_addressed=True)
+        for line in lines
+        for who in ("lead", "secretary")
+    }
 
     assert [
         typed

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.home.cards.guesses import ENDING, OFFERS, TELLING
 from bot.requests import Args
 from bot.views import Card, Choice
-from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form
+from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
 SECRETARIAT = "Write to the secretariat"
@@ -33,29 +35,87 @@ def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirm
 @pytest.mark.parametrize(
     ("line", "labels"),
     [
-        ("who else is in the training wg", ["Who is in Training", "Show Training"]),
-        ("I'd rather not be in training any longer", ["Leave Training"]),
-        ("heading to the field until 15 March", ["Away until 15 March"]),
-        ("absente du 3 au 10 septembre", ["Away from 3 September until 10 September"]),
-        ("away from Monday to Friday", ["Away from 7 September until 11 September"]),
-        ("away 1-10 February", ["Away from 1 February until 10 February"]),
-        ("away from 5 September for 2 weeks", ["Away from 5 September until 19 September"]),
         ("update my email address", ["My mail address"]),
-        ("I am coming with two colleagues", ["Sign up"]),
-        ("I am coming online", ["I will join online"]),
-        ("not online, in the room please", ["I will be in the room"]),
-        ("sign up", ["Join a group", "Sign up"]),
-        ("sign me up", ["Join a group", "Sign up"]),
+        ("I am coming with two colleagues", ["Sign up for the global meeting"]),
+        ("sign up", ["Join a group", "Sign up for the global meeting"]),
+        ("sign me up", ["Join a group", "Sign up for the global meeting"]),
         ("no objection", ["Help"]),
-        ("is there money for my flight?", []),
     ],
 )
-def test_guesses_name_the_group_and_the_date(stage: Stage, line: str, labels: list[str]) -> None:
+def test_guesses_are_buttons_next_to_a_way_to_reach_a_person(
+    stage: Stage, line: str, labels: list[str]
+) -> None:
     card = ask(stage, line)
 
     assert card.title == "What would you like to do?"
     assert [button.label for button in card.buttons][: len(labels)] == labels
     assert (card.buttons[-1].label, card.buttons[-1].args) == (SECRETARIAT, (line,))
+
+
+@pytest.mark.parametrize(
+    ("line", "command", "values"),
+    [
+        ("I'd rather not be in training any longer", "leave", ["training"]),
+        ("heading to the field until 15 March", "away", ["2027-03-15"]),
+        ("absente du 3 au 10 septembre", "away", ["2026-09-03", "2026-09-10"]),
+        ("away from Monday to Friday", "away", ["2026-09-07", "2026-09-11"]),
+        ("away 1-10 February", "away", ["2027-02-01", "2027-02-10"]),
+        ("away from 5 September for 2 weeks", "away", ["2026-09-05", "2026-09-19"]),
+        ("I am coming online", "attend", ["online"]),
+        ("not online, in the room please", "attend", ["in"]),
+        ("pls add me to procurement", "join", ["procurement"]),
+    ],
+)
+def test_a_clear_wish_is_proposed_with_its_values(
+    stage: Stage, line: str, command: str, values: list[str]
+) -> None:
+    first = ask(stage, line).buttons[0]
+
+    assert first.command == command
+    assert set(values) <= set(first.args)
+
+
+def test_a_proposed_call_keeps_its_day_and_its_link(stage: Stage) -> None:
+    plan, edit, *_ = ask(stage, "set up a call thurs 2pm https://meet.example.org/abc", "lead").buttons
+    form = as_form(stage.office.asks("lead", edit.command, Args.from_button(*edit.args)).view)
+    filled = read_untouched(form)
+
+    assert {"2026-09-03 14:00", "https://meet.example.org/abc"} <= set(plan.args)
+    assert filled["date"].startswith("2026-09-03 14:00")
+    assert filled["link"] == "https://meet.example.org/abc"
+
+
+@pytest.mark.parametrize(
+    ("line", "title"),
+    [
+        ("who else is in the training wg", "Training"),
+        ("which points are on the agenda so far", "Agenda"),
+        ("who repairs the xyzzy generator?", "Nothing found"),
+        ("thanks a lot, that helps", "I am here if you need me"),
+    ],
+)
+def test_a_question_gets_an_answer_and_no_button_to_it(stage: Stage, line: str, title: str) -> None:
+    assert title in ask(stage, line).title
+
+
+def test_a_question_about_a_decision_of_a_group_finds_it(prepared: Office) -> None:
+    prepared.says("delegate", "vote 1 yes")
+    prepared.now += timedelta(days=9)
+    prepared.fire()
+
+    assert "Adopt the new charter?" in prepared.says("lead", "what did we decide about the charter")
+
+
+@pytest.mark.parametrize(
+    "line", ["cant make the training call, apologies", "sorry, I won't be able to join the call on Thursday"]
+)
+def test_an_apology_for_a_call_offers_nothing_about_the_global_meeting(prepared: Office, line: str) -> None:
+    prepared.does("lead", "call training 2026-09-03 14:00 https://meet.example.org/a")
+
+    commands = [button.command for button in prepared.chats("delegate", line).buttons]
+
+    assert "miss call" in commands
+    assert "attend" not in commands
 
 
 @pytest.mark.parametrize(
@@ -67,7 +127,7 @@ def test_guesses_name_the_group_and_the_date(stage: Stage, line: str, labels: li
     ],
 )
 def test_a_sentence_that_only_contains_a_choice_is_no_ballot(stage: Stage, line: str) -> None:
-    assert ask(stage, line).title != "Is this your vote?"
+    assert "Not a vote" not in [button.label for button in ask(stage, line).buttons]
 
 
 @pytest.mark.parametrize(
@@ -89,16 +149,18 @@ def test_a_sentence_that_only_contains_a_choice_is_no_ballot(stage: Stage, line:
     ],
 )
 def test_no_button_does_what_somebody_cannot_mean(stage: Stage, line: str, command: str) -> None:
-    assert [button for button in ask(stage, line).buttons if button.command == command and button.args] == []
+    assert [
+        button
+        for button in ask(stage, line).buttons
+        if button.command == command and button.args and not button.form
+    ] == []
 
 
 @pytest.mark.parametrize(
     ("line", "label"),
     [
         ("call me Bintou", "Change my name"),
-        ("Confirmo mi asistencia presencial a la reunión", "I will be in the room"),
         ("je cherche le dernier rapport du groupe formation", "Report of Training"),
-        ("publie le procès-verbal", "Read the minutes"),
     ],
 )
 def test_a_sentence_that_begins_like_a_command_gets_guesses(stage: Stage, line: str, label: str) -> None:
@@ -135,8 +197,8 @@ def test_a_sentence_about_another_organisation_does_not_answer_for_the_reader(of
     office.says("sol", "meeting new “Global meeting” date 2026-10-05")
     office.do(lambda tx: tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True))
 
-    assert "I will join online" in office.says("sol", "we will attend the meeting online")
-    assert "I will join online" not in office.says("sol", "Harbour Aid will attend the meeting online")
+    assert '"attend"' in office.says("sol", "we will attend the meeting online")
+    assert '"online"' not in office.says("sol", "Harbour Aid will attend the meeting online")
 
 
 def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> None:
@@ -149,7 +211,7 @@ def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> No
     "text", ["training materials are ready", "train services resume today", "se pospone el taller de Lima"]
 )
 def test_a_group_that_may_be_the_first_word_of_an_update_is_not_cut_off(stage: Stage, text: str) -> None:
-    answer = stage.types("delegate", f"update {text}")
+    answer = stage.types("delegate", f"update {text}", is_addressed=True)
 
     assert answer.changed == text.startswith("se ")
     assert text in answer.text

@@ -1,19 +1,21 @@
-"""Typed words answer what the conversation has just asked, and nothing else."""
+"""A short answer presses the button of a fresh proposal. Otherwise Plenary asks which question it answers."""
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
-from bot.domain.people.people import IdentityKey, Platform
-from bot.facts.questions import Question, find_question, load_question
+from bot.domain.people.people import Platform
 from bot.ports.messenger import BY_MAIL
-from bot.requests import Args, Reply
-from bot.views import Actions, Asks, Button, Card, Divider, Style, TextAnswer
-from tests.prompts.prompted import Coming
-from tests.rigs.office import Office
+from bot.requests import Args, split_command
+from bot.views import Card
+from tests.prompts.prompted import Coming, Prompted
+from tests.rigs.office import Office, find_group
+
+NEWS = "We trained 20 more storekeepers in Sokoto last week."
 
 
 def says(prepared: Office, *lines: str) -> Card:
@@ -21,119 +23,178 @@ def says(prepared: Office, *lines: str) -> Card:
     return [prepared.chats("delegate", line) for line in lines][-1]
 
 
-def shows(prepared: Office, card: Card) -> None:
-    """Makes the card the latest message."""
-    says(prepared, "me")
-    key = IdentityKey(Platform.SLACK, "T1", "delegate")
-    prepared.do(lambda tx: tx.last_questions.put(tx.accounts.get(key), find_question(Reply(card)).dump()))
+def list_choices(office: Office, *numbers: int) -> list[str]:
+    units = office.do(lambda tx: list(tx.votes.get(1).rule.units))
+    return office.do(
+        lambda tx: [b.choice for n in numbers for unit in units for b in tx.ballots.of_unit(n, unit)]
+    )
 
 
-def list_choices(prepared: Office) -> list[str]:
-    unit = prepared.do(lambda tx: next(iter(tx.votes.get(1).rule.units)))
-    return prepared.do(lambda tx: [b.choice for vote in (1, 2) for b in tx.ballots.of_unit(vote, unit)])
+def list_posted(office: Office) -> list[str]:
+    updates = office.do(lambda tx: tx.updates.list_latest(find_group(tx).id, 9))
+    return [update.text for update in updates if update.withdrawn_at is None]
+
+
+@pytest.fixture
+def chatting(tmp_path: Path) -> Iterator[Prompted]:
+    """Lea leads Training, and Mia gets her messages in Slack."""
+    with Prompted(tmp_path) as office:
+        office.connect({(Platform.SLACK, "T1"): office.platform}, lambda: office.now.timestamp())  # noqa: PLW0108
+        office.person("lea", "A", "delegate", roles=("lead",))
+        office.person("mia", "B", "delegate")
+        office.person("ben", "C", "delegate")
+        office.chats("mia", "me")
+        yield office
+
+
+def ask_to_vote(office: Prompted) -> None:
+    office.opens("Drop the evening course?")
+    assert any(sent.user == "mia" and "evening course" in sent.text for sent in office.later(minutes=1))
+
+
+def ask_for_news(office: Prompted) -> None:
+    office.says("clerk", "meeting new Spring date 2027-01-12 09:00")
+    office.does("lea", "ask for news training")
+    assert any(sent.user == "mia" and "Any news" in sent.text for sent in office.later(minutes=30))
+
+
+@pytest.mark.parametrize("word", ["yes", "ok", "go ahead", "Oui", "yes please", "post it"])
+def test_yes_presses_the_button_of_a_proposal(prepared: Office, word: str) -> None:
+    assert says(prepared, NEWS, "thanks", word).title == "Posted to Training"
+    assert list_posted(prepared) == [NEWS]
+
+
+@pytest.mark.parametrize("word", ["no", "no thanks"])
+def test_no_drops_a_proposal(prepared: Office, word: str) -> None:
+    proposal = says(prepared, NEWS)
+
+    assert says(prepared, word).title == "Not posted"
+    prepared.chats("delegate", proposal.buttons[0])
+    assert list_posted(prepared) == []
+
+
+def test_after_an_hour_yes_only_leads_to_the_button(prepared: Office) -> None:
+    says(prepared, NEWS)
+    prepared.now += timedelta(minutes=61)
+
+    asked = says(prepared, "yes")
+
+    assert asked.title == "Which question do you mean?"
+    assert list_posted(prepared) == []
+    prepared.chats("delegate", asked.buttons[0])
+    assert list_posted(prepared) == [NEWS]
+
+
+def test_yes_answers_neither_of_two_questions(chatting: Prompted) -> None:
+    chatting.chats("mia", NEWS)
+    ask_to_vote(chatting)
+
+    asked = chatting.chats("mia", "yes")
+
+    assert [button.label for button in asked.buttons] == ["Post it", "Vote Yes"]
+    assert list_choices(chatting, 1) == list_posted(chatting) == []
+
+
+def test_a_word_erases_nothing(prepared: Office) -> None:
+    asked = says(prepared, "update: We met.", "withdraw 1", "yes", "yes", "Yes, withdraw it")
+    assert list_posted(prepared) == ["We met."], asked
+
+    prepared.chats("delegate", says(prepared, "withdraw 1", "yes").buttons[0])
+    assert list_posted(prepared) == []
+
+
+def test_a_second_press_on_a_proposal_does_nothing_more(prepared: Office) -> None:
+    send = says(prepared, "contact Who books the room?").buttons[0]
+
+    for _ in range(2):
+        prepared.chats("delegate", send)
+        prepared.now += timedelta(hours=1)
+
+    assert prepared.do(lambda tx: [bool(tx.enquiries.get(number)) for number in (1, 2)]) == [True, False]
 
 
 @pytest.mark.parametrize(
     ("number", "word", "choice"), [(1, "yes", "yes"), (1, "Non", "no"), (2, "B", "b"), (2, "Hanoi", "c")]
 )
-def test_a_choice_counts_in_the_vote_that_was_just_shown(
+def test_a_choice_leads_to_the_button_of_the_vote_that_was_just_shown(
     prepared: Office, number: int, word: str, choice: str
 ) -> None:
-    says(prepared, f"vote {number}", word)
+    proposal = says(prepared, f"vote {number}", word)
+    assert list_choices(prepared, 1, 2) == []
 
-    assert list_choices(prepared) == [choice]
-
-
-def test_acknowledging_never_votes_and_leaves_the_question_open(prepared: Office) -> None:
-    says(prepared, "vote 1", "ok", "d’accord", "vale", "thanks", "ok thanks", "de acuerdo")
-    assert list_choices(prepared) == []
-
-    says(prepared, "no")
-    assert list_choices(prepared) == ["no"]
+    prepared.chats("delegate", proposal.buttons[0])
+    assert list_choices(prepared, 1, 2) == [choice]
 
 
-def test_yes_after_another_answer_only_asks(prepared: Office) -> None:
-    assert says(prepared, "vote 1", "agenda", "yes").title == "Is this your vote?"
-    says(prepared, "no", "yes")
+@pytest.mark.parametrize("again", ["yes", "ok"])
+def test_somebody_who_types_it_again_learns_how_to_vote(prepared: Office, again: str) -> None:
+    assert says(prepared, "yes").title == "Vote Yes for Blue Ridge Relief?"
 
-    assert list_choices(prepared) == []
+    assert "Press the button, or type" in repr(says(prepared, again))
+    assert list_choices(prepared, 1) == []
 
 
 @pytest.mark.parametrize("lines", [("yes",), ("agenda", "I vote yes"), ("agenda", "yes"), ("yes", "yes")])
-def test_words_without_the_number_ask_before_they_change_a_vote(
-    prepared: Office, lines: tuple[str, ...]
-) -> None:
+def test_a_proposed_ballot_says_which_one_it_would_change(prepared: Office, lines: tuple[str, ...]) -> None:
     asked = says(prepared, "vote 1 no", *lines)
 
     assert asked.title == "Change your vote from No to Yes?"
-    assert [button.label for button in asked.buttons] == ["Change it to Yes", "Keep No"]
-    assert list_choices(prepared) == ["no"]
+    assert list_choices(prepared, 1) == ["no"]
     prepared.chats("delegate", asked.buttons[0])
-    assert list_choices(prepared) == ["yes"]
+    assert list_choices(prepared, 1) == ["yes"]
 
 
 def test_yes_to_coming_asks_how(prepared: Office) -> None:
-    assert says(prepared, "meeting", "yes").title == "In the room or online?"
+    assert "attend" in [button.command for button in says(prepared, "meeting", "yes").buttons]
     assert "online" in repr(says(prepared, "remote"))
-    assert list_choices(prepared) == []
 
 
-@pytest.mark.parametrize(
-    ("line", "title"),
-    [("yes please", "Training"), ("show it", "Training"), ("no", "All right"), ("no thanks", "All right")],
-)
-def test_yes_and_no_answer_a_card_with_one_main_button(prepared: Office, line: str, title: str) -> None:
-    shows(
-        prepared,
-        Card("Show it?", (Actions((Button("Show it", "show", ("training",), Style.PRIMARY),)),), "en"),
-    )
-
-    assert title in says(prepared, line).title
-
-
-@pytest.mark.parametrize(
-    ("line", "shown"),
-    [
-        ("Note that the harbour course is full.", "harbour course is full"),
-        ("nothing to report", "Procurement"),
-        ("rien à signaler", "Procurement"),
-        ("when is the next meeting?", "Global meeting"),
-    ],
-)
-def test_a_card_can_take_any_text(prepared: Office, line: str, shown: str) -> None:
-    asks = Asks(
-        no=Button("No news", "show", ("procurement",)),
-        text=TextAnswer("update", "text", (("group", "training"),)),
-    )
-    shows(prepared, Card("Any news?", (), "en", asks=asks))
-
-    assert shown in repr(says(prepared, line)) + repr(says(prepared, "updates training"))
-
-
-def test_a_word_does_not_answer_a_message_with_two_questions() -> None:
-    ballot = Actions((Button("Yes", "vote", ("1", "1")), Button("No", "vote", ("1", "2"))))
-    coming = Actions(
-        (Button("Online", "attend", ("1", "online")), Button("Not coming", "attend", ("1", "no")))
-    )
-    card = Card("Adopt it?", (ballot,), "en")
-
-    assert load_question(find_question(Reply(card)).dump()) == Question(vote="1")
-    assert find_question(Reply(replace(card, body=(ballot, Divider(), coming)))) == Question(coming.buttons)
-
-
-def test_words_in_the_browser_answer_the_last_mail_but_cast_no_ballot(tmp_path: Path) -> None:
+def test_a_label_answers_the_only_open_question_and_otherwise_proposes(tmp_path: Path) -> None:
     with Coming(tmp_path) as office:
         office.connect({BY_MAIL: office.platform}, lambda: office.now.timestamp())  # noqa: PLW0108 - it changes
         (ben,) = office.do(lambda tx: tx.people.find_by_name("ben"))
         office.do(lambda tx: tx.mailboxes.confirm(ben.id, "ben@example.org"))
         office.later(days=2)
-        assert office.got("ben", "Are you coming")
-        assert "In the room or online?" in office.says("ben", "yes")
-
         office.opens("Adopt it?")
         office.later(days=1)
+        assert office.got("ben", "Are you coming")
         assert office.got("ben", "Adopt it?")
-        assert "Is this your vote?" in office.says("ben", "yes")
+
+        assert office.asks("ben", *split_command("online"), is_addressed=False).is_question
+
+        office.says("ben", "vote 1 yes")
+        assert not office.asks("ben", *split_command("online"), is_addressed=False).is_question
+        assert len(office.do(lambda tx: tx.sign_ups.registrations(1))) == 2
+
+
+@pytest.mark.parametrize("text", [NEWS, "Finished", "Note that the course is full", "we are away until Friday"])
+def test_any_text_after_a_request_for_news_is_proposed_next_to_no_news(chatting: Prompted, text: str) -> None:
+    ask_for_news(chatting)
+
+    proposal = chatting.chats("mia", text)
+
+    assert proposal.title == "Post this to Training?"
+    assert text in repr(proposal)
+    assert "No news" in [button.label for button in proposal.buttons]
+
+
+@pytest.mark.parametrize("words", ["no news", "nothing to report", "rien à signaler"])
+def test_no_news_answers_the_request_for_news(chatting: Prompted, words: str) -> None:
+    ask_for_news(chatting)
+
+    assert chatting.chats("mia", words).title == "Noted: no news"
+
+
+@pytest.mark.parametrize(("then", "times"), [("agenda", 1), ("yes", 0), ("no", 0), ("no news", 0)])
+def test_a_text_that_is_not_posted_is_proposed_once_more(chatting: Prompted, then: str, times: int) -> None:
+    ask_for_news(chatting)
+    chatting.chats("mia", "We met.")
+    chatting.chats("mia", NEWS)
+    chatting.chats("mia", then)
+
+    assert not [sent for sent in chatting.later(hours=20) if "not posted yet" in sent.text]
+    again = [sent for sent in chatting.later(days=4) if "not posted yet" in sent.text]
+    assert [NEWS in sent.text for sent in again] == [True] * times
 
 
 def test_a_statement_answers_the_form_for_an_update(prepared: Office) -> None:

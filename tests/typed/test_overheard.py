@@ -23,17 +23,17 @@ def hears(stage: Stage, who: str, line: str, answers: str = "") -> str | None:
         return None
 
 
-@pytest.mark.parametrize("line", ["vote 1 yes", "Vote 1: yes", "yes for vote 1", "voter 1 oui", "votar 1 sí"])
+@pytest.mark.parametrize("line", ["vote 1 yes", "Vote 1: yes", "voter 1 oui", "votar 1 sí"])
 def test_a_ballot_that_names_its_vote_counts_anywhere(stage: Stage, line: str) -> None:
     assert "You can change it until" in (hears(stage, "delegate", line) or "")
 
 
-@pytest.mark.parametrize("line", ["yes", "Yes!", "oui", "sí", "we abstain", "yes please"])
-def test_under_the_notice_of_a_vote_the_choice_is_enough(stage: Stage, line: str) -> None:
+@pytest.mark.parametrize("line", ["yes", "Yes!", "oui", "sí", "we abstain", "yes please", "yes for vote 1"])
+def test_under_the_notice_of_a_vote_a_choice_leads_to_the_button(stage: Stage, line: str) -> None:
     answer = hears(stage, "delegate", line, NOTICE)
 
     assert answer
-    assert "You can change it until" in answer
+    assert "Not a vote" in answer
     assert "Adopt the new charter?" in answer
 
 

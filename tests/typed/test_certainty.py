@@ -1,0 +1,67 @@
+"""A command acts at once only if its free text is marked as such."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.requests import Args
+from tests.rigs.office import as_card
+from tests.typed.stage import Stage
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "vote 1 yes",
+        "vote 1 no because we have no trainers",
+        "join procurement",
+        "away until Friday",
+        "update: We met in Goma",
+        "update training: we met at 14:30",
+        "actualiser formation : nous avons fini",
+        'contact "Who books the room?"',
+        "contact: is there a car park?",
+        "name “Ana Ruiz”",
+    ],
+)
+def test_a_certain_command_acts_at_once(stage: Stage, line: str) -> None:
+    reply = stage.types("delegate", line).reply
+
+    assert not (reply.is_question or reply.refused)
+    assert "?" not in reply.view.title.removeprefix("Adopt the new charter?")
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "update We met in Goma",
+        "update training We met at 14:30",
+        "update See https://example.org/report",
+        "contact Who books the room?",
+        "name Ana Ruiz",
+        "comment 1 The costs are missing",
+        "add me to procurement",
+    ],
+)
+def test_unmarked_words_are_proposed_in_private_and_act_after_the_command_word(
+    stage: Stage, line: str
+) -> None:
+    assert stage.types("delegate", line).reply.is_question
+    reply = stage.types("delegate", line, is_addressed=True).reply
+    assert not (reply.is_question or reply.refused)
+
+
+@pytest.mark.parametrize("line", ["update on the vote?", "update 12", "name of the next meeting"])
+def test_some_lines_are_no_text_even_after_the_command_word(stage: Stage, line: str) -> None:
+    assert not stage.types("delegate", line, is_addressed=True).changed
+
+
+def test_the_likelier_reading_is_proposed_and_the_other_leads_to_its_own_proposal(stage: Stage) -> None:
+    card = as_card(stage.types("delegate", "Name tags are printed").reply.view)
+    other = card.buttons[-1]
+
+    proposal = stage.office.asks("delegate", other.command, Args.from_button(*other.args))
+
+    assert card.title == "Post this to Training?"
+    assert proposal.is_question
+    assert as_card(proposal.view).buttons[0].command == "name"
