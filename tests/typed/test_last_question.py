@@ -194,7 +194,7 @@ def test_a_text_that_is_not_posted_is_proposed_once_more(chatting: Prompted, the
 
     assert not [sent for sent in chatting.later(hours=20) if "not posted yet" in sent.text]
     again = [sent for sent in chatting.later(days=4) if "not posted yet" in sent.text]
-    assert [NEWS in sent.text for sent in again] == [True] * times
+    assert [NEWS in repr(sent.card) for sent in again] == [True] * times
 
 
 def test_a_statement_answers_the_form_for_an_update(prepared: Office) -> None:
