@@ -80,6 +80,7 @@ def find_vote(ctx: Context) -> Vote:
     ):
         raise _build_unknown_refusal(ctx)
     refuse_other_vote(ctx, vote)
+    ctx.exact["vote"] = stamps.stamp_number(vote)
     return vote
 
 
@@ -102,10 +103,11 @@ def _match_vote(ctx: Context, vote: Vote) -> stamps.StampMatch:
     args = ctx.request.args
     if args.pressed:
         return stamps.match_stamp(vote, args.tokens[:1])
+    named = args.by_name.get("vote", "")
+    stamped = [] if named == stamps.drop_stamp(named) else [named]
     if args.fields:
-        return stamps.match_stamp(vote, args.fields.get(stamps.FIELD, "").split())
-    named = args.named.get("vote", "")
-    return stamps.StampMatch.THIS if named == stamps.drop_stamp(named) else stamps.match_stamp(vote, [named])
+        return stamps.match_stamp(vote, [*args.fields.get(stamps.FIELD, "").split(), *stamped])
+    return stamps.match_stamp(vote, stamped) if stamped else stamps.StampMatch.THIS
 
 
 def refuse_other_vote(ctx: Context, vote: Vote) -> None:

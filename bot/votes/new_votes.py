@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import ACTIVE_STATES, Group
@@ -19,9 +19,6 @@ from bot.ports import Transaction
 from bot.views import Form, Input, Line
 from bot.votes.cards import draft_forms
 from bot.votes.endorsements import list_endorsable
-
-FOLDED = frozenset({"profile", "seats", "on", "until", "withdrawing", "several", "anonymous"})
-"""Inputs that are collapsed at first, because most votes do not need them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +82,14 @@ def build_start_form(
     )
 
 
-def build_draft_form(tx: Transaction, vote: Vote, speech: Speech, zone: str) -> Form:
+def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
+    """What a draft says, as its form shows it."""
+    profile = tx.community.profile(vote.rule.profile)
+    closes = write_moment(vote.closes_at, zone) if profile and has_chosen_close(vote, profile) else ""
+    return {**_list_values(vote, vote.rule.question[0][0]), "closes": closes}
+
+
+def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], speech: Speech) -> Form:
     """The form to change a draft. The group cannot be changed."""
     group, door = tx.groups.get(vote.group_id), find_door(vote.rule)
     profiles = tuple(
@@ -93,12 +97,10 @@ def build_draft_form(tx: Transaction, vote: Vote, speech: Speech, zone: str) -> 
         for p in tx.community.profiles
         if group.kind.value in p.group_kinds and find_usual_profile((p,), door)
     )
-    values = _list_values(vote, vote.rule.question[0][0])
-    profile = tx.community.profile(vote.rule.profile)
-    if profile and has_chosen_close(vote, profile):
-        values["closes"] = write_moment(vote.closes_at, zone)
     inputs = tuple(_build_inputs(tx, door, [Offer(group, profiles)], values, speech))
-    return draft_forms.build_vote_form(door, "redraft", inputs, {"vote": str(vote.id)}, speech)
+    form = draft_forms.build_vote_form(door, "redraft", inputs, {"vote": str(vote.id)}, speech)
+    title = speech.words("Change draft {number}", number=vote.id)
+    return replace(form, title=title, submit=speech.words("Save the draft"))
 
 
 def list_repeated_values(tx: Transaction, vote: Vote, speech: Speech) -> dict[str, str]:

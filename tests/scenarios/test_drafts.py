@@ -21,7 +21,8 @@ def test_a_draft_is_changed_discarded_and_written_again_by_its_buttons(stage: To
     assert second in lead.says("drafts")
     assert find_draft(lead) == number
 
-    assert "Draft discarded" in lead.presses("Discard", second)
+    assert "Discard draft" in lead.presses("Discard", second)
+    assert "Draft discarded" in lead.presses("Discard the draft", second)
     lead.presses("Write it again", second)
     again = lead.fills(question=first)
     assert first in again

@@ -118,7 +118,7 @@ def test_nobody_votes_for_two_organisations(office: Office) -> None:
 def test_an_organisation_that_stays_out_cannot_vote(office: Office) -> None:
     add_voters(office)
     start_vote(office)
-    office.fills("ana", "recuse", {"vote": "1"})
+    office.confirms("ana", "stay out 1")
 
     assert "chose to stay out of this vote" in office.says("ana", "vote 1 yes")
     assert list_choices(office) == []

@@ -13,6 +13,7 @@ from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.spelling import hash_json
 from bot.domain.votes.votes import Result, VoteState
 from bot.ports import Transaction
+from bot.requests import Args
 from bot.votes.opening import schedule_vote
 from tests.rigs.timely import Timely
 from tests.store import scene
@@ -103,7 +104,10 @@ def test_a_lot_waits_72_hours_for_the_number_of_the_chair(timely: Timely, entere
     assert get_vote(timely).result is Result.TIED
 
     if entered:
-        timely.fills("chair", "lot", {"vote": "1", **entered})
+        question = timely.asks("chair", "lot", Args.from_form({"vote": "1", **entered}))
+        assert get_vote(timely).result is Result.TIED
+        assert "Lima" not in repr(question)
+        timely.agrees("chair", question)
         assert timely.do(lambda tx: tx.timers.get_due_time("vote:1:lot")) is None
     timely.later(microseconds=1)
 

@@ -157,7 +157,7 @@ def test_a_private_draft_is_no_vote_to_others_who_may_open_votes(staffed: Office
 def test_a_discarded_draft_is_gone_and_can_be_written_again(office: Office) -> None:
     number = drafted(office, "motion training “Adopt the list?”")
 
-    assert "Draft discarded" in office.says("lead", f"discard {number}")
+    assert "Draft discarded" in office.confirms("lead", f"discard {number}")
 
     assert "You have no drafts" in office.says("lead", "drafts")
     assert "is not a draft any more" in office.says("lead", f"discard {number}")
@@ -168,7 +168,7 @@ def test_a_discarded_draft_is_gone_and_can_be_written_again(office: Office) -> N
 def test_an_earlier_vote_fills_in_the_form_of_a_new_one(office: Office) -> None:
     number = drafted(office, "motion training “Where?” “Dakar” “Nairobi” as group-ranking closes in 3d")
 
-    form = filled(office.says("lead", f"discard {number}") and office.says("lead", f"reuse {number}"))
+    form = filled(office.confirms("lead", f"discard {number}") and office.says("lead", f"reuse {number}"))
 
     assert form == {
         "group": "training", "question": "Where?", "options": "Dakar\nNairobi", "closes": "72h",

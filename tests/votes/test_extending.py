@@ -40,7 +40,8 @@ def test_an_extended_vote_takes_ballots_until_its_later_close_and_is_counted_the
 def test_without_a_number_the_only_open_vote_is_chosen_in_the_form(timely: Timely, closes: datetime) -> None:
     form = as_form(timely.asks("ana", *split_command("extend the vote by 2 days")).view)
 
-    assert [getattr(one, "value", "") for one in form.inputs] == ["1", "by 2 days", ""]
+    assert [getattr(one, "value", "") for one in form.inputs] == ["by 2 days", ""]
+    assert dict(form.args)["vote"] == "1"
     assert running.close(timely) == closes
 
 
@@ -48,7 +49,7 @@ def test_everybody_else_on_the_roll_is_told_once_with_the_reason(timely: Timely,
     timely.delegate("ben", Rank.ALTERNATE)
     timely.told("ben")
 
-    assert "Nothing is sent yet" in timely.says("ana", EXTENSION)
+    assert "Extend vote 1?" in timely.says("ana", EXTENSION)
     assert running.close(timely) == closes
     timely.confirms("ana", EXTENSION)
 
@@ -122,12 +123,12 @@ def test_a_form_shows_first_who_is_told_of_the_later_close(timely: Timely) -> No
     form = as_form(timely.asks("ana", "extend", Args.from_button("1")).view)
     filled = {**dict(form.args), "vote": "1", "until": "2 days", "reason": "Two delegates are travelling."}
 
-    question = as_form(timely.asks("ana", "extend", Args.from_form(filled)).view)
+    question = timely.asks("ana", "extend", Args.from_form(filled))
 
-    assert question.title == "Tell 2 people?"
+    assert "cara" in repr(question)
     assert running.close(timely) == closes
 
-    timely.asks("ana", "extend", Args.from_form(dict(question.args)))
+    timely.agrees("ana", question)
 
     assert running.close(timely) == closes + 2 * DAY
 

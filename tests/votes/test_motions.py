@@ -100,7 +100,7 @@ def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(led_gro
 
     drafts = led_group.chats("Ana", "drafts")
     assert "three" in str(drafts)
-    led_group.presses("Ana", drafts, "Discard")
+    led_group.presses("Ana", led_group.presses("Ana", drafts, "Discard"), "Discard the draft")
     assert "sent it to Ana" in read(led_group.chats("Ben", "suggest training Adopt four?"))
 
 
@@ -112,7 +112,8 @@ def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(led_group: Offic
 
 def test_the_form_in_a_chat_asks_only_what_most_votes_need(led_group: Office) -> None:
     form = as_form(led_group.chats_form("Ana", "motion"))
-    assert [field.name for field in form.inputs] == ["group", "question", "options", "profile", "closes"]
+    shown = [field.name for field in form.inputs if field.name not in form.folded]
+    assert shown == ["group", "question", "options", "profile", "closes"]
 
     led_group.chats("Ana", "motion training Adopt the timetable?")
     drafts = as_form(led_group.chats_form("Ana", "open"))

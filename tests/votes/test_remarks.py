@@ -81,7 +81,7 @@ def test_a_reason_can_be_added_changed_and_taken_back_by_who_voted(debate: Timel
     assert "[reword 1] [unsay 1]" in debate.reads("ana", "comments 1")
     assert "[reword" not in debate.reads("cleo", "comments 1")
     assert "Only for: the person who posted it" in debate.reads("cleo", "unsay 1")
-    debate.says("ana", "unsay 1")
+    debate.confirms("ana", "unsay 1")
     assert "It helps" not in debate.reads("cleo", "comments 1")
     debate.says("ana", "reason 1 It helps a lot")
     assert "It helps a lot" in debate.reads("cleo", "comments 1")
@@ -140,7 +140,7 @@ def test_a_hidden_remark_shows_the_reason_until_its_author_has_reworded_it(debat
     debate.says("cleo", "comment 1 Call Tom at home")
     assert "Only for: the secretariat" in debate.reads("ana", "hide 1 It names a private person.")
 
-    debate.says("sue", "hide 1 It names a private person.")
+    debate.confirms("sue", "hide 1 It names a private person.")
     said = debate.reads("dan", "comments 1")
     assert "Hidden by the secretariat: It names a private person." in said
     assert "Tom" not in said

@@ -62,7 +62,7 @@ class Scene(Office):
     def sends(self, who: str, command: str, *args: str) -> None:
         """Sends somebody's command, one second after the previous one."""
         self.now += timedelta(seconds=1)
-        reply = self.asks(who, command, Args.from_text(" ".join(args)))
+        reply = self.agrees(who, self.asks(who, command, Args.from_text(" ".join(args))))
         self.answers.append(encode_reply(reply))
         assert not reply.refused, self.answers[-1]
 

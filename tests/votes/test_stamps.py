@@ -187,7 +187,7 @@ def test_an_objection_is_to_the_call_whose_button_was_pressed(booth: Office) -> 
     call = booth.open_motion("voter", "training “Agreed?” as consensus-call")
     _, offered = shown(booth.asks("voter", "vote", Args.from_button(str(call))))
     form = as_form(pressed(booth, offered["Object"]).view)
-    assert [one.value for one in form.inputs if one.name == "vote"] == [str(call)]  # type: ignore[union-attr]
+    assert dict(form.args)["vote"].startswith(f"{call}~")
     reason = {"vote": str(call), "reason": "No."}
 
     assert booth.asks("voter", "object", filled(form, reason, **{FIELD: f"{call}~{OTHER}"})).refused

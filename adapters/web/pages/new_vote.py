@@ -17,6 +17,7 @@ from adapters.web.refused_forms import Fault, explain_refusal
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.commands.access import build_refusal
+from bot.commands.seen_values import SEEN, write_seen
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING
 from bot.domain.instants import read_instant, to_local
@@ -31,7 +32,7 @@ from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Card, Fields, Form, Input, Line, Spans
 from bot.votes import drafting, new_votes
-from bot.votes.cards.draft_forms import MEANS, TITLES
+from bot.votes.cards.draft_forms import FOLDED, MEANS, TITLES
 from bot.votes.cards.questions import say_question
 
 MOST_PAST = 3
@@ -74,7 +75,9 @@ def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] 
     vote = tx.votes.get(int(address["draft"]))
     if vote is None or not drafting.can_be_changed(tx, visit.find_asker(tx), vote):
         return None
-    return new_votes.build_draft_form(tx, vote, visit.speech, visit.zone)
+    stored = new_votes.list_draft_values(tx, vote, visit.zone)
+    form = new_votes.build_draft_form(tx, vote, stored, visit.speech)
+    return replace(form, args=(*form.args, (SEEN, write_seen(stored))))
 
 
 def find_draft_number(reply: Reply) -> int:
@@ -154,10 +157,12 @@ def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
     if vote and find_repeat_address(tx, vote, list_doors(tx, visit)):
         values = new_votes.list_repeated_values(tx, vote, visit.speech)
     form = answer.form if answer and answer.form else find_form(tx, at, visit, values)
+    if answer and isinstance(answer.reply.view, Form) and answer.reply.view.others:
+        form = answer.reply.view  # it shows the version that somebody else has saved
     if form is None:
         return None
     fault = explain_refusal(form, answer.reply, visit.reader) if answer else Fault({}, ())
-    folded = [field.name for field in form.inputs if field.name in new_votes.FOLDED]
+    folded = [field.name for field in form.inputs if field.name in FOLDED]
     return {
         "at": at,
         "form": _fill_pickers(form, tx.now, visit),

@@ -112,7 +112,5 @@ def _build_discussion(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     kinds = (RemarkKind.COMMENT, RemarkKind.UNCLEAR) if may_comment else ()
     return {
         "remarks": remarks.render_discussion(tx, vote, visit.speech, reader),
-        "forms": [
-            replace(remark_forms.build_remark_form(vote, kind, visit.speech), intro=()) for kind in kinds
-        ],
+        "forms": [remark_forms.build_remark_form(vote, kind, visit.speech) for kind in kinds],
     }

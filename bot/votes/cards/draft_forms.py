@@ -24,6 +24,8 @@ MEANS = {
     Door.DECIDE: marked("Yes, no or abstain. The result decides."),
     Door.CHOOSE: marked("Two options or more. The result decides."),
 }
+FOLDED = frozenset({"profile", "seats", "on", "until", "withdrawing", "several", "anonymous"})
+"""Inputs that are collapsed at first, because most votes do not need them."""
 
 
 def build_question_input(value: str, speech: Speech) -> Input:
@@ -84,6 +86,9 @@ def build_vote_form(
         speech.language,
         tuple(args.items()),
         intro=(speech.text(MEANS[door], Style.MUTED),),
+        folded=tuple(
+            field.name for field in inputs if field.name in FOLDED and not getattr(field, "value", "")
+        ),
     )
 
 
@@ -113,6 +118,7 @@ def build_poll_form(groups: Sequence[Group], fields: Mapping[str, str], speech: 
                 "The group sees it at once. For a decision, ask the lead or the secretariat.", Style.MUTED
             ),
         ),
+        folded=tuple(name for name in ("several", "anonymous") if not fields.get(name)),
     )
 
 

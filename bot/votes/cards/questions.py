@@ -46,6 +46,11 @@ def render_vote_line(vote: Vote, state: Spans, speech: Speech) -> Text:
     return speech.paragraph(*say_numbered_question(vote, speech), " — ", *state)
 
 
+def quote_question(vote: Vote, speech: Speech) -> Text:
+    """The question alone, as a paragraph."""
+    return speech.paragraph(*say_question(vote.rule, speech))
+
+
 def render_link(question: str, speech: Speech) -> tuple[Text, ...]:
     """The link at the end of a question, by the name of its site."""
     url = split_link(question)[1]

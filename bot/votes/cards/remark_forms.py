@@ -20,27 +20,36 @@ def _explain_reason(speech: Speech) -> str:
 
 
 def build_remark_form(vote: Vote, kind: RemarkKind, speech: Speech, value: str = "") -> Form:
-    command, title, label = {
-        RemarkKind.REASON: ("reason", speech.words("Your reason"), speech.words("Your reason")),
-        RemarkKind.COMMENT: ("comment", speech.words("Comment"), speech.words("Your comment")),
-        RemarkKind.UNCLEAR: ("unclear", speech.words("Question unclear"), speech.words("What is unclear?")),
+    command, title, label, submit = {
+        RemarkKind.REASON: (
+            "reason",
+            speech.words("Your reason"),
+            speech.words("Your reason"),
+            speech.words("Save the reason"),
+        ),
+        RemarkKind.COMMENT: (
+            "comment",
+            speech.words("Comment"),
+            speech.words("Your comment"),
+            speech.words("Post the comment"),
+        ),
+        RemarkKind.UNCLEAR: (
+            "unclear",
+            speech.words("Question unclear"),
+            speech.words("What is unclear?"),
+            speech.words("Ask the author"),
+        ),
     }[kind]
     doubts = kind is RemarkKind.UNCLEAR
     hint = speech.words("Everybody can read it, and the author gets a message.") if doubts else ""
     field = Paragraph("text", label, value, hint or _explain_reason(speech), limit=LONGEST[kind])
-    return _build_form(vote, title, command, ("vote", stamp_number(vote)), field, speech)
+    args = (("vote", stamp_number(vote)),)
+    return Form(title, command, (field,), submit, speech.language, args)
 
 
-def build_rewording_form(vote: Vote, remark: Remark, speech: Speech) -> Form:
-    label, limit = speech.words("Your text"), LONGEST[remark.kind]
-    field = Paragraph("text", label, remark.text, _explain_reason(speech), limit=limit)
-    return _build_form(vote, label, "reword", ("remark", str(remark.id)), field, speech)
-
-
-def _build_form(
-    vote: Vote, title: str, command: str, about: tuple[str, str], field: Paragraph, speech: Speech
-) -> Form:
-    question = speech.paragraph(*questions.say_question(vote.rule, speech))
-    return Form(
-        title, command, (field,), speech.words("Send"), speech.language, args=(about,), intro=(question,)
-    )
+def build_rewording_form(vote: Vote, remark: Remark, speech: Speech, value: str) -> Form:
+    label = speech.words("Your text")
+    field = Paragraph("text", label, value, _explain_reason(speech), limit=LONGEST[remark.kind])
+    args = (("remark", str(remark.id)),)
+    intro = (questions.quote_question(vote, speech),)
+    return Form(label, "reword", (field,), speech.words("Save the text"), speech.language, args, intro)

@@ -77,6 +77,7 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
     hidden=True,
     summary="Send the votes of a form",
     example="cast",
+    never_asks=True,
 )
 def cast_(ctx: Context) -> Reply:
     """Casts all ballots of a form, in the order of the votes' numbers. Each gets its own answer."""

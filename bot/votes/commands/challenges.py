@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import VOTE, offer_names
+from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
@@ -17,6 +17,8 @@ from bot.facts.votes import lock_vote, read_vote
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.votes import officers, prompts
+from bot.votes.cards.questions import quote_question
+from bot.votes.choosers import choose_vote
 from bot.votes.closing import announce, finalise, void_vote
 from bot.votes.commands.closing import REASON
 from bot.votes.commands.votes import show_outcome
@@ -25,6 +27,7 @@ from bot.votes.lookup import find_vote
 router = Router()
 
 _RULINGS = ("upheld", "dismissed")
+_RESULT = choose_vote(VoteState.CLOSED)
 
 
 @router.command(
@@ -32,8 +35,10 @@ _RULINGS = ("upheld", "dismissed")
     Action.TAKE_PART,
     summary="Challenge the result of a vote before it is final",
     example="challenge 12 An organisation that had signed up could not vote.",
-    params=(VOTE, REASON),
+    params=(_RESULT, REASON),
     title="Challenge a result",
+    submit="Challenge it",
+    never_asks=True,
 )
 def challenge(ctx: Context) -> Reply:
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
@@ -84,11 +89,12 @@ def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
     summary="Say how a challenge was decided",
     example="ruling 12 rejected Everybody who had signed up could vote.",
     params=(
-        VOTE,
+        _RESULT,
         Param("decision", Takes.WORD, "Decision", options=offer_names("ruling", _RULINGS)),
         REASON,
     ),
     title="Decide a challenge",
+    submit="Record the decision",
 )
 def ruling(ctx: Context) -> Reply:
     """Records the decision about a challenge. If accepted, the vote is void. The mover may not decide."""
@@ -105,6 +111,7 @@ def ruling(ctx: Context) -> Reply:
     waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
     if vote.state is not VoteState.CLOSED or not waiting:
         raise Refusal("No challenge to vote {number} waits to be decided.", number=vote.id)
+    _confirm_ruling(ctx, vote, reason, is_upheld=upheld)
     if upheld:
         void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason, history.StepKind.UPHELD)
     else:
@@ -113,6 +120,20 @@ def ruling(ctx: Context) -> Reply:
         announce(ctx.tx, vote, ctx.after)
     _tell_ruled(ctx, vote, [s.member_id for s in waiting])
     return show_outcome(ctx, vote)
+
+
+def _confirm_ruling(ctx: Context, vote: Vote, reason: str, *, is_upheld: bool) -> None:
+    speech = ctx.speech
+    if is_upheld:
+        title = speech.words("Accept the challenge to vote {number}?", number=vote.id)
+        effect = speech.text("This cancels the vote. You cannot undo this.")
+        yes = speech.words("Accept the challenge")
+    else:
+        title = speech.words("Reject the challenge to vote {number}?", number=vote.id)
+        effect = speech.text("You cannot undo this.")
+        yes = speech.words("Reject the challenge")
+    why = speech.text("Reason: {reason}", reason=reason)
+    ctx.confirm(title, quote_question(vote, speech), why, effect, yes=yes, erases=is_upheld)
 
 
 def _is_upheld(ctx: Context) -> bool:
@@ -137,8 +158,9 @@ def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None
     Action.CERTIFY_AS_CHAIR,
     summary="Make the result of a vote final once nobody can challenge it any more",
     example="make final 12",
-    params=(VOTE,),
+    params=(choose_vote(VoteState.CLOSED, key=False),),
     title="Make a result final",
+    submit="Make it final",
 )
 def certify(ctx: Context) -> Reply:
     """Makes a result final. Only now does a plenary vote endorse something."""
@@ -147,6 +169,12 @@ def certify(ctx: Context) -> Reply:
     ready = history.determine_certificate(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
     if ready is not history.Certificate.READY:
         raise _build_not_ready_refusal(ready, vote, ctx.tx)
+    ctx.confirm(
+        ctx.speech.words("Make the result of vote {number} final?", number=vote.id),
+        quote_question(vote, ctx.speech),
+        ctx.speech.text("A final result can no longer be challenged or changed."),
+        yes=ctx.speech.words("Make it final"),
+    )
     ctx.tx.votes.set_state(vote.id, VoteState.CERTIFIED)
     ctx.tx.vote_history.add_step(vote.id, history.StepKind.CERTIFIED, ctx.member.id)
     ctx.tx.timers.cancel(Key.VOTE.of(vote.id, "certify"))

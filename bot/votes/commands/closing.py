@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import VOTE
 from bot.commands.registry import Router
 from bot.domain.backgrounds import About
 from bot.domain.expecting import expect
@@ -12,8 +11,8 @@ from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_again
-from bot.domain.votes.rights import OPENING
-from bot.domain.votes.votes import OPEN_AT_LEAST, Vote, VoteState, may_close_early
+from bot.domain.votes.rights import MAY_OPEN, OPENING
+from bot.domain.votes.votes import LIVE_STATES, OPEN_AT_LEAST, Vote, VoteState, may_close_early
 from bot.facts.agenda import suggest_items
 from bot.facts.hall import count_silent, is_complete, is_show_of_hands
 from bot.facts.prompts import renew_requests
@@ -21,7 +20,9 @@ from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.votes.cards import channel_message
+from bot.votes.cards.questions import quote_question
 from bot.votes.cards.votes import render_vote
+from bot.votes.choosers import choose_vote
 from bot.votes.closing import close_vote, void_vote
 from bot.votes.drafting import preview_draft
 from bot.votes.endorsements import refuse_moot
@@ -39,8 +40,9 @@ REASON = Param("reason", Takes.TEXT, "Reason", hint="Everybody who can vote can 
     *OPENING,
     summary="Close a vote early, where its rules allow it",
     example="close 12 Everybody has voted.",
-    params=(VOTE, REASON),
+    params=(choose_vote(VoteState.OPEN, rights=MAY_OPEN), REASON),
     title="Close a vote early",
+    submit="Close the vote",
 )
 def close(ctx: Context) -> Reply:
     """Closes a vote early. This needs all ballots and, except for a show of hands, 72 hours."""
@@ -57,6 +59,13 @@ def close(ctx: Context) -> Reply:
             )
     elif not may_close_early(vote, delegated, voted, ctx.now):
         raise _build_too_early_refusal(vote, len(delegated - voted))
+    # The question comes before the count, because its list of messages would show the result.
+    ctx.confirm(
+        ctx.speech.words("Close vote {number} now?", number=vote.id),
+        quote_question(vote, ctx.speech),
+        ctx.speech.text("Nobody can change their vote after that. You cannot undo this."),
+        yes=ctx.speech.words("Close the vote"),
+    )
     closed = expect(close_vote(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, reason))
     return Reply(channel_message.render_result(ctx.tx, closed, ctx.speech, ctx.url))
 
@@ -96,8 +105,9 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
     *OPENING,
     summary="Stop a vote, or set its result aside before it is final",
     example="void 12 The question names the wrong version.",
-    params=(VOTE, REASON),
+    params=(choose_vote(VoteState.SCHEDULED, *LIVE_STATES, VoteState.CLOSED, rights=MAY_OPEN), REASON),
     title="Cancel a vote",
+    submit="Cancel the vote",
 )
 def void(ctx: Context) -> Reply:
     """Cancels a vote. Its record stays, and it can be run again."""
@@ -112,6 +122,7 @@ def void(ctx: Context) -> Reply:
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason)
     ctx.confirm(
         ctx.speech.words("Cancel vote {number}?", number=vote.id),
+        quote_question(vote, ctx.speech) if vote.opened_at else None,
         ctx.speech.text("What people have voted will be lost. You cannot undo this.")
         if has_ballots
         else None,
@@ -130,8 +141,9 @@ def void(ctx: Context) -> Reply:
     *OPENING,
     summary="Run a cancelled vote, or one with too few votes, again",
     example="rerun 12 Too few had voted.",
-    params=(VOTE, REASON),
+    params=(choose_vote(VoteState.VOID, VoteState.CLOSED, rights=MAY_OPEN), REASON),
     title="Run a vote again",
+    submit="Run it again",
 )
 def rerun(ctx: Context) -> Reply:
     """Drafts the same vote again with a new number. It gets a new roll at its opening."""

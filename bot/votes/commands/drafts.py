@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Effect, Param, Takes
+from bot.commands.command import Effect, Param, Saved, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
 from bot.commands.params import EVERYTHING, GROUP, VOTE, find_language, list_languages
 from bot.commands.registry import Router
 from bot.commands.values import read_move
@@ -21,15 +23,17 @@ from bot.domain.votes.drafts import LONGEST_OPTION, find_door, keep_translations
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rights import DRAFTING, MAY_DRAFT, MAY_OPEN, OPENING
 from bot.domain.votes.rule import Option, Rule, draft_rule
-from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, UNOPENED_STATES, Vote, VoteState
 from bot.facts.agenda import put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.prompts import tell
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
-from bot.views import Actions, Element, Style, Text
+from bot.views import Actions, Element, Form, Style, Text
 from bot.votes import new_votes
 from bot.votes.cards import questions
+from bot.votes.cards.ballots import render_options
+from bot.votes.choosers import choose_vote
 from bot.votes.closing import void_vote
 from bot.votes.commands import motions
 from bot.votes.drafting import create_draft, list_drafts, plan_draft, preview_draft
@@ -78,6 +82,7 @@ def drafts(ctx: Context) -> Reply:
     params=(GROUP, motions.QUESTION, motions.OPTIONS),
     title="Suggest a vote",
     hidden=True,
+    submit="Send the question",
 )
 def suggest(ctx: Context) -> Reply:
     """Drafts a vote for the lead of a group, who gets a message, unless the question waits or is open."""
@@ -101,6 +106,12 @@ def suggest(ctx: Context) -> Reply:
             )
         vote = create_draft(ctx, group, profile, rule, lead.id)
         tell(ctx.tx, join_key("suggested", vote.id), SUGGESTED, vote.id, [lead.id])
+        ctx.propose(
+            ctx.speech.words("Send this to {person}?", person=lead.name),
+            questions.quote_question(vote, ctx.speech),
+            *render_options(vote, ctx.speech),
+            yes=ctx.speech.words("Send the question"),
+        )
     return ctx.show(
         questions.name_question(rule, ctx.speech),
         ctx.speech.text("I have sent it to {person}.", person=lead.name),
@@ -121,13 +132,25 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
     return vote.mover_id != ctx.member.id and ctx.member.id in drafters
 
 
+def _read_draft(ctx: Context) -> Saved:
+    vote = _find_draft(ctx)
+    _refuse_rerun(ctx, vote)
+    return Saved(new_votes.list_draft_values(ctx.tx, vote, ctx.member.zone))
+
+
+def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("vote"):
+        return build_form(ctx, ctx.command, values)
+    return new_votes.build_draft_form(ctx.tx, _find_draft(ctx), values, ctx.speech)
+
+
 @router.command(
     "redraft",
     *CHANGING,
     summary="Change a draft of a vote",
     example="redraft 12 “Adopt the common vocabulary?” closes in 5d",
     params=(
-        motions.DRAFT,
+        replace(motions.DRAFT, key=True),
         replace(motions.QUESTION, optional=True),
         motions.OPTIONS,
         motions.RULES,
@@ -136,30 +159,24 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
         *(replace(param, moves=param.takes is Takes.MOMENT) for param in PARAMS),
     ),
     title="Change a draft",
+    submit="Save the draft",
+    stored=_read_draft,
+    form=_build_draft_form,
 )
 def redraft(ctx: Context) -> Reply:
     """Changes a draft. Missing values stay as they are; without any, the form is shown."""
     vote = _lock_draft(ctx)
-    if ctx.tx.vote_history.rerun_of(vote.id) is not None:
-        raise Refusal("Vote {number} repeats another, so its text stays as it was.", number=vote.id)
-    group, form = ctx.tx.groups.get(vote.group_id), ctx.request.args.fields
-    before = new_votes.build_draft_form(ctx.tx, vote, ctx.speech, ctx.member.zone)
-    if len(ctx.words) < 2 or (form and not ctx.text("question")):
-        return Reply(before)
-    stays = {field.name: getattr(field, "value", "") for field in before.inputs} if not form else {}
-    ctx.values = {"profile": vote.rule.profile, "group": group, **stays, **ctx.values}
-    profile = motions.find_profile(ctx, group)
+    _refuse_rerun(ctx, vote)
+    if len(ctx.words) < 2 or (ctx.request.args.fields and not ctx.text("question")):
+        return Reply(open_form(ctx, ctx.words))
+    group = ctx.tx.groups.get(vote.group_id)
+    changed = ctx.with_values(group=group, **_merge_with_draft(ctx, vote))
+    profile = motions.find_profile(changed, group)
     ctx.authorise(MAY_DRAFT[profile.body], Target(group_id=group.id))
-    if "closes" in ctx.words:
-        ctx.values["closes"] = read_move(ctx, "closes", vote.closes_at, ctx.member.zone)
-    if is_by(ctx.text("closes")):
-        later = shift(ctx.text("closes"), vote.closes_at, ctx.now, ctx.member.zone)
-        ctx.values["closes"] = write_moment(later, ctx.member.zone)
-    text = ((ctx.language, motions.check_question(ctx)),)
-    rule = draft_rule(
-        profile, text, build_options(ctx, profile, read_option_names(ctx)), read_seats(ctx, profile)
-    )
-    plan = plan_draft(ctx, profile, keep_translations(vote.rule, limit_to_one_answer(ctx, rule)))
+    text = ((ctx.language, motions.check_question(changed)),)
+    options = build_options(changed, profile, read_option_names(changed))
+    rule = draft_rule(profile, text, options, read_seats(changed, profile))
+    plan = plan_draft(changed, profile, keep_translations(vote.rule, limit_to_one_answer(ctx, rule)))
     ctx.tx.votes.rewrite(
         vote.id, plan.rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
@@ -167,13 +184,31 @@ def redraft(ctx: Context) -> Reply:
     return preview_draft(ctx, read_vote(ctx.tx, vote.id), profile)
 
 
+def _refuse_rerun(ctx: Context, vote: Vote) -> None:
+    if ctx.tx.vote_history.rerun_of(vote.id) is not None:
+        raise Refusal("Vote {number} repeats another, so its text stays as it was.", number=vote.id)
+
+
+def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
+    """The values of the changed draft. Only a form can empty one."""
+    zone = ctx.member.zone
+    kept = {} if ctx.request.args.fields else new_votes.list_draft_values(ctx.tx, vote, zone)
+    values = {"profile": vote.rule.profile, **kept, **{name: ctx.text(name) for name in ctx.values}}
+    if "closes" in ctx.values:
+        values["closes"] = read_move(ctx, "closes", vote.closes_at, zone)
+    if is_by(values.get("closes", "")):
+        values["closes"] = write_moment(shift(values["closes"], vote.closes_at, ctx.now, zone), zone)
+    return values
+
+
 @router.command(
     "hand in",
     *CHANGING,
     summary="Put a draft on the agenda of a meeting",
     example="hand in 12",
-    params=(VOTE,),
+    params=(motions.DRAFT,),
     title="Hand in a draft",
+    submit="Put it on the agenda",
 )
 def hand_in(ctx: Context) -> Reply:
     """Shows a draft to everybody on the agenda. Until then only its mover sees it."""
@@ -197,9 +232,16 @@ def hand_in(ctx: Context) -> Reply:
     example="discard 12",
     params=(motions.DRAFT,),
     title="Discard a draft",
+    submit="Discard the draft",
 )
 def discard(ctx: Context) -> Reply:
     vote = _lock_draft(ctx)
+    ctx.confirm(
+        ctx.speech.words("Discard draft {number}?", number=vote.id),
+        questions.quote_question(vote, ctx.speech),
+        yes=ctx.speech.words("Discard the draft"),
+        erases=True,
+    )
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, "")
     return ctx.show(
         ctx.speech.words("Draft discarded"),
@@ -215,8 +257,9 @@ def discard(ctx: Context) -> Reply:
     effect=Effect.READS,
     summary="Start a vote like an earlier one",
     example="reuse 12",
-    params=(VOTE,),
+    params=(choose_vote(*COUNTED_STATES, rights=MAY_DRAFT, key=False),),
     title="Start a vote like it",
+    submit="Go on",
 )
 def reuse(ctx: Context) -> Reply:
     vote = find_vote(ctx)
@@ -258,14 +301,43 @@ def _refuse_begun(ctx: Context, vote: Vote) -> None:
         )
 
 
+def _list_other_languages(ctx: Context) -> list[tuple[str, str]]:
+    """The community's languages, without the draft's own once the draft is known."""
+    original = _find_translatable(ctx).rule.question[0][0] if ctx.text("vote") else ""
+    return [(code, name) for code, name in list_languages(ctx) if code != original]
+
+
+def _read_translation(ctx: Context) -> Saved:
+    vote = _find_translatable(ctx)
+    language = _read_language(ctx, vote)
+    values = {"question": dict(vote.rule.question).get(language, "")}
+    if _has_own_options(vote.rule):
+        values["options"] = "\n".join(
+            dict(option.names).get(language, "") for option in vote.rule.options
+        ).strip()
+    return Saved(values)
+
+
+def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Names the language in its title, and asks for options only if the draft has its own."""
+    if not (ctx.text("vote") and ctx.text("language")):
+        return build_form(ctx, ctx.command, values)
+    vote = _find_translatable(ctx)
+    language = ctx.speech.name("language", _read_language(ctx, vote))
+    params = (param for param in ctx.command.params if param.name != "options" or _has_own_options(vote.rule))
+    command = replace(ctx.command, params=tuple(replace(param, optional=False) for param in params))
+    title = ctx.speech.words("Translate into {language}", language=language)
+    return replace(build_form(ctx, command, values), title=title)
+
+
 @router.command(
     "translate",
     *DRAFTING,
     summary="Give a draft’s question in another language",
     example="translate 12 fr “Adopter le vocabulaire commun ?”",
     params=(
-        VOTE,
-        Param("language", Takes.WORD, "Language", options=list_languages),
+        replace(motions.DRAFT, key=True),
+        Param("language", Takes.WORD, "Language", options=_list_other_languages, key=True),
         Param("question", Takes.LINE, "Question"),
         Param(
             "options",
@@ -276,17 +348,13 @@ def _refuse_begun(ctx: Context, vote: Vote) -> None:
         ),
     ),
     title="Translate a draft",
+    submit="Save the translation",
+    stored=_read_translation,
+    form=_build_translation_form,
 )
 def translate(ctx: Context) -> Reply:
     """Adds or replaces a translation. The original prevails, and the code covers all languages."""
-    vote = find_vote(ctx)
-    authorise_vote(ctx, MAY_DRAFT, vote)
-    if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
-        find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
-    if vote.state not in UNOPENED_STATES:
-        raise Refusal(
-            "Vote {number} is not a draft any more, so its text stays as it was opened.", number=vote.id
-        )
+    vote = _find_translatable(ctx)
     rule = _translate_rule(ctx, vote.rule, _read_language(ctx, vote))
     ctx.tx.votes.redraft(vote.id, rule)
     ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
@@ -298,6 +366,22 @@ def translate(ctx: Context) -> Reply:
         ctx.button("See the vote", "vote", str(vote.id)),
         ctx.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY),
     )
+
+
+def _find_translatable(ctx: Context) -> Vote:
+    vote = find_vote(ctx)
+    authorise_vote(ctx, MAY_DRAFT, vote)
+    if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
+        find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
+    if vote.state not in UNOPENED_STATES:
+        raise Refusal(
+            "Vote {number} is not a draft any more, so its text stays as it was opened.", number=vote.id
+        )
+    return vote
+
+
+def _has_own_options(rule: Rule) -> bool:
+    return rule.kind is not Kind.MOTION and bool(rule.options)
 
 
 def _read_language(ctx: Context, vote: Vote) -> str:
@@ -315,7 +399,7 @@ def _read_language(ctx: Context, vote: Vote) -> str:
 def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
     question = _set_text(rule.question, language, motions.check_question(ctx))
     names = read_option_names(ctx)
-    if rule.kind is Kind.MOTION or not rule.options:
+    if not _has_own_options(rule):
         return replace(rule, question=question)
     if len(names) != len(rule.options) or any(len(name) > LONGEST_OPTION for name in names):
         raise Refusal(

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import datetime
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.params import VOTE
 from bot.commands.registry import Router
 from bot.commands.values import read_move
 from bot.domain.instants import find_end_of_day, put_off, write_moment
@@ -15,35 +13,24 @@ from bot.domain.keys import Key, join_key
 from bot.domain.refusal import Refusal
 from bot.domain.votes.history import StepKind, check_reason
 from bot.domain.votes.rights import MAY_OPEN, OPENING
-from bot.domain.votes.stamps import parse_vote_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.prompts import replan_prompts, tell
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
-from bot.views import plain
-from bot.votes.cards.questions import say_question
+from bot.votes.choosers import choose_vote
 from bot.votes.commands.closing import REASON
-from bot.votes.lookup import has_right, lock_as_opener, may_see
+from bot.votes.lookup import authorise_vote, find_vote, lock_as_opener
 from bot.votes.prompts import EXTENDED
 
 router = Router()
 
 
-def _list_extendable(ctx: Context) -> list[tuple[str, str]]:
-    return [
-        (str(vote.id), f"{vote.id}: {plain(say_question(vote.rule, ctx.speech))}")
-        for vote in ctx.tx.votes.list_in_state(states=(VoteState.OPEN,))
-        if has_right(ctx.actor, MAY_OPEN, vote)
-    ]
-
-
-def _write_close(ctx: Context) -> str:
-    vote = ctx.tx.votes.get(parse_vote_number(ctx.words.get("vote", "")))
-    if vote is None or not may_see(ctx.tx, ctx.actor, vote):
-        return ""
-    _refuse_stopped(ctx, vote)  # otherwise the form would show this question and offer only other votes
-    return write_moment(vote.closes_at, ctx.member.zone)
+def _read_close(ctx: Context) -> Saved:
+    vote = find_vote(ctx)
+    authorise_vote(ctx, MAY_OPEN, vote)
+    _refuse_stopped(ctx, vote)
+    return Saved({"until": write_moment(vote.closes_at, ctx.member.zone)})
 
 
 @router.command(
@@ -52,18 +39,19 @@ def _write_close(ctx: Context) -> str:
     summary="Give an open vote more time",
     example="extend 12 by 2 days because Two delegates are travelling.",
     params=(
-        replace(VOTE, options=_list_extendable),
+        choose_vote(VoteState.OPEN, rights=MAY_OPEN),
         Param(
             "until",
             Takes.MOMENT,
             "By how long, or to when",
             hint="“2 days” or 2027-05-14 17:00 Europe/Rome",
-            stored=_write_close,
             moves=True,
         ),
         Param("reason", Takes.TEXT, "Reason", after="because", hint=REASON.hint),
     ),
     title="Extend a vote",
+    submit="Extend the vote",
+    stored=_read_close,
 )
 def extend(ctx: Context) -> Reply:
     vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
@@ -71,8 +59,10 @@ def extend(ctx: Context) -> Reply:
     zone = ctx.member.zone
     closes_at = put_off(read_move(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone)
     _refuse_close(ctx, vote, closes_at)
-    _postpone_close(ctx, vote, closes_at, reason)
-    ctx.confirm(
+    readers = {member.id for member in facts.list_people_on_roll(ctx.tx, vote)} - {ctx.member.id}
+    _postpone_close(ctx, vote, closes_at, reason, readers)
+    ask = ctx.confirm if readers else ctx.propose
+    ask(
         ctx.speech.words("Extend vote {number}?", number=vote.id),
         ctx.speech.text(
             "Vote {number} closes {was}. It would close {at}.",
@@ -123,8 +113,10 @@ def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
         )
 
 
-def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str) -> None:
-    tx, by, key = ctx.tx, ctx.member.id, Key.VOTE.of(vote.id)
+def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str, readers: set[int]) -> None:
+    tx = ctx.tx
+    by = ctx.member.id
+    key = Key.VOTE.of(vote.id)
     tx.votes.extend(vote.id, closes_at)
     tx.timers.set(join_key(key, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
     tx.vote_history.add_step(vote.id, StepKind.EXTENDED, by, reason=reason)
@@ -132,7 +124,6 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str) 
     tx.log.append("vote-extended", key, details, by)
     if election := tx.elections.of_vote(vote.id):
         tx.slots.touch(Key.ELECTION.of(election.id))
-    readers = {member.id for member in facts.list_people_on_roll(tx, vote)} - {by}
     occurrence = join_key(EXTENDED.name, vote.id, closes_at)
     tell(tx, occurrence, EXTENDED, vote.id, readers, deadline=closes_at)
     replan_prompts(tx)

@@ -22,6 +22,7 @@ from bot.votes.cards import channel_message
 from bot.votes.cards.draft_forms import build_message_form
 from bot.votes.commands.motions import OPTIONS, QUESTION, check_question, draft_motion, list_votable_groups
 from bot.votes.commands.quick_polls import ask_people, build_alone_refusal, name_yes_no
+from bot.votes.drafting import skip_proposal
 from bot.votes.lookup import may_see
 from bot.votes.options import read_option_names
 
@@ -51,6 +52,8 @@ _UNNAMED = re.compile(r"<@[^<>]*>")
     writes_if=lambda ctx: bool(ctx.text("asked")),
     title="Put to a vote",
     hidden=True,
+    submit="Ask",
+    never_asks=True,
 )
 def put_vote(ctx: Context) -> Reply:
     """Shows the form for a message. The filled-in form asks the people here, or drafts a vote of a group."""
@@ -62,13 +65,14 @@ def put_vote(ctx: Context) -> Reply:
         return Reply(build_message_form(question, link, _list_ways(ctx), ctx.speech))
     names, usual = read_option_names(ctx), name_yes_no(ctx)
     options = "" if names == usual else ctx.text("options")  # a formal vote on yes or no has rules of its own
-    ctx.values = {**ctx.values, "question": f"{question} {link}".strip(), "options": options}
+    linked = ctx.with_values(question=f"{question} {link}".strip(), options=options)
     if whom == HERE:
-        return ask_people(ctx, check_question(ctx), names or usual)
+        return ask_people(linked, check_question(linked), names or usual)
     group = ctx.tx.groups.find_by_slug(whom)
     if group is None:
         raise Refusal("I find no group called “{words}”.", words=whom)
-    return draft_motion(ctx, group)
+    skip_proposal(ctx)
+    return draft_motion(linked, group)
 
 
 def _read_message(ctx: Context) -> str:
@@ -97,6 +101,7 @@ def _list_ways(ctx: Context) -> list[tuple[str, str]]:
     params=(Param("text", Takes.TEXT, "Words", optional=True),),
     title="Find a vote",
     hidden=True,
+    submit="Search",
 )
 def search_votes(ctx: Context) -> Reply:
     """Votes by their number or the words of their question: open ones first, then the latest results."""

@@ -68,6 +68,8 @@ def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     title="Poll",
     effect=Effect.CASTS,
     hidden=True,
+    submit="Answer",
+    never_asks=True,
 )
 def answer(ctx: Context) -> Reply:
     poll = _find_open(ctx)
@@ -87,6 +89,8 @@ def answer(ctx: Context) -> Reply:
     title="Poll",
     effect=Effect.REPEATS,
     hidden=True,
+    submit="Take it back",
+    never_asks=True,
 )
 def unanswer(ctx: Context) -> Reply:
     poll = _find_open(ctx)
@@ -119,6 +123,8 @@ def answers(ctx: Context) -> Reply:
     title="Poll",
     effect=Effect.REPEATS,
     hidden=True,
+    submit="Close the poll",
+    never_asks=True,
 )
 def endpoll(ctx: Context) -> Reply:
     poll = _find_poll(ctx)
@@ -136,6 +142,8 @@ def endpoll(ctx: Context) -> Reply:
     params=(POLL,),
     title="Poll",
     hidden=True,
+    submit="Ask again",
+    never_asks=True,
 )
 def repoll(ctx: Context) -> Reply:
     before = _find_poll(ctx)

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import AGAIN, Context
-from bot.commands.forms import show_form
+from bot.commands.forms import build_form, open_form
 from bot.commands.params import GROUP
 from bot.commands.registry import Router
 from bot.domain.counting.motion import NO, YES
@@ -24,8 +24,10 @@ from bot.domain.typed_words import split_texts
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.votes.quick_polls import LONGEST, OPEN_FOR, SHORTEST, QuickPoll, check_options
 from bot.domain.votes.rule import draft_rule
+from bot.phrases import marked
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
+from bot.views import Form, Strong
 from bot.votes.cards import quick_polls as cards
 from bot.votes.cards.draft_forms import build_poll_form
 from bot.votes.commands.motions import (
@@ -36,7 +38,7 @@ from bot.votes.commands.motions import (
     read_question,
     refuse_unable,
 )
-from bot.votes.drafting import create_draft, preview_draft
+from bot.votes.drafting import create_draft, preview_draft, skip_proposal
 from bot.votes.new_votes import list_askable_groups
 from bot.votes.options import build_options, limit_to_one_answer
 
@@ -68,6 +70,15 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         anonymous=anonymous,
         dates=bool(dates),
         group_id=group_id,
+    )
+    ctx.propose(
+        ctx.speech.words("Ask {group} in a quick poll?", group=group)
+        if group
+        else ctx.speech.words("Ask this as a quick poll?"),
+        ctx.speech.paragraph(Strong(question)),
+        ctx.speech.paragraph(" · ".join(options)),
+        ctx.muted("It closes {at}.", at=closes_at),
+        yes=ctx.speech.words("Start the poll"),
     )
     return post_poll(ctx, poll)
 
@@ -120,8 +131,22 @@ def _read_dates(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
     return tuple(dates)
 
 
-SEVERAL = Param("several", Takes.FLAG, "Several answers allowed", optional=True, after="--several")
-ANONYMOUS = Param("anonymous", Takes.FLAG, "Show no names", optional=True, after="--anonymous")
+SEVERAL = Param("several", Takes.FLAG, "Several answers allowed", optional=True, after="--several", rare=True)
+ANONYMOUS = Param("anonymous", Takes.FLAG, "Show no names", optional=True, after="--anonymous", rare=True)
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """The form for the people of this conversation, or for a straw poll if it has a group."""
+    if not values.get("group"):
+        return build_form(
+            ctx, replace(ctx.command, params=(QUESTION, OPTIONS, CLOSES, SEVERAL, ANONYMOUS)), values
+        )
+    options = replace(OPTIONS, optional=not values.get("question"))
+    flags = (flag for flag in (SEVERAL, ANONYMOUS) if values.get(flag.name))
+    command = replace(
+        ctx.command, params=(GROUP, QUESTION, options, CLOSES, *flags), submit=marked("Preview")
+    )
+    return build_form(ctx, command, values)
 
 
 @router.command(
@@ -139,6 +164,9 @@ ANONYMOUS = Param("anonymous", Takes.FLAG, "Show no names", optional=True, after
         ANONYMOUS,
     ),
     title="Ask quickly",
+    submit="Start the poll",
+    form=_build_form,
+    never_asks=True,
 )
 def poll(ctx: Context) -> Reply:
     """Asks the people of this conversation at once, or drafts a straw poll of a group's organisations."""
@@ -150,10 +178,9 @@ def poll(ctx: Context) -> Reply:
         ctx.authorise(Action.BASICS)
         if group is not None or ctx.request.conversation.personal:
             return _choose_group(ctx, group)
-    flags = [flag for flag in (SEVERAL, ANONYMOUS) if group is None or ctx.text(flag.name)]
+    typed = {**ctx.words, "group": group.slug if group else ""}
     if not ctx.text("question"):
-        inputs = (QUESTION, OPTIONS, CLOSES, *flags)
-        return show_form(ctx, ctx.words, (GROUP, *inputs) if group else inputs)
+        return Reply(open_form(ctx, typed))
     question, options = read_question(ctx)
     if group is None:
         return ask_people(ctx, question, options or name_yes_no(ctx))
@@ -163,11 +190,18 @@ def poll(ctx: Context) -> Reply:
     if not options and _is_yes_no_question(question, ctx.speech.vocabulary):
         options = name_yes_no(ctx)
     if not options:
-        params = (GROUP, QUESTION, replace(OPTIONS, optional=False), CLOSES, *flags)
-        return show_form(ctx, {**ctx.words, "group": group.slug}, params)
+        return Reply(open_form(ctx, {**typed, "question": question}))
     rule = draft_rule(profile, ((ctx.language, question),), build_options(ctx, profile, options))
     rule = rule if ctx.text("several") else limit_to_one_answer(ctx, rule)
+    skip_proposal(ctx)
     return preview_draft(ctx, create_draft(ctx, group, profile, rule), profile)
+
+
+def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    groups = list_askable_groups(ctx.tx, ctx.actor)
+    if not groups:
+        raise build_alone_refusal()
+    return build_poll_form(groups, values, ctx.speech)
 
 
 @router.command(
@@ -178,6 +212,9 @@ def poll(ctx: Context) -> Reply:
     params=(GROUP, QUESTION, OPTIONS, CLOSES, SEVERAL, ANONYMOUS),
     title="Ask quickly",
     hidden=True,
+    submit="Start the poll",
+    form=_build_group_form,
+    never_asks=True,
 )
 def ask_group(ctx: Context) -> Reply:
     group = ctx.group()

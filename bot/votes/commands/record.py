@@ -26,6 +26,7 @@ router = Router()
     example="receipt 3NP5-P4NY-E5MJ",
     params=(Param("code", Takes.LINE, "Receipt"),),
     title="Your receipt",
+    submit="Find my vote",
 )
 def receipt(ctx: Context) -> Reply:
     if read_receipt(ctx.text("code")) is None:

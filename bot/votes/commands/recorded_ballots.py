@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import ORGANISATION, VOTE, read_letter
+from bot.commands.params import ORGANISATION, read_letter
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
@@ -15,13 +15,14 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.receipts import create_nonce
-from bot.domain.votes.votes import NOBODY, Ballot, Unit, Vote
+from bot.domain.votes.votes import NOBODY, Ballot, Unit, Vote, VoteState
 from bot.facts.votes import find_voting_unit, lock_vote
 from bot.requests import Reply
 from bot.views import Style
 from bot.votes.cards.votes import render_participation
 from bot.votes.casting import refuse_not_open, seal_ballot
 from bot.votes.choices import read_choice
+from bot.votes.choosers import choose_vote
 from bot.votes.lookup import find_vote
 from bot.votes.prompts import RECORDED, inform_members
 
@@ -34,7 +35,7 @@ router = Router()
     summary="Record the vote of an organisation that cannot get online",
     example="ballot 12 “Blue Ridge Relief” yes letter “mail of 3 May”",
     params=(
-        VOTE,
+        choose_vote(VoteState.OPEN),
         ORGANISATION,
         Param("choice", Takes.TEXT, "Choice"),
         Param(
@@ -46,6 +47,8 @@ router = Router()
         ),
     ),
     title="Record a vote",
+    submit="Record the vote",
+    never_asks=True,
 )
 def ballot(ctx: Context) -> Reply:
     """Records a unit's ballot on written instruction. The delegate's own ballot replaces it."""
@@ -61,6 +64,7 @@ def ballot(ctx: Context) -> Reply:
         raise Refusal("{organisation} has already voted itself. That vote counts.", organisation=unit.name)
     reference = read_letter(ctx)
     choice = read_choice(ctx, vote, ctx.text("choice"))
+    ctx.exact["choice"] = choice
     recorded = Ballot(unit.id, Rank.DELEGATE, choice, NOBODY, NOBODY, ctx.tx.now, nonce=create_nonce())
     ctx.tx.casting.cast(vote.id, seal_ballot(ctx, vote, recorded), CastOutcome.COUNTED)
     ctx.tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, reference)

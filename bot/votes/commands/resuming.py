@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 from bot.commands.context import Context
-from bot.commands.params import VOTE
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind
-from bot.domain.votes.rights import OPENING
+from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.prompts import replan_prompts
 from bot.facts.votes import read_vote
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.cards.votes import render_vote
+from bot.votes.choosers import choose_vote
 from bot.votes.lookup import lock_as_opener
 from bot.votes.prompts import RESUMED, inform_members
 
@@ -27,8 +27,10 @@ router = Router()
     *OPENING,
     summary="Let a vote go on that was paused when I was restored from a backup",
     example="resume 12",
-    params=(VOTE,),
+    params=(choose_vote(VoteState.SUSPENDED, rights=MAY_OPEN, key=False),),
     title="Let a vote go on",
+    submit="Let it go on",
+    never_asks=True,
 )
 def resume(ctx: Context) -> Reply:
     vote = lock_as_opener(ctx)

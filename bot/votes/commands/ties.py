@@ -4,20 +4,26 @@ from __future__ import annotations
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import VOTE, offer_names
+from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain.counting.motion import NO, YES
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.votes.history import awaits_chair, awaits_lot
+from bot.domain.votes.votes import VoteState
+from bot.facts.votes import lock_vote
 from bot.requests import Reply
 from bot.votes import officers
-from bot.votes.closing import break_tie, draw_lot
+from bot.votes.cards.questions import quote_question
+from bot.votes.choosers import choose_vote
+from bot.votes.closing import break_tie, draw_lot, is_too_late
 from bot.votes.commands.votes import show_outcome
 from bot.votes.lookup import find_vote
 
 router = Router()
 
 LARGEST_NUMBER = 10**9
+_CLOSED = choose_vote(VoteState.CLOSED)
 
 
 @router.command(
@@ -26,10 +32,11 @@ LARGEST_NUMBER = 10**9
     summary="Break the tie of a closed vote, as the chair of its body",
     example="tiebreak 12 yes",
     params=(
-        VOTE,
+        _CLOSED,
         Param("choice", Takes.WORD, "Decision", options=offer_names("choice", (YES, NO))),
     ),
     title="Break a tie",
+    submit="Break the tie",
 )
 def tiebreak(ctx: Context) -> Reply:
     """The chair's decision on a tie. It does not count as a ballot."""
@@ -40,10 +47,22 @@ def tiebreak(ctx: Context) -> Reply:
         raise Refusal(
             "“{choice}” does not break a tie.", choice=ctx.text("choice"), remedy="Answer “yes” or “no”."
         )
-    if break_tie(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, passed=choice == YES) is None:
+    vote = lock_vote(ctx.tx, vote.id)
+    if not awaits_chair(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
         raise Refusal("Vote {number} does not wait for the chair.", number=vote.id).offer(
             "See votes", "votes"
         )
+    ctx.confirm(
+        ctx.speech.words("Break the tie of vote {number}?", number=vote.id),
+        quote_question(vote, ctx.speech),
+        ctx.speech.text(
+            "You decide: {choice}. You cannot undo this.",
+            choice=ctx.speech.name("choice", choice).capitalize(),
+        ),
+        yes=ctx.speech.words("Break the tie"),
+        erases=True,  # a typed “yes” could be meant as the decision
+    )
+    break_tie(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, passed=choice == YES)
     return show_outcome(ctx, vote)
 
 
@@ -53,8 +72,9 @@ def tiebreak(ctx: Context) -> Reply:
     Action.DRAW_LOT_AS_CHAIR,
     summary="Enter a number for the lot of a closed vote, as its chair",
     example="lot 12 48151623",
-    params=(VOTE, Param("number", Takes.WORD, "Number", hint="Any whole number you like")),
+    params=(_CLOSED, Param("number", Takes.WORD, "Number", hint="Any whole number you like")),
     title="Number for the lot",
+    submit="Draw the lot",
 )
 def lot(ctx: Context) -> Reply:
     """Draws a lot from the chair's number and the committed one (RFC 3797)."""
@@ -71,6 +91,15 @@ def lot(ctx: Context) -> Reply:
             word=word,
             remedy=phrase("Write a whole number from 0 to {most}.", most=LARGEST_NUMBER),
         )
-    if draw_lot(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, number) is None:
+    vote = lock_vote(ctx.tx, vote.id)
+    if not awaits_lot(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
         raise Refusal("Vote {number} does not wait for a lot.", number=vote.id).offer("See votes", "votes")
+    # The question comes before the draw. Otherwise the chair could try numbers and read who would win.
+    ctx.confirm(
+        ctx.speech.words("Draw the lot of vote {number}?", number=vote.id),
+        quote_question(vote, ctx.speech),
+        ctx.speech.text("Your number is {number}. You cannot undo this.", number=str(number)),
+        yes=ctx.speech.words("Draw the lot"),
+    )
+    draw_lot(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, number)
     return show_outcome(ctx, vote)

@@ -56,7 +56,7 @@ def test_a_consensus_call_has_comments_and_no_field_for_a_reason(site: Website) 
     lead.says("language en")
     draft = lead.says("motion training “Share the list?” as consensus-call").text.partition("Draft ")[2]
     number = draft.split()[0].strip(",:.")
-    assert "is open" in lead.says(f"open {number}").text
+    assert "is open" in lead.press(lead.get(f"/drafts/{number}"), "Open the vote").text
 
     page = site.member("Ana Reyes").get(f"/votes/{number}")
 

@@ -228,10 +228,25 @@ def test_a_draft_is_listed_changed_and_discarded(prepared_site: Website) -> None
     assert "25 Sept, 16:30" in changed.text
     assert [found.id for found in asking(prepared_site, "Better words?")] == [vote.id]
 
-    assert "Draft discarded" in lead.press(changed, "Discard").text
+    assert "Draft discarded" in lead.press(lead.press(changed, "Discard"), "Discard the draft").text
     assert "Better words?" not in lead.get("/start").text
     assert prepared_site.member(MEMBER).get(f"/votes/{vote.id}").status == 404
     assert lead.get(f"/drafts/{vote.id}/change").text == lead.get("/start").text
+
+
+def test_an_older_page_does_not_overwrite_a_changed_draft(prepared_site: Website) -> None:
+    lead = prepared_site.member(LEAD)
+    lead.says("motion training “Old words?”")
+    (vote,) = asking(prepared_site, "Old words?")
+    older = lead.get(f"/drafts/{vote.id}/change")
+    lead.says(f"redraft {vote.id} “Newer words?”")
+
+    both = lead.fills(older, "question", question="My words?")
+
+    assert "Newer words?" in both.text
+    assert asking(prepared_site, "Newer words?")
+    lead.fills(both, "question")
+    assert asking(prepared_site, "My words?")
 
 
 def test_an_earlier_vote_is_a_template(prepared_site: Website) -> None:

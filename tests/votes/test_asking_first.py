@@ -1,0 +1,175 @@
+"""Which commands of votes ask first, and what the forms of drafts and remarks keep."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.domain.people.delegations import Rank
+from bot.domain.profiles import Kind
+from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.votes import Result, VoteState
+from bot.requests import Args, split_command
+from bot.views import Choice, Form
+from tests.rigs.guessing import guess, save
+from tests.rigs.office import Office, as_card, as_form, read_untouched
+from tests.rigs.timely import Timely
+from tests.votes.voters import VOTERS, WINDOW, get_vote, start_vote
+
+
+def open_form(office: Office, name: str, line: str) -> Form:
+    return as_form(office.asks(name, *split_command(line)).view)
+
+
+@pytest.mark.usefixtures("five_voters")
+@pytest.mark.parametrize("rules", ["group-decision", "consensus-call"])
+def test_a_typed_open_asks_before_five_people_are_asked_and_the_button_does_not(
+    timely: Timely, rules: str
+) -> None:
+    timely.says("clerk", f"motion training “Shall we?” as {rules}")
+
+    question = timely.asks("clerk", *split_command("open 1"))
+
+    assert "people get a message" in repr(question)
+    assert get_vote(timely).state is VoteState.DRAFT
+    timely.asks("clerk", "open", Args.from_button("1"))
+    assert get_vote(timely).state is VoteState.OPEN
+
+
+def test_a_typed_open_for_a_few_people_acts_at_once(booth: Office) -> None:
+    booth.says("voter", "motion training “Shall we?”")
+
+    assert "is open until" in booth.says("voter", "open 1")
+
+
+@pytest.mark.usefixtures("five_voters")
+def test_closing_early_asks_first_without_showing_the_result(timely: Timely) -> None:
+    start_vote(timely, *["yes"] * len(VOTERS), early_close=True)
+    timely.later(days=4)
+
+    question = timely.asks("clerk", *split_command("close 1 Everybody has voted."))
+
+    assert get_vote(timely).state is VoteState.OPEN
+    assert "passed" not in repr(question).lower()
+    timely.agrees("clerk", question)
+    assert get_vote(timely).result is Result.PASSED
+
+
+@pytest.mark.usefixtures("five_voters")
+def test_a_result_is_made_final_after_a_question(timely: Timely) -> None:
+    start_vote(timely, *["yes"] * len(VOTERS), certified=True)
+    timely.later(days=WINDOW.days)
+    timely.later(days=30)
+
+    question = timely.asks("clerk", "certify", Args.from_button("1"))
+
+    assert get_vote(timely).state is VoteState.CLOSED
+    timely.agrees("clerk", question)
+    assert get_vote(timely).state is VoteState.CERTIFIED
+
+
+@pytest.mark.usefixtures("five_voters")
+def test_only_the_released_yes_button_stays_out_at_once(timely: Timely) -> None:
+    vote = start_vote(timely)
+
+    assert timely.asks("ana", "recuse", Args.from_button("1")).is_question
+    assert timely.asks("ana", "recuse", Args.from_form({"vote": "1"})).is_question
+    assert not timely.asks("ana", "recuse", Args.from_button(stamp_number(vote))).is_question
+    assert len(timely.do(lambda tx: tx.ballots.recused_units(1))) == 1
+
+
+def test_a_question_does_not_act_on_a_later_vote_with_the_same_number(booth: Office) -> None:
+    booth.says("voter", "motion training “Shall we?”")
+    yes = as_card(booth.asks("voter", *split_command("discard 1")).view).buttons[0]
+    earlier = [word.replace(stamp_number(get_vote(booth)), "1~0000") for word in yes.args]
+
+    assert booth.asks("voter", "discard", Args.from_button(*earlier)).refused
+    assert get_vote(booth).state is VoteState.DRAFT
+
+
+def test_a_sentence_with_options_shows_its_draft_without_another_question(booth: Office) -> None:
+    preview = guess(booth, "voter", "motion", group="training", question="Where?", options="Lima\nOslo")
+
+    assert not preview.is_question
+    assert get_vote(booth).rule.kind is not Kind.MOTION
+
+
+def test_a_guessed_straw_poll_keeps_the_name_of_the_group_in_its_question(booth: Office) -> None:
+    preview = guess(booth, "voter", "poll", group="Training", question="needs?", options="Trucks\nTents")
+
+    assert not preview.is_question
+    assert get_vote(booth).rule.question == (("en", "Training needs?"),)
+
+
+def test_a_guessed_quick_poll_is_proposed(booth: Office) -> None:
+    question = guess(booth, "voter", "askgroup", group="training", question="Tea or coffee?")
+
+    assert question.view.title == "Ask Training in a quick poll?"
+    assert booth.do(lambda tx: tx.quick_polls.get(1)) is None
+    assert booth.agrees("voter", question).posted
+
+
+def test_a_sentence_changes_only_what_it_names_in_a_draft(booth: Office) -> None:
+    booth.says("voter", "motion training “Where?” “Lima” “Oslo” as group-ranking closes in 9d")
+    before = get_vote(booth)
+
+    booth.agrees("voter", guess(booth, "voter", "redraft", vote="1", question="Where next?"))
+
+    after = get_vote(booth)
+    assert after.rule.question == (("en", "Where next?"),)
+    assert (after.rule.options, after.closes_at) == (before.rule.options, before.closes_at)
+
+
+def test_the_form_of_a_draft_changes_only_what_was_touched(booth: Office) -> None:
+    booth.says("voter", "motion training “Where?” “Lima” “Oslo” as group-ranking")
+    form = open_form(booth, "voter", "redraft 1")
+    assert save(booth, "voter", form).view.title == "Nothing changed"
+    booth.says("voter", "redraft 1 “Where next?”")
+
+    assert save(booth, "voter", form, question="Which city?").refused
+    save(booth, "voter", form, options="Lima\nRome")
+
+    rule = get_vote(booth).rule
+    assert rule.question == (("en", "Where next?"),)
+    assert rule.options[1].names == (("en", "Rome"),)
+
+
+def test_a_translation_begins_with_the_stored_one(booth: Office) -> None:
+    booth.says("voter", "motion training “Where?” “Lima” “Rome” as group-ranking")
+    booth.says("voter", "translate 1 fr “Où ?” “Lima” “Roma”")
+
+    form = open_form(booth, "voter", "translate 1 fr")
+
+    assert {field.name: read_untouched(form)[field.name] for field in form.inputs} == {
+        "question": "Où ?",
+        "options": "Lima\nRoma",
+    }
+    assert save(booth, "voter", form).view.title == "Nothing changed"
+
+
+@pytest.mark.parametrize("line", ["reason 1", "reword 1"])
+def test_an_older_form_does_not_overwrite_a_reason(debate: Timely, line: str) -> None:
+    debate.says("ana", "vote 1 yes because It helps")
+    form = open_form(debate, "ana", line)
+    assert save(debate, "ana", form).view.title == "Nothing changed"
+    debate.says("ana", "reason 1 It helps a lot")
+
+    assert save(debate, "ana", form, text="It is cheap").refused
+    assert "It helps a lot" in debate.reads("cleo", "comments 1")
+
+
+def test_a_vote_is_chosen_by_its_question(debate: Timely) -> None:
+    debate.open_motion("ana", "training “And then?”")
+
+    (chooser,) = open_form(debate, "ana", "void").inputs
+
+    assert isinstance(chooser, Choice)
+    assert sorted(label for _, label in chooser.options) == ["1: Shall we?", "2: And then?"]
+
+
+@pytest.mark.usefixtures("five_voters")
+def test_an_objection_that_many_hear_of_is_not_delayed(timely: Timely) -> None:
+    timely.add_voting_lead("lead")
+    timely.delegate("other", Rank.ALTERNATE)
+    timely.open_motion("lead", "training “Agreed?” as consensus-call")
+
+    assert not timely.asks("ana", *split_command("object 1 The budget is missing")).is_question
