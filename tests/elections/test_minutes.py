@@ -87,7 +87,7 @@ def test_whoever_is_confirmed_by_a_vote_is_no_name_in_its_question(founded: Foun
     election = harbour.call("keeper until “in 2d” as confirmed", "a")
     harbour.later(days=2)
     (vote,) = harbour.votes(election)
-    harbour.says("clerk", f"open {vote.id}")
+    harbour.does("clerk", f"open {vote.id}")
     harbour.says("b", f"vote {vote.id} yes")
     harbour.later(days=5)
 

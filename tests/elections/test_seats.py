@@ -8,6 +8,8 @@ from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
 from tests.elections.electing import Founded
+from tests.rigs.guessing import save
+from tests.rigs.office import as_form
 
 
 def test_the_cap_counts_seats_that_are_kept(founded: Founded) -> None:
@@ -71,10 +73,10 @@ def test_a_seat_offered_and_declined_goes_to_the_next(founded: Founded) -> None:
     harbour.later(days=5)
     until = harbour.do(lambda tx: next(s.until for s in tx.seats.all() if s.slug == "pilot"))
     harbour.later(days=30)
-    assert "next runner-up is" in harbour.says("clerk", "seat pilot vacant gave up")
+    assert "next runner-up is" in harbour.confirms("clerk", "seat pilot vacant gave up")
     assert "Offered" in harbour.says("clerk", "offer pilot")
     assert "you are the next runner-up" in harbour.told("b")
-    assert "You have declined" in harbour.says("b", f"decline {election}")
+    assert "You have declined" in harbour.confirms("b", f"decline {election}")
     assert "[offer pilot]" in harbour.told("clerk")
     assert "Offered" in harbour.says("clerk", "offer pilot")
     assert "has not answered" in harbour.says("clerk", "offer pilot")
@@ -95,7 +97,7 @@ def test_after_six_months_a_vacancy_is_for_an_election(founded: Founded) -> None
     harbour.later(days=5)
     harbour.later(days=184)
 
-    assert "There is no runner-up" in harbour.says("clerk", "seat pilot vacant gave up")
+    assert "There is no runner-up" in harbour.confirms("clerk", "seat pilot vacant gave up")
     assert "Nobody is runner-up" in harbour.says("clerk", "offer pilot")
     harbour.call("pilot until “in 2d” as plain")
 
@@ -105,7 +107,7 @@ def test_whoever_is_elected_first_has_the_longest_term(founded: Founded) -> None
     ends = {"crew-1": 400, "crew-2": 800, "crew-3": 600}
     for slug, days in ends.items():
         harbour.says("clerk", f"seat {slug} g until “in {days}d”")
-        harbour.says("clerk", f"seat {slug} vacant left")
+        harbour.confirms("clerk", f"seat {slug} vacant left")
     kept = harbour.ends()
     election = harbour.call("crew until “in 2d” as plain", "a", "b", "c", "d")
     harbour.rank(
@@ -157,3 +159,21 @@ def test_a_constituency_votes_for_its_own_seats(founded: Founded) -> None:
 
     assert set(vote.rule.units) == {f"o{number}" for number in ministries}
     assert "is not in" in harbour.says("a", f"vote {vote.id} a")
+
+
+def test_the_form_of_a_seat_keeps_its_term_and_has_another_for_a_vacancy(founded: Founded) -> None:
+    harbour = founded("ab")
+    harbour.says("clerk", "seat pilot a until 2027-03-01 09:30")
+    ends = harbour.ends()["pilot"]
+    form = as_form(harbour.chats_form("clerk", "seat pilot"))
+    assert [field.name for field in form.inputs] == ["person", "stand_in", "until"]
+    assert save(harbour, "clerk", form).view.title == "Nothing changed"
+
+    assert not save(harbour, "clerk", form, stand_in="b").refused
+    assert harbour.ends()["pilot"] == ends
+
+    vacancy = as_form(harbour.chats_form("clerk", form.others[0]))
+    question = save(harbour, "clerk", vacancy, reason="Moved on")
+    assert "pilot" in harbour.seats()
+    harbour.agrees("clerk", question)
+    assert "pilot" not in harbour.seats()
