@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.commands.due_timers import DueTimer
+from bot.domain.instants import END_OF_DAY, to_local, write_moment
 from bot.domain.keys import Key, join_key
 from bot.facts.people import list_mandate_partners
 from bot.facts.prompts import replan_prompts, tell
@@ -38,3 +39,9 @@ def begin_absence(due: DueTimer) -> None:
     if any(absence.since == due.at for absence in absences):
         ends = (absence.until for absence in absences if absence.since <= due.tx.now)
         change_absence(due.tx, due.subject_id, max(ends))
+
+
+def write_last_day(until: datetime, zone: str) -> str:
+    """The end of an absence or a pause for a form: its day, with the time unless that is the usual one."""
+    local = to_local(until, zone)
+    return local.date().isoformat() if local.time() == END_OF_DAY else write_moment(until, zone)

@@ -60,7 +60,8 @@ def test_a_named_organisation_is_forgotten_with_its_last_claim_or_taken_from_a_l
 ) -> None:
     _names_unlisted(directory, "nadia", "Atlas Aid")
     _names_unlisted(directory, "omar", "Otter Trust")
-    directory.chats("clerk", directory.chats("clerk", "claims").buttons[2])
+    question = directory.chats("clerk", directory.chats("clerk", "claims").buttons[2])
+    directory.presses("clerk", question, "Refuse the claim")
     assert directory.do(lambda tx: len(tx.organisations.by_id())) == 2
 
     directory.says("clerk", "add organisation OTTER Trust as academia")

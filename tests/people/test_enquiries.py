@@ -5,8 +5,9 @@ from __future__ import annotations
 from bot.domain.people.people import Member
 from bot.facts.questions import find_question
 from bot.prompts.kinds import render_prompt
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Card
+from tests.rigs.guessing import guess
 from tests.rigs.office import WORDS, Office, as_card
 
 
@@ -27,8 +28,8 @@ def test_the_secretariat_gets_the_words_once_and_its_reply_comes_back(office: Of
 
     typed = find_question(Reply(message)).text
     assert typed
-    fields = Args.from_form({**dict(typed.args), typed.field: "Yes, behind the hall."})
-    preview = as_card(office.asks("Clerk", typed.command, fields).view)
+    values = {**dict(typed.args), typed.field: "Yes, behind the hall."}
+    preview = as_card(guess(office, "Clerk", typed.command, **values).view)
     assert list_messages(office, "enquiry-reply", ana) == []
     office.chats("Clerk", preview.buttons[0])
 

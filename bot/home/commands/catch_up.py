@@ -35,6 +35,8 @@ LONGEST = 366
             hint="How many days to look back. Without a number, since your last visit",
         ),
     ),
+    submit="Show the news",
+    only_shows=True,
 )
 def catch_up(ctx: Context) -> Reply:
     """Shows the news. Afterwards only later events are new."""

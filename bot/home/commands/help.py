@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import timedelta
 from itertools import islice
 
 from bot.commands.command import Command, Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.forms import show_form
+from bot.commands.forms import build_form, open_form
 from bot.commands.params import list_own_groups, shorten_name, write_example
 from bot.commands.registry import Router
 from bot.domain.groups.groups import LEADING, Group, can_be_joined
@@ -22,7 +23,7 @@ from bot.facts.to_do import list_waiting_votes
 from bot.home.commands.start import explain_admission
 from bot.phrases import Speech, marked
 from bot.requests import Reply
-from bot.views import Actions, Fields, Spans, Text, Typed
+from bot.views import Actions, Fields, Form, Spans, Text, Typed
 from bot.votes.cards.ballots import write_example_ballot
 
 router = Router()
@@ -44,6 +45,10 @@ def _list_topics(ctx: Context) -> list[tuple[str, str]]:
 SEARCHED = Param("about", Takes.LINE, "What are you looking for?")
 
 
+def _build_search_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    return build_form(ctx, replace(ctx.command, params=(SEARCHED,), title=marked("Search")), values)
+
+
 @router.command(
     "help",
     Action.HELP,
@@ -51,13 +56,15 @@ SEARCHED = Param("about", Takes.LINE, "What are you looking for?")
     summary="What I can do, or how a command works",
     example="help vote",
     params=(Param("about", Takes.LINE, "Command", optional=True, options=_list_topics),),
+    submit="Search",
+    form=_build_search_form,
 )
 def show_help(ctx: Context) -> Reply:
     about = fold_text(ctx.text("about"))
     if not about or ctx.means("choice", "me", about):  # “help me” does not ask about the command `me`
         return _show_short(ctx)
     if about in ctx.list_spellings("choice", "form"):
-        return show_form(ctx, {}, (SEARCHED,), title=marked("Search"))
+        return Reply(open_form(ctx, {}))
     everything, _, subject = about.partition(" ")
     if everything in ctx.list_spellings("choice", "all") and (not subject or subject in SUBJECTS):
         return _show_subject(ctx, subject) if subject else _show_all(ctx)

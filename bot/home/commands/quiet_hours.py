@@ -6,17 +6,18 @@ import re
 from dataclasses import replace
 from datetime import datetime, time
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import show_form
+from bot.commands.forms import open_form
 from bot.commands.registry import Router
-from bot.domain.instants import read_instant, write_moment
+from bot.domain.instants import read_instant
 from bot.domain.keys import Key
 from bot.domain.people.hours import Hours
 from bot.domain.policy import Action
 from bot.domain.prompts.daytime import FRIDAY, SATURDAY, SUNDAY, THURSDAY, find_weekend
 from bot.domain.refusal import Refusal
 from bot.facts.prompts import replan_prompts
+from bot.people.absences import write_last_day
 from bot.phrases import marked
 from bot.requests import Reply
 
@@ -24,6 +25,14 @@ router = Router()
 
 
 _HOURS = re.compile(r"(\d{1,2})[:h](\d{2})\s*[-–—]\s*(\d{1,2})[:h](\d{2})")
+
+
+def _read_quiet_hours(ctx: Context) -> Saved:
+    ctx.authorise(Action.OWN_SETTINGS)
+    hours = ctx.member.hours
+    return Saved(
+        {"hours": f"{hours.end:%H:%M}-{hours.start:%H:%M}", "weekends": "" if hours.weekends else "weekends"}
+    )
 
 
 @router.command(
@@ -38,7 +47,6 @@ _HOURS = re.compile(r"(\d{1,2})[:h](\d{2})\s*[-–—]\s*(\d{1,2})[:h](\d{2})")
             "Quiet hours",
             optional=True,
             hint="For example 19:00-08:00",
-            stored=lambda ctx: f"{ctx.member.hours.end:%H:%M}-{ctx.member.hours.start:%H:%M}",
         ),
         Param(
             "weekends",
@@ -46,21 +54,35 @@ _HOURS = re.compile(r"(\d{1,2})[:h](\d{2})\s*[-–—]\s*(\d{1,2})[:h](\d{2})")
             "Weekends too",
             optional=True,
             after="weekends",
-            stored=lambda ctx: "" if ctx.member.hours.weekends else "weekends",
         ),
     ),
     title="Quiet hours",
+    submit="Save quiet hours",
+    stored=_read_quiet_hours,
 )
 def set_quiet_hours(ctx: Context) -> Reply:
     """Sets quiet hours and quiet weekends. Reminders then come before them."""
     weekends = "weekends" in ctx.values
     if not ctx.text("hours") and not weekends:
-        return show_form(ctx, {})
+        return Reply(open_form(ctx, {}))
+    if ctx.request.args.named or ctx.request.is_guess:  # a sentence about hours leaves the weekends alone
+        weekends = weekends or not ctx.member.hours.weekends
     wanted = _read_hours(ctx.text("hours")) if ctx.text("hours") else ctx.member.hours
     ctx.tx.people.set_hours(ctx.member.id, replace(wanted, weekends=not weekends))
     ctx.tx.deliveries.hurry(ctx.member.id)
     replan_prompts(ctx.tx)
     free = find_weekend(ctx.member.zone)
+    days = ctx.muted(FREE[free]) if weekends else ctx.muted("On every day of the week.")
+    ctx.propose(
+        ctx.speech.words("Change your quiet hours?"),
+        ctx.speech.text(
+            "I would send reminders between {start} and {end}.",
+            start=f"{wanted.start:%H:%M}",
+            end=f"{wanted.end:%H:%M}",
+        ),
+        days,
+        yes=ctx.speech.words("Save quiet hours"),
+    )
     return ctx.done(
         "Quiet hours",
         ctx.speech.text(
@@ -69,7 +91,7 @@ def set_quiet_hours(ctx: Context) -> Reply:
             end=f"{wanted.end:%H:%M}",
             zone=ctx.member.zone,
         ),
-        ctx.muted(FREE[free]) if weekends else ctx.muted("On every day of the week."),
+        days,
         ctx.muted("If something is urgent, I write before your quiet hours, not after."),
     )
 
@@ -100,9 +122,10 @@ def _read_hours(words: str) -> Hours:
     return Hours(start=ends[1], end=ends[0])
 
 
-def _write_pause_end(ctx: Context) -> str:
+def _read_pause(ctx: Context) -> Saved:
+    ctx.authorise(Action.OWN_SETTINGS)
     until = ctx.member.snoozed_until
-    return write_moment(until, ctx.member.zone) if until and until > ctx.now else ""
+    return Saved({"until": write_last_day(until, ctx.member.zone) if until and until > ctx.now else ""})
 
 
 @router.command(
@@ -117,17 +140,25 @@ def _write_pause_end(ctx: Context) -> str:
             "How long",
             hint="“3d”, “12h” or a date",
             day=True,
-            stored=_write_pause_end,
         ),
     ),
     title="Pause reminders",
+    submit="Pause reminders",
+    stored=_read_pause,
 )
 def snooze(ctx: Context) -> Reply:
     """Pauses reminders. They still come in the last 24 hours before a deadline."""
     if ctx.means("choice", "back", ctx.text("until")):
+        ctx.propose(ctx.speech.words("Get reminders again?"), yes=ctx.speech.words("Resume reminders"))
         _set_snooze(ctx, None)
         return ctx.done("Reminders are on again.")
     until = read_instant(ctx.text("until"), ctx.now, ctx.member.zone)
+    ctx.exact["until"] = write_last_day(until, ctx.member.zone)
+    ctx.propose(
+        ctx.speech.words("Pause your reminders?"),
+        ctx.speech.text("From now until {at}.", at=until),
+        yes=ctx.speech.words("Pause reminders"),
+    )
     _set_snooze(ctx, until)
     return ctx.done(
         "Reminders are paused",

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 import secrets
-from operator import attrgetter
 
-from bot.commands.command import Effect, Param, Takes
+from bot.commands.command import Effect, Param, ReadStored, Saved, Takes
 from bot.commands.context import Context
 from bot.commands.params import read_language
 from bot.commands.registry import Router
@@ -80,17 +79,34 @@ def show_profile(ctx: Context) -> Reply:
     )
 
 
+def _read_setting(name: str) -> ReadStored:
+    """Reads the member's attribute that has the name of the command's parameter."""
+
+    def read(ctx: Context) -> Saved:
+        ctx.authorise_command()
+        return Saved({name: getattr(ctx.member, name)})
+
+    return read
+
+
 @router.command(
     "name",
     Action.BASICS,
     summary="Your name, as others see it",
     example="name Ana Reyes",
-    params=(Param("name", Takes.LINE, "Name", stored=attrgetter("member.name")),),
+    params=(Param("name", Takes.LINE, "Name"),),
     title="Your name",
+    submit="Change my name",
+    stored=_read_setting("name"),
 )
 def set_name(ctx: Context) -> Reply:
     """Sets the reader's name. Their chat program no longer changes it."""
     new_name = check_name(ctx.text("name"))
+    ctx.propose(
+        ctx.speech.words("Change your name?"),
+        ctx.speech.text("Others would see you as {name}.", name=Strong(new_name)),
+        yes=ctx.speech.words("Change my name"),
+    )
     ctx.tx.people.correct(ctx.member.id, name=new_name)
     ctx.log("entry-corrected", Key.MEMBER.of(ctx.member.id), changed="name")
     return ctx.done(
@@ -102,9 +118,7 @@ def _list_languages(ctx: Context) -> list[tuple[str, str]]:
     return [(code, ctx.speeches(code).name("language", code)) for code in ctx.tx.community.languages]
 
 
-LANGUAGE = Param(
-    "language", Takes.WORD, "Language", options=_list_languages, stored=attrgetter("member.language")
-)
+LANGUAGE = Param("language", Takes.WORD, "Language", options=_list_languages)
 
 
 @router.command(
@@ -114,12 +128,18 @@ LANGUAGE = Param(
     example="language fr",
     params=(LANGUAGE,),
     title="Your language",
+    submit="Change my language",
+    stored=_read_setting("language"),
 )
 def set_language(ctx: Context) -> Reply:
     """Sets the reader's language, which the answer uses already."""
     code = read_language(ctx, ctx.text("language"))
     ctx.tx.people.correct(ctx.member.id, language=code)
     ctx.speech = ctx.speeches(code)
+    ctx.propose(
+        ctx.speech.words("Shall I speak {language} to you?", language=ctx.speech.name("language", code)),
+        yes=ctx.speech.words("Change my language"),
+    )
     return ctx.done(
         "Language", ctx.speech.text("I speak English to you now."), ctx.button("My to-do list", "home")
     )
@@ -136,14 +156,17 @@ def set_language(ctx: Context) -> Reply:
             Takes.ZONE,
             "Time zone",
             hint="Area/City, for example Europe/Rome or America/Panama",
-            stored=attrgetter("member.zone"),
         ),
     ),
     title="Your time zone",
+    submit="Change my time zone",
+    stored=_read_setting("zone"),
 )
 def set_zone(ctx: Context) -> Reply:
     """Sets the reader's time zone. A city is enough if it names one zone."""
     zone = read_zone(ctx.text("zone"))
+    title = ctx.speech.words("Change your time zone to {zone}?", zone=zone)
+    ctx.propose(title, yes=ctx.speech.words("Change my time zone"))
     ctx.tx.people.correct(ctx.member.id, zone=zone)
     return ctx.done(
         "Time zone",
@@ -162,6 +185,8 @@ def set_zone(ctx: Context) -> Reply:
     summary="A private link to the web, for ten minutes",
     example="web",
     params=(Param("page", Takes.WORD, "Page", optional=True),),
+    submit="Get my link",
+    only_shows=True,
 )
 def make_private_link(ctx: Context) -> Reply:
     ctx.secret = True

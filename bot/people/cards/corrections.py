@@ -16,11 +16,17 @@ def render_pair(
     tx: Transaction, first: Member, other: Member, speech: Speech
 ) -> tuple[Text | Fields | Actions, ...]:
     args = f"#{first.id}", "as", f"#{other.id}", "yes"
+    button = speech.button("Same person", "same", *args, style=Style.PRIMARY)
+    return (*compare_entries(tx, first, other, speech), Actions((button,)))
+
+
+def compare_entries(
+    tx: Transaction, first: Member, other: Member, speech: Speech
+) -> tuple[Text | Fields, ...]:
     return (
         render_entry(tx, first, speech),
         render_entry(tx, other, speech),
         speech.text("As one person they keep every mandate and every vote of both.", Style.MUTED),
-        Actions((speech.button("Same person", "same", *args, style=Style.PRIMARY),)),
     )
 
 

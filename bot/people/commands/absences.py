@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime, time, timedelta
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import show_form
+from bot.commands.forms import build_form, open_form
+from bot.commands.proposals import EDIT
 from bot.commands.registry import Router
+from bot.commands.seen_values import SEEN
 from bot.domain.date_grammar import ISO_DATE
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
@@ -15,12 +18,32 @@ from bot.domain.groups.standing import Absence
 from bot.domain.instants import put_off, read_instant, to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.people.absences import change_absence, plan_absence
+from bot.people.absences import change_absence, plan_absence, write_last_day
 from bot.people.cards.absences import describe_mandates, render_stand_in
-from bot.requests import Reply
-from bot.views import Style
+from bot.requests import Args, Reply
+from bot.views import Button, Form, Style
 
 router = Router()
+
+
+def _read_absence(ctx: Context) -> Saved:
+    """The present absence, or else the planned one."""
+    ctx.authorise(Action.OWN_SETTINGS)
+    zone = ctx.member.zone
+    if end := ctx.member.find_absence_end(ctx.now):
+        return Saved({"since": "", "until": write_last_day(end, zone)})
+    if planned := _find_plan(ctx):
+        since = to_local(planned.since, zone).date().isoformat()
+        return Saved({"since": since, "until": write_last_day(planned.until, zone)})
+    return Saved({"since": "", "until": ""})
+
+
+def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """People type the last day with or without “until”. The form has one input for it."""
+    dates = {name: values.get(name, "") for name in ("since", "until")}
+    if values.get("answer") and not ctx.means("choice", "back", values["answer"]):
+        dates["until"] = values["answer"]
+    return build_form(ctx, ctx.command, dates)
 
 
 @router.command(
@@ -29,7 +52,7 @@ router = Router()
     summary="Say until when you are away, or that you are back",
     example="away until 2027-05-14",
     params=(
-        Param("answer", Takes.MOMENT, "Answer", optional=True),
+        Param("answer", Takes.MOMENT, "Answer", optional=True, typed_only=True),
         Param("since", Takes.MOMENT, "First day, if not today", optional=True, after="from", day=True),
         Param(
             "until",
@@ -42,23 +65,51 @@ router = Router()
         ),
     ),
     title="Away",
+    submit="Save my absence",
+    stored=_read_absence,
+    form=_build_absence_form,
+    never_asks=True,
 )
 def set_absence(ctx: Context) -> Reply:
     """Sets or ends an absence. Without a date it shows the current one, or asks for the end."""
     words = ctx.text("until") or ctx.text("answer")
     if ctx.means("choice", "back", words):
         return end_absence(ctx)
-    since = _read_first_day(ctx) if words else None
+    if words:
+        return _begin_absence(ctx, words)
+    if not ctx.text("since"):
+        if end := ctx.member.find_absence_end(ctx.now):
+            return _show_absence(ctx, end)
+        if planned := _find_plan(ctx):
+            return _show_plan(ctx, planned)
+    return Reply(open_form(ctx, ctx.words))
+
+
+def _begin_absence(ctx: Context, words: str) -> Reply:
+    """Begins an absence now, or plans it if it has a first day."""
+    zone = ctx.member.zone
+    since = _read_first_day(ctx)
+    until = _read_last_day(ctx, words, since) if since else read_instant(words, ctx.now, zone)
+    ctx.exact["until" if ctx.text("until") else "answer"] = write_last_day(until, zone)
+    ctx.propose(
+        ctx.speech.words("Note that you are away?"),
+        ctx.speech.text("From {since} until {until}.", since=since, until=until)
+        if since
+        else ctx.speech.text("From now until {at}.", at=until),
+        yes=ctx.speech.words("Save my absence"),
+    )
     if since:
         before = _find_plan(ctx)
-        plan_absence(ctx.tx, ctx.member.id, since, _read_last_day(ctx, words, since))
+        plan_absence(ctx.tx, ctx.member.id, since, until)
         return _show_plan(ctx, expect(_find_plan(ctx)), before)
-    if words:
-        _change(ctx, read_instant(words, ctx.now, ctx.member.zone))
-    end, planned = ctx.member.find_absence_end(ctx.now), _find_plan(ctx)
-    if (words or not ctx.text("since")) and (end or planned):
-        return _show_absence(ctx, end) if end else _show_plan(ctx, expect(planned))
-    return show_form(ctx, ctx.words, ctx.command.params[1:])
+    if SEEN in ctx.request.args.fields and not ctx.member.find_absence_end(ctx.now):
+        ctx.tx.absences.drop_planned(ctx.member.id)  # the form has shown it, and now it begins today
+    _change(ctx, until)
+    return _show_absence(ctx, until)
+
+
+def _offer_form(ctx: Context) -> Button:
+    return ctx.button("Change the dates", "away", *Args.from_names({EDIT: "yes"}).to_button(), form=True)
 
 
 def _find_plan(ctx: Context) -> Absence | None:
@@ -95,6 +146,7 @@ def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) ->
         ctx.muted("This replaces your absence from {since}.", since=before.since) if before else None,
         *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.speech)),
         ctx.button("I will not be away", "away", "back"),
+        _offer_form(ctx),
     )
 
 
@@ -104,11 +156,16 @@ def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) ->
     summary="Say that you are back",
     example="back",
     hidden=True,
+    never_asks=True,
 )
 def end_absence(ctx: Context) -> Reply:
     if ctx.member.find_absence_end(ctx.now):
+        ctx.propose(ctx.speech.words("Are you back?"), yes=ctx.speech.words("I am back"))
         _change(ctx, None)
     else:
+        ctx.propose(
+            ctx.speech.words("Cancel your planned absence?"), yes=ctx.speech.words("I will not be away")
+        )
         ctx.tx.absences.drop_planned(ctx.member.id)
     return ctx.done(
         "Welcome back",
@@ -130,4 +187,5 @@ def _show_absence(ctx: Context, until: datetime) -> Reply:
         ctx.muted("You can still vote. The last vote counts."),
         ctx.muted("I have told those who share a mandate with you."),
         ctx.button("I am back", "away", "back", style=Style.PRIMARY),
+        _offer_form(ctx),
     )

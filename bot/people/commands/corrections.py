@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import show_form
+from bot.commands.forms import open_form
 from bot.commands.params import I_AM_SURE, PERSON
 from bot.commands.registry import Router
 from bot.domain.keys import Key
@@ -24,26 +25,33 @@ from bot.views import Strong
 router = Router()
 
 
+def _read_entry(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    person = ctx.person()
+    return Saved({"name": person.name, "mail": person.mail, "zone": person.zone})
+
+
 @router.command(
     "person",
     Action.ADMINISTER,
     summary="Correct somebody’s name, mail address or time zone",
     example="person ana@example.org name “Ana Reyes”",
     params=(
-        PERSON,
+        replace(PERSON, key=True),
         Param("name", Takes.LINE, "Name", optional=True, after="name"),
         Param("mail", Takes.LINE, "Mail address", optional=True, after="mail"),
         Param("zone", Takes.LINE, "Time zone", optional=True, after="zone"),
     ),
     title="Correct an entry",
+    submit="Save the entry",
+    stored=_read_entry,
 )
 def correct_entry(ctx: Context) -> Reply:
     """Changes the given fields. Without any, it opens the entry as a form."""
     person = ctx.person()
     given = {field: ctx.text(field) for field in ("name", "mail", "zone") if ctx.text(field)}
     if not given:
-        entry = {"name": person.name, "mail": person.mail, "zone": person.zone}
-        return show_form(ctx, entry, ctx.command.params[1:], args=(("person", f"#{person.id}"),))
+        return Reply(open_form(ctx, {"person": f"#{person.id}"}))
     fields = _check_fields(given)
     changes = {field: value for field, value in fields.items() if value != getattr(person, field)}
     if changes:
@@ -79,14 +87,19 @@ def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
         I_AM_SURE,
     ),
     title="Same person",
+    submit="Same person",
 )
 def merge_entries(ctx: Context) -> Reply:
     """Shows both entries, and merges them after a confirmation. It cannot be undone."""
     first, other = ctx.person(), ctx.person("other")
     if first.id == other.id:
         raise Refusal("This is one entry already: {person}.", person=first.name, remedy="Nothing to do.")
-    if "yes" not in ctx.values:
-        return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, first, other, ctx.speech))
+    ctx.confirm(
+        ctx.speech.words("Is this one person?"),
+        *cards.compare_entries(ctx.tx, first, other, ctx.speech),
+        yes=ctx.speech.words("Same person"),
+        erases=True,
+    )
     kept = join_members(ctx.tx, first, other, ctx.member.id)
     return ctx.done(
         "One person now",

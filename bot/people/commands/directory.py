@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from bot.commands.command import Effect, Param, Takes
+from bot.commands.command import Effect, Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import show_form
+from bot.commands.forms import build_form, open_form
 from bot.commands.params import CLASS, I_AM_SURE, ORGANISATION, read_class
 from bot.commands.registry import Router
 from bot.domain.community import OrganisationRow
@@ -24,7 +24,7 @@ from bot.people.cards import directory as cards
 from bot.people.leaving import end_organisation, refuse_ending
 from bot.people.organisation_import import load_organisations
 from bot.requests import Reply
-from bot.views import Actions, Button, Element, Link, Strong, Style
+from bot.views import Actions, Button, Element, Form, Link, Strong, Style
 
 router = Router()
 
@@ -40,6 +40,7 @@ NAME = Param("name", Takes.LINE, "Name")
     example="people Blue Ridge",
     params=(Param("about", Takes.LINE, "Person or organisation", optional=True),),
     title="People",
+    submit="Search",
 )
 def list_people(ctx: Context) -> Reply:
     """All organisations, one of them, or the people and organisations with these words."""
@@ -90,6 +91,11 @@ def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
     )
 
 
+def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    params = (NAME, CLASS) if len(ctx.tx.community.kinds) > 1 else (NAME,)
+    return build_form(ctx, replace(ctx.command, params=params), values)
+
+
 @router.command(
     "add organisation",
     Action.ADMINISTER,
@@ -97,6 +103,8 @@ def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
     example="add organisation “Atlas Aid”",
     params=(NAME, replace(CLASS, optional=True)),
     title="Add an organisation",
+    submit="Add it to the list",
+    form=_build_adding_form,
 )
 def add_organisation(ctx: Context) -> Reply:
     """Adds an organisation, or lists one again whose membership had ended."""
@@ -104,7 +112,7 @@ def add_organisation(ctx: Context) -> Reply:
     if listed := ctx.tx.organisations.find_by_name(name):
         raise _build_taken_refusal(listed)
     if not ctx.text("class") and len(ctx.tx.community.kinds) > 1:
-        return show_form(ctx, {"name": name}, (NAME, CLASS))
+        return Reply(open_form(ctx, {"name": name}))
     kind = read_class(ctx)
     load_organisations(ctx.tx, [OrganisationRow(name, kind.slug, kind.votes)])
     added = expect(ctx.tx.organisations.find_by_name(name))
@@ -124,20 +132,36 @@ def _build_taken_refusal(other: Organisation) -> Refusal:
     return refusal.offer(phrase("{name}", name=other.name), "people", other.name)
 
 
+def _read_organisation(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    organisation = expect(ctx.organisation())
+    return Saved({"name": organisation.name, "class": organisation.kind})
+
+
+def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    return build_form(ctx, replace(ctx.command, params=(ctx.command.params[0], NAME, CLASS)), values)
+
+
 @router.command(
     "rename",
     Action.ADMINISTER,
     summary="Change the name or the class of an organisation",
     example="rename “Blue Ridge Relief” to “Blue Ridge Aid”",
-    params=(ORGANISATION, replace(NAME, optional=True, after="to"), replace(CLASS, optional=True)),
+    params=(
+        replace(ORGANISATION, key=True),
+        replace(NAME, optional=True, after="to"),
+        replace(CLASS, optional=True),
+    ),
     title="Change an organisation",
+    submit="Save the changes",
+    stored=_read_organisation,
+    form=_build_renaming_form,
 )
 def rename(ctx: Context) -> Reply:
     """Votes that have opened keep the old name, because their rolls contain it."""
     organisation, organisations = expect(ctx.organisation()), ctx.tx.organisations
     if ctx.request.args.pressed or not (ctx.text("name") or ctx.text("class")):  # a button shows no new name
-        present = {"name": ctx.text("name") or organisation.name, "class": organisation.kind}
-        return show_form(ctx, present, (NAME, CLASS), args=(("organisation", organisation.name),))
+        return Reply(open_form(ctx, {**ctx.words, "organisation": organisation.name}))
     name = check_organisation_name(ctx.text("name") or organisation.name)
     other = organisations.find_by_name(name) or organisations.find_unlisted(name)
     if other and other.id != organisation.id:
@@ -163,15 +187,15 @@ def rename(ctx: Context) -> Reply:
     Action.ADMINISTER,
     summary="End the membership of an organisation",
     example="end membership “Blue Ridge Relief”",
-    params=(ORGANISATION, replace(I_AM_SURE, rare=True)),
+    params=(ORGANISATION, I_AM_SURE),
     title="End a membership",
+    submit="End membership",
 )
 def end_membership(ctx: Context) -> Reply:
     """Shows what ends, and ends it after a confirmation."""
     organisation = expect(ctx.organisation())
     refuse_ending(ctx.tx, organisation)
-    if "yes" not in ctx.values:
-        return _ask_before_ending(ctx, organisation)
+    _confirm_ending(ctx, organisation)
     end_organisation(ctx.tx, organisation, ctx.speeches, ctx.member.id)
     return ctx.show(
         ctx.speech.words("{organisation} is no longer a member", organisation=organisation.name),
@@ -180,10 +204,11 @@ def end_membership(ctx: Context) -> Reply:
     )
 
 
-def _ask_before_ending(ctx: Context, organisation: Organisation) -> Reply:
-    (entry,), unit = list_entries(ctx.tx, organisation), find_voting_unit(ctx.tx, organisation.id)
+def _confirm_ending(ctx: Context, organisation: Organisation) -> None:
+    (entry,) = list_entries(ctx.tx, organisation)
+    unit = find_voting_unit(ctx.tx, organisation.id)
     numbers = ", ".join(str(vote.id) for vote in list_votes_open_to(ctx.tx, unit))
-    return ctx.show(
+    ctx.confirm(
         ctx.speech.words("End the membership of {organisation}?", organisation=organisation.name),
         ctx.speech.text("Its people lose their roles, seats and groups at once. You cannot undo this."),
         *cards.render_people(ctx.tx, entry.people, ctx.speech, with_address=False),
@@ -192,6 +217,7 @@ def _ask_before_ending(ctx: Context, organisation: Organisation) -> Reply:
         )
         if numbers and organisation.parent_id is None
         else None,
-        ctx.button("Yes, end it", "end membership", organisation.name, "yes", style=Style.DANGER),
         ctx.button("People", "people", organisation.name),
+        yes=ctx.speech.words("Yes, end it"),
+        erases=True,
     )

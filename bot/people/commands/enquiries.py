@@ -27,6 +27,8 @@ MOST_A_DAY = 5
     summary="Write to the secretariat",
     example="contact Who can confirm me?",
     params=(Param("text", Takes.TEXT, "Message"),),
+    submit="Send the message",
+    never_asks=True,
 )
 def contact(ctx: Context) -> Reply:
     with name_parameter("text"):
@@ -43,6 +45,8 @@ def contact(ctx: Context) -> Reply:
             )
         enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
         tell(ctx.tx, Key.ENQUIRY.of(enquiry.id), ENQUIRY, enquiry.id, secretaries)
+        title = ctx.speech.words("Send this to the secretariat?")
+        ctx.propose(title, ctx.speech.paragraph(text), yes=ctx.speech.words("Send the message"))
     return ctx.show(
         ctx.speech.words("I have passed this on to the secretariat"),
         ctx.speech.paragraph(text),
@@ -56,7 +60,9 @@ def contact(ctx: Context) -> Reply:
     hidden=True,
     summary="Reply",
     example="reply 3 Your delegate can confirm you.",
-    params=(Param("message", Takes.NUMBER, "Number"), Param("text", Takes.TEXT, "Reply")),
+    params=(Param("message", Takes.NUMBER, "Number", key=True), Param("text", Takes.TEXT, "Reply")),
+    submit="Send the reply",
+    never_asks=True,
 )
 def reply(ctx: Context) -> Reply:
     enquiry = ctx.tx.enquiries.get(ctx.number("message"))

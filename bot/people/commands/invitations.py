@@ -38,6 +38,8 @@ router = Router()
     example="invite “Blue Ridge Relief” Ana Reyes ana@example.org",
     params=(ORGANISATION, Param("name", Takes.LINE, "Name, and mail address if you like")),
     title="Invite somebody",
+    submit="Invite",
+    never_asks=True,
 )
 def invite(ctx: Context) -> Reply:
     """Issues a code for one person, which confirms them for the organisation."""
@@ -45,6 +47,11 @@ def invite(ctx: Context) -> Reply:
     name, mail = _read_name(ctx, organisation)
     if not name:
         raise Refusal("An invitation needs the person’s name.", remedy=suggest_example(ctx))
+    ctx.propose(
+        ctx.speech.words("Invite {person}?", person=name),
+        ctx.speech.paragraph(" · ".join(filter(None, (organisation.name, mail)))),
+        yes=ctx.speech.words("Invite"),
+    )
     ctx.secret = True
     ctx.tx.organisations.lock(organisation.id)  # people press twice
     code, known = make_code(), _find_known(ctx, organisation, name, mail)

@@ -70,6 +70,7 @@ def show_exports(ctx: Context) -> Reply:
     example="forget",
     params=(SOMEBODY, I_AM_SURE),
     title="Forget me",
+    submit="Go on",
 )
 def forget(ctx: Context) -> Reply:
     """Asks first, and leaves some days to change one's mind. The secretariat can do it for others."""
@@ -77,8 +78,8 @@ def forget(ctx: Context) -> Reply:
     erasure = ctx.tx.erasures.get(person.id)
     if erasure and erasure.done_at:
         raise Refusal("This person is forgotten already.")
-    if erasure is None and "yes" not in ctx.values:
-        return _preview(ctx, person)
+    if erasure is None:
+        _confirm_erasure(ctx, person)
     due = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
     return ctx.done(
         "Until then you can change your mind",
@@ -96,17 +97,17 @@ def _find_person(ctx: Context) -> Member:
     return person
 
 
-def _preview(ctx: Context, person: Member) -> Reply:
+def _confirm_erasure(ctx: Context, person: Member) -> None:
     refuse_last_secretary(ctx.tx, person)
     ends = leaving.list_endings(ctx.tx, person, ctx.speech) if person.organisation_id is not None else ()
-    return ctx.show(
-        ctx.speech.words("What is erased"),
-        ctx.speech.paragraph(Strong(person.name)),
+    ctx.confirm(
+        ctx.speech.words("Erase the data of {person}?", person=person.name),
         cards.render_consequences(ctx.speech),
         ctx.speech.fields(ends) if ends else None,
         ctx.muted("This happens {at}. Until then you can undo it.", at=ctx.now + COOLING),
-        ctx.button("Yes, erase it", "forget", f"#{person.id}", "yes", style=Style.DANGER),
         ctx.button("What is kept", "my data"),
+        yes=ctx.speech.words("Yes, erase it"),
+        erases=True,
     )
 
 
@@ -117,6 +118,8 @@ def _preview(ctx: Context, person: Member) -> Reply:
     summary="Stay, after you asked to be forgotten",
     example="keep",
     params=(SOMEBODY,),
+    submit="Keep them",
+    never_asks=True,
 )
 def keep(ctx: Context) -> Reply:
     was_pending = cancel_erasure(ctx.tx, _find_person(ctx), ctx.member.id)

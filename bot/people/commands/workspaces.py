@@ -70,6 +70,7 @@ def show_workspace(ctx: Context) -> Reply:
         replace(ORGANISATION, label=marked("Its organisation"), optional=True, after="of"),
     ),
     title="Admit a workspace",
+    submit="Admit",
 )
 def admit(ctx: Context) -> Reply:
     """Admits a tenant, so that its people can do more than read the help."""
