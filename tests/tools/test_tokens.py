@@ -75,7 +75,7 @@ def test_the_longest_token_lasts_a_year(hooked: Office) -> None:
 def test_one_press_ends_a_token(hooked: Office) -> None:
     made = secret(reads(hooked, "clerk", "token Site"))
 
-    assert "Site reads nothing here any more" in reads(hooked, "clerk", "tools stop token 1")
+    assert "reads nothing here any more" in hooked.confirms("clerk", "tools stop token 1")
     assert hooked.do(lambda tx: tx.tokens.find_by_secret(made)) is None
     assert "No other tool reads data" in reads(hooked, "clerk", "tools")
 
@@ -85,7 +85,7 @@ def test_a_token_whose_maker_has_left_waits_on_the_desk_for_somebody_to_keep_it(
     reads(hooked, "other", "token Site until 2027-06-01")
     assert "The person who created a token" not in reads(hooked, "clerk", "desk")
 
-    reads(hooked, "clerk", "office other as none")
+    hooked.confirms("clerk", "office other as none")
     assert "The person who created a token has left the secretariat: Site" in reads(hooked, "clerk", "desk")
     assert "other created it and has left the secretariat." in reads(hooked, "clerk", "tools")
     assert "has left" not in reads(hooked, "clerk", "tools keep token 1")
@@ -119,7 +119,7 @@ def test_a_webhook_is_told_of_what_was_chosen_or_of_everything(hooked: Office) -
     listed = reads(hooked, "clerk", "tools")
     assert "opened, closed · No news so far" in listed or "closed, opened · No news so far" in listed
     assert "whsec_" not in listed
-    assert "gets no more news" in reads(hooked, "clerk", "tools stop webhook 1")
+    assert "gets no more news" in hooked.confirms("clerk", "tools stop webhook 1")
     assert len(hooked.do(lambda tx: tx.webhooks.all())) == 1
 
 

@@ -49,6 +49,7 @@ class Step(StrEnum):
         Param("what", Takes.WORD, "Token or webhook", optional=True),
         Param("number", Takes.NUMBER, "Number", optional=True),
     ),
+    submit="Go on",
 )
 def tools(ctx: Context) -> Reply:
     """Shows the list, or takes a step: “stop token 3”, “keep token 3”, “try webhook 2”."""
@@ -83,6 +84,12 @@ def _change_token(ctx: Context, number: int, step: Step) -> Reply:
         ctx.tx.tokens.set_owner(token.id, ctx.member.id)
         ctx.log("token-kept", Key.TOKEN.of(token.id))
         return _show_tools(ctx)
+    ctx.confirm(
+        ctx.speech.words("End token {number}?", number=token.id),
+        ctx.speech.text("{name} can then read nothing here. You cannot undo this.", name=Strong(token.name)),
+        yes=ctx.speech.words("End the token"),
+        erases=True,
+    )
     ctx.tx.tokens.delete(token.id)
     ctx.log("token-ended", Key.TOKEN.of(token.id))
     headline = ctx.speech.text("{name} reads nothing here any more.", name=Strong(token.name))
@@ -95,6 +102,12 @@ def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
         raise _refuse_unknown()
     host, see = Strong(webhook.host), ctx.button("See tools", "tools")
     if step is Step.STOP:
+        ctx.confirm(
+            ctx.speech.words("End webhook {number}?", number=webhook.id),
+            ctx.speech.text("{host} then gets no more news. You cannot undo this.", host=host),
+            yes=ctx.speech.words("End the webhook"),
+            erases=True,
+        )
         ctx.tx.webhooks.delete(webhook.id)
         ctx.log("webhook-ended", Key.WEBHOOK.of(webhook.id), host=webhook.host)
         headline = ctx.speech.text("{host} gets no more news.", host=host)
@@ -142,6 +155,7 @@ PREFIX = "plenary_"
         ),
     ),
     title="New token",
+    submit="Create the token",
 )
 def token(ctx: Context) -> Reply:
     """Makes a token. Its secret is shown only here."""
@@ -203,6 +217,7 @@ def _read_end(ctx: Context) -> datetime:
         ),
     ),
     title="New webhook",
+    submit="Create the webhook",
 )
 def webhook(ctx: Context) -> Reply:
     address, news = _read_address(ctx), _read_news(ctx)
