@@ -430,6 +430,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 (f"#{world.members['person']}", "as", f"#{world.members['lead']}"), frozenset({"secretary"})
             )
         },
+        "vacate": {"-": Row(("sag-ngo-2", "moved on"), frozenset({"secretary"}))},
+        "end offices": {"-": Row((f"#{world.members['chair']}",), frozenset({"secretary"}))},
         "office": {"-": Row((f"#{world.members['person']}", "as", "chair"), frozenset({"secretary"}))},
         "workspace": {"-": Row(("T-WAITING",), frozenset({"secretary"}))},
         "admit": {"-": Row(("T-WAITING",), frozenset({"secretary"}))},
