@@ -1,4 +1,4 @@
-"""Questions about what a meeting has decided, by vote or in the room, and when that is known."""
+"""Questions about what meetings and groups have decided, and when that is known."""
 
 from __future__ import annotations
 
@@ -23,6 +23,13 @@ def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
         and vote.state not in (VoteState.DRAFT, VoteState.VOID)
         and find_minutes_of(tx, vote) is None
     ]
+
+
+def list_group_decisions(tx: Transaction, limit: int) -> list[Vote]:
+    """The latest counted votes of groups. Straw polls decide nothing."""
+    counted = tx.votes.list_in_state(states=tuple(COUNTED_STATES), latest=True)
+    plenary = tx.groups.plenary
+    return [vote for vote in counted if vote.group_id != plenary.id and not vote.rule.straw][:limit]
 
 
 def list_decisions(tx: Transaction, meeting: Meeting) -> list[Entry]:

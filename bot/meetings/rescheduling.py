@@ -21,13 +21,16 @@ from bot.meetings.cards.rescheduling import describe_move
 from bot.meetings.prompts import LINK_CHANGED, MEETING_MOVED, OPEN_AT_MOVE, SESSION_CHANGED
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
-from bot.views import Text
 
 
-def ask_if_signed_up(ctx: Context, meeting: Meeting, change: Text) -> None:
+def confirm_move(
+    ctx: Context, meeting: Meeting, title: str, name: str, was: datetime, becomes: datetime, yes: str
+) -> None:
+    """Asks before `name` gets another time, if anybody has signed up for the meeting."""
+    change = describe_move(name, was, becomes, ctx.speech)
+    ctx.propose(title, change, yes=yes)
     if list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
-        title = ctx.speech.words("Change {meeting}?", meeting=meeting)
-        ctx.confirm(title, change, yes=ctx.speech.words("Change the meeting"))
+        ctx.confirm(title, change, yes=yes)
 
 
 def tell_of_session(ctx: Context, before: Meeting, was: Session) -> None:
@@ -76,9 +79,6 @@ def _move_dependants(ctx: Context, move: Move) -> Meeting:
     times = {"from": move.was.isoformat(), "to": move.becomes.isoformat()}
     ctx.log("meeting-moved", Key.MEETING.of(meeting_id), **times)
     tell_concerned(ctx, meeting, join_key("meeting-moved", move.id), MEETING_MOVED, move.id)
-    ask_if_signed_up(
-        ctx, meeting, describe_move(ctx.speech.title(meeting), move.was, move.becomes, ctx.speech)
-    )
     heads = {m.id for role in ("chair", "secretary") for m in ctx.tx.people.list_with_role(role)}
     tell(ctx.tx, join_key("open-at-move", move.id), OPEN_AT_MOVE, move.id, heads - {ctx.member.id})
     return meeting

@@ -91,8 +91,8 @@ def test_the_background_of_a_vote_is_fixed_when_it_opens_and_goes_with_it_if_it_
     assert "can no longer change" in room.office.fills("chair", "background", form | {"papers": ""})
     assert "It is free.\nPlan (files.example.org)" in room.says("ana", "vote 1")
 
-    room.office.fills("chair", "void", {"vote": "1", "reason": "Too early."})
-    room.says("chair", "rerun 1 Now.")
+    room.office.fills("chair", "void", {"vote": "1", "reason": "Too early.", "sure": "yes"})
+    room.office.does("chair", "rerun 1 Now.")
     kept = room.office.do(lambda tx: tx.backgrounds.get(About.VOTE, 2))
     assert kept == Background("It is **free**.", (Paper(LINK, "Plan"),))
 
@@ -103,7 +103,7 @@ def test_a_paper_becomes_an_item_that_its_proposer_describes_until_the_agenda_cl
     place = len(room.office.do(lambda tx: list_agenda_items(tx, room.first)))
     room.says("ana", f"background item {place} It takes nine days.")
     assert "Only for" in room.says("bob", f"background item {place} It does not.")
-    room.office.fills("clerk", "freeze", {"meeting": "1"})
+    room.office.fills("clerk", "freeze", {"meeting": "1", "sure": "yes"})
 
     assert "Too late" in room.says("ana", f"background item {place} Ten days.")
     assert "Too late" in room.says("ana", f"paper {LINK}2 Fuel prices")

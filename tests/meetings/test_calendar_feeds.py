@@ -13,7 +13,7 @@ from tests.rigs.reading import reads
 
 def given_to(office: Office, name: str) -> str:
     """The token in somebody's address."""
-    return find_in(office.says(name, "calendar new"), r"/calendar/own/([\w-]{43})\.ics")
+    return find_in(office.does(name, "calendar new"), r"/calendar/own/([\w-]{43})\.ics")
 
 
 def owner(office: Office, token: str) -> int | None:
@@ -31,9 +31,20 @@ def test_a_new_address_ends_the_old_one_and_off_ends_all(office: Office) -> None
     shown = office.says("ann", "calendar")
     assert second not in shown
     assert "since" in shown
-    assert "is off" in reads(office, "ann", "calendar stop")
+    assert "is off" in office.confirms("ann", "calendar stop")
     assert owner(office, second) is None
     assert "I do not understand" in reads(office, "ann", "calendar maybe")
+
+
+def test_a_new_address_asks_unless_its_button_has_a_warning_above_it(office: Office) -> None:
+    ann = office.member("ann")
+    first = given_to(office, "ann")
+
+    assert "Replace your calendar’s address?" in reads(office, "ann", "calendar new")
+    assert owner(office, first) == ann.id
+
+    office.presses("ann", office.chats("ann", "calendar"), "New private address")
+    assert owner(office, first) is None
 
 
 def test_who_is_not_confirmed_gets_none(office: Office) -> None:

@@ -13,7 +13,7 @@ from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.minutes import Edition, MinutesState, Part
 from bot.domain.votes.votes import Result, VoteState
 from bot.facts.minutes import read_minutes_state
-from bot.meetings.cards.minutes_corrections import write_part
+from bot.meetings.cards.minutes_corrections import digest_text, write_part
 from bot.meetings.cards.minutes_versions import read_content
 from bot.meetings.minutes import ask_next_step, draft_minutes
 from bot.ports import Transaction
@@ -24,10 +24,11 @@ from tests.rigs.office import WORDS, as_form
 
 
 def open_correction(held: HeldMeeting) -> dict[str, str]:
-    """The fields of the form for all parts in English, as they would be sent without a change."""
+    """The fields of the released form for all parts in English, as they would be sent without a change."""
     form = as_form(held.office.chats_form("clerk", "correct 1"))
     boxes = {box.name: box.value for box in form.inputs if isinstance(box, Paragraph)}
-    return dict(form.args) | boxes
+    began = {f"{name.removeprefix('text-')}-was": digest_text(text) for name, text in boxes.items()}
+    return {"meeting": "1", "language": "en", **began, **boxes}
 
 
 pytestmark = pytest.mark.slow
@@ -241,7 +242,7 @@ def test_what_cannot_be_corrected_or_published_is_refused(
 
 
 def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: HeldMeeting) -> None:
-    assert "agreed 2026-10-23" in minuted.says("clerk", "note 1 circulate")
+    assert "Sent round: agreed" in minuted.office.confirms("clerk", "note 1 circulate")
     assert state(minuted) is MinutesState.CIRCULATED
     assert minuted.told("called") == {"Alba", "Beni", "Cora", "Dede"}
     assert "It has already been sent out" in minuted.says("clerk", "note 1 circulate")
@@ -254,7 +255,7 @@ def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: He
     question = minuted.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
     assert "can no longer change" in str(question)
     assert state(minuted) is MinutesState.AGREED
-    assert "Published as NFR 2026/1." in minuted.says("clerk", "note 1 publish")
+    assert "Minutes NFR 2026/1: Rome" in minuted.office.confirms("clerk", "note 1 publish")
     assert "Minutes NFR 2026/1: Rome" in read(minuted.edition())
     assert "It is published as NFR 2026/1 and cannot change" in minuted.says("clerk", "note 1 draft")
     assert "It is published as NFR 2026/1 and cannot change" in minuted.says("clerk", "note 1 publish")
@@ -278,7 +279,7 @@ def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objec
     held.passes(days=1)
 
     assert state(held) is MinutesState.AGREED
-    assert "Published as NFR 2026/1." in held.says("clerk", "note 1 publish")
+    assert "Minutes NFR 2026/1: Rome" in held.office.confirms("clerk", "note 1 publish")
     assert "Dede Aid was online on the second day." in read(held.edition(Edition.PUBLIC))
 
 
@@ -316,7 +317,7 @@ def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(hel
     held.says("clerk", "note 1 draft")
     assert "Dakar" in read(held.edition())
     assert "Consensus call" not in read(held.edition())
-    assert "Sent round" in held.says("clerk", "note 1 circulate")
+    assert "Sent round" in held.office.confirms("clerk", "note 1 circulate")
     assert len(held.note().calls) == 2
     held.passes(days=10)
     assert state(held) is MinutesState.AGREED
@@ -370,7 +371,7 @@ def test_the_conversation_that_follows_the_global_meeting_shows_what_is_publishe
     call = held.circulate()
     assert "http://x.test/notes/1" in repr(held.shown(f"vote:{call}"))
     held.passes(days=10)
-    held.says("clerk", "note 1 publish")
+    held.office.confirms("clerk", "note 1 publish")
 
     shown = held.shown("note:1", "fr")
 
@@ -418,7 +419,7 @@ def test_minutes_wait_for_an_open_vote_and_then_have_its_result_even_in_a_correc
     for name in ("Alba", "Beni", "Cora"):
         held.says(name, f"vote {late} no")
     held.passes(days=3)
-    assert "Sent round" in held.says("clerk", "note 1 circulate")
+    assert "Sent round" in held.office.confirms("clerk", "note 1 circulate")
 
     minutes = read(held.edition())
     assert "It is open until" not in minutes
@@ -439,8 +440,8 @@ def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new
     assert "A result has changed" in held.says("clerk", "secretariat")
     assert "version 2" in held.says("clerk", "note 1 draft")
     assert "It is not agreed yet" in held.says("clerk", "note 1 publish")
-    held.says("clerk", "note 1 circulate")
+    held.office.confirms("clerk", "note 1 circulate")
     held.passes(days=10)
     assert "Publish the minutes" in held.says("clerk", "secretariat")
-    assert "Published as NFR 2026/1." in held.says("clerk", "note 1 publish")
+    assert "Minutes NFR 2026/1: Rome" in held.office.confirms("clerk", "note 1 publish")
     assert "Minutes: Rome" not in held.says("clerk", "secretariat")

@@ -56,7 +56,7 @@ def test_items_nobody_has_accepted_and_motions_nobody_has_opened_wait_for_the_se
     assert [vote.rule.body for vote in found.motions] == [Body.PLENARY]
 
     room.says("clerk", f"item {found.items[0].id} accept")
-    room.says("clerk", f"void {found.motions[0].id} Too early")
+    room.office.does("clerk", f"void {found.motions[0].id} Too early")
     assert "Sharing warehouses" not in [item.title for item in missing(room).items]
     assert not missing(room).motions
 

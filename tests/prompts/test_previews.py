@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.requests import Args, Reply, split_command
 from bot.views import Form
 from tests.meetings.planning import now_is
+from tests.prompts.prompted import Coming
 from tests.rigs.office import Office, as_form
 from tests.rigs.outgoing import claimed
 from tests.rigs.reading import lines
@@ -15,15 +18,10 @@ def _told(office: Office) -> int:
     return office.do(lambda tx: len([d for d in claimed(tx) if d.prompt.kind == "meeting-moved"]))
 
 
-def _asked(reply: Reply) -> dict[str, str]:
-    """The hidden values of the question."""
-    return dict(as_form(reply.view).args)
-
-
 def _fills(office: Office, field: str, value: str) -> Reply:
     """Opens the meeting's form with the button for this field, fills it in, and returns the answer."""
-    carried = _asked(office.asks("clerk", "meeting", Args.from_button("1", field)))
-    return office.asks("clerk", "meeting", Args.from_form({**carried, field: value}))
+    form = as_form(office.asks("clerk", "meeting", Args.from_button("1", field)).view)
+    return office.asks("clerk", form.command, Args.from_form({**dict(form.args), field: value}))
 
 
 def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(signed_up: Office) -> None:
@@ -31,14 +29,14 @@ def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(signe
     reply = _fills(signed_up, "date", "2026-12-01")
     said = lines(reply.view)
 
-    assert "Tell 2 people?" in said
-    assert "Nothing is sent yet." in said
+    assert "Move Rome?" in said
+    assert "Move the meeting" in said
     assert "ana (Blue Ridge Relief), ben (Harbour Aid) read:" in said
     assert "now it begins" in said
     assert now_is(signed_up) == before
     assert not _told(signed_up)
 
-    signed_up.asks("clerk", "meeting", Args.from_form(_asked(reply)))
+    signed_up.agrees("clerk", reply)
 
     assert f"{now_is(signed_up).starts_at:%m-%d}" == "12-01"
     assert _told(signed_up) == 2
@@ -47,17 +45,27 @@ def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(signe
 def test_a_button_asks_too(signed_up: Office) -> None:
     reply = signed_up.asks("clerk", "meeting", Args.from_button("1", "date", "2026-12-01"))
 
-    assert _asked(reply)["date"] == "2026-12-01"
+    assert reply.is_question
     assert not _told(signed_up)
 
 
 def test_what_cannot_be_undone_asks_even_if_it_is_typed_in_full(signed_up: Office) -> None:
     typed = "meeting 1 drop The hall burnt down."
 
-    assert "Tell 2 people?" in signed_up.says("clerk", typed)
+    assert "Cancel Rome?" in signed_up.says("clerk", typed)
     assert now_is(signed_up).dropped_at is None
     assert "is cancelled" in signed_up.confirms("clerk", typed)
     assert now_is(signed_up).dropped_at
+
+
+def test_closing_the_agenda_by_typing_sends_nothing_at_once(coming: Coming) -> None:
+    coming.says("clerk", "freeze 1")
+    coming.later(days=1)
+    assert coming.got("ana", "Briefing") == []
+
+    coming.confirms("clerk", "freeze 1")
+    coming.later(days=1)
+    assert coming.got("ana", "Briefing")
 
 
 def test_what_is_typed_in_full_and_can_be_undone_is_done_at_once(signed_up: Office) -> None:
@@ -66,10 +74,30 @@ def test_what_is_typed_in_full_and_can_be_undone_is_done_at_once(signed_up: Offi
     assert signed_up.do(lambda tx: [d.prompt.kind for d in claimed(tx)]).count("link-changed") == 2
 
 
-def test_a_form_of_an_earlier_version_is_done_at_once(signed_up: Office) -> None:
-    signed_up.asks("clerk", "meeting", Args.from_form({"meeting": "1", "date": "2026-12-01"}))
+def test_a_form_of_an_earlier_version_is_done_after_one_press(signed_up: Office) -> None:
+    question = signed_up.asks("clerk", "meeting", Args.from_form({"meeting": "1", "date": "2026-12-01"}))
+    signed_up.agrees("clerk", question)
 
     assert _told(signed_up) == 2
+
+
+@pytest.mark.parametrize(
+    ("command", "fields", "answer"),
+    [
+        ("meeting", {"meeting": "1", "date": "2026-12-01"}, "now it begins"),
+        ("meeting", {"meeting": "1", "drop": "Storm"}, "The meeting is cancelled"),
+        ("freeze", {"meeting": "1"}, "is closed"),
+        ("signoff", {"meeting": "1", "organisation": "Harbour Aid"}, "is no longer signed up"),
+        ("brief", {"meeting": "1", "yes": "yes"}, "on its way"),
+    ],
+)
+def test_a_question_of_an_earlier_version_is_not_asked_again(
+    signed_up: Office, command: str, fields: dict[str, str], answer: str
+) -> None:
+    reply = signed_up.asks("clerk", command, Args.from_form({**fields, "sure": "yes"}))
+
+    assert not reply.is_question
+    assert answer in lines(reply.view)
 
 
 def test_what_tells_nobody_is_done_at_once(signed_up: Office) -> None:
@@ -86,7 +114,7 @@ def test_a_long_text_stands_in_the_question_once_more(signed_up: Office) -> None
     reply = _fills(signed_up, "drop", "The hall is closed. " * 60)
 
     assert [field.name for field in as_form(reply.view).inputs] == ["drop"]
-    assert "drop" not in _asked(reply)
+    assert "drop" not in dict(as_form(reply.view).args)
 
 
 def test_a_vote_in_which_somebody_has_voted_asks_before_it_is_cancelled(office: Office) -> None:

@@ -73,7 +73,8 @@ def test_a_closed_agenda_takes_nothing_more_but_from_the_secretariat(stage: Town
     clerk, person = stage.secretary, stage.delegate("web")
     meeting = re.findall(r"(\d+)\. Global Logistics Meeting", clerk.says("meetings"))[0]
 
-    assert "is closed" in clerk.says(f"freeze {meeting}")
+    clerk.says(f"freeze {meeting}")
+    assert "is closed" in clerk.presses("Close the agenda")
     assert "Too late: the agenda of" in person.says("item “Late”")
     assert "On the agenda" in clerk.says("item “Lunch”")
     assert "You can propose items again" in clerk.says(f"freeze {meeting} lift")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-from tests.scenarios.people import sure
 from tests.scenarios.town import Town
 
 DATABASES = ("sqlite", "postgres")
@@ -39,7 +38,8 @@ def test_who_checks_in_or_is_called_is_there_whatever_they_use(stage: Town) -> N
     for person in (slack, teams, web):
         assert ": online" in person.says(f"attend {number} online")
 
-    assert "Moved" in sure(clerk, clerk.says(f"meeting {number} date in 20min"))
+    clerk.says(f"meeting {number} date in 20min")
+    assert "Moved" in clerk.presses("Move the meeting")
 
     assert "You are checked in" in slack.says(f"attend {number} in")
     assert "is on: check in." in teams.says(f"meeting {number}")

@@ -29,7 +29,8 @@ def _moves(stage: Town, meeting: str, days: int) -> str:
     """Lets the secretary move the meeting and returns the answer."""
     begins = datetime.now(UTC) + timedelta(days=stage.days + days)
     clerk = stage.secretary
-    return sure(clerk, clerk.says(f"meeting {meeting} date {begins:%Y-%m-%d} 12:00 UTC"))
+    answer = clerk.says(f"meeting {meeting} date {begins:%Y-%m-%d} 12:00 UTC")
+    return clerk.presses("Move the meeting") if "would begin" in answer else answer
 
 
 def _shown(person: Person, command: str, label: str, following: str) -> str:

@@ -15,6 +15,7 @@ from adapters.web.parts.hall import build_hall, fingerprint_hall, list_decided, 
 from adapters.web.parts.preparation import build_preparation
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
+from bot.commands.seen_values import write_seen
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, ItemState, Progress, find_progress, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
@@ -107,6 +108,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "link": meeting.link if hall else "",
         "online": meeting.link if sees else "",
         "facts": cards.render_times(meeting, speech, link=False)[-1:],
+        "write_seen": write_seen,
         "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
         "there": render_part(lambda: render_attendance(tx, meeting, speech, names=sees), []),
         "signed_up": _count_signed_up(tx, meeting, visit),
@@ -198,6 +200,7 @@ def _list_timelines(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Con
     return [
         {
             "name": sessions.name_session(session, number, visit.speech),
+            "id": session.id,
             "when": _format_period(session, visit),
             "asleep": sessions.render_night(session, rooms, visit.speech),
             "file": f"{HERE}/calendar/sessions/{session.id}.ics",

@@ -13,6 +13,7 @@ from starlette.routing import Route
 from adapters.documents import MEDIA, Document, write_document
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
+from bot.commands.seen_values import write_seen
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
@@ -21,7 +22,7 @@ from bot.facts.minutes import read_minutes_state
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_summary, minutes_versions
-from bot.meetings.cards.minutes_corrections import digest_text, write_part
+from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_parts import MinutedItem, list_minuted_items
 from bot.meetings.cards.minutes_persons import show_persons
 from bot.meetings.cards.minutes_steps import find_next_step
@@ -154,8 +155,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
                 "card": card,
                 "sections": list(_split_part(part, card, show_persons(tx, card, edition))),
                 "is_folded": part in _FOLDED,
-                "text": (text := write_part(card)),
-                "began": {f"{part}-was": digest_text(text)},
+                "text": write_part(card),
             }
             for part, card in content.list_parts(speech.language)
         ],
@@ -164,6 +164,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
         if edits
         else (),
         "edits": edits,
+        "write_seen": write_seen,
         "corrects": corrects,
         "step": find_next_step(tx, wanted.meeting, speech) if visit.runs and is_present else None,
         "call": minutes.calls[-1] if visit.sees and wanted.state is MinutesState.CIRCULATED else None,

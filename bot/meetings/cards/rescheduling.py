@@ -32,6 +32,10 @@ def describe_moved(name: str, was: datetime, at: datetime, speech: Speech) -> Te
     )
 
 
+def describe_cancelled(name: str, was: datetime, speech: Speech) -> Text:
+    return speech.text("{name}: the session of {at} does not take place.", name=Strong(name), at=was)
+
+
 def name_with_meeting(tx: Transaction, session: Session, speech: Speech) -> str:
     """A cancelled session has no number any more, so it may have only the meeting's name."""
     name = session.sitting.title
@@ -54,7 +58,7 @@ def render_session_change(
         return None
     button = speech.button("See the meeting", "meeting", str(meeting.id))
     if session.dropped_at:
-        loss = speech.text("{name}: the session of {at} does not take place.", name=Strong(name), at=was)
+        loss = describe_cancelled(name, was, speech)
         return speech.card(speech.words("A session is cancelled"), loss, button)
     return speech.card(
         speech.words("A session has a new time"),
@@ -141,7 +145,7 @@ def render_dropped(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
     ]
     if following := tx.meetings.next():
         body += [speech.text("The next one:"), render_line(following, speech)]
-        body += render_registration(tx, member, following, speech)
+        body += render_registration(tx, member, following, speech, is_subject=False)
     return speech.card(speech.words("The meeting is cancelled"), *body)
 
 

@@ -14,12 +14,15 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 
 
-def render_participation(tx: Transaction, member: Member, meeting: Meeting, speech: Speech) -> list[Element]:
+def render_participation(
+    tx: Transaction, member: Member, meeting: Meeting, speech: Speech, *, is_subject: bool = False
+) -> list[Element]:
+    """Buttons to sign up or check in. `is_subject` says that the message is about this meeting alone."""
     if member.organisation_id is None or not meeting.is_ahead(tx.now):
         return []
     current = [(n, s) for n, s in number_sessions(tx, meeting) if s.admits(tx.now)]
     if not current:
-        return render_registration(tx, member, meeting, speech)
+        return render_registration(tx, member, meeting, speech, is_subject=is_subject)
     marks = tx.attendance.of_meeting(meeting.id)
     elements: list[Element] = []
     for number, session in current:
@@ -58,7 +61,9 @@ def _build_check_in_buttons(
     )
 
 
-def render_registration(tx: Transaction, member: Member, meeting: Meeting, speech: Speech) -> list[Element]:
+def render_registration(
+    tx: Transaction, member: Member, meeting: Meeting, speech: Speech, *, is_subject: bool = True
+) -> list[Element]:
     """The reader's answer and that of their organisation, with buttons to answer."""
     if member.organisation_id is None:
         return []
@@ -70,12 +75,18 @@ def render_registration(tx: Transaction, member: Member, meeting: Meeting, speec
         lines.append(_describe_unattended(tx, registration, speech) or said)
     elif tx.organisations.get(member.organisation_id).votes:
         lines.append(speech.text("Only organisations that sign up can vote.", Style.MUTED))
-    return [*lines, build_registration_buttons(meeting, speech)]
+    not_coming = "" if is_subject else name_not_coming(tx, speech)
+    return [*lines, build_registration_buttons(meeting, speech, not_coming)]
 
 
-def build_registration_buttons(meeting: Meeting, speech: Speech) -> Actions:
+def name_not_coming(tx: Transaction, speech: Speech) -> str:
+    """The label in a message that is also about other things: “Not coming to the global meeting”."""
+    return speech.words("Not coming to {meeting}", meeting=tx.groups.plenary)
+
+
+def build_registration_buttons(meeting: Meeting, speech: Speech, not_coming: str = "") -> Actions:
     labels = {how: speech.name("attendance", how.value).capitalize() for how in Attendance}
-    labels[Attendance.NO] = speech.words("Not coming")
+    labels[Attendance.NO] = not_coming or speech.words("Not coming")
     return Actions(tuple(Button(labels[how], "attend", (str(meeting.id), how.value)) for how in Attendance))
 
 

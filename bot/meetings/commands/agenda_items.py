@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-import re
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Effect, Param, Saved, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
+from bot.commands.meanings import Meaning, OneOf
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
@@ -23,21 +25,38 @@ from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Text
+from bot.views import Form, Text
 
 router = Router()
 
 STEPS = ("accept", "order", "drop", "now")
-_STEP = re.compile(r"#?(\d{1,9}(?:,\d{1,9})*)\s+(\S+)(?:\s+(\d{1,4}))?")
+_NUMBER = r"#?\d{1,9}"
+_AT = replace(MEETING, optional=True, after="at", hint="The next one, if left out")
+
+router.meanings += (
+    Meaning("item", "show-item", {"item": _NUMBER}),
+    Meaning(
+        "item",
+        "item-step",
+        {"item": _NUMBER, "step": OneOf("item step", STEPS), "place": r"\d{0,4}"},
+        field="title",
+        unless_field="kind",
+    ),
+    Meaning(
+        "item",
+        "item-step",
+        {"item": rf"{_NUMBER}(,\d{{1,9}})+", "step": OneOf("item step", ("accept",)), "place": ""},
+        field="title",
+        unless_field="kind",
+    ),
+    Meaning("item", "time-item", {"item": _NUMBER}, field="title", if_field="change"),
+)
 
 
 @router.command(
     "item",
-    Action.SEE,
     Action.TAKE_PART,
-    Action.RUN_GROUP,
     Action.ADMINISTER,
-    Action.DECIDE,
     summary="Propose an item for the next meeting",
     example="item “Sharing warehouses” of {group} lasts 20 for discussion",
     params=(
@@ -52,40 +71,25 @@ _STEP = re.compile(r"#?(\d{1,9}(?:,\d{1,9})*)\s+(\S+)(?:\s+(\d{1,4}))?")
             after="for",
             options=offer_names("item kind", rules.ItemKind),
         ),
-        replace(MEETING, optional=True, after="at", hint="The next one, if left out"),
+        replace(_AT, rare=True),
     ),
     title="Propose an item",
+    submit="Propose the item",
 )
 def item(ctx: Context) -> Reply:
-    if step := _STEP.fullmatch(ctx.text("title").strip()):
-        numbers, word, position = step.groups()
-        known = ctx.find_spelled("item step", STEPS, word)
-        if known == "accept" or (known and "," not in numbers):
-            *others, last = numbers.split(",")
-            for number in others:
-                _set_state(ctx, *_find_to_handle(ctx, number), rules.ItemState.ACCEPTED)
-            return _take_step(ctx, last, known, position)
-    fields = ctx.request.args.fields
-    if read_number(ctx.text("title")) and ("change" in fields or (not fields and ctx.text("minutes"))):
-        return _set_minutes(ctx)
-    if read_number(ctx.text("title")) and not fields:
-        named, meeting = _find_with_meeting(ctx, ctx.text("title"), find_current_meeting(ctx.tx))
-        return show_item(ctx, named, meeting)
-    return _propose(ctx)
-
-
-def _set_minutes(ctx: Context) -> Reply:
-    item, meeting = _find_to_handle(ctx, ctx.text("title"))
-    item = ctx.tx.agenda.change(item.id, minutes=rules.check_minutes(ctx.text("minutes")))
-    ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
-    return _confirm_change(ctx, item) if ctx.request.args.fields else show_item(ctx, item, meeting)
-
-
-def _propose(ctx: Context) -> Reply:
     ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
-    meeting, title = _find_meeting(ctx), rules.check_item_title(ctx.text("title"))
+    meeting = _find_meeting(ctx)
+    title = rules.check_item_title(ctx.text("title"))
+    if read_number(title) and not ctx.request.args.fields:
+        raise Refusal("A new item needs a title, not a number.").offer("Agenda", "agenda", str(meeting.id))
     minutes = rules.check_minutes(ctx.text("minutes"))
     proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
+    ctx.exact["meeting"] = str(meeting.id)
+    ctx.propose(
+        ctx.speech.words("Propose this for {meeting}?", meeting=meeting),
+        cards.summarise_item(ctx.tx, proposed, ctx.speech),
+        yes=ctx.speech.words("Propose the item"),
+    )
     item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
     return ctx.done(
         marked("On the agenda") if proposed.state is rules.ItemState.ACCEPTED else marked("Item proposed"),
@@ -156,18 +160,117 @@ def _read_kind(ctx: Context) -> rules.ItemKind:
     return ctx.choose("item kind", rules.ItemKind, ctx.text("kind"), unknown)
 
 
-def _take_step(ctx: Context, number: str, step: str, position: str | None) -> Reply:
-    """Accepts, orders, drops or starts an item. Repeating a step does no harm."""
-    if step == "now":
-        return _begin_item(ctx, *_find_with_meeting(ctx, number, find_current_meeting(ctx.tx)))
-    item, meeting = _find_to_handle(ctx, number)
-    if step == "order":
-        _move_item(ctx, item, meeting, position)
-    else:
-        _set_state(
-            ctx, item, meeting, rules.ItemState.ACCEPTED if step == "accept" else rules.ItemState.DROPPED
-        )
+def _list_items(ctx: Context) -> list[tuple[str, str]]:
+    meeting = ctx.tx.meetings.next()
+    items = list_agenda_items(ctx.tx, meeting) if meeting else []
+    return [(str(item.id), cards.name_item(ctx.tx, item, ctx.speech)) for item in items]
+
+
+_ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items)
+
+
+@router.command(
+    "show-item",
+    Action.SEE,
+    effect=Effect.READS,
+    hidden=True,
+    summary="See an item",
+    example="show-item 1",
+    params=(_ITEM, _AT),
+)
+def show_one_item(ctx: Context) -> Reply:
+    return show_item(ctx, *_find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx)))
+
+
+def _read_saved_minutes(ctx: Context) -> Saved:
+    item, _ = _find_to_handle(ctx, ctx.text("item"))
+    return Saved({"minutes": str(item.minutes or "")})
+
+
+def _build_minutes_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("item"):
+        return build_form(ctx, ctx.command, values)
+    item, _ = _find_to_handle(ctx, ctx.text("item"))
+    intro = (ctx.speech.paragraph(cards.name_item(ctx.tx, item, ctx.speech)),)
+    return build_form(ctx, ctx.command, {**values, "item": str(item.id)}, intro)
+
+
+@router.command(
+    "time-item",
+    Action.SEE,
+    Action.RUN_GROUP,
+    hidden=True,
+    summary="Minutes needed",
+    example="time-item 1 lasts 20",
+    params=(
+        _ITEM,
+        Param("minutes", Takes.WORD, "Minutes needed", optional=True, after="lasts"),
+        replace(_AT, key=True),
+    ),
+    submit="Save the length",
+    stored=_read_saved_minutes,
+    form=_build_minutes_form,
+)
+def set_minutes(ctx: Context) -> Reply:
+    is_form = bool(ctx.request.args.fields)
+    if not (is_form or ctx.text("minutes")):
+        return Reply(open_form(ctx, {name: words for name, words in ctx.words.items() if words}))
+    item, meeting = _find_to_handle(ctx, ctx.text("item"))
+    item = ctx.tx.agenda.change(item.id, minutes=rules.check_minutes(ctx.text("minutes")))
     ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
+    _propose_change(ctx, [item])
+    return _confirm_change(ctx, item) if is_form else show_item(ctx, item, meeting)
+
+
+def _propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
+    ctx.exact["item"] = ",".join(str(item.id) for item in items)
+    act = ctx.speech.words(_ACTS[step])
+    lines = (cards.summarise_item(ctx.tx, item, ctx.speech) for item in items)
+    ctx.propose(ctx.speech.words("{act}?", act=act), *lines, yes=act)
+
+
+_ACTS = {
+    "": marked("Save the length"),
+    "accept": marked("Accept the item"),
+    "order": marked("Move the item"),
+    "drop": marked("Take the item off"),
+    "now": marked("Start this item"),
+}
+
+
+@router.command(
+    "item-step",
+    Action.SEE,
+    Action.RUN_GROUP,
+    Action.DECIDE,
+    hidden=True,
+    summary="Change the agenda",
+    example="item-step 1 accept",
+    params=(
+        Param("item", Takes.WORD, "Item", key=True),
+        Param("step", Takes.WORD, "Step", key=True, options=offer_names("item step", STEPS)),
+        Param("place", Takes.NUMBER, "Number", optional=True, key=True),
+        replace(_AT, key=True),
+    ),
+    submit="Change the agenda",
+)
+def take_step(ctx: Context) -> Reply:
+    """Accepts, orders, drops or starts an item, or accepts several. Repeating a step does no harm."""
+    step = ctx.choose("item step", STEPS, ctx.text("step"), marked("I do not understand “{word}” here."))
+    if step == "now":
+        item, meeting = _find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
+        _propose_change(ctx, [item], step)
+        return _begin_item(ctx, item, meeting)
+    numbers = ctx.text("item").split(",") if step == "accept" else [ctx.text("item")]
+    found = [_find_to_handle(ctx, number) for number in numbers]
+    _propose_change(ctx, [item for item, _ in found], step)
+    for item, meeting in found:
+        if step == "order":
+            _move_item(ctx, item, meeting)
+        else:
+            state = rules.ItemState.ACCEPTED if step == "accept" else rules.ItemState.DROPPED
+            _set_state(ctx, item, meeting, state)
+        ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     if step == "drop":
         return ctx.done(
             "Taken off the agenda",
@@ -239,7 +342,7 @@ def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.It
     ctx.log(f"item-{state.value}", Key.ITEM.of(item.id), meeting=meeting.id)
 
 
-def _move_item(ctx: Context, item: rules.Item, meeting: Meeting, position: str | None) -> None:
+def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
     items = list_agenda_items(ctx.tx, meeting)
     if item.id not in {other.id for other in items}:
         raise Refusal(
@@ -247,22 +350,27 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting, position: str |
             title=cards.name_item(ctx.tx, item, ctx.speech),
             remedy="Accept it first.",
         ).offer("Accept", "item", str(item.id), "accept")
-    if position is None:
+    if not ctx.text("place"):
         raise Refusal(
             "Say which place it should have: {title}",
             title=cards.name_item(ctx.tx, item, ctx.speech),
             remedy="Write the place after the word, counted from 1.",
         )
-    order = rules.place_item(items, item, int(position))
+    order = rules.place_item(items, item, ctx.number("place"))
     if order != tuple(other.id for other in items):
         ctx.tx.agenda.set_order(order)
-        ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=int(position))
+        ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=ctx.number("place"))
+
+
+def is_typed(ctx: Context) -> bool:
+    """Whether the values are a person's own words, and not those of a button or form."""
+    return bool(ctx.request.args.line) or ctx.request.is_guess
 
 
 def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
     """Typed numbers are places on the agenda of `meeting`. Buttons and forms send the item's id."""
     number = read_number(words)
-    if ctx.request.args.line:
+    if is_typed(ctx):
         items = list_agenda_items(ctx.tx, meeting) if meeting else []
         item = items[number - 1] if 0 < number <= len(items) else None
     else:

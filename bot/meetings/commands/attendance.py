@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from difflib import get_close_matches
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form, name_act
 from bot.commands.registry import Router
+from bot.commands.values import resolve_values
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Presence, list_coming, list_unmarked
 from bot.domain.meetings.meetings import Meeting
@@ -32,6 +37,22 @@ LONGEST_WORD = 3
 _CALLED = Param("called", Takes.TEXT, "Organisations", optional=True)
 
 
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not values.get("meeting"):
+        choice = build_form(ctx, replace(ctx.command, params=(ANY_MEETING,)), values)
+        return replace(choice, submit=ctx.speech.words("Go on"))
+    typed = ctx.with_values(**resolve_values(ctx, values))
+    typed.authorise(Action.ADMINISTER)
+    meeting = find_meeting(typed)
+    named: list[Organisation] = []
+    how = ""
+    with suppress(Refusal):
+        if typed.text("called"):
+            names, how = _read_marks(typed)
+            named = _find_organisations(typed, names)
+    return _ask_for_marks(ctx, meeting, _find_session(typed, meeting), [o.id for o in named], how)
+
+
 @router.command(
     "attendance",
     Action.ADMINISTER,
@@ -39,12 +60,14 @@ _CALLED = Param("called", Takes.TEXT, "Organisations", optional=True)
     example="attendance 1 Blue Ridge Relief, Harbour Aid in",
     params=(ANY_MEETING, _CALLED, Param("how", Takes.WORD, "How", optional=True, after="as"), SESSION),
     title="Mark who is there",
+    submit="Mark them",
+    form=_build_form,
 )
 def attendance(ctx: Context) -> Reply:
     meeting = find_meeting(ctx)
     session = _find_session(ctx, meeting)
     if ctx.means("choice", "form", ctx.text("called")):
-        return _ask_for_marks(ctx, meeting, session)
+        return Reply(_ask_for_marks(ctx, meeting, session, (), ""))
     if not ctx.text("called"):
         return _show_roll(ctx, meeting, session, [])
     names, how = _read_marks(ctx)
@@ -58,6 +81,7 @@ def attendance(ctx: Context) -> Reply:
             session=session.id,
             how=how.value,
         )
+    ctx.exact["session"] = str(find_session_number(ctx.tx, session))
     return _show_roll(ctx, meeting, session, _describe_marks(ctx, meeting, organisations, how))
 
 
@@ -89,13 +113,17 @@ def _show_roll(ctx: Context, meeting: Meeting, session: Session, lines: list[Ele
     )
 
 
-def _ask_for_marks(ctx: Context, meeting: Meeting, session: Session) -> Reply:
+def _ask_for_marks(
+    ctx: Context, meeting: Meeting, session: Session, ticked: Sequence[int], chosen: str
+) -> Form:
     """A form for marking organisations. Those without a mark come first."""
     number = find_session_number(ctx.tx, session)
     answers = ctx.tx.sign_ups.registrations(meeting.id)
     first = list_unmarked(answers, ctx.tx.attendance.of_meeting(meeting.id), session.id)
     others = [o for o in list_coming(answers) if o not in first]
-    options = tuple((f"#{o}", ctx.tx.organisations.get(o).name) for o in (*first, *others))
+    options = tuple(
+        (f"#{o}", ctx.tx.organisations.get(o).name) for o in dict.fromkeys((*ticked, *first, *others))
+    )
     if not options:
         raise Refusal(
             "No organisation has signed up yet.",
@@ -105,18 +133,16 @@ def _ask_for_marks(ctx: Context, meeting: Meeting, session: Session) -> Reply:
             ),
         )
     how = tuple((p.value, ctx.speech.name("presence", p.value)) for p in Presence)
-    return Reply(
-        Form(
-            ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
-            ctx.command.name,
-            (
-                Several("called", ctx.speech.words("Organisations"), options),
-                Choice("how", ctx.speech.words("How"), how),
-            ),
-            ctx.speech.words("Send"),
-            ctx.language,
-            args=(("meeting", str(meeting.id)), ("session", str(number))),
-        )
+    return Form(
+        ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
+        ctx.command.name,
+        (
+            Several("called", ctx.speech.words("Organisations"), options, tuple(f"#{o}" for o in ticked)),
+            Choice("how", ctx.speech.words("How"), how, chosen),
+        ),
+        name_act(ctx.command, ctx.speech),
+        ctx.language,
+        args=(("meeting", str(meeting.id)), ("session", str(number))),
     )
 
 

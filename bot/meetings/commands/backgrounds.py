@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form, name_act, open_form
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain import backgrounds as rules
@@ -13,6 +15,7 @@ from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, check_item_title
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, name_parameter
+from bot.domain.spelling import read_number
 from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import can_describe, list_agenda_items, locate_background
@@ -23,7 +26,7 @@ from bot.meetings.commands.agenda_items import add_item, find_item, refuse_close
 from bot.meetings.meeting_choice import find_meeting, require_planned
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Button, Form, Paragraph, plain
+from bot.views import Button, Form, Link, Strong, plain
 from bot.votes.cards.backgrounds import render_background
 from bot.votes.cards.questions import say_question
 from bot.votes.lookup import authorise_vote, find_visible_vote
@@ -34,6 +37,38 @@ ACTIONS = (Action.TAKE_PART, Action.RUN_GROUP, Action.ADMINISTER, *MAY_DRAFT.val
 SAVE = "save"
 """The field of the form that replaces text and papers, also with nothing."""
 
+_NUMBER = Param("number", Takes.NUMBER, "Number", key=True)
+_TEXT = Param("text", Takes.TEXT, "Background", optional=True, shaped=True, limit=LONGEST_BACKGROUND)
+_PAPERS = Param("papers", Takes.TEXT, "Papers", optional=True, hint="One per line: the title, then the link")
+
+
+def _read_saved(ctx: Context) -> Saved:
+    about, subject_id, _ = _find_subject(ctx)
+    stored = ctx.tx.backgrounds.get(about, subject_id)
+    return Saved({"text": stored.text, "papers": rules.write_papers(stored.papers)})
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not (ctx.text("about") and ctx.text("number")):
+        return _ask_for_subject(ctx, values)
+    about, subject_id, title = _find_subject(ctx)
+    keys = (param for param in ctx.command.params if param.key)
+    text = replace(_TEXT, label=marked("A few words")) if about is About.MEETING else _TEXT
+    shown = {**values, "about": about.value, "number": str(subject_id)}
+    command = replace(ctx.command, params=(*keys, text, _PAPERS))
+    form = build_form(ctx, command, shown, (ctx.speech.paragraph(title),))
+    return replace(form, args=(*form.args, (SAVE, "yes")))
+
+
+def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Offers the reader's agenda items by name, unless the background is for something else."""
+    is_item = ctx.find_spelled("verb", About, values.get("about") or About.ITEM) is About.ITEM
+    if not (is_item and _list_own_items(ctx)):
+        return build_form(ctx, ctx.command, values)
+    item = replace(_NUMBER, label=marked("Agenda item"), options=_list_own_items)
+    command = replace(ctx.command, params=(ctx.command.params[0], item))
+    return build_form(ctx, command, {"about": About.ITEM.value})
+
 
 @router.command(
     "background",
@@ -41,35 +76,54 @@ SAVE = "save"
     summary="Give an agenda item or a vote some background, and links to papers",
     example="background item 2 Customs now takes nine days.",
     params=(
-        Param("about", Takes.WORD, "What it is for", options=offer_names("verb", About)),
-        Param("number", Takes.NUMBER, "Number"),
-        Param("text", Takes.TEXT, "Background", optional=True, shaped=True, limit=LONGEST_BACKGROUND),
+        Param("about", Takes.WORD, "What it is for", key=True, options=offer_names("verb", About)),
+        _NUMBER,
+        _TEXT,
+        _PAPERS,
     ),
     title="Background and papers",
+    submit="Save the background",
+    stored=_read_saved,
+    form=_build_form,
 )
 def background(ctx: Context) -> Reply:
     about, subject_id, title = _find_subject(ctx)
-    stored, fields = ctx.tx.backgrounds.get(about, subject_id), ctx.request.args.fields
-    if SAVE not in fields and not ctx.text("text"):
-        return Reply(_build_form(ctx, about, subject_id, title, stored))
-    with name_parameter("papers"):
-        papers = rules.read_papers(fields.get("papers", "")) if SAVE in fields else stored.papers
-    return _save(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
+    if SAVE in ctx.request.args.fields:
+        with name_parameter("papers"):
+            papers = rules.read_papers(ctx.text("papers"))
+        return _save(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
+    if not ctx.text("text"):
+        return Reply(open_form(ctx, ctx.words))
+    stored = ctx.tx.backgrounds.get(about, subject_id)
+    ctx.exact.update(about=about.value, number=str(subject_id))
+    text = ctx.speech.prose(ctx.text("text"))
+    name = ctx.speech.paragraph(Strong(title))
+    ctx.propose(ctx.speech.words("Save this background?"), name, text, yes=name_act(ctx.command, ctx.speech))
+    if stored.text not in ("", ctx.text("text")):
+        ctx.confirm(
+            ctx.speech.words("Replace the background?"),
+            name,
+            text,
+            ctx.muted("This text would be lost:"),
+            ctx.speech.prose(stored.text),
+            yes=ctx.speech.words("Replace the text"),
+        )
+    return _save(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
 
 
 def _find_subject(ctx: Context) -> tuple[About, int, str]:
     """What the reader may give a background, with its title."""
     about = ctx.choose("verb", About, ctx.text("about"), marked("“{word}” cannot have a background."))
-    ctx.values = {**ctx.values, about.value: ctx.text("number")}
+    number = ctx.text("number")
     match about:
         case About.MEETING:
             ctx.authorise(Action.ADMINISTER)
-            meeting = find_meeting(ctx)
+            meeting = find_meeting(ctx.with_values(meeting=number))
             return about, meeting.id, ctx.speech.title(meeting)
         case About.VOTE:
-            return _check_vote(ctx, find_visible_vote(ctx, NotAllowed))
+            return _check_vote(ctx, find_visible_vote(ctx.with_values(vote=number), NotAllowed))
         case About.ITEM:
-            return _check_item(ctx, find_item(ctx, ctx.text("number"), ctx.tx.meetings.next()))
+            return _check_item(ctx, find_item(ctx, number, ctx.tx.meetings.next()))
 
 
 def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
@@ -95,26 +149,6 @@ def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
     if not ctx.is_allowed(Action.ADMINISTER):
         refuse_closed(ctx, read_meeting(ctx.tx, item.meeting_id))
     return about, subject_id, agenda.name_item(ctx.tx, item, ctx.speech)
-
-
-def _build_form(ctx: Context, about: About, subject_id: int, title: str, stored: Background) -> Form:
-    speech = ctx.speech
-    label = speech.words("A few words") if about is About.MEETING else speech.words("Background")
-    hint = speech.words("One per line: the title, then the link")
-    return Form(
-        speech.words("Background and papers"),
-        ctx.command.name,
-        (
-            Paragraph("text", label, stored.text, optional=True, limit=LONGEST_BACKGROUND, shaped=True),
-            Paragraph(
-                "papers", speech.words("Papers"), rules.write_papers(stored.papers), hint, optional=True
-            ),
-        ),
-        speech.words("Save"),
-        ctx.language,
-        args=(("about", about.value), ("number", str(subject_id)), (SAVE, "yes")),
-        intro=(speech.paragraph(title),),
-    )
 
 
 def _save(ctx: Context, about: About, subject_id: int, title: str, changed: Background) -> Reply:
@@ -143,8 +177,18 @@ def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
     own = (item for item in items if can_describe(ctx.tx, ctx.actor, item))
-    titles = ((str(item.id), agenda.name_item(ctx.tx, item, ctx.speech)) for item in own)
-    return [("0", ctx.speech.words("A new item")), *titles]
+    return [(str(item.id), agenda.name_item(ctx.tx, item, ctx.speech)) for item in own]
+
+
+def _list_places_for_paper(ctx: Context) -> list[tuple[str, str]]:
+    return [("0", ctx.speech.words("A new item")), *_list_own_items(ctx)]
+
+
+def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    shown = dict(values)
+    if read_number(values.get("item", "")):
+        shown["item"] = str(find_item(ctx, values["item"], ctx.tx.meetings.next()).id)
+    return build_form(ctx, ctx.command, shown)
 
 
 @router.command(
@@ -153,11 +197,13 @@ def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
     summary="Hand in a paper for the next meeting",
     example="paper https://files.example.org/customs.pdf “Customs delays”",
     params=(
-        Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_own_items),
+        Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_places_for_paper),
         Param("link", Takes.WORD, "Link"),
         Param("title", Takes.LINE, "Title"),
     ),
     title="Hand in a paper",
+    submit="Hand in the paper",
+    form=_build_paper_form,
 )
 def paper(ctx: Context) -> Reply:
     """Adds a paper to an item, or proposes an item for it."""
@@ -167,6 +213,7 @@ def paper(ctx: Context) -> Reply:
         handed_in = rules.check_paper(ctx.text("title"), ctx.text("link"))
     if ctx.number("item"):
         item = find_item(ctx, ctx.text("item"), meeting)
+        ctx.exact["item"] = str(item.id)
     else:
         item = add_item(ctx, meeting, check_item_title(handed_in.title), ItemKind.INFORMATION)
     about, subject_id, title = _check_item(ctx, item)
@@ -174,4 +221,10 @@ def paper(ctx: Context) -> Reply:
         title = ctx.speech.words("{title} (proposed for the agenda)", title=title)
     stored = ctx.tx.backgrounds.get(about, subject_id)
     papers = rules.check_papers((*stored.papers, handed_in))
+    ctx.propose(
+        ctx.speech.words("Hand in this paper for {meeting}?", meeting=meeting),
+        ctx.speech.paragraph(Strong(handed_in.name), " ", Link(handed_in.url, handed_in.url)),
+        ctx.speech.fields([(ctx.speech.words("Agenda item"), title)]),
+        yes=name_act(ctx.command, ctx.speech),
+    )
     return _save(ctx, about, subject_id, title, replace(stored, papers=papers))

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import secrets
+from dataclasses import replace
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
+from bot.commands.params import I_AM_SURE
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.policy import Action
@@ -22,7 +24,10 @@ router = Router()
     Action.OWN_SETTINGS,
     summary="Calendars to subscribe to: the meetings, and your own dates",
     example="calendar new",
-    params=(Param("answer", Takes.WORD, "Answer", optional=True),),
+    params=(Param("answer", Takes.WORD, "Answer", optional=True, key=True), I_AM_SURE),
+    title="Calendars",
+    submit="Go on",
+    only_shows=True,
 )
 def calendar(ctx: Context) -> Reply:
     """Shows the calendars. “new” gives the private one a new address, “stop” ends it."""
@@ -50,14 +55,24 @@ def _render_own(ctx: Context) -> list[Element | Button]:
                 "ends it.",
                 at=since,
             ),
-            new,
+            replace(new, args=(*new.args, "yes")),
             ctx.button("Switch it off", "calendar", "stop"),
         ]
     return [ctx.speech.text("Your own calendar, with your votes and actions, has no address yet."), new]
 
 
+def _confirm_ending(ctx: Context, title: str, yes: str) -> None:
+    if ctx.tx.feeds.created_at(ctx.member.id):
+        loss = ctx.speech.text("Calendars that use the present address get no more dates.")
+        ctx.confirm(title, loss, yes=yes, erases=True)
+
+
 def _give_address(ctx: Context) -> Reply:
-    ctx.secret, token = True, secrets.token_urlsafe(32)
+    _confirm_ending(
+        ctx, ctx.speech.words("Replace your calendar’s address?"), ctx.speech.words("New private address")
+    )
+    ctx.secret = True
+    token = secrets.token_urlsafe(32)
     ctx.tx.feeds.set_token(ctx.member.id, token)
     ctx.log("calendar-given", Key.MEMBER.of(ctx.member.id))
     return ctx.done(
@@ -77,6 +92,7 @@ def _give_address(ctx: Context) -> Reply:
 
 
 def _switch_off(ctx: Context) -> Reply:
+    _confirm_ending(ctx, ctx.speech.words("Switch your own calendar off?"), ctx.speech.words("Switch it off"))
     if ctx.tx.feeds.delete(ctx.member.id):
         ctx.log("calendar-ended", Key.MEMBER.of(ctx.member.id))
     return ctx.done(

@@ -44,7 +44,9 @@ MEETING = Param(
         (str(n.meeting_id), cards.write_title(ctx.tx, n, ctx.speech)) for n in ctx.tx.minutes.list_latest()
     ],
 )
-STEP = Param("step", Takes.WORD, "Step", optional=True, options=offer_names("note step", MinutesStep))
+STEP = Param(
+    "step", Takes.WORD, "Step", optional=True, key=True, options=offer_names("note step", MinutesStep)
+)
 
 
 @router.command(
@@ -55,6 +57,7 @@ STEP = Param("step", Takes.WORD, "Step", optional=True, options=offer_names("not
     example="note 1 draft",
     params=(replace(MEETING, optional=True), STEP),
     title="Minutes",
+    submit="Go on",
 )
 def handle_minutes(ctx: Context) -> Reply:
     if not ctx.text("step"):
@@ -110,6 +113,8 @@ def _draft(ctx: Context) -> Reply:
     if before:
         refuse_settled(ctx, before, may_follow=True)
     minutes = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
+    question = ctx.speech.words("Draft the minutes of {meeting}?", meeting=meeting)
+    ctx.propose(question, yes=ctx.speech.words("Draft the minutes"))
     headline = (
         ctx.speech.text("Nothing has changed since version {number}.", number=minutes.latest.number)
         if before and minutes.latest == before.latest
@@ -197,6 +202,13 @@ def _circulate(ctx: Context) -> Reply:
     ctx.tx.minutes.add_call(draft.meeting_id, call.id)
     opened = open_vote(ctx.tx, call, ctx.seals, ctx.member.id)
     ctx.log("note-circulated", Key.MINUTES.of(draft.meeting_id), vote=call.id)
+    ctx.confirm(
+        ctx.speech.words("Send the minutes of {meeting} round?", meeting=meeting),
+        ctx.speech.text(
+            "I tell all voters. The minutes are agreed {at} unless somebody objects.", at=opened.closes_at
+        ),
+        yes=ctx.speech.words("Send them round"),
+    )
     return _show_minutes(
         ctx,
         replace(draft, calls=(*draft.calls, call.id)),
@@ -237,11 +249,12 @@ def _publish(ctx: Context) -> Reply:
     ctx.log("note-published", key, number=numbered, hash=published.latest.hash)
     show_to_community(ctx.tx, key)
     replan_prompts(ctx.tx)  # for the link to the minutes
-    ctx.confirm(
-        ctx.speech.words("Publish the minutes of {meeting}?", meeting=meeting),
-        ctx.speech.text("Published minutes get their number and can no longer change."),
-        yes=ctx.speech.words("Publish the minutes"),
-    )
+    if ctx.in_chat or not ctx.request.args.pressed:  # a page has said it next to the button
+        ctx.confirm(
+            ctx.speech.words("Publish the minutes of {meeting}?", meeting=meeting),
+            ctx.speech.text("Published minutes get their number and can no longer change."),
+            yes=ctx.speech.words("Publish the minutes"),
+        )
     return _show_minutes(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))
 
 

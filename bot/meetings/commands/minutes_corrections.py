@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
 from bot.commands.params import find_language, list_languages, offer_names
 from bot.commands.registry import Router
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
@@ -19,10 +20,11 @@ from bot.meetings.cards import minutes_persons
 from bot.meetings.cards.minutes_corrections import digest_text, tidy_lines, write_part
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
 from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
+from bot.meetings.jobs import open_job_form
 from bot.meetings.minutes import keep_version
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Element, Form, Paragraph, Style
+from bot.views import Card, Element, Form, Paragraph, Style
 from bot.votes.cards.endorsements import link_minutes
 
 router = Router()
@@ -34,31 +36,56 @@ AS_DRAFTED = "-"
 """Typed to restore the drafted text."""
 
 
+def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    part = _read_part(ctx)
+    shown = {"meeting": ctx.text("meeting"), "part": part or "", "language": ctx.text("language")}
+    if part:
+        shown[f"text-{part}"] = values.get("text", "")
+    return open_job_form(ctx, "correct-parts", shown)
+
+
+_KEYS = (
+    replace(MEETING, key=True),
+    Param("part", Takes.WORD, "Part", optional=True, key=True, options=offer_names("note part", Part)),
+    Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_languages),
+)
+
+
 @router.command(
     "correct",
     Action.ADMINISTER,
     summary="Correct a part of the minutes",
     example="correct 1 agenda en The pilot was discussed at length.",
-    params=(
-        MEETING,
-        Param("part", Takes.WORD, "Part", optional=True, options=offer_names("note part", Part)),
-        Param("language", Takes.WORD, "Language", optional=True, options=list_languages),
-        Param("text", Takes.TEXT, "Text", optional=True),
-    ),
+    params=(*_KEYS, Param("text", Takes.TEXT, "Text", optional=True)),
     title="Correct the minutes",
+    submit="Save the correction",
+    form=_choose_form,
 )
 def correct(ctx: Context) -> Reply:
-    """Takes one typed part, or a form with a field for each part."""
-    minutes = find_minutes(ctx)
-    refuse_settled(ctx, minutes)
-    unknown = marked("The minutes have no part called “{word}”.")
-    part = ctx.choose("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
-    language, content = _read_language(ctx), _read_current_content(ctx, minutes)
+    """Takes one typed part, or a released form with a box for each part."""
+    minutes, content = _find_open_minutes(ctx)
+    part = _read_part(ctx)
+    language = _read_language(ctx)
     if part and ctx.text("text"):
+        ctx.exact["language"] = language
         return _save_corrections(ctx, minutes, content, language, {part: ctx.text("text")})
     if any(f"text-{which}" in ctx.request.args.fields for which in Part):
-        return _save_corrections(ctx, minutes, content, language, _read_changes(ctx, content, language))
-    return Reply(_build_form(ctx, minutes, content, language, part))
+        _refuse_overtaken(ctx, content, language)
+        return correct_parts(ctx)
+    return Reply(open_form(ctx, ctx.words))
+
+
+def _find_open_minutes(ctx: Context) -> tuple[Minutes, Content]:
+    minutes = find_minutes(ctx)
+    refuse_settled(ctx, minutes)
+    return minutes, _read_current_content(ctx, minutes)
+
+
+def _read_part(ctx: Context) -> Part | None:
+    unknown = marked("The minutes have no part called “{word}”.")
+    return ctx.choose("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
 
 
 def _read_language(ctx: Context) -> str:
@@ -85,51 +112,82 @@ def _find_limit(text: str) -> int:
     return max(LONGEST, len(text) + GROWTH)
 
 
-def _build_form(ctx: Context, minutes: Minutes, content: Content, language: str, part: Part | None) -> Form:
-    """A box for one part, or for each part that has a text. Very long ones are corrected on the page."""
-    if part:
-        cards = [(part, content.part(part, language))]
-    else:
-        parts = content.list_parts(language)
-        cards = [(which, card) for which, card in parts if 0 < len(write_part(card)) <= LONGEST]
-    texts = [(which, card.title, write_part(card)) for which, card in cards]
+def _read_saved(ctx: Context) -> Saved:
+    """One part, or each part that has a text. Very long ones are corrected on the page."""
+    ctx.authorise(Action.ADMINISTER)
+    _, content = _find_open_minutes(ctx)
+    language = _read_language(ctx)
+    if part := _read_part(ctx):
+        return Saved({f"text-{part}": write_part(content.part(part, language))})
+    texts = {f"text-{which}": write_part(card) for which, card in content.list_parts(language)}
+    sent = ctx.request.args.fields
+    return Saved({name: text for name, text in texts.items() if 0 < len(text) <= LONGEST or name in sent})
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    minutes, content = _find_open_minutes(ctx)
+    language = _read_language(ctx)
     intro: list[Element] = [
         ctx.muted("Tables stay. Name organisations, not people. “-” restores the draft."),
         link_minutes(minutes.meeting_id, ctx.speech, ctx.url),
     ]
     if read_minutes_state(ctx.tx, minutes) is MinutesState.CIRCULATED:
         intro.append(ctx.speech.text("If you correct it, everybody who can vote gets a message."))
-    began = ((f"{which}-was", digest_text(text)) for which, _, text in texts)
-    return Form(
-        ctx.speech.words("Correct the minutes"),
-        "correct",
-        tuple(
-            Paragraph(f"text-{which}", title, text, optional=True, limit=_find_limit(text))
-            for which, title, text in texts
-        ),
-        ctx.speech.words("Save"),
-        ctx.language,
-        (("meeting", str(minutes.meeting_id)), ("language", language), *began),
-        tuple(intro),
+    cards = {f"text-{part}": content.part(part, language) for part in Part if f"text-{part}" in values}
+    boxes = tuple(
+        Paragraph(name, card.title, values[name], optional=True, limit=_find_limit(write_part(card)))
+        for name, card in cards.items()
     )
+    form = build_form(ctx, replace(ctx.command, params=_KEYS), {**values, "language": language}, tuple(intro))
+    return replace(form, inputs=boxes)
 
 
-def _read_changes(ctx: Context, content: Content, language: str) -> dict[Part, str]:
-    """The boxes that were changed. Refuses one whose part has changed since the form was made."""
-    fields, changes = ctx.request.args.fields, {}
+@router.command(
+    "correct-parts",
+    Action.ADMINISTER,
+    hidden=True,
+    never_asks=True,  # its form says who gets a message
+    summary="Correct the minutes",
+    example="correct-parts 1",
+    params=(*_KEYS, *(Param(f"text-{part}", Takes.TEXT, "Text", optional=True) for part in Part)),
+    submit="Save the correction",
+    stored=_read_saved,
+    form=_build_form,
+)
+def correct_parts(ctx: Context) -> Reply:
+    fields = ctx.request.args.fields
+    sent = {part: fields[f"text-{part}"] for part in Part if f"text-{part}" in fields}
+    if not sent:
+        return Reply(open_form(ctx, ctx.words))
+    minutes, content = _find_open_minutes(ctx)
+    language = _read_language(ctx)
+    changes = {
+        part: tidy_lines(text) or AS_DRAFTED
+        for part, text in sent.items()
+        if _is_changed(fields, part, content.part(part, language))
+    }
+    return _save_corrections(ctx, minutes, content, language, changes)
+
+
+def _is_changed(fields: Mapping[str, str], part: Part, present: Card) -> bool:
+    """A released form says in “PART-was” which text its box began with."""
+    unchanged = (fields.get(f"{part}-was"), digest_text(write_part(present)))
+    return digest_text(fields[f"text-{part}"]) not in unchanged
+
+
+def _refuse_overtaken(ctx: Context, content: Content, language: str) -> None:
+    """Refuses a box of a released form if its part has changed since the form was made."""
+    fields = ctx.request.args.fields
     for part in (part for part in Part if f"text-{part}" in fields):
-        card, began = content.part(part, language), fields.get(f"{part}-was")
-        present = digest_text(write_part(card))
-        if digest_text(fields[f"text-{part}"]) in (began, present):
-            continue
-        if began != present:
+        card = content.part(part, language)
+        if _is_changed(fields, part, card) and fields.get(f"{part}-was") != digest_text(write_part(card)):
             raise Refusal(
                 "“{part}” has changed while you were writing.",
                 part=card.title,
                 remedy="Open it again and repeat your change.",
             ).offer("Correct it", "correct", ctx.text("meeting"), part.value, language)
-        changes[part] = tidy_lines(fields[f"text-{part}"]) or AS_DRAFTED
-    return changes
 
 
 def _save_corrections(

@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
+from bot.domain.meetings.search import Wanted
 from bot.domain.policy import Action
 from bot.meetings.cards.search import Hit, list_hits, read_search
 from bot.requests import Reply
@@ -35,6 +36,11 @@ def find(ctx: Context) -> Reply:
     short_text = shorten(ctx.text("text"), LONGEST, placeholder=" …")
     wanted = read_search(ctx.tx, typed, ctx.speeches)
     count = ctx.tx.archive.count(wanted)
+    if not count and (fewer := _drop_terms(ctx, wanted)):
+        wanted = fewer
+        count = ctx.tx.archive.count(wanted)
+        typed = " ".join(word for term in wanted.terms for word in term.words)
+        short_text = shorten(typed, LONGEST, placeholder=" …")
     if not count:
         return ctx.show(
             ctx.speech.words("Nothing found for “{text}”", text=short_text),
@@ -55,6 +61,21 @@ def find(ctx: Context) -> Reply:
         "{count} found for “{text}”", "{count} found for “{text}”", count, text=short_text
     )
     return ctx.show(title, *lines, ctx.speech.paragraph(page_link))
+
+
+def _drop_terms(ctx: Context, wanted: Wanted) -> Wanted | None:
+    """A search with at least half of the words that finds something, as for “what did we decide about X”.
+
+    Words that occur nowhere go first, and then the earliest, because a question names its subject last.
+    """
+    if len(wanted.terms) < 2 or not all(term.begins for term in wanted.terms):
+        return None
+    terms = tuple(term for term in wanted.terms if ctx.tx.archive.find(Wanted((term,)), 1))
+    while 2 * len(terms) >= len(wanted.terms):
+        if ctx.tx.archive.find(Wanted(terms), 1):
+            return Wanted(terms)
+        terms = terms[1:]
+    return None
 
 
 def _render_hit(ctx: Context, hit: Hit) -> tuple[Element, ...]:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form
 from bot.commands.params import list_organisations, offer_names
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
@@ -17,26 +19,32 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
-from bot.domain.spelling import read_number
-from bot.facts.meetings import find_session_number, is_signed_up, list_attendees, list_delegates
+from bot.facts.meetings import (
+    find_own_answer,
+    find_session_number,
+    is_signed_up,
+    list_attendees,
+    list_delegates,
+)
 from bot.facts.organisations import list_related
 from bot.facts.prompts import renew_requests, tell
 from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
-from bot.meetings.cards.sign_ups import render_answers
-from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting
+from bot.meetings.cards.sign_ups import name_not_coming, render_answers
+from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting, require_planned
 from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Button, Element, Strong, Style, Text, plain
+from bot.views import Button, Element, Form, Strong, Style, Text, join_facts, plain
 
 router = Router()
 
-"""The form field that says that the reader has seen the consequence."""
+MOST_OTHERS = 2
+"""How many other meetings the form offers."""
 
 
 def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
@@ -51,14 +59,30 @@ def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
     return offered
 
 
-def _find_next_meeting(ctx: Context) -> str:
-    return next((str(meeting.id) for meeting in ctx.tx.meetings.upcoming()), "")
+def _find_meeting(ctx: Context) -> Meeting:
+    """The given meeting, or the next. In “attend online” the word in its place is the answer."""
+    if ctx.text("meeting") and not ctx.find_spelled("attendance", Attendance, ctx.text("meeting")):
+        return find_coming_meeting(ctx)
+    return require_planned(next(iter(ctx.tx.meetings.upcoming()), None))
 
 
-def _find_answer(ctx: Context) -> str:
-    """What the reader has answered for the meeting in the form."""
-    number = read_number(ctx.words.get("meeting") or _find_next_meeting(ctx)) or 0
-    return ctx.tx.sign_ups.answers(number, ctx.member.organisation_id or 0).get(ctx.member.id, "")
+def _read_saved_answer(ctx: Context) -> Saved:
+    ctx.authorise(Action.TAKE_PART)
+    meeting = _find_meeting(ctx)
+    answer = find_own_answer(ctx.tx, meeting, ctx.member)
+    checks_in = any(session.admits(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id))
+    return Saved({"how": answer.value if answer else ""}, is_draft=checks_in)
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """The form for one meeting, with a button for the other coming ones."""
+    meeting = _find_meeting(ctx)
+    intro = (meetings.render_line(meeting, ctx.speech),)
+    how = ctx.find_spelled("attendance", Attendance, ctx.text("meeting")) or values["how"]
+    form = build_form(ctx, ctx.command, {**values, "meeting": str(meeting.id), "how": how}, intro)
+    others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MOST_OTHERS]
+    buttons = (Button(ctx.speech.title(other), "attend", (str(other.id),), form=True) for other in others)
+    return replace(form, others=tuple(buttons))
 
 
 @router.command(
@@ -68,8 +92,8 @@ def _find_answer(ctx: Context) -> str:
     summary="Say if you are coming. During the meeting: check in",
     example="attend 1 online",
     params=(
-        replace(MEETING, stored=_find_next_meeting),
-        Param("how", Takes.LINE, "How", options=offer_names("attendance", Attendance), stored=_find_answer),
+        replace(MEETING, optional=True, key=True),
+        Param("how", Takes.LINE, "How", options=offer_names("attendance", Attendance)),
         Param(
             "person",
             Takes.PERSON,
@@ -82,17 +106,24 @@ def _find_answer(ctx: Context) -> str:
         replace(SESSION, typed_only=True),
     ),
     title="Sign up",
+    submit="Save my answer",
+    stored=_read_saved_answer,
+    form=_build_form,
 )
 def attend(ctx: Context) -> Reply:
     """During a session it checks the reader in, and registers too: only those organisations can vote."""
     ctx.authorise(Action.TAKE_PART)
-    meeting, how, organisation = find_coming_meeting(ctx), _read_attendance(ctx), ctx.own_organisation()
+    meeting = _find_meeting(ctx)
+    how = _read_attendance(ctx, meeting)
+    organisation = ctx.own_organisation()
+    ctx.exact["meeting"] = str(meeting.id)
     if "person" in ctx.values:
         _name_delegate(ctx, organisation)
     current = [session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.admits(ctx.now)]
     if current and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
         return _check_in(ctx, meeting, choose_session(ctx, meeting, current), how)
     _store_answer(ctx, meeting, organisation, how)
+    _propose_answer(ctx, meeting, how)
     own, *others = render_answers(ctx.tx, ctx.member, meeting, ctx.speech)
     return ctx.show(
         plain(own.spans),
@@ -102,6 +133,23 @@ def attend(ctx: Context) -> Reply:
         *_say_who_votes(ctx, organisation),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )
+
+
+def _propose_answer(ctx: Context, meeting: Meeting, how: Attendance) -> None:
+    speech = ctx.speech
+    title = speech.words("Sign up for {meeting}?", meeting=meeting)
+    yes = speech.words("Sign up")
+    if how is Attendance.NO:
+        title = speech.words("Not coming to {meeting}?", meeting=meeting)
+        yes = name_not_coming(ctx.tx, speech)
+    facts = join_facts(speech.say("{at}", at=meeting.starts_at), (speech.name("attendance", how.value),))
+    ctx.propose(title, speech.paragraph(*facts), _name_given_delegate(ctx), yes=yes)
+
+
+def _name_given_delegate(ctx: Context) -> Text | None:
+    if "person" not in ctx.values:
+        return None
+    return ctx.muted("Who votes for you: {names}.", names=ctx.person().name)
 
 
 def _store_answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
@@ -174,6 +222,7 @@ def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
     example="signoff 1 “Blue Ridge Relief”",
     params=(MEETING, Param("organisation", Takes.ORGANISATION, "Organisation", options=list_organisations)),
     title="Take back sign-up",
+    submit="Take back sign-up",
     helps=_explain_signing_off,
 )
 def sign_off(ctx: Context) -> Reply:
@@ -182,14 +231,13 @@ def sign_off(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)
     was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
     attendees = list_attendees(ctx.tx, meeting, organisation.id)
-    if was_signed_up:
-        _confirm_signing_off(ctx, meeting, organisation, list(attendees))
     for member_id in attendees:
         ctx.tx.sign_ups.answer(meeting.id, organisation.id, Attendance.NO, member_id)
     _register(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
         readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
         tell(ctx.tx, join_key("signed-off", ctx.request_key), SIGNED_OFF, meeting.id, readers)
+        _confirm_signing_off(ctx, meeting, organisation, list(attendees))
     return ctx.show(
         ctx.speech.words("{organisation} is no longer signed up", organisation=organisation.name),
         ctx.muted("It is signed up again as soon as one of its people says that they come."),
@@ -233,10 +281,17 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         session=session.id,
         how=presence.value,
     )
+    name = name_session(session, find_session_number(ctx.tx, session), ctx.speech)
+    ctx.propose(
+        ctx.speech.words("Check in at {meeting}?", meeting=meeting),
+        ctx.speech.paragraph(*join_facts((name,), (ctx.speech.name("presence", presence.value),))),
+        _name_given_delegate(ctx),
+        yes=ctx.speech.words("Check in") if comes else name_not_coming(ctx.tx, ctx.speech),
+    )
     lines: list[Element] = [
         ctx.speech.text(
             "You are checked in: {session}, {meeting}, {how}.",
-            session=Strong(name_session(session, find_session_number(ctx.tx, session), ctx.speech)),
+            session=Strong(name),
             meeting=meeting,
             how=ctx.speech.name("presence", presence.value),
         ),
@@ -289,12 +344,12 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
     return [nobody, *able]
 
 
-def _read_attendance(ctx: Context) -> Attendance:
+def _read_attendance(ctx: Context, meeting: Meeting) -> Attendance:
     if how := ctx.find_spelled("attendance", Attendance, ctx.text("how")):
         return how
     refusal = Refusal("“{word}” is not a way to attend.", word=ctx.text("how"), remedy="Choose one:")
     for how in Attendance:
         refusal.offer(
-            phrase("{name}", name=ctx.speech.name("attendance", how)), "attend", ctx.text("meeting"), how
+            phrase("{name}", name=ctx.speech.name("attendance", how)), "attend", str(meeting.id), how
         )
     raise refusal

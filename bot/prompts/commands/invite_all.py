@@ -32,6 +32,8 @@ router = Router()
     summary="Invite them all by mail, and see who has come",
     example="invitations",
     params=(replace(I_AM_SURE, after="send"),),
+    title="Invite them all",
+    submit="Send invitations",
 )
 def invitations(ctx: Context) -> Reply:
     """Shows who would be invited and how far invitations have come. “send” sends them."""

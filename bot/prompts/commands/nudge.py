@@ -53,9 +53,11 @@ def _prepare_nudge(ctx: Context) -> Nudge | None:
     params=(
         Param("vote", Takes.NUMBER, "Only of this vote", optional=True),
         I_AM_SURE,
-        Param("about", Takes.WORD, "Only of this", optional=True, after="for"),
+        Param("about", Takes.WORD, "Only of this", optional=True, after="for", key=True),
     ),
     writes_if=_prepare_nudge,
+    title="Send reminders",
+    submit="Send reminders",
 )
 def nudge(ctx: Context) -> Reply:
     planned = ctx.prepared if isinstance(ctx.prepared, Nudge) else _calculate_nudge(ctx)

@@ -26,7 +26,8 @@ router = Router()
     Action.ADMINISTER,
     summary="Send the briefing now, or again after a change",
     example="brief 1",
-    title="Briefing",
+    title="Send the briefing",
+    submit="Send the briefing",
     params=(MEETING, I_AM_SURE),
     writes_if=lambda ctx: ctx.is_sure,
 )
@@ -46,7 +47,7 @@ def brief(ctx: Context) -> Reply:
             ctx.speech.text("It goes {audience}.", audience=audience),
             *previews.describe_messages(ctx, [message]),
         )
-        ctx.confirm(ctx.speech.words("Send the briefing?"), *intro, yes=ctx.speech.words("Send it"))
+        ctx.confirm(ctx.speech.words("Send the briefing?"), *intro, yes=ctx.speech.words("Send the briefing"))
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
         key = join_key(BRIEFING_AGAIN.name, meeting.id, write_stamp(ctx.now))
         tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)

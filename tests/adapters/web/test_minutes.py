@@ -198,7 +198,9 @@ def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_ba
     ingrid.says(f"decide {number}.1 “We meet in Dakar.”")
 
     refused = ingrid.post(form.action, form.fields | {"field-text-decisions": "We meet in Nairobi, in May."})
-    assert "has changed while you were writing" in refused.text
+    assert "Somebody has changed this since you opened it." in refused.text
+    assert "We meet in Dakar." in refused.text
+    assert "in May" in refused.form("field-text-decisions").fields["field-text-decisions"]
     ingrid.post(form.action, form.fields | {"field-text-attendance": "Everybody came."})
 
     page = ingrid.get(address(site))

@@ -35,7 +35,7 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     press("Accept all")
     question = press("Close the agenda")
     assert "I then send the briefing" in question.text  # to the delegates, although nobody has signed up
-    fill(secretary, question)
+    secretary.press(question, "Close the agenda")
     site.member(DELEGATE).says(f"attend {meeting.id} online")
 
     secretary = wait(hours=120, minutes=5)
@@ -47,8 +47,9 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
 
     wait(days=6)
     secretary = wait(days=6)
-    for label in ("Make it final", "Draft the minutes", "Send it round"):
+    for label in ("Make it final", "Draft the minutes"):
         press(label)
+    secretary.press(press("Send it round"), "Send them round")
     secretary = wait(days=11)
     press("Publish")
 
@@ -56,3 +57,16 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     assert all(
         words in minutes for words in ("NFR 2026/", "Meet in Nairobi? Passed", "We meet again in May.")
     )
+
+
+def test_a_session_is_changed_from_the_page_of_its_meeting(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    secretary.says("meeting new “Extra” date 2030-03-07 09:00")
+    (meeting,) = site.run(lambda tx: [m for m in tx.meetings.upcoming() if m.title == "Extra"])
+
+    form = secretary.press(secretary.get(f"/meetings/{meeting.id}"), "Change the session")
+    fill(secretary, form, title="Opening")
+
+    assert "Change Thursday’s session" in form.text
+    (session,) = site.run(lambda tx: tx.sessions.of_meeting(meeting.id))
+    assert (session.sitting.title, session.ends_at) == ("Opening", meeting.ends_at)

@@ -1,0 +1,347 @@
+"""The secretary plans, moves and cancels a meeting, and sets its link and phases (RULES §3)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
+from bot.commands.params import offer_names
+from bot.commands.periods import write_period
+from bot.commands.registry import Router
+from bot.commands.values import read_move
+from bot.domain.elections.elections import UNDER_WAY
+from bot.domain.instants import END_OF_DAY, put_off, shift, to_local, write_moment
+from bot.domain.keys import Key, join_key
+from bot.domain.links import check_link
+from bot.domain.meetings.meetings import Meeting, Phase, can_be_at
+from bot.domain.meetings.sessions import USUAL, Sitting, check_session_title
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.spelling import fold_text
+from bot.domain.votes.votes import COUNTED_STATES, VoteState
+from bot.facts.meetings import find_phases
+from bot.meetings.agenda import keep_agenda_open
+from bot.meetings.calendar import plan_meeting
+from bot.meetings.cards import meetings as cards
+from bot.meetings.cards.rescheduling import describe_moved, render_open_votes
+from bot.meetings.cards.sessions import describe_sitting, say_clock
+from bot.meetings.meeting_choice import ANY_MEETING, MEETING, find_coming_meeting, find_meeting
+from bot.meetings.prompts import MEETING_DROPPED
+from bot.meetings.rescheduling import confirm_move, move_meeting, tell_concerned, tell_of_link
+from bot.meetings.sittings import PERIOD, ZONE, read_times
+from bot.phrases import marked
+from bot.ports.timers import TimerKind
+from bot.requests import Reply
+from bot.views import Form, Strong
+
+router = Router()
+
+MOST_AHEAD = 50
+
+_MEETING = replace(MEETING, key=True)
+_LINK = Param("link", Takes.WORD, "Link to take part online", after="link")
+_WHEN = Param("when", Takes.MOMENT, "When", optional=True, after="by", day=True, moves=True)
+
+
+def _build_meeting_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """A form that names its meeting, and the meeting's clock if it asks for a time."""
+    meeting = ctx.tx.meetings.get(ctx.number("meeting"))
+    if meeting is None:
+        return build_form(ctx, ctx.command, values)
+    has_time = any(param.takes is Takes.MOMENT for param in ctx.command.params)
+    clock = (". ", *say_clock(meeting.zone, ctx.speech)) if has_time else ()
+    return build_form(ctx, ctx.command, values, (ctx.speech.paragraph(ctx.speech.title(meeting), *clock),))
+
+
+def _read_first_sitting(ctx: Context) -> Sitting:
+    community = ctx.tx.community
+    hour = community.calendar.at if community.calendar else END_OF_DAY
+    return read_times(ctx, Sitting(ctx.now, ctx.now + USUAL, community.zone), is_new=True, hour=hour)
+
+
+def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    shown = {"zone": ctx.tx.community.zone, **values}
+    if values.get("date"):
+        with suppress(Refusal):  # the form then shows the words as they were typed
+            sitting = _read_first_sitting(ctx.with_values(**values))
+            shown["date"] = write_period(sitting.starts_at, sitting.ends_at, sitting.zone)
+            shown.pop("lasts", None)
+    return build_form(ctx, ctx.command, shown)
+
+
+@router.command(
+    "plan-meeting",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Plan a meeting",
+    example="plan-meeting Rome date 2027-05-14 09:00",
+    params=(
+        Param("title", Takes.LINE, "Title"),
+        PERIOD,
+        ZONE,
+        Param("lasts", Takes.LINE, "How long", optional=True, after="lasts", typed_only=True),
+        replace(_LINK, optional=True),
+    ),
+    submit="Plan the meeting",
+    form=_build_plan_form,
+)
+def add_meeting(ctx: Context) -> Reply:
+    title = check_session_title(ctx.text("title"))
+    with name_parameter("link"):
+        link_to = check_link(ctx.text("link"))
+    sitting = _read_first_sitting(ctx)
+    starts_at = sitting.starts_at
+    if len(ctx.tx.meetings.upcoming()) >= MOST_AHEAD:
+        raise Refusal("You can plan at most {count} meetings ahead.", count=MOST_AHEAD)
+    key = join_key("single", fold_text(title), starts_at)  # planned twice, it is the same meeting
+    added = ctx.tx.meetings.add(title, starts_at, sitting.ends_at, sitting.zone, key, (sitting,))
+    if link_to and link_to != added.link:
+        ctx.tx.meetings.set_link(added.id, link_to)
+    keep_agenda_open(ctx.tx, added)
+    plan_meeting(ctx.tx, added)
+    ctx.log("meeting-planned", Key.MEETING.of(added.id), title=ctx.quote(title), at=starts_at.isoformat())
+    ctx.propose(
+        ctx.speech.words("Plan “{name}”?", name=title),
+        describe_sitting(sitting, ctx.speech),
+        ctx.speech.paragraph(link_to) if link_to else None,
+        yes=ctx.speech.words("Plan the meeting"),
+    )
+    return ctx.done(
+        "Meeting planned",
+        ctx.speech.text(
+            "{meeting} begins {at}. It is number {number}.",
+            meeting=Strong(ctx.speech.title(added)),
+            at=added.starts_at,
+            number=added.id,
+        ),
+        ctx.muted("You can add sites and more sessions now."),
+        ctx.button("See the meeting", "meeting", str(added.id)),
+        ctx.button("Add a session", "session", str(added.id)),
+        ctx.button("Add a site", "site", str(added.id)),
+    )
+
+
+def _read_saved_date(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    meeting = find_coming_meeting(ctx)
+    return Saved({"date": write_moment(meeting.starts_at, meeting.zone)})
+
+
+@router.command(
+    "move-meeting",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Change the date",
+    example="move-meeting 1 date 2027-05-14 09:00",
+    params=(
+        _MEETING,
+        Param("date", Takes.MOMENT, "Date", after="date", day=True, moves=True),
+        replace(_WHEN, typed_only=True),
+    ),
+    submit="Move the meeting",
+    stored=_read_saved_date,
+    form=_build_meeting_form,
+)
+def change_date(ctx: Context) -> Reply:
+    before = find_coming_meeting(ctx)
+    hour = to_local(before.starts_at, before.zone).time()
+    # In “earlier by 2 days”, “by” is also the keyword of a phase.
+    words = " by ".join(filter(None, (ctx.text("date"), ctx.text("when"))))
+    with name_parameter("date"):
+        date = read_move(ctx.with_values(date=words), "date", before.starts_at, before.zone)
+        starts_at = shift(date, before.starts_at, ctx.now, before.zone, hour)
+    ctx.exact.update(date=write_moment(starts_at, before.zone), when="")
+    if starts_at == before.starts_at:
+        raise Refusal("{meeting} already has this date. It begins {at}.", meeting=before, at=starts_at)
+    moved = move_meeting(ctx, before.id, starts_at)
+    question = ctx.speech.words("Move {meeting}?", meeting=moved)
+    yes = ctx.speech.words("Move the meeting")
+    confirm_move(ctx, moved, question, ctx.speech.title(moved), before.starts_at, starts_at, yes)
+    return ctx.done(
+        "Moved",
+        describe_moved(ctx.speech.title(moved), before.starts_at, moved.starts_at, ctx.speech),
+        ctx.speech.text(
+            "Its sessions, phases, reminders and the votes that open with it move too. Everybody who "
+            "signed up or prepared a vote for it gets a message."
+        ),
+        *render_open_votes(ctx.tx, moved, ctx.speech),
+        ctx.button("See the meeting", "meeting", str(moved.id)),
+    )
+
+
+def _find_held_meeting(ctx: Context) -> Meeting:
+    """A meeting that is not cancelled. It may be over, because its votes and minutes follow it."""
+    meeting = find_meeting(ctx)
+    return find_coming_meeting(ctx) if meeting.dropped_at else meeting
+
+
+def _read_saved_phase(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    meeting = _find_held_meeting(ctx)
+    phase, _ = _read_phase(ctx)
+    return Saved({"when": write_moment(find_phases(ctx.tx, meeting)[phase], meeting.zone)})
+
+
+def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not (ctx.text("meeting") and ctx.text("phase")):
+        return _build_meeting_form(ctx, values)
+    phase, when = _read_phase(ctx)
+    shown = {**values, "phase": phase.value, "when": when or values["when"]}
+    params = (*(param for param in ctx.command.params if param.key), replace(_WHEN, optional=False))
+    form = _build_meeting_form(replace(ctx, command=replace(ctx.command, params=params)), shown)
+    name = ctx.speech.paragraph(Strong(ctx.speech.name("phase", phase.value).capitalize()))
+    return replace(form, intro=(name, *form.intro))
+
+
+@router.command(
+    "set-phase",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Set a phase",
+    example="set-phase 1 phase papers by 2027-05-14",
+    params=(
+        replace(ANY_MEETING, key=True),
+        Param("phase", Takes.LINE, "Phase", after="phase", key=True, options=offer_names("phase", Phase)),
+        _WHEN,
+    ),
+    submit="Save the deadline",
+    stored=_read_saved_phase,
+    form=_build_phase_form,
+)
+def change_phase(ctx: Context) -> Reply:
+    meeting = _find_held_meeting(ctx)
+    phase, when = _read_phase(ctx)
+    if not when:
+        return Reply(open_form(ctx, ctx.words))
+    planned = find_phases(ctx.tx, meeting)
+    placed = replace(ctx.with_values(when=when), words={**ctx.words, "phase": phase.value, "when": when})
+    words = read_move(placed, "when", planned[phase], meeting.zone)
+    at = put_off(words, planned[phase], ctx.now, meeting.zone, END_OF_DAY)
+    ctx.exact.update(phase=phase.value, when=write_moment(at, meeting.zone))
+    if not can_be_at(phase, at, meeting):
+        raise Refusal(
+            "This time does not fit {meeting}. It begins {begins} and ends {ends}, and I read {at}.",
+            at=at,
+            meeting=meeting,
+            begins=meeting.starts_at,
+            ends=meeting.ends_at,
+            remedy="Before it begins: papers, agenda. After: end of voting, then the minutes.",
+        )
+    ctx.tx.phases.set(meeting.id, phase, at)
+    plan_meeting(ctx.tx, meeting)
+    ctx.log("phase-set", Key.MEETING.of(meeting.id), phase=phase.value, at=at.isoformat())
+    ctx.propose(
+        ctx.speech.words("Change a deadline of {meeting}?", meeting=meeting),
+        ctx.speech.fields(
+            [(ctx.speech.name("phase", phase.value).capitalize(), ctx.speech.say("{at}", at=at))]
+        ),
+        yes=ctx.speech.words("Save the deadline"),
+    )
+    return ctx.done(
+        "Noted",
+        ctx.speech.text("The phases of {meeting} are now:", meeting=Strong(ctx.speech.title(meeting))),
+        cards.render_deadlines(ctx.tx, meeting, ctx.speech),
+        ctx.muted("Before, it was {was}.", was=planned[phase]),
+        ctx.button("See the meeting", "meeting", str(meeting.id)),
+    )
+
+
+def _read_phase(ctx: Context) -> tuple[Phase, str]:
+    """The phase and its time, from one parameter or two."""
+    words = ctx.text("phase").split()
+    for length_of_name in range(min(len(words), 4), 0, -1):
+        if phase := ctx.find_spelled("phase", Phase, " ".join(words[:length_of_name])):
+            return phase, ctx.text("when") or " ".join(words[length_of_name:])
+    unknown = marked("“{word}” names no phase of a meeting.")
+    return ctx.choose("phase", Phase, " ".join(words), unknown), ctx.text("when")
+
+
+def _read_saved_link(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    return Saved({"link": find_coming_meeting(ctx).link})
+
+
+@router.command(
+    "link-meeting",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Change the link",
+    example="link-meeting 1 link https://meet.example.org/global",
+    params=(_MEETING, _LINK),
+    submit="Save the link",
+    stored=_read_saved_link,
+    form=_build_meeting_form,
+)
+def change_link(ctx: Context) -> Reply:
+    meeting = find_coming_meeting(ctx)
+    with name_parameter("link"):
+        address = check_link(ctx.text("link"))
+    ctx.tx.meetings.set_link(meeting.id, address)
+    ctx.log("meeting-linked", Key.MEETING.of(meeting.id), link=ctx.quote(address))
+    if address != meeting.link:
+        tell_of_link(ctx, meeting)
+    question = ctx.speech.words("Change the link of {meeting}?", meeting=meeting)
+    ctx.propose(question, ctx.speech.paragraph(address), yes=ctx.speech.words("Save the link"))
+    return ctx.done(
+        "Noted",
+        ctx.speech.text("Members find the link with {meeting}.", meeting=Strong(ctx.speech.title(meeting))),
+        ctx.button("See the meeting", "meeting", str(meeting.id)),
+    )
+
+
+@router.command(
+    "cancel-meeting",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Cancel the meeting",
+    example="cancel-meeting 1 drop Storm",
+    params=(_MEETING, Param("drop", Takes.LINE, "Reason", after="drop")),
+    submit="Cancel the meeting",
+    form=_build_meeting_form,
+)
+def cancel_meeting(ctx: Context) -> Reply:
+    meeting = find_coming_meeting(ctx)
+    reason = ctx.text("drop").strip()
+    _refuse_needed(ctx, meeting)
+    has_proposals = any(item.member_id for item in ctx.tx.agenda.of_meeting(meeting.id))
+    loses = has_proposals or ctx.tx.sign_ups.registrations(meeting.id)
+    ctx.tx.meetings.drop(meeting.id)
+    ctx.tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, ctx.now)
+    ctx.log("meeting-dropped", Key.MEETING.of(meeting.id), reason=ctx.quote(reason))
+    tell_concerned(ctx, meeting, join_key("meeting-dropped", meeting.id), MEETING_DROPPED, meeting.id)
+    ctx.confirm(
+        ctx.speech.words("Cancel {meeting}?", meeting=meeting),
+        ctx.speech.text("Its agenda and sign-ups will be lost. You cannot undo this.") if loses else None,
+        yes=ctx.speech.words("Cancel the meeting"),
+        erases=True,
+    )
+    return ctx.done(
+        "The meeting is cancelled",
+        ctx.speech.text(
+            "{meeting} is cancelled. Everybody who signed up gets a message, and calendars show it.",
+            meeting=Strong(ctx.speech.title(meeting)),
+        ),
+        ctx.button("Meetings", "meetings"),
+    )
+
+
+def _refuse_needed(ctx: Context, meeting: Meeting) -> None:
+    over = (*COUNTED_STATES, VoteState.VOID)
+    votes = [str(v.id) for v in ctx.tx.votes.of_meeting(meeting.id) if v.state not in over]
+    if votes:
+        raise Refusal(
+            "These votes depend on {meeting}: {numbers}.",
+            meeting=meeting,
+            numbers=", ".join(votes),
+            remedy="Give the meeting another date instead, or cancel them first.",
+        )
+    if any(e.meeting_id == meeting.id for e in ctx.tx.elections.list_in_state(*UNDER_WAY, limit=1000)):
+        raise Refusal(
+            "An election depends on {meeting}.",
+            meeting=meeting,
+            remedy="Give the meeting another date instead, or cancel the election first.",
+        )

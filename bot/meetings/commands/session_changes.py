@@ -1,0 +1,279 @@
+"""The secretary adds, changes and cancels a session, each with a command of its own (RULES §3)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form
+from bot.commands.periods import write_period
+from bot.commands.registry import Router
+from bot.domain.instants import to_local
+from bot.domain.keys import Key
+from bot.domain.meetings import sessions as rules
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import Session, Sitting
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.facts.meetings import find_session_number, list_attendees, number_sessions, read_meeting
+from bot.meetings.cards import rescheduling
+from bot.meetings.cards import sessions as cards
+from bot.meetings.jobs import open_job_form
+from bot.meetings.meeting_choice import MEETING, find_coming_meeting
+from bot.meetings.rescheduling import confirm_move, follow_sessions, tell_of_session
+from bot.meetings.sittings import PERIOD, ZONE, read_sites, read_times
+from bot.requests import Reply
+from bot.views import Button, Form, Strong, Style, Text, join_sentences
+
+router = Router()
+
+
+def _list_sessions(ctx: Context) -> list[tuple[str, str]]:
+    """The sessions of the given meeting, or else of all coming ones."""
+    return [
+        (str(session.id), _name_with_day(ctx, session, number))
+        for meeting in ctx.tx.meetings.upcoming()
+        if ctx.number("meeting") in (0, meeting.id)
+        for number, session in number_sessions(ctx.tx, meeting)
+    ]
+
+
+def _name_with_day(ctx: Context, session: Session, number: int) -> str:
+    day = to_local(session.starts_at, session.sitting.zone).date()
+    return f"{cards.name_session(session, number, ctx.speech)} · {ctx.speech.weekday(day)}"
+
+
+_SESSION = Param("session", Takes.NUMBER, "Session", key=True, options=_list_sessions)
+"""Its id, because its number changes with the order of the sessions."""
+_TITLE = Param("title", Takes.LINE, "Title", optional=True, after="titled")
+_SITES = Param(
+    "sites",
+    Takes.LINE,
+    "Sites",
+    optional=True,
+    after="at",
+    hint="If you choose none, it is at all of them",
+    several=True,
+    rare=True,
+)
+_FIELDS = (_TITLE, PERIOD, replace(ZONE, rare=True), _SITES)
+
+
+def _build_fields(ctx: Context, meeting: Meeting, values: Mapping[str, str], note: Text) -> Form:
+    names = [(site.name, site.name) for site in ctx.tx.sites.of_meeting(meeting.id)]
+    params = [param for param in ctx.command.params if param is not _SITES]
+    if names:
+        params.append(replace(_SITES, options=lambda _: names))
+    form = build_form(ctx, replace(ctx.command, params=tuple(params)), values, (note,))
+    return replace(form, folded=("zone", *form.folded))
+
+
+def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    meeting = find_coming_meeting(ctx)
+    shown = {"zone": meeting.zone, **values, "meeting": str(meeting.id)}
+    note = ctx.speech.paragraph(f"{ctx.speech.title(meeting)}. ", *cards.say_clock(shown["zone"], ctx.speech))
+    change = ctx.button("Change a session", "change-session", str(meeting.id), form=True)
+    return replace(_build_fields(ctx, meeting, shown, note), others=(change,))
+
+
+@router.command(
+    "add-session",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Add a session",
+    example="add-session 1 date 2027-04-20 14:00",
+    params=(replace(MEETING, key=True), *_FIELDS),
+    submit="Add the session",
+    form=_build_new_form,
+)
+def add_session(ctx: Context) -> Reply:
+    meeting = find_coming_meeting(ctx)
+    return add_sitting(ctx, meeting, read_new_sitting(ctx, meeting, ctx.text("title")))
+
+
+def read_new_sitting(ctx: Context, meeting: Meeting, title: str) -> Sitting:
+    usual = Sitting(meeting.starts_at, meeting.starts_at + rules.USUAL, meeting.zone)
+    return replace(
+        read_times(ctx, usual, is_new=True),
+        title=rules.check_session_title(title) if title else "",
+        sites=read_sites(ctx, meeting),
+    )
+
+
+def add_sitting(ctx: Context, before: Meeting, sitting: Sitting) -> Reply:
+    if len(ctx.tx.sessions.of_meeting(before.id)) >= rules.MOST_SESSIONS:
+        raise Refusal("A meeting has at most {count} sessions.", count=rules.MOST_SESSIONS)
+    added = ctx.tx.sessions.add(before.id, sitting)
+    meeting = _follow_change(ctx, before, added)
+    title = ctx.speech.words("Add a session to {meeting}?", meeting=meeting)
+    yes = ctx.speech.words("Add the session")
+    ctx.propose(title, cards.describe_sitting(sitting, ctx.speech), yes=yes)
+    if meeting.starts_at != before.starts_at:
+        confirm_move(ctx, meeting, title, ctx.speech.title(meeting), before.starts_at, meeting.starts_at, yes)
+    return _show_changes(ctx, meeting)
+
+
+def _find_session(ctx: Context) -> tuple[Meeting, Session]:
+    session = ctx.tx.sessions.get(ctx.number("session"))
+    meeting = read_meeting(ctx.tx, session.meeting_id) if session else None
+    if session is None or meeting is None or session.dropped_at or not meeting.is_ahead(ctx.now):
+        raise Refusal("This session is over or cancelled.").offer("Meetings", "meetings")
+    return meeting, session
+
+
+def _read_saved(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    meeting, session = _find_session(ctx)
+    sitting = session.sitting
+    return Saved(
+        {
+            "title": _write_title(ctx, session),
+            "date": write_period(sitting.starts_at, sitting.ends_at, sitting.zone),
+            "zone": sitting.zone,
+            "sites": ",".join(s.name for s in ctx.tx.sites.of_meeting(meeting.id) if s.id in sitting.sites),
+        }
+    )
+
+
+def _write_title(ctx: Context, session: Session) -> str:
+    number = find_session_number(ctx.tx, session)
+    return session.sitting.title or cards.name_session(session, number, ctx.speech)
+
+
+def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("session"):
+        offered = _list_sessions(ctx)
+        if len(offered) == 1:
+            return open_job_form(ctx, ctx.command.name, {**values, "session": offered[0][0]})
+        return build_form(ctx, ctx.command, values)
+    meeting, session = _find_session(ctx)
+    told = len(list_attendees(ctx.tx, meeting).keys() - {ctx.member.id})
+    warning = ctx.speech.count(
+        "{count} person gets a message if it begins at another time.",
+        "{count} people get a message if it begins at another time.",
+        told,
+    )
+    clock = cards.say_clock(values.get("zone") or session.sitting.zone, ctx.speech)
+    note = ctx.speech.paragraph(*join_sentences(clock, warning if told else ()), style=Style.MUTED)
+    cancel = ctx.button("Cancel the session", "cancel-session", str(session.id), style=Style.MUTED)
+    return replace(
+        _build_fields(ctx, meeting, values, note),
+        title=cards.name_change(session, ctx.speech),
+        others=(cancel,) if len(ctx.tx.sessions.of_meeting(meeting.id)) > 1 else (),
+    )
+
+
+@router.command(
+    "change-session",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Change a session",
+    example="change-session 1 1 date 2027-04-20 14:00",
+    params=(replace(MEETING, key=True, optional=True), _SESSION, *_FIELDS),
+    submit="Save the session",
+    stored=_read_saved,
+    form=_build_change_form,
+)
+def change_session(ctx: Context) -> Reply:
+    meeting, session = _find_session(ctx)
+    sitting = read_changed_sitting(ctx, meeting, session, ctx.text("title"))
+    emptied = {name for name, text in ctx.request.args.fields.items() if not text.strip()}
+    if "title" in emptied:
+        sitting = replace(sitting, title="")
+    if "sites" in emptied:
+        sitting = replace(sitting, sites=())
+    return change_sitting(ctx, meeting, session, sitting)
+
+
+def read_changed_sitting(ctx: Context, meeting: Meeting, session: Session, title: str) -> Sitting:
+    """The session with the given values. Missing ones stay as they are."""
+    sitting = read_times(ctx, session.sitting, is_new=False)
+    if title and title != _write_title(ctx, session):
+        sitting = replace(sitting, title=rules.check_session_title(title))
+    return replace(sitting, sites=read_sites(ctx, meeting)) if ctx.text("sites") else sitting
+
+
+def change_sitting(ctx: Context, before: Meeting, session: Session, sitting: Sitting) -> Reply:
+    if sitting == session.sitting:
+        return ctx.show(ctx.speech.words("Nothing changed"), *list_next_steps(ctx, before))
+    name = rescheduling.name_with_meeting(ctx.tx, session, ctx.speech)
+    title = _write_title(ctx, session)
+    ctx.tx.sessions.change(session, sitting)
+    meeting = _follow_change(ctx, before, session)
+    ctx.propose(
+        ctx.speech.words("Change “{name}”?", name=title),
+        cards.describe_sitting(sitting, ctx.speech),
+        yes=ctx.speech.words("Save the session"),
+    )
+    if sitting.starts_at == session.starts_at:
+        return _show_changes(ctx, meeting)
+    tell_of_session(ctx, before, session)
+    question = ctx.speech.words("Move “{name}”?", name=title)
+    yes = ctx.speech.words("Move the session")
+    confirm_move(ctx, meeting, question, name, session.starts_at, sitting.starts_at, yes)
+    moved = rescheduling.describe_moved(name, session.starts_at, sitting.starts_at, ctx.speech)
+    return _show_changes(ctx, meeting, moved)
+
+
+@router.command(
+    "cancel-session",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Cancel the session",
+    example="cancel-session 2",
+    params=(replace(_SESSION, key=False),),
+    submit="Cancel the session",
+)
+def cancel_session(ctx: Context) -> Reply:
+    return drop_session(ctx, *_find_session(ctx))
+
+
+def drop_session(ctx: Context, before: Meeting, session: Session) -> Reply:
+    if len(ctx.tx.sessions.of_meeting(before.id)) == 1:
+        raise Refusal(
+            "It is the only session of {meeting}.",
+            meeting=before,
+            remedy="You can cancel the meeting itself.",
+        ).offer("See the meeting", "meeting", str(before.id))
+    name = rescheduling.name_with_meeting(ctx.tx, session, ctx.speech)
+    title = _write_title(ctx, session)
+    ctx.tx.sessions.drop(session)
+    meeting = _follow_change(ctx, before, session)
+    tell_of_session(ctx, before, session)
+    ctx.confirm(
+        ctx.speech.words("Cancel “{name}”?", name=title),
+        ctx.speech.text("{name} would be cancelled.", name=Strong(name)),
+        yes=ctx.speech.words("Cancel the session"),
+        erases=True,
+    )
+    return _show_changes(ctx, meeting, rescheduling.describe_cancelled(name, session.starts_at, ctx.speech))
+
+
+def _follow_change(ctx: Context, before: Meeting, session: Session) -> Meeting:
+    ctx.log("sessions-changed", Key.MEETING.of(before.id), session=ctx.quote(session.sitting.title))
+    return follow_sessions(ctx, before)
+
+
+def _show_changes(ctx: Context, meeting: Meeting, change: Text | None = None) -> Reply:
+    return ctx.done(
+        "Sessions noted",
+        change,
+        ctx.speech.text("{meeting} is now:", meeting=Strong(ctx.speech.title(meeting))),
+        *cards.render_sessions(ctx.tx, meeting, ctx.speech, ctx.url),
+        *cards.render_local_times(ctx.tx, meeting, ctx.speech),
+        *list_next_steps(ctx, meeting),
+    )
+
+
+def list_next_steps(ctx: Context, meeting: Meeting) -> tuple[Button, ...]:
+    number = str(meeting.id)
+    return (
+        ctx.button("Add a session", "session", number),
+        ctx.button("Change a session", "change-session", number, form=True),
+        ctx.button("Add a site", "site", number),
+        ctx.button("See the meeting", "meeting", number),
+    )

@@ -1,0 +1,166 @@
+"""The secretary adds, changes and removes the sites of a meeting (RULES §3)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.meetings import sessions as rules
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import Site
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.spelling import fold_text
+from bot.domain.zones import read_zone
+from bot.meetings.cards import sessions as cards
+from bot.meetings.commands.session_changes import list_next_steps
+from bot.meetings.jobs import open_job_form
+from bot.meetings.meeting_choice import MEETING, find_coming_meeting
+from bot.meetings.sittings import ZONE
+from bot.requests import Args, Reply
+from bot.views import Form, Strong, Style
+
+router = Router()
+
+_MEETING = replace(MEETING, key=True)
+_NAME = Param("name", Takes.LINE, "Site")
+
+
+def _find_site(ctx: Context, meeting: Meeting, name: str) -> Site | None:
+    sites = ctx.tx.sites.of_meeting(meeting.id)
+    return next((site for site in sites if fold_text(site.name) == fold_text(name)), None)
+
+
+def _require_site(ctx: Context, meeting: Meeting) -> Site:
+    site = _find_site(ctx, meeting, ctx.text("name"))
+    if site is None:
+        raise Refusal("{meeting} has no site called “{name}”.", meeting=meeting, name=ctx.text("name")).offer(
+            "See the meeting", "meeting", str(meeting.id)
+        )
+    return site
+
+
+def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    meeting = find_coming_meeting(ctx)
+    job = "change-site" if _find_site(ctx, meeting, values.get("name", "")) else "add-site"
+    return open_job_form(ctx, job, {**values, "meeting": str(meeting.id)})
+
+
+@router.command(
+    "site",
+    Action.ADMINISTER,
+    summary="Say where people sit together for a meeting, and in which time zone that is",
+    example="site 1 Rome zone Europe/Rome",
+    params=(_MEETING, _NAME, ZONE, Param("drop", Takes.FLAG, "Cancel it", optional=True, after="drop")),
+    title="Add a site",
+    submit="Save the site",
+    form=_choose_form,
+)
+def site(ctx: Context) -> Reply:
+    """The typed line for all three jobs."""
+    meeting = find_coming_meeting(ctx)
+    if "drop" in ctx.values:
+        return _remove_site(ctx, meeting)
+    return change_site(ctx) if _find_site(ctx, meeting, ctx.text("name")) else add_site(ctx)
+
+
+def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    meeting = find_coming_meeting(ctx)
+    intro = (ctx.speech.paragraph(ctx.speech.title(meeting)),)
+    form = build_form(ctx, ctx.command, {"zone": meeting.zone, **values}, intro)
+    change = ctx.button("Change a site", "change-site", str(meeting.id), form=True)
+    return replace(form, others=(change,) if ctx.tx.sites.of_meeting(meeting.id) else ())
+
+
+@router.command(
+    "add-site",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Add a site",
+    example="add-site 1 Rome",
+    params=(_MEETING, _NAME, ZONE),
+    submit="Add the site",
+    form=_build_new_form,
+)
+def add_site(ctx: Context) -> Reply:
+    meeting = find_coming_meeting(ctx)
+    name = rules.check_session_title(ctx.text("name"))
+    if existing := _find_site(ctx, meeting, name):
+        with name_parameter("name"):
+            raise Refusal("“{name}” is already a site.", name=existing.name).offer(
+                "Change a site", "change-site", str(meeting.id), existing.name
+            )
+    if len(ctx.tx.sites.of_meeting(meeting.id)) >= rules.MOST_SITES:
+        raise Refusal("A meeting has at most {count} sites.", count=rules.MOST_SITES)
+    ctx.tx.sites.set(meeting.id, name, _read_zone(ctx, meeting.zone))
+    return _show_sites(ctx, meeting, name)
+
+
+def _read_zone(ctx: Context, otherwise: str) -> str:
+    with name_parameter("zone"):
+        return read_zone(ctx.text("zone")) if ctx.text("zone") else otherwise
+
+
+def _list_sites(ctx: Context) -> list[tuple[str, str]]:
+    return [(site.name, site.name) for site in ctx.tx.sites.of_meeting(ctx.number("meeting"))]
+
+
+def _read_saved(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    return Saved({"zone": _require_site(ctx, find_coming_meeting(ctx)).zone})
+
+
+def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not (ctx.text("meeting") and ctx.text("name")):
+        return build_form(ctx, ctx.command, values)
+    named = Args.from_names({"meeting": ctx.text("meeting"), "name": ctx.text("name"), "drop": "drop"})
+    remove = ctx.button("Remove the site", "site", *named.to_button(), style=Style.MUTED)
+    form = build_form(ctx, ctx.command, values, (ctx.speech.paragraph(Strong(ctx.text("name"))),))
+    return replace(form, others=(remove,))
+
+
+@router.command(
+    "change-site",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Change a site",
+    example="change-site 1 Rome zone Europe/Rome",
+    params=(_MEETING, replace(_NAME, key=True, options=_list_sites), replace(ZONE, optional=False)),
+    submit="Save the site",
+    stored=_read_saved,
+    form=_build_change_form,
+)
+def change_site(ctx: Context) -> Reply:
+    meeting = find_coming_meeting(ctx)
+    existing = _require_site(ctx, meeting)
+    ctx.tx.sites.set(meeting.id, existing.name, _read_zone(ctx, existing.zone))
+    return _show_sites(ctx, meeting, existing.name)
+
+
+def _remove_site(ctx: Context, meeting: Meeting) -> Reply:
+    existing = _require_site(ctx, meeting)
+    if any(s.sitting.sites == (existing.id,) for s in ctx.tx.sessions.of_meeting(meeting.id)):
+        raise Refusal("One session is only there. Give it another site first, or cancel it.")
+    ctx.tx.sites.drop(existing)
+    title = ctx.speech.words("Remove the site “{name}”?", name=existing.name)
+    ctx.propose(title, yes=ctx.speech.words("Remove the site"))
+    return _show_sites(ctx, meeting, existing.name)
+
+
+def _show_sites(ctx: Context, meeting: Meeting, changed: str) -> Reply:
+    ctx.log("site-set", Key.MEETING.of(meeting.id), site=ctx.quote(changed))
+    return ctx.done(
+        "Sites noted",
+        ctx.speech.text("{meeting} is now:", meeting=Strong(ctx.speech.title(meeting))),
+        *cards.render_local_times(ctx.tx, meeting, ctx.speech),
+        *list_next_steps(ctx, meeting),
+    )

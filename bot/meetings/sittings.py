@@ -1,0 +1,78 @@
+"""Reads the time, zone, title and sites of a session from the values of a command."""
+
+from __future__ import annotations
+
+from datetime import datetime, time, timedelta
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.commands.periods import split_period, write_period
+from bot.commands.values import read_move
+from bot.domain.dates import shorten_units
+from bot.domain.instants import LONGEST, from_local, read_length, shift, to_local, write_moment
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import Sitting
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.spelling import fold_text
+from bot.domain.zones import read_zone
+
+ZONE = Param(
+    "zone",
+    Takes.LINE,
+    "Time zone",
+    optional=True,
+    after="zone",
+    hint="Area/City, for example Europe/Rome or America/Panama",
+)
+PERIOD = Param("date", Takes.PERIOD, "When", after="date", day=True, moves=True)
+
+
+def read_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None = None) -> Sitting:
+    """`before` with the given date, length and zone. A date alone means `hour`, or the hour it had."""
+    with name_parameter("zone"):
+        zone = read_zone(ctx.text("zone")) if ctx.text("zone") else before.zone
+    period = split_period(ctx.text("date"))
+    starts_at = before.starts_at
+    # A session that has begun keeps its start, although that is in the past.
+    if period.start and (is_new or period.start != write_moment(before.starts_at, zone)):
+        with name_parameter("date"):
+            planned = None if is_new else starts_at
+            date = read_move(ctx.with_values(date=period.start), "date", planned, zone)
+            starts_at = shift(date, starts_at, ctx.now, zone, hour or to_local(starts_at, zone).time())
+    ends_at = _read_end(ctx, before, starts_at, zone, period.length)
+    if period.length is not None:
+        ctx.exact["date"] = write_period(starts_at, ends_at, zone)
+    return Sitting(starts_at, ends_at, zone, before.title, before.sites)
+
+
+def _read_end(
+    ctx: Context, before: Sitting, starts_at: datetime, zone: str, length: timedelta | None
+) -> datetime:
+    if ctx.text("lasts"):
+        return starts_at + read_length(shorten_units(ctx.text("lasts"), ctx.speech.vocabulary))
+    if length is None:
+        return starts_at + (before.ends_at - before.starts_at)
+    stored = to_local(before.ends_at, before.zone) - to_local(before.starts_at, before.zone)
+    if length == stored % LONGEST:  # From and To do not show whole days
+        length = stored
+    ends_at = from_local(to_local(starts_at, zone) + length, zone)
+    if ends_at <= starts_at:
+        with name_parameter("date"):
+            raise Refusal("It must end after it begins.")
+    return ends_at
+
+
+def read_sites(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
+    """The ids of the sites that are named; none if that is all of them."""
+    site_ids = {fold_text(site.name): site.id for site in ctx.tx.sites.of_meeting(meeting.id)}
+    wanted = [part.strip() for part in ctx.text("sites").split(",") if part.strip()]
+    for name in wanted:
+        if fold_text(name) not in site_ids:
+            raise Refusal(
+                "{meeting} has no site called “{name}”.",
+                meeting=meeting,
+                name=name,
+                remedy="Add it first.",
+            ).offer("Add a site", "site", str(meeting.id))
+    sites = tuple(sorted({site_ids[fold_text(name)] for name in wanted}))
+    return () if len(sites) == len(site_ids) else sites
