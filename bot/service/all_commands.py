@@ -34,12 +34,15 @@ from bot.meetings.commands import (
     briefing,
     calendar_feeds,
     decisions,
+    meeting_changes,
     meetings,
     minutes,
     minutes_corrections,
     search,
+    session_changes,
     sessions,
     sign_ups,
+    sites,
 )
 from bot.people.commands import (
     absences,
@@ -95,5 +98,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         leaving, absences, mail, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         backgrounds, calls, enquiries, new_update, reports,
+        meeting_changes, session_changes, sites,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -178,6 +178,27 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             "add": Row((str(world.meeting), "Opening", "date", "2027-05-14"), frozenset({"secretary"})),
             "drop": Row((str(world.meeting), "1", "drop"), frozenset({"secretary"})),
         },
+        **{
+            command: {"-": Row(args, frozenset({"secretary"}))}
+            for command, args in {
+                "plan-meeting": ("Extra", "date", "2027-05-14"),
+                "move-meeting": (str(world.meeting), "date", "2027-05-14"),
+                "set-phase": (str(world.meeting), "phase", "record", "by", "2027-05-14"),
+                "link-meeting": (str(world.meeting), "link", "https://example.org/"),
+                "cancel-meeting": (str(world.meeting), "drop", "Nobody comes."),
+                "add-session": (str(world.meeting), "date", "2027-05-14"),
+                "change-session": (str(world.meeting), "1", "date", "2027-05-14"),
+                "cancel-session": ("1",),
+                "add-site": (str(world.meeting), "Lima"),
+                "change-site": (str(world.meeting), "Rome", "zone", "Europe/Rome"),
+                "correct-discussion": (f"{world.meeting}.1", "Costs differ."),
+                "correct-parts": (str(world.meeting),),
+            }.items()
+        },
+        "correct-decision": {"-": Row((f"{world.meeting}.1", "Dakar."), frozenset({"chair", "secretary"}))},
+        "show-item": {"-": Row((str(world.items["Fleet"]),), SEEING)},
+        "item-step": {"-": Row((str(world.items["Fleet"]), "accept"), leads["training"])},
+        "time-item": {"-": Row((str(world.items["Fleet"]), "lasts", "20"), leads["training"])},
         "site": {"-": Row((str(world.meeting), "Rome"), frozenset({"secretary"}))},
         "calendar": {"-": Row((), SEEING), "new": Row(("new",), SEEING)},
         "attendance": {
