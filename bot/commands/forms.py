@@ -13,13 +13,13 @@ from bot.commands.context import Context, Value
 from bot.commands.parsing import write_tokens
 from bot.commands.proposals import EDIT
 from bot.commands.seen_values import SEEN, write_seen
-from bot.commands.values import replace_mentions
+from bot.commands.values import replace_mentions, resolve_values
 from bot.domain.groups.groups import Group
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes import stamps
 from bot.phrases import Speech
-from bot.requests import Reply
+from bot.requests import Args, Reply
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
 
 _DAY = re.compile(r"(\d{4}-\d\d-\d\d)(.*)")
@@ -63,25 +63,34 @@ def open_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return replace(form, args=(*form.args, (SEEN, seen)))
 
 
+def open_other_form(ctx: Context, name: str, values: Mapping[str, str]) -> Form:
+    """The form of the command `name`, as if a button had opened it with these values."""
+    other = replace(ctx, command=ctx.commands[name], request=replace(ctx.request, args=Args()))
+    keys = {p.name: values[p.name] for p in other.command.params if p.key and p.name in values}
+    return open_form(replace(other, values=resolve_values(other, keys), words=values), values)
+
+
 def build_form(
     ctx: Context, command: Command, values: Mapping[str, str], intro: tuple[Element, ...] = ()
 ) -> Form:
     """A form with an input for each parameter, and known values filled in.
 
-    If it is not known which thing the command changes, the form asks only for that.
+    If it is not known which thing the command changes, the form asks for that, and keeps what was typed.
     """
     vote = values.get("vote", "")
     prefilled = {name: replace_mentions(ctx, value) for name, value in values.items()}
     prefilled["vote"] = stamps.drop_stamp(vote)
     keys = tuple((p.name, values[p.name]) for p in command.params if p.key and values.get(p.name))
     unknown = [p for p in command.params if p.key and not (p.optional or values.get(p.name))]
-    params = unknown or [p for p in command.params if _has_input(p, values)]
-    hidden = (*keys, *([(EDIT, "yes")] if unknown else ()))
+    inputs = [p for p in command.params if _has_input(p, values)]
+    params = [*unknown, *(p for p in inputs if values.get(p.name))] if unknown else inputs
+    goes_on = bool(unknown and (inputs or command.form or command.stored))
+    hidden = (*keys, *([(EDIT, "yes")] if goes_on else ()))
     return Form(
         name_form(command, ctx.speech),
         command.name,
         tuple(_build_input(ctx, param, _fill(ctx, param, prefilled)) for param in params),
-        ctx.speech.words("Go on") if unknown else name_act(command, ctx.speech),
+        ctx.speech.words("Go on") if goes_on else name_act(command, ctx.speech),
         ctx.language,
         args=(*hidden, *([(stamps.FIELD, vote)] if vote != prefilled["vote"] else ())),
         intro=intro,
@@ -112,7 +121,7 @@ def _name_value(ctx: Context, param: Param, value: Value) -> str:
         return value.title_in(ctx.language) if isinstance(value, Group) else value.name
     if param.takes is Takes.FLAG:
         return ctx.speech.words("yes")
-    if param.takes in (Takes.MOMENT, Takes.WHEN) and (
+    if param.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN) and (
         day := _DAY.fullmatch(ctx.exact.get(param.name, value))
     ):
         with suppress(ValueError):

@@ -22,13 +22,19 @@ class Keyword:
 
 
 def read_keywords(
-    command: Command, args: Args, keywords: Mapping[str, str], start: int = 0
+    command: Command, args: Args, keywords: Mapping[str, str], start: int = 0, skipped: int | None = None
 ) -> tuple[dict[str, str], int, list[str]]:
-    """The values after keywords from `start` on, the place of the first keyword, and words after a flag."""
+    """The values after keywords from `start` on, the place of the first keyword, and words after a flag.
+
+    The word at `skipped` belongs to another parameter.
+    """
     placed = find_keywords(command, args, keywords, range(start, len(args.tokens)))
-    starts, values, left = [*(keyword.at for keyword in placed), len(args.tokens)], {}, list[str]()
+    starts = [*(keyword.at for keyword in placed), len(args.tokens)]
+    values: dict[str, str] = {}
+    left: list[str] = []
     for keyword, end in zip(placed, starts[1:], strict=True):
-        words, is_flag = args.tokens[keyword.value_at : end], keyword.param.takes is Takes.FLAG
+        words = [args.tokens[at] for at in range(keyword.value_at, end) if at != skipped]
+        is_flag = keyword.param.takes is Takes.FLAG
         values[keyword.param.name] = keyword.param.after if is_flag else " ".join(words)
         left += words if is_flag else ()
     return values, starts[0], left
@@ -164,7 +170,7 @@ def _fits(param: Param, words: Sequence[str], is_plain: bool) -> bool:
     match param.takes:
         case Takes.FLAG:
             return not words
-        case Takes.MOMENT | Takes.WHEN:
+        case Takes.MOMENT | Takes.PERIOD | Takes.WHEN:
             return find_instant_start([word for word in words if word]) < len(words)
         case Takes.WORD:
             return len(words) == 1 and (is_plain or not words[0].isalpha())

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from bot.domain.instants import LONGEST, to_local, write_moment
 
 _FROM_TO = re.compile(r"(?<![\dT:-])(\d\d?)[:h](\d\d) ?[-–] ?(\d\d?)[:h](\d\d)")
+_HOUR = re.compile(r"(?<![\dT:+-])(\d\d?):(\d\d)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,3 +33,13 @@ def split_period(words: str) -> PeriodWords:
     hour, minute, last_hour, last_minute = map(int, span.groups())
     length = timedelta(hours=last_hour - hour, minutes=last_minute - minute) % LONGEST
     return PeriodWords(words.replace(span[0], f"{span[1]}:{span[2]}"), length)
+
+
+def join_period(start: str, length: timedelta | None) -> str:
+    """The reverse of `split_period`. Words without an hour stay as they are."""
+    hour = _HOUR.search(start)
+    if hour is None or length is None:
+        return start
+    end = (timedelta(hours=int(hour[1]), minutes=int(hour[2])) + length) % LONGEST
+    last_hour, last_minute = divmod(end // timedelta(minutes=1), 60)
+    return f"{start[: hour.end()]}-{last_hour:02}:{last_minute:02}{start[hour.end() :]}"
