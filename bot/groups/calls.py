@@ -105,6 +105,14 @@ CALL_NEWS = PromptKind(
     why=_explain,
     calendar=cards.list_events,
 )
+CALL_MISSED = PromptKind(
+    "call-missed",
+    cards.render_apology,
+    afterwards=cards.render_outcome,
+    topic=_name_topic,
+    waits=True,
+    why=_explain,
+)
 CALL = Reminder(
     "call",
     cards.render_reminder,

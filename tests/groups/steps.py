@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from adapters import community
 from bot.people import founding
 from bot.ports import Transaction
-from bot.views import Card
+from bot.requests import Args, Reply, decode_reply, split_command
+from bot.views import Card, Form
+from tests.rigs.office import Office, as_form, read_untouched
 from tests.rigs.outgoing import deliver
 from tests.rigs.reading import lines
 from tests.rigs.timely import Timely
@@ -30,3 +34,19 @@ def pass_week(timely: Timely) -> list[tuple[str, str]]:
         timely.later(hours=12)
         news += [(name, lines(card)) for name, card in receive(timely, "news").items()]
     return news
+
+
+def save_form(office: Office, name: str, form: Form, **changes: str) -> Reply:
+    """Sends a form as a platform does: with all its values, of which some may be changed."""
+    return office.asks(name, form.command, Args.from_form(read_untouched(form) | changes))
+
+
+def open_form(office: Office, name: str, line: str) -> Form:
+    return as_form(office.asks(name, *split_command(line)).view)
+
+
+def guess(office: Office, name: str, command: str, **values: str) -> Reply:
+    """The answer to a command that Plenary has guessed from a sentence."""
+    office.says(name, "me")
+    request = replace(office.last, id=f"{office.last.id}-guess", command=command, is_guess=True)
+    return decode_reply(office.gets(replace(request, args=Args.from_names(values))))

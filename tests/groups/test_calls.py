@@ -13,11 +13,12 @@ from bot.domain.tools.webhooks import News
 from bot.meetings.cards import calendar_feeds
 from bot.ports import Transaction
 from bot.prompts.mail_envelopes import build_envelope
+from bot.requests import Args
 from bot.service.live_cards import render_notice
 from bot.tools.webhook_calls import describe_event
 from bot.views import Button
-from tests.groups.steps import receive
-from tests.rigs.office import WORDS, as_form
+from tests.groups.steps import guess, open_form, receive, save_form
+from tests.rigs.office import WORDS, as_card, as_form, read_untouched
 from tests.rigs.outgoing import claimed
 from tests.rigs.reading import lines, reads
 from tests.rigs.timely import Timely
@@ -46,6 +47,10 @@ def get_call(timely: Timely, number: int = 1) -> Call | None:
         (f"plan a call training {LINK} 2026-09-17 15:00-15:45", "", 45),
         (f"call training 2026-09-17 15:00-00:30 {LINK}", "", 570),
         (f"call training 2026-09-17 15:00 {LINK.removeprefix('https://')}", "", 60),
+        (f"call training 2026-09-17 15:00 lasts 2h {LINK}", "", 120),
+        (f"call {LINK} training 2026-09-17 15:00 “Review”", "Review", 60),
+        (f"call training 2026-09-17 15:00 “See https://x.test/a” {LINK}", "See https://x.test/a", 60),
+        (f"call training 2026-09-17 15:00 “https://x.test/a” {LINK}", "https://x.test/a", 60),
         (f"llamada training 2026-09-17 15:00 {LINK}", "", 60),
     ],
 )
@@ -71,6 +76,7 @@ def test_a_lead_plans_a_call_with_one_line_and_only_once(
         ("ana", "call training 2026-09-17 15:00 ftp://meet.test", "is not a link"),
         ("ana", f"{PLAN} {'x' * 120}", "too long"),
         ("ana", f"call training Monday 15:00 with the donors {LINK}", "Put a topic in quotation marks"),
+        ("ana", "call training 2026-09-17 15:00-15:00", "would end when it begins"),
         ("ana", "call training", "Plan a call"),
         ("ana", "cancel call 7", "I cannot find call 7"),
     ],
@@ -233,7 +239,7 @@ def test_a_call_stays_without_the_name_of_somebody_who_is_erased(timely: Timely)
     timely.says("Zanele Dube", "join training")
     timely.says("ana", "call training 2026-09-17 15:00 https://meet.test/1 “Talk by Zanele Dube”")
     timely.later(days=16, hours=6)
-    assert "You are in the Training call" in timely.says("Zanele Dube", "in call 1")
+    assert "You are marked as there" in timely.says("Zanele Dube", "in call 1")
 
     timely.do(lambda tx: tx.erasures.request(guest.id, guest.id, tx.now))
     timely.forget()
@@ -285,3 +291,97 @@ def test_a_call_is_not_repeated_in_the_past(timely: Timely) -> None:
 
     assert "in the past" in timely.reads("ana", "repeat call 1")
     assert get_call(timely, 2) is None
+
+
+@pytest.mark.parametrize("line", [f"call training 2026-09-17 15:00 {LINK}", f"move call 1 {LINK}"])
+def test_a_link_that_is_given_later_keeps_the_length_and_the_topic(timely: Timely, line: str) -> None:
+    timely.says("ana", "call training 2026-09-17 15:00 “Dates” lasts 3h")
+
+    timely.says("ana", line)
+
+    call = expect(get_call(timely))
+    assert (call.link, call.topic, call.length) == (LINK, "Dates", timedelta(hours=3))
+
+
+def test_planning_a_call_again_asks_before_it_overwrites_the_topic(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+
+    assert "has a call at this time already" in reads(timely, "ana", "call training 2026-09-17 15:00 “Dates”")
+    assert expect(get_call(timely)).topic == "Review of the module"
+
+
+def test_the_choice_between_two_dates_keeps_the_end_and_the_topic(timely: Timely) -> None:
+    question = timely.chats("ana", f"call training 10/11/2026 15:00-17:00 {LINK} Dates")
+
+    timely.chats("ana", question.buttons[0])
+
+    call = expect(get_call(timely))
+    assert (call.length, call.topic) == (timedelta(hours=2), "Dates")
+
+
+@pytest.mark.parametrize("args", [Args.from_button(), Args.from_button("1"), Args.from_names({"call": "1"})])
+def test_the_form_of_a_call_begins_with_what_is_stored_and_moves_only_its_time(
+    timely: Timely, args: Args
+) -> None:
+    timely.says("ana", f"{PLAN} lasts 3h")
+    before = expect(get_call(timely))
+    form = as_form(timely.asks("ana", "move call", args).view)
+    assert [field.name for field in form.inputs] == ["date", "link", "topic"]
+    assert read_untouched(form)["date"] == "2026-09-17 15:00-18:00"
+    assert save_form(timely, "ana", form).view.title == "Nothing changed"
+
+    timely.agrees("ana", save_form(timely, "ana", form, date="2026-09-18 10:00-11:30"))
+
+    call = expect(get_call(timely))
+    assert (f"{call.starts_at:%F %R}", call.length) == ("2026-09-18 10:00", timedelta(minutes=90))
+    assert (call.link, call.topic) == (before.link, before.topic)
+
+
+def test_a_call_that_has_begun_can_last_longer(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+    timely.now = expect(get_call(timely)).starts_at + timedelta(minutes=30)
+
+    save_form(timely, "ana", open_form(timely, "ana", "move call"), date="2026-09-17 15:00-17:00")
+
+    assert expect(get_call(timely)).length == timedelta(hours=2)
+
+
+def test_a_sentence_proposes_a_call_of_the_leads_group_with_all_its_values(timely: Timely) -> None:
+    timely.chats("ana", "follow training in en", "C1")
+
+    proposal = guess(timely, "ana", "call", date="thurs 2pm", link=LINK)
+
+    card = as_card(proposal.view)
+    assert card.title == "Plan a call of Training?"
+    assert "2026-09-03 14:00 UTC · 1 hour · meet.test\nIt appears in 1 channel." in lines(card)
+    assert get_call(timely) is None
+    form = as_form(timely.presses("ana", card, "Edit"))
+    assert (form.title, form.submit) == ("Plan a call of Training", "Plan the call")
+    assert {"date": "2026-09-03 14:00-15:00", "link": LINK}.items() <= read_untouched(form).items()
+    timely.agrees("ana", proposal)
+    assert f"{expect(get_call(timely)).starts_at:%F %R}" == "2026-09-03 14:00"
+
+
+def test_somebody_who_cannot_come_tells_the_lead_once(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+    listed = timely.chats("ben", "calls")
+    assert listed.title == "Training’s next call is on Thu, 17 Sept, 15:00"
+    assert "I can’t come" not in lines(timely.chats("ana", "calls"))
+    assert "not in Training" in timely.says("eva", "miss call 1")
+    assert "Nobody else leads" in timely.says("ana", "miss call 1")
+
+    for expected in ({"ana": "ben (Blue Ridge Relief) cannot come to the Training call"}, {}):
+        assert (
+            timely.presses("ben", listed, "I can’t come").title == "You are not coming to the Training call"
+        )
+        assert {name: card.title for name, card in receive(timely, "call-missed").items()} == expected
+
+
+def test_checking_in_keeps_the_button_to_join(timely: Timely) -> None:
+    timely.says("ana", PLAN)
+    timely.now = expect(get_call(timely)).starts_at - timedelta(minutes=5)
+
+    card = timely.chats("ben", "in call 1")
+
+    assert card.title == "Training’s call begins at 15:00"
+    assert [(button.label, button.url) for button in card.buttons] == [("Join the call", LINK)]

@@ -4,36 +4,81 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime, timedelta
+from urllib.parse import urlsplit
 
 from bot.domain.calendar_events import Event
 from bot.domain.groups.calls import Call
+from bot.domain.instants import to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.facts.people import describe_member
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Button, Card, Span, Strong, Style, Text, TextAnswer, link_button
+from bot.views import Asks, Button, Card, Link, Strong, Style, Text, TextAnswer, join_facts, link_button
 
 
 def name_call(tx: Transaction, call: Call, speech: Speech) -> str:
     return speech.words("{group} call", group=tx.groups.get(call.group_id))
 
 
+def name_dated_call(tx: Transaction, call: Call, zone: str, speech: Speech) -> str:
+    start = to_local(call.starts_at, zone)
+    return f"{name_call(tx, call, speech)}, {speech.weekday(start.date())}, {start:%H:%M}"
+
+
+def announce_start(tx: Transaction, call: Call, zone: str, speech: Speech) -> str:
+    """A title that says when the next call begins, for a reader in `zone`."""
+    group = tx.groups.get(call.group_id)
+    start = to_local(call.starts_at, zone)
+    hour = f"{start:%H:%M}"
+    if call.starts_at <= tx.now:
+        return speech.words("{group}’s call began at {hour}", group=group, hour=hour)
+    if call.is_live(tx.now):
+        return speech.words("{group}’s call begins at {hour}", group=group, hour=hour)
+    day = speech.weekday(start.date())
+    return speech.words("{group}’s next call is on {day}, {hour}", group=group, day=day, hour=hour)
+
+
 def describe_call(call: Call, speech: Speech) -> Text:
     """Its time, topic and length."""
-    spans: list[Span] = [*speech.say("{at}", at=call.starts_at)]
-    spans += [" · ", Strong(call.topic)] if call.topic else []
+    time = speech.say("{at}", at=call.starts_at)
+    return speech.paragraph(*join_facts(time, describe_topic(call, speech).spans))
+
+
+def describe_topic(call: Call, speech: Speech) -> Text:
+    """Its topic and length."""
     minutes = call.length // timedelta(minutes=1)
     if minutes % 60:
-        return speech.paragraph(*spans, " · ", *speech.count("{count} minute", "{count} minutes", minutes))
-    return speech.paragraph(*spans, " · ", *speech.count("{count} hour", "{count} hours", minutes // 60))
+        length = speech.count("{count} minute", "{count} minutes", minutes)
+    else:
+        length = speech.count("{count} hour", "{count} hours", minutes // 60)
+    return speech.paragraph(*join_facts((Strong(call.topic),) if call.topic else (), length))
+
+
+def describe_with_link(call: Call, speech: Speech) -> Text:
+    link = (Link(urlsplit(call.link).netloc, call.link),) if call.link else ()
+    return speech.paragraph(*join_facts(describe_call(call, speech).spans, link))
+
+
+def render_channels(tx: Transaction, call: Call, speech: Speech) -> Text | None:
+    """Says how many channels would show a call."""
+    count = len(tx.conversations.followers(call.group_id))
+    shown = speech.count_text(
+        "It appears in {count} channel.", "It appears in {count} channels.", count, Style.MUTED
+    )
+    return shown if count else None
+
+
+def offer_joining(call: Call, speech: Speech) -> Button | None:
+    return link_button(speech.words("Join the call"), call.link, Style.PRIMARY) if call.link else None
 
 
 def list_buttons(call: Call, now: datetime, speech: Speech) -> list[Button]:
     if not call.is_ahead(now):
         return []
     if call.is_live(now):
-        join = link_button(speech.words("Join the call"), call.link, Style.PRIMARY)
-        return [*([join] if call.link else []), speech.button("I am here", "in call", str(call.id))]
+        join = offer_joining(call, speech)
+        return [*([join] if join else []), speech.button("I am here", "in call", str(call.id))]
     calendar = speech.button("Add to calendar", "web", f"calendar/calls/{call.id}.ics")
     return [calendar, *([link_button(speech.words("Link to join"), call.link)] if call.link else [])]
 
@@ -73,6 +118,19 @@ def render_news(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech
     moved = speech.text("Before, it was {was}.", Style.MUTED, was=was) if was != call.starts_at else None
     card = render_call(tx, call, speech, moved)
     return speech.card(speech.words("Changed: {group} call", group=tx.groups.get(call.group_id)), *card.body)
+
+
+def render_apology(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    """Tells a lead that somebody cannot come. The prompt's `unit` is that member's id."""
+    call = tx.calls.get(prompt.subject_id)
+    if call is None or call.starts_at != prompt.deadline or not call.is_ahead(tx.now):
+        return None
+    person = describe_member(tx, tx.people.member(int(prompt.unit)))
+    group = tx.groups.get(call.group_id)
+    title = speech.words("{person} cannot come to the {group} call", person=person, group=group)
+    return speech.card(title, describe_call(call, speech))
 
 
 def render_outcome(

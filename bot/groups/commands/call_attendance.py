@@ -1,0 +1,143 @@
+"""Commands to see the next calls, and to say that one is in a call or cannot come."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.command import Effect
+from bot.commands.context import Context
+from bot.commands.params import GROUP, list_own_groups
+from bot.commands.registry import Router
+from bot.domain.groups.calls import Call
+from bot.domain.groups.groups import Group
+from bot.domain.keys import join_key
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.facts.groups import list_lead_ids
+from bot.facts.prompts import tell
+from bot.groups.calls import CALL_MISSED
+from bot.groups.cards import calls as cards
+from bot.groups.commands.calls import CALL, describe_calls, find_call, find_coming_call, list_changes
+from bot.groups.forms import list_run_groups
+from bot.requests import Reply
+from bot.views import Actions, Button, Element, Style
+
+router = Router()
+
+MOST_LISTED = 5
+
+OWN_CALL = replace(
+    CALL, options=lambda ctx: describe_calls(ctx, ctx.tx.calls.list_coming(list_own_groups(ctx)))
+)
+
+
+@router.command(
+    "calls",
+    Action.SEE,
+    effect=Effect.READS,
+    summary="The next calls of your groups, or of one group",
+    example="calls {group}",
+    params=(replace(GROUP, optional=True),),
+)
+def list_calls(ctx: Context) -> Reply:
+    """The title says when the next call is, and the later ones follow."""
+    group = ctx.optional_group()
+    own = list_own_groups(ctx) or {listed.id for listed in ctx.tx.groups.all()}
+    coming = ctx.tx.calls.list_coming([group.id] if group else own)
+    can_plan = ctx.may_run(group.id) if group else list_run_groups(ctx)
+    plan = (
+        ctx.button("Plan a call", "call", *([group.slug] if group else []), form=True) if can_plan else None
+    )
+    if not coming:
+        return ctx.show(ctx.speech.words("No call is planned"), plan)
+    first, *later = coming[: MOST_LISTED if ctx.in_chat else None]
+    body: list[Element] = [cards.describe_topic(first, ctx.speech), Actions(_list_buttons(ctx, first))]
+    for call in later:
+        body += [
+            ctx.speech.paragraph(cards.name_call(ctx.tx, call, ctx.speech), style=Style.HEADING),
+            cards.describe_call(call, ctx.speech),
+            Actions(_list_buttons(ctx, call)),
+        ]
+    if ctx.in_chat:
+        body += ctx.speech.count_more(len(coming) - MOST_LISTED)
+    return ctx.show(cards.announce_start(ctx.tx, first, ctx.member.zone, ctx.speech), *body, plan)
+
+
+def _list_buttons(ctx: Context, call: Call) -> tuple[Button, ...]:
+    buttons = cards.list_buttons(call, ctx.now, ctx.speech)
+    if call.group_id in list_own_groups(ctx) and _list_hosts(ctx, call) and not call.is_live(ctx.now):
+        buttons.insert(1, ctx.button("I can’t come", "miss call", str(call.id)))
+    return (*buttons, *list_changes(ctx, call))
+
+
+def _list_hosts(ctx: Context, call: Call) -> set[int]:
+    """Who hears that the reader cannot come: the other leads or, without a lead, the call's planner."""
+    return (list_lead_ids(ctx.tx, call.group_id) or {call.member_id}) - {ctx.member.id}
+
+
+@router.command(
+    "in call",
+    Action.TAKE_PART,
+    summary="Say that you are in a call",
+    example="in call 1",
+    params=(OWN_CALL,),
+    title="I am here",
+    effect=Effect.REPEATS,
+    hidden=True,
+)
+def check_in(ctx: Context) -> Reply:
+    call = find_call(ctx)
+    group = ctx.tx.groups.get(call.group_id)
+    if not call.is_live(ctx.now):
+        raise Refusal("This call is not under way.").offer("See calls", "calls", group.slug)
+    _require_membership(ctx, group)
+    organisation = ctx.own_organisation()
+    ctx.tx.calls.add_presence(call.id, ctx.member.id, organisation.id)
+    return ctx.show(
+        cards.announce_start(ctx.tx, call, ctx.member.zone, ctx.speech),
+        ctx.speech.paragraph(call.topic) if call.topic else None,
+        ctx.speech.text("You are marked as there."),
+        ctx.muted("This counts as taking part for {organisation}.", organisation=organisation.name),
+        cards.offer_joining(call, ctx.speech),
+    )
+
+
+@router.command(
+    "miss call",
+    Action.TAKE_PART,
+    summary="Say that you cannot come to a group’s call",
+    example="miss call 1",
+    params=(OWN_CALL,),
+    title="Miss a call",
+    submit="Tell the lead",
+    never_asks=True,
+    hidden=True,
+)
+def excuse_from_call(ctx: Context) -> Reply:
+    """Tells the leads, once for each time at which the call is planned."""
+    call = find_coming_call(ctx)
+    group = ctx.tx.groups.get(call.group_id)
+    _require_membership(ctx, group)
+    hosts = _list_hosts(ctx, call)
+    if not hosts:
+        refusal = Refusal(
+            "Nobody else leads {group}.", group=group, remedy="You can move or cancel the call."
+        )
+        raise refusal.offer("See calls", "calls", group.slug)
+    key = join_key(CALL_MISSED.name, call.id, call.starts_at, ctx.member.id)
+    tell(ctx.tx, key, CALL_MISSED, call.id, hosts, str(ctx.member.id), call.starts_at)
+    facts = cards.describe_call(call, ctx.speech)
+    title = ctx.speech.words("Not coming to the {group} call?", group=group)
+    ctx.propose(title, facts, yes=ctx.speech.words("Tell the lead"))
+    names = ", ".join(ctx.tx.people.member(host).name for host in sorted(hosts))
+    return ctx.show(
+        ctx.speech.words("You are not coming to the {group} call", group=group),
+        facts,
+        ctx.muted("I will tell {names}.", names=names),
+    )
+
+
+def _require_membership(ctx: Context, group: Group) -> None:
+    if group.id not in list_own_groups(ctx):
+        refusal = Refusal("You are not in {group}.", group=group, remedy="Join it first.")
+        raise refusal.offer("Join", "join", group.slug)
