@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from sqlalchemy import delete, select
 
+from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportContent
 from store.schema.groups import report_drafts
 from store.statements.subject import Subject
@@ -12,8 +15,14 @@ from store.updates import read_details, write_details
 
 class ReportDrafts(Subject):
     def get(self, group_id: int, meeting_id: int) -> ReportContent | None:
-        draft = select(report_drafts).filter_by(group_id=group_id, meeting_id=meeting_id)
-        return self._first(lambda row: ReportContent(row.text, **read_details(row)), draft)
+        saved = self.get_saved(group_id, meeting_id)
+        return saved.content if saved else None
+
+    def get_saved(self, group_id: int, meeting_id: int) -> SavedReport | None:
+        """The draft with who kept it, and when."""
+        return self._first(
+            _read_draft, select(report_drafts).filter_by(group_id=group_id, meeting_id=meeting_id)
+        )
 
     def save(self, group_id: int, meeting_id: int, content: ReportContent, member_id: int) -> None:
         key = {"group_id": group_id, "meeting_id": meeting_id}
@@ -22,3 +31,7 @@ class ReportDrafts(Subject):
 
     def delete(self, group_id: int, meeting_id: int) -> None:
         self._sql.execute(delete(report_drafts).filter_by(group_id=group_id, meeting_id=meeting_id))
+
+
+def _read_draft(row: Any) -> SavedReport:  # noqa: ANN401 - a row
+    return SavedReport(ReportContent(row.text, **read_details(row)), row.member_id, row.at, is_draft=True)

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Sequence
+
 from bot.commands.context import AGAIN, Context
 from bot.domain.groups.groups import IN_CHARGE, Group
-from bot.domain.groups.reports import TROUBLED
+from bot.domain.groups.reports import TROUBLED, SavedReport, discards
 from bot.domain.groups.updates import ReportContent, Update, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal
+from bot.domain.spelling import hash_text
 from bot.facts.agenda import suggest_items
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import (
@@ -22,7 +25,12 @@ from bot.facts.meetings import find_coming_meeting, is_asked_for
 from bot.facts.prompts import renew_requests, tell
 from bot.facts.reports import list_groups_without_report
 from bot.groups import prompts
+from bot.groups.cards.reports import render_content, render_saved
 from bot.groups.lifecycle import wake_group
+from bot.groups.report_drafts import list_saved
+
+_REPLACED = "replaces"
+"""The value with which a question's button says which texts the reader has agreed to lose."""
 
 
 def post_update(
@@ -76,10 +84,79 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
         renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
 
 
-def send_report(ctx: Context, group: Group, meeting: Meeting, content: ReportContent) -> Update:
-    """Stores a group's report, or changes the one that it has."""
+def keep_draft(
+    ctx: Context, group: Group, meeting: Meeting, content: ReportContent, known: Collection[ReportContent]
+) -> None:
+    """Stores the draft of a report. It asks before it discards a draft that is not `known` to the sender."""
+    ctx.tx.groups.lock(group.id)
+    if lost := [saved for saved in _list_lost(ctx, group, meeting, content, known) if saved.is_draft]:
+        title = ctx.speech.words("Replace the draft of {group}’s report?", group=group)
+        _confirm_loss(ctx, group, lost, content, title, ctx.speech.words("Replace the draft"))
+    ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
+
+
+def _list_lost(
+    ctx: Context, group: Group, meeting: Meeting, content: ReportContent, known: Collection[ReportContent]
+) -> list[SavedReport]:
+    stored = list_saved(ctx.tx, group, meeting)
+    return [saved for saved in stored if saved.content not in known and discards(saved.content, content)]
+
+
+def _confirm_sending(ctx: Context, group: Group, lost: Sequence[SavedReport], content: ReportContent) -> None:
+    speech = ctx.speech
+    if not all(saved.is_draft for saved in lost):
+        title = speech.words("Replace {group}’s report?", group=group)
+        yes = speech.words("Replace the report")
+    elif content.text:
+        title = speech.words("Send this instead of {group}’s draft?", group=group)
+        yes = speech.words("Send the report")
+    else:
+        title = speech.words("Delete {group}’s draft and report nothing?", group=group)
+        yes = speech.words("Delete the draft")
+    _confirm_loss(ctx, group, lost, content, title, yes)
+
+
+def _confirm_loss(
+    ctx: Context, group: Group, lost: Sequence[SavedReport], content: ReportContent, title: str, yes: str
+) -> None:
+    """Shows the old texts and the new one. A yes only counts for the texts that the question has shown."""
+    digest = hash_text(repr([saved.content for saved in lost]))[:8]
+    if ctx.is_sure and ctx.request.args.by_name.get(_REPLACED, digest) != digest:
+        refusal = Refusal("Somebody has changed the report since I asked.", remedy="Nothing is sent yet.")
+        raise refusal.offer("Finish the report", "report", group.slug)
+    ctx.exact[_REPLACED] = digest
+    ctx.confirm(
+        title,
+        *(part for saved in lost for part in render_saved(ctx.tx, saved, ctx.speech)),
+        ctx.speech.text("It would become:"),
+        *render_content(content, ctx.speech),
+        ctx.button("Finish the report", "report", group.slug, form=True),
+        yes=yes,
+        erases=True,
+    )
+
+
+def send_report(
+    ctx: Context,
+    group: Group,
+    meeting: Meeting,
+    content: ReportContent,
+    known: Collection[ReportContent] = (),
+) -> Update:
+    """Stores a group's report, or changes the one that it has.
+
+    It asks before it discards a draft or a report that is not `known` to the sender. “Nothing to report” asks
+    in any case.
+    """
     tx = ctx.tx
     tx.groups.lock(group.id)  # two leads may send at the same time
+    if lost := _list_lost(ctx, group, meeting, content, known if content.text else ()):
+        _confirm_sending(ctx, group, lost, content)
+    ctx.propose(
+        ctx.speech.words("Send {group}’s report?", group=group),
+        *render_content(content, ctx.speech),
+        yes=ctx.speech.words("Send the report"),
+    )
     tx.report_drafts.delete(group.id, meeting.id)
     before = tx.updates.find_report(group.id, meeting.id)
     if before and before.content == content:

@@ -7,9 +7,10 @@ from datetime import datetime
 
 from bot.domain.groups.groups import Group
 from bot.domain.groups.memberships import Membership
-from bot.domain.groups.reports import LONGEST_REPORT, MOST_UPDATES
+from bot.domain.groups.reports import LONGEST_REPORT, MOST_UPDATES, SavedReport
 from bot.domain.groups.updates import ReportContent, Update
 from bot.domain.instants import to_local
+from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import BULLET, DEEPEST, Run, write_markdown
 from bot.facts.reports import find_period_start, list_silent
@@ -19,13 +20,22 @@ from bot.ports import Transaction
 from bot.views import plain
 
 
-def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> tuple[ReportContent, str]:
-    """What the form for a report begins with, and a sentence that says where this comes from."""
-    if draft := tx.report_drafts.get(group.id, meeting.id):
-        return draft, speech.words("Your draft is not sent yet.")
+def list_saved(tx: Transaction, group: Group, meeting: Meeting) -> list[SavedReport]:
+    """The kept draft and the sent report, as far as the group has them."""
+    draft = tx.report_drafts.get_saved(group.id, meeting.id)
+    saved = [draft] if draft else []
     report = tx.updates.find_report(group.id, meeting.id)
-    if report and report.text:
-        return report.content, speech.words("You can change it until the meeting begins.")
+    if report and report.content != ReportContent():
+        edits = tx.log.list_since("report-edited", report.posted_at)
+        times = (edit.at for edit in edits if edit.subject == Key.UPDATE.of(report.id))
+        saved.append(
+            SavedReport(report.content, report.member_id, max(times, default=report.posted_at), False)
+        )
+    return saved
+
+
+def propose_text(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> tuple[str, str]:
+    """A text made of the group's updates, and a sentence that says so."""
     since = find_period_start(tx, group, meeting)
     month = speech.month(to_local(since, tx.community.zone))
     news = tx.updates.list_news(group.id, since, MOST_UPDATES)
@@ -47,7 +57,7 @@ def find_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) 
             len(news),
             month=month,
         )
-    return ReportContent("\n".join(items)), plain(hint)
+    return "\n".join(items), plain(hint)
 
 
 def _write_item(tx: Transaction, update: Update, speech: Speech) -> str:

@@ -213,7 +213,8 @@ def test_a_typed_report_is_sent_only_if_it_has_a_state_before_a_colon(room: Room
 def test_an_old_button_for_nothing_does_not_replace_a_report(room: Room) -> None:
     send(room, state="on-track", text="All is well.")
 
-    assert "Training has sent its report" in room.says("lead", "report training nothing to report")
+    assert "Replace Training’s report?" in room.says("lead", "report training nothing to report")
+    assert [report.text for report in list_sent(room)] == ["All is well."]
     room.says("lead", "withdraw 1 yes")
     assert show_request(room, "update")
 
@@ -307,7 +308,7 @@ def test_the_log_says_whether_a_report_or_an_update_was_withdrawn_or_hidden(
     room.says("ana", "update We met.")
     room.reports("lead", "All is well.")
 
-    room.says(name, typed)
+    room.office.does(name, typed)
 
     assert len(room.office.do(lambda tx: tx.log.list_since(event, tx.now - DAY))) == 1
 
@@ -364,6 +365,16 @@ def test_a_lead_asks_those_who_have_not_written_at_most_once_a_week(room: Room) 
     assert "was asked for news this week" in room.says("lead", "ask for news training")
     room.office.now += DAY
     room.says("lead", "ask for news training")
+    assert list_readers(room, "news-asked") == ["ana", "eve"]
+
+
+def test_asking_several_people_for_news_needs_a_press(room: Room) -> None:
+    add_eve(room, {"training": Role.REPRESENTATIVE})
+
+    assert "Ask Training for news?" in room.says("lead", "ask for news training")
+    assert list_readers(room, "news-asked") == []
+
+    room.office.confirms("lead", "ask for news training")
     assert list_readers(room, "news-asked") == ["ana", "eve"]
 
 

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
 
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.text.times import format_weekday
+from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group
 from bot.domain.groups.memberships import find_represented
-from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT
+from bot.domain.groups.reports import ASKED_APART
 from bot.domain.groups.updates import ReportState, Update
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting, Phase
@@ -23,6 +28,8 @@ from bot.groups import report_drafts
 from bot.groups.cards import reports as cards
 from bot.phrases import Speech
 from bot.ports import Transaction
+from bot.requests import Args
+from bot.views import Form
 
 TONES: Mapping[ReportState | None, str] = {
     ReportState.ON_TRACK: "good",
@@ -35,7 +42,21 @@ EXCERPT = 400
 
 
 def routes(site: Site) -> list[Route]:
-    return [site.route("/groups/{slug}/report", "report.html", _build_page, confirmed=True)]
+    async def show(request: HttpRequest, visit: Visit) -> Response:
+        slug = request.path_params["slug"]
+        page = await site.find(lambda tx: _build_page(tx, slug, visit))
+        if "facts" in page:
+            page |= await _open_form(site, slug, visit)
+        return await site.page(visit, "report.html", page=page)
+
+    return [Route("/groups/{slug}/report", site.for_members(show, confirmed=True))]
+
+
+async def _open_form(site: Site, slug: str, visit: Visit) -> Content:
+    """The form that chats show too, and a function that fills it with the fields of a refused one."""
+    opening = replace(visit.request("", "report-from", Args.from_button(slug)), is_link=True)
+    form = (await site.dispatch(opening)).view
+    return {"form": form, "refill": partial(refill_form, form)} if isinstance(form, Form) else {}
 
 
 def find_working_group(tx: Transaction, slug: str) -> Group | None:
@@ -79,24 +100,21 @@ def _name_progress(report: Update | None, speech: Speech) -> str:
 
 
 def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
-    """The form with its draft, for those who may write the report. Others see how far it is."""
-    group, speech = find_working_group(tx, slug), visit.speech
+    """What surrounds the form, for those who may write the report. Others see how far it is."""
+    group = find_working_group(tx, slug)
+    speech = visit.speech
     if group is None:
         return None
-    meeting, progress = _find_open_meeting(tx, group), describe_progress(tx, group, visit)
+    meeting = _find_open_meeting(tx, group)
+    progress = describe_progress(tx, group, visit)
     page: Content = {"slug": slug, "name": group.title_in(speech.language), "report": progress}
     if meeting is None or progress is None or not progress["writes"]:
         return page
-    draft, hint = report_drafts.find_draft(tx, group, meeting, speech)
-    facts, previous = reports.collect_facts(tx, group, meeting), progress["previous"]
+    facts = reports.collect_facts(tx, group, meeting)
+    previous = progress["previous"]
     organisations = find_represented(tx.memberships.of_group(group.id))
     asked_at = report_drafts.find_last_request(tx, group)
     return page | {
-        "meeting": meeting.id,
-        "draft": draft,
-        "hint": hint,
-        "states": [(state.value, cards.name_state(state, speech)) for state in ReportState],
-        "limit": LONGEST_REPORT,
         "since": cards.name_period(tx, facts, speech),
         "facts": list(cards.describe_facts(tx, facts, speech, HERE)),
         "organisations": len(organisations),

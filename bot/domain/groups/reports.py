@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import timedelta
+from dataclasses import dataclass
+from datetime import datetime, timedelta
 
-from bot.domain.groups.updates import ReportState, Update
+from bot.domain.groups.updates import ReportContent, ReportState, Update
 from bot.domain.links import check_link
 from bot.domain.refusal import Refusal
 
-LONGEST_REPORT, LONGEST_REQUEST = 6000, 500
+LONGEST_REPORT = 6000
+LONGEST_REQUEST = 500
 """In code points."""
 MOST_LINKS = 5
 MOST_UPDATES = 100
@@ -30,3 +32,20 @@ def check_links(text: str) -> tuple[str, ...]:
 def sort_by_need(reports: Iterable[Update]) -> list[Update]:
     """Reports of groups in trouble first and “nothing to report” last; otherwise the order stays."""
     return sorted(reports, key=lambda report: (report.state not in TROUBLED, not report.text))
+
+
+@dataclass(frozen=True, slots=True)
+class SavedReport:
+    """A report or its kept draft, with who saved it last."""
+
+    content: ReportContent
+    member_id: int
+    at: datetime
+    is_draft: bool
+
+
+def discards(before: ReportContent, after: ReportContent) -> bool:
+    """Whether a text, a request, a link or a call for help is lost if `after` replaces `before`."""
+    keeps_words = before.text in after.text and before.request in after.request
+    keeps_state = before.state not in TROUBLED or after.state is not None
+    return not (keeps_words and keeps_state and set(before.links) <= set(after.links))

@@ -1,4 +1,4 @@
-"""A group's report, its form, and the facts that Plenary adds to it."""
+"""A group's report, and the facts that Plenary adds to it."""
 
 from __future__ import annotations
 
@@ -6,17 +6,19 @@ from collections.abc import Iterator
 
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
-from bot.domain.groups.reports import LONGEST_REPORT, LONGEST_REQUEST
+from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportContent, ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.reports import GroupFacts, collect_facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Button, Choice, Element, Form, Link, Paragraph, Several, Spans, Strong, Style, Text
+from bot.views import Button, Element, Link, Spans, Strong, Style, Text
 from bot.votes.cards.questions import name_question
 from bot.votes.cards.results import say_outcome
 
+EXCERPT = 600
+"""Characters of a report that a question shows."""
 _STATES = {
     ReportState.ON_TRACK: marked("On track"),
     ReportState.NEEDS_HELP: marked("Needs help"),
@@ -47,7 +49,24 @@ def render_text_and_links(update: Update, speech: Speech) -> list[Element]:
     return [text, *render_request(update, speech), *links, *render_entered(update, speech)]
 
 
-def render_request(report: Update, speech: Speech) -> list[Text]:
+def render_content(content: ReportContent, speech: Speech) -> list[Element]:
+    """A report in a question, with only the beginning of a long text."""
+    state = [speech.paragraph(Strong(name_state(content.state, speech)))] if content.state else []
+    text = speech.prose(content.text).cut(characters=EXCERPT) if content.text else render_text("", speech)
+    links = (speech.paragraph(Link(link, link)) for link in content.links)
+    return [*state, text, *render_request(content, speech), *links]
+
+
+def render_saved(tx: Transaction, saved: SavedReport, speech: Speech) -> list[Element]:
+    person = tx.people.member(saved.member_id).name
+    if saved.is_draft:
+        source = speech.text("{person} kept this draft {at}:", Style.MUTED, person=person, at=saved.at)
+    else:
+        source = speech.text("{person} sent this report {at}:", Style.MUTED, person=person, at=saved.at)
+    return [source, *render_content(saved.content, speech)]
+
+
+def render_request(report: Update | ReportContent, speech: Speech) -> list[Text]:
     label = Strong(speech.words("Asks the meeting for:"))
     return [speech.paragraph(label, f" {report.request}")] if report.request else []
 
@@ -98,37 +117,3 @@ def offer_nothing(group: Group, speech: Speech) -> Button:
     return speech.button(
         "Nothing to report", "report", group.slug, speech.name("update", "nothing to report")
     )
-
-
-def build_report_form(
-    group: Group, meeting: Meeting, draft: ReportContent, hint: str, speech: Speech
-) -> Form:
-    """The form for a report. `hint` says where its text comes from."""
-    states = tuple((state.value, name_state(state, speech)) for state in ReportState)
-    keep = (("yes", speech.words("Keep as a draft")),)
-    inputs = (
-        Choice("state", speech.words("How is the group doing?"), states, draft.state or ""),
-        Paragraph(
-            "text", speech.words("What has happened?"), draft.text, hint, limit=LONGEST_REPORT, shaped=True
-        ),
-        Paragraph(
-            "request",
-            speech.words("What do you need from the meeting?"),
-            draft.request,
-            optional=True,
-            limit=LONGEST_REQUEST,
-        ),
-        Paragraph(
-            "links",
-            speech.words("Slides or papers"),
-            "\n".join(draft.links),
-            speech.words("One link per line"),
-            optional=True,
-        ),
-        Several("keep", speech.words("Not ready yet?"), keep, optional=True),
-    )
-    intro = speech.text("{group}’s report for {meeting}", group=group, meeting=meeting)
-    args = (("group", group.slug), ("meeting", str(meeting.id)))
-    title = speech.words("Finish the report")
-    submit = speech.words("Send the report")
-    return Form(title, "send-report", inputs, submit, speech.language, args, (intro,))

@@ -2,14 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Effect, Param, Takes
+from bot.commands.command import Effect, Param, Saved, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form, open_other_form
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
+from bot.commands.seen_values import SEEN
 from bot.domain.groups.groups import IN_CHARGE, Group
-from bot.domain.groups.reports import ASKED_APART, LONGEST_REPORT, LONGEST_REQUEST, check_links
+from bot.domain.groups.reports import (
+    ASKED_APART,
+    LONGEST_REPORT,
+    LONGEST_REQUEST,
+    TROUBLED,
+    SavedReport,
+    check_links,
+)
 from bot.domain.groups.updates import ReportContent, ReportState
 from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
@@ -22,11 +32,12 @@ from bot.facts.meetings import list_coming_meetings
 from bot.facts.prompts import tell
 from bot.groups import prompts, publishing, report_drafts
 from bot.groups.cards import report_messages
-from bot.groups.cards.reports import build_report_form, name_state
+from bot.groups.cards.reports import name_state, render_saved
 from bot.groups.cards.updates import render_update
 from bot.groups.commands.new_update import DRAFT, find_draft, is_nothing, list_postable, show_posted
+from bot.groups.forms import find_named_group
 from bot.requests import Reply
-from bot.views import Actions, Button, Style
+from bot.views import Actions, Button, Form, Style
 
 router = Router()
 
@@ -41,6 +52,34 @@ REPORTED = replace(
     GROUP, options=lambda ctx: [(g.slug, g.title_in(ctx.language)) for g in _list_reported_groups(ctx)]
 )
 TEXT = Param("text", Takes.TEXT, "What has happened?", optional=True, shaped=True, limit=LONGEST_REPORT)
+STATE = Param(
+    "state",
+    Takes.WORD,
+    "How is the group doing?",
+    optional=True,
+    options=lambda ctx: [(state.value, name_state(state, ctx.speech)) for state in ReportState],
+)
+REQUEST = Param(
+    "request", Takes.TEXT, "What do you need from the meeting?", optional=True, limit=LONGEST_REQUEST
+)
+LINKS = Param("links", Takes.TEXT, "Slides or papers", optional=True, hint="One link per line")
+KEEP = Param(
+    "keep",
+    Takes.WORD,
+    "Not ready yet?",
+    optional=True,
+    several=True,
+    options=lambda ctx: [("yes", ctx.speech.words("Keep as a draft"))],
+)
+
+
+def _build_typed_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """The report's form, which begins with a typed state and text."""
+    group = find_named_group(ctx, values)
+    if group is None:
+        return build_form(ctx, replace(ctx.command, params=(replace(REPORTED, key=True), TEXT)), values)
+    state, text = _split_state(ctx, values.get("text", ""))
+    return open_report_form(ctx, group, text, state)
 
 
 @router.command(
@@ -51,6 +90,9 @@ TEXT = Param("text", Takes.TEXT, "What has happened?", optional=True, shaped=Tru
     example="report {group} on track: The module was tested in Dakar.",
     params=(replace(GROUP, optional=True), TEXT),
     title="Finish the report",
+    submit="Send the report",
+    form=_build_typed_form,
+    never_asks=True,
 )
 def open_report(ctx: Context) -> Reply:
     """Opens the form, unless state and text are typed. Those who may not write the report get to read it."""
@@ -65,15 +107,15 @@ def open_report(ctx: Context) -> Reply:
     if not text and not ctx.is_allowed(Action.REPORT, Target(group_id=group.id)):
         return _show_report(ctx, group)
     meeting = find_open_meeting(ctx, group)
+    ctx.exact["group"] = group.slug
     if is_nothing(ctx, text):
-        return _report_nothing(ctx, group, meeting)
+        return show_posted(ctx, publishing.send_report(ctx, group, meeting, ReportContent()))
     state, rest = _split_state(ctx, text)
     if not (state and rest):
-        return show_report_form(ctx, group, meeting, rest, state)
-    draft, _ = report_drafts.find_draft(ctx.tx, group, meeting, ctx.speech)
-    return show_posted(
-        ctx, publishing.send_report(ctx, group, meeting, replace(draft, text=rest, state=state))
-    )
+        return Reply(open_report_form(ctx, group, rest, state))
+    saved = _find_saved(ctx, group, meeting)
+    content = replace(saved.content if saved else ReportContent(), text=rest, state=state)
+    return show_posted(ctx, publishing.send_report(ctx, group, meeting, drop_nothing(ctx, content)))
 
 
 def _split_state(ctx: Context, text: str) -> tuple[ReportState | None, str]:
@@ -123,31 +165,97 @@ def find_open_meeting(ctx: Context, group: Group) -> Meeting:
     raise Refusal("No meeting is planned.").offer("Write an update", "update", group.slug)
 
 
-def show_report_form(
-    ctx: Context, group: Group, meeting: Meeting, text: str = "", state: ReportState | None = None
-) -> Reply:
-    """The form with the draft, or with another text instead of the draft's."""
-    draft, hint = report_drafts.find_draft(ctx.tx, group, meeting, ctx.speech)
+def open_report_form(ctx: Context, group: Group, text: str = "", state: ReportState | None = None) -> Form:
+    """The form with what is stored. A new text is added below the stored one."""
+    saved = _find_saved(ctx, group, find_open_meeting(ctx, group))
+    values = {"group": group.slug}
+    if state:
+        values["state"] = state.value
     if text:
-        draft = replace(draft, text=check_text(text, LONGEST_REPORT))
-        hint = ""
-    return Reply(
-        build_report_form(group, meeting, replace(draft, state=state or draft.state), hint, ctx.speech)
+        values["text"] = _add_text(ctx, saved, check_text(text, LONGEST_REPORT))
+    return open_other_form(ctx, "send-report", values)
+
+
+def _add_text(ctx: Context, saved: SavedReport | None, text: str) -> str:
+    if saved is None or saved.content.text in text:
+        return text
+    both = saved.content.text if text in saved.content.text else f"{saved.content.text}\n\n{text}"
+    if len(both) <= LONGEST_REPORT:
+        return both
+    ctx.confirm(
+        ctx.speech.words("Begin again with the new text?"),
+        ctx.speech.text("Both texts together are too long for a report."),
+        *render_saved(ctx.tx, saved, ctx.speech),
+        yes=ctx.speech.words("Use the new text"),
     )
+    return text
 
 
-def _report_nothing(ctx: Context, group: Group, meeting: Meeting) -> Reply:
-    """An old button must not replace a report that somebody has sent in the meantime."""
-    report = ctx.tx.updates.find_report(group.id, meeting.id)
-    if report and report.text:
-        raise Refusal("{group} has sent its report.", group=group).offer("Edit", "report", group.slug)
-    return show_posted(ctx, publishing.send_report(ctx, group, meeting, ReportContent()))
+def _find_saved(ctx: Context, group: Group, meeting: Meeting) -> SavedReport | None:
+    """What the form changes: the kept draft, otherwise the sent report."""
+    return next(iter(report_drafts.list_saved(ctx.tx, group, meeting)), None)
+
+
+def drop_nothing(ctx: Context, content: ReportContent) -> ReportContent:
+    """Stores “nothing to report” without a text, unless the report has more that the meeting must see."""
+    says_more = content.state in TROUBLED or content.request or content.links
+    return replace(content, text="") if is_nothing(ctx, content.text) and not says_more else content
 
 
 def refuse_late_change(group: Group, meeting_id: int | None, open_meeting: Meeting) -> None:
     if meeting_id != open_meeting.id:
         refusal = Refusal("The meeting has begun, so its reports cannot change.")
         raise refusal.offer("Write an update", "update", group.slug)
+
+
+def _find_form_meeting(ctx: Context) -> Meeting:
+    """The meeting of the report's form, if that has not begun."""
+    meeting = find_open_meeting(ctx, ctx.group())
+    if ctx.text("meeting"):
+        refuse_late_change(ctx.group(), ctx.number("meeting"), meeting)
+    return meeting
+
+
+def _read_saved_report(ctx: Context) -> Saved:
+    """A text that Plenary proposes is not stored, so a new update does not count as somebody's change."""
+    saved = _find_saved(ctx, ctx.group(), _find_form_meeting(ctx))
+    content = saved.content if saved else ReportContent()
+    values = {
+        "state": content.state.value if content.state else "",
+        "text": content.text,
+        "request": content.request,
+        "links": "\n".join(content.links),
+    }
+    if saved is None:
+        return Saved(values, is_draft=True)
+    if not (content.text or saved.is_draft):
+        values["text"] = ctx.speech.name("update", "nothing to report")
+    return Saved(values, ctx.tx.people.member(saved.member_id).name, saved.at, saved.is_draft)
+
+
+def _build_report_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """The one form for a report, in chats and on its page. A draft needs neither a state nor a text."""
+    if "group" not in ctx.values:
+        return build_form(ctx, ctx.command, values)
+    group = ctx.group()
+    meeting = _find_form_meeting(ctx)
+    text, hint = _explain_text(ctx, meeting, values.get("text", ""))
+    params = tuple(replace(p, optional=False) if p in (STATE, TEXT) else p for p in ctx.command.params)
+    intro = ctx.speech.text("{group}’s report for {meeting}", group=group, meeting=meeting)
+    shown = {**values, "group": group.slug, "meeting": str(meeting.id), "text": text}
+    form = build_form(ctx, replace(ctx.command, params=params), shown, (intro,))
+    inputs = (replace(field, hint=hint) if field.name == TEXT.name else field for field in form.inputs)
+    return replace(form, inputs=tuple(inputs))
+
+
+def _explain_text(ctx: Context, meeting: Meeting, text: str) -> tuple[str, str]:
+    """The text with which the form begins, and a sentence that says where it comes from."""
+    saved = _find_saved(ctx, ctx.group(), meeting)
+    if saved is None:
+        return (text, "") if text else report_drafts.propose_text(ctx.tx, ctx.group(), meeting, ctx.speech)
+    if saved.is_draft:
+        return text, ctx.speech.words("Your draft is not sent yet.")
+    return text, ctx.speech.words("You can change it until the meeting begins.")
 
 
 @router.command(
@@ -157,35 +265,54 @@ def refuse_late_change(group: Group, meeting_id: int | None, open_meeting: Meeti
     summary="Send the form of a report",
     example="send-report {group}",
     params=(
-        REPORTED,
-        Param("meeting", Takes.NUMBER, "Meeting", optional=True),
-        Param("state", Takes.WORD, "How is the group doing?", optional=True),
+        replace(REPORTED, key=True),
+        Param("meeting", Takes.NUMBER, "Meeting", optional=True, key=True),
+        STATE,
         TEXT,
-        Param("request", Takes.TEXT, "What do you need from the meeting?", optional=True),
-        Param("links", Takes.TEXT, "Slides or papers", optional=True),
-        Param("keep", Takes.WORD, "Keep as a draft", optional=True),
+        REQUEST,
+        LINKS,
+        KEEP,
     ),
     title="Finish the report",
+    submit="Send the report",
+    stored=_read_saved_report,
+    form=_build_report_form,
+    never_asks=True,
 )
 def send_report(ctx: Context) -> Reply:
     group = ctx.group()
-    meeting = find_open_meeting(ctx, group)
+    meeting = _find_form_meeting(ctx)
     if not ctx.text("meeting"):
-        return show_report_form(ctx, group, meeting)
-    refuse_late_change(group, ctx.number("meeting"), meeting)
-    if is_nothing(ctx, ctx.text("text")):
-        return _report_nothing(ctx, group, meeting)
+        return Reply(open_report_form(ctx, group, ctx.text("text"), _read_state(ctx)))
     content = _read_content(ctx)
+    known = _list_known(ctx, group, meeting)
     if ctx.text("keep"):
-        ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
+        publishing.keep_draft(ctx, group, meeting, content, known)
         finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
         return ctx.show(ctx.speech.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
+    content = drop_nothing(ctx, content)
+    if content.text or not is_nothing(ctx, ctx.text("text")):
+        _require_state_and_text(content)
+    return show_posted(ctx, publishing.send_report(ctx, group, meeting, content, known))
+
+
+def _list_known(ctx: Context, group: Group, meeting: Meeting) -> list[ReportContent]:
+    """What the sender means to replace. Forms of earlier versions do not say what they have shown."""
+    saved = report_drafts.list_saved(ctx.tx, group, meeting)
+    has_seen = SEEN in ctx.request.args.fields
+    return [one.content for one in saved if has_seen or one.member_id == ctx.member.id]
+
+
+def _require_state_and_text(content: ReportContent) -> None:
     with name_parameter("state"):
         if content.state is None:
             raise Refusal("Say how the group is doing.")
     with name_parameter("text"):
         check_text(content.text, LONGEST_REPORT)
-    return show_posted(ctx, publishing.send_report(ctx, group, meeting, content))
+
+
+def _read_state(ctx: Context) -> ReportState | None:
+    return next((state for state in ReportState if state == ctx.text("state")), None)
 
 
 def _read_content(ctx: Context) -> ReportContent:
@@ -194,9 +321,7 @@ def _read_content(ctx: Context) -> ReportContent:
         request = check_length(" ".join(ctx.text("request").split()), LONGEST_REQUEST, too_long)
     with name_parameter("links"):
         links = check_links(ctx.text("links"))
-    return ReportContent(
-        ctx.text("text"), next((s for s in ReportState if s == ctx.text("state")), None), request, links
-    )
+    return ReportContent(ctx.text("text"), _read_state(ctx), request, links)
 
 
 @router.command(
@@ -207,6 +332,7 @@ def _read_content(ctx: Context) -> ReportContent:
     example="preview-report {group} The module was tested in Dakar.",
     params=(REPORTED, replace(TEXT, optional=False)),
     title="Finish the report",
+    only_shows=True,
 )
 def preview_report(ctx: Context) -> Reply:
     group = ctx.group()
@@ -234,13 +360,13 @@ def preview_report(ctx: Context) -> Reply:
     title="Finish the report",
 )
 def begin_report(ctx: Context) -> Reply:
+    """Opens the form with a previewed text or an update; without either, with what is stored."""
     group = ctx.group()
     number = ctx.number("update")
-    meeting = find_open_meeting(ctx, group)
-    draft = None if number else find_draft(ctx, ctx.text("number"))
+    draft = find_draft(ctx, ctx.text("number")) if ctx.text("number") and not number else None
     update = ctx.tx.updates.get((draft.update_id or 0) if draft else number)
     posted = update.markdown if update and update.withdrawn_at is None else ""
-    return show_report_form(ctx, group, meeting, posted or (draft.text if draft else ""))
+    return Reply(open_report_form(ctx, group, posted or (draft.text if draft else "")))
 
 
 @router.command(
@@ -250,6 +376,7 @@ def begin_report(ctx: Context) -> Reply:
     example="ask for news {group}",
     params=(REPORTED,),
     title="Ask for news",
+    submit="Ask for news",
 )
 def ask_for_news(ctx: Context) -> Reply:
     group = ctx.group()
@@ -268,6 +395,11 @@ def ask_for_news(ctx: Context) -> Reply:
         return ctx.done("There is nobody left to ask", finish)
     key = join_key("news", group.id, ctx.now)
     tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, silent, deadline=meeting.starts_at)
+    question = ctx.speech.words("Ask {group} for news?", group=group)
+    weekly = ctx.muted("You can ask once a week.")
+    ctx.propose(question, weekly, yes=ctx.speech.words("Ask for news"))
+    if len(silent) > 1:
+        ctx.confirm(question, weekly, yes=ctx.speech.words("Ask for news"))
     title = ctx.speech.count_words(
         "I ask {count} person for news", "I ask {count} people for news", len(silent)
     )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from tests.adapters.web.rig import Website
 
 GROUP, REPORT = "/groups/training", "/groups/training/report"
@@ -39,13 +41,14 @@ def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(s
     page = lead.get(REPORT)
     assert "Added for you" in page.text
     assert "- We can host a course. (Cordillera Relief)" in page.form("field-text").fields["field-text"]
-    assert "field-state" not in page.form("field-text").fields
+    assert not re.search(r'value="[a-z-]+" selected', page.html)
 
     kept = lead.fills(page, "text", text="Half of it.", keep="yes")
     assert "Half of it." in lead.get(REPORT).text
     refused = lead.fills(kept, "text", state="stalled", text="All of it.", links="slides")
     assert "is not a link" in refused.text
-    lead.fills(refused, "text", links="https://files.example.org/slides")
+    assert 'value="stalled" selected' in refused.html
+    lead.fills(refused, "text", state="stalled", links="https://files.example.org/slides")
 
     shown = site.member("Ana Reyes").get(GROUP).text
     assert "Training’s report: stalled All of it." in shown
@@ -61,3 +64,16 @@ def test_only_those_who_write_a_report_see_its_draft(site: Website) -> None:
     assert "Being written" in page.text
     assert "Half of it." not in page.text
     assert site.visitor().get(REPORT).form("code")
+
+
+def test_an_older_page_shows_the_newer_draft_and_keeps_its_own_text(site: Website) -> None:
+    lead = site.member("Aïssa Moussa")
+    lead.says("language en")
+    older = lead.get(REPORT)
+    lead.fills(lead.get(REPORT), "text", text="Half of it.", keep="yes")
+
+    both = lead.fills(older, "text", state="on-track", text="Something else.")
+
+    assert "Half of it." in both.text
+    assert both.form("field-text").fields["field-text"].strip() == "Something else."
+    assert "Half of it." in lead.get(REPORT).text
