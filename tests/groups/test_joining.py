@@ -130,7 +130,7 @@ def test_leads_keep_up_to_five_links_which_only_members_see(joinable: Timely) ->
     assert form.inputs[0].value == f"Shared folder {address}"
 
     def send(*lines: str) -> str:
-        return joinable.fills("lead", "links", {**dict(form.args), "links": "\n".join(lines)})
+        return joinable.fills("lead", form.command, {**dict(form.args), "links": "\n".join(lines)})
 
     assert "can have 5 links" in send(*(f"https://example.org/{number}" for number in range(6)))
     assert "exactly one address" in send("Folder javascript:alert(1)")

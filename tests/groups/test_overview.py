@@ -41,7 +41,7 @@ def test_a_lead_finds_a_button_to_publish_an_output_and_need_not_choose_their_on
     [
         ("eva", {"join"}),
         ("ben", {"update", "leave"}),
-        ("ana", {"update", "leave", "handover", "links"}),
+        ("ana", {"update", "leave", "handover", "edit links"}),
     ],
 )
 def test_a_group_offers_readers_only_what_their_role_allows(
@@ -51,7 +51,7 @@ def test_a_group_offers_readers_only_what_their_role_allows(
 
     commands = {button.command for button in card.buttons}
 
-    assert commands & {"join", "update", "leave", "handover", "links"} == offered
+    assert commands & {"join", "update", "leave", "handover", "edit links"} == offered
 
 
 @pytest.mark.parametrize("name", ["ana", "eva"])

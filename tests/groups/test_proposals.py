@@ -154,7 +154,7 @@ def test_a_proposal_is_declined_with_a_reason(delegates: Timely) -> None:
     assert "Say why you do not approve it" in delegates.says(
         "clerk", "group cash-and-markets close under “Decision 9”"
     )
-    delegates.says("clerk", "group cash-and-markets close under “Decision 9” because “Training does it.”")
+    delegates.confirms("clerk", "group cash-and-markets close under “Decision 9” because “Training does it.”")
 
     assert "Training does it." in delegates.told("a")
     assert "is closed" in delegates.reads("b", "join cash-and-markets")

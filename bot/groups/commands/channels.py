@@ -4,19 +4,29 @@ from __future__ import annotations
 
 import re
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.params import GROUP, read_language
+from bot.commands.params import GROUP, list_languages, read_language
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.policy import Action
+from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
 from bot.requests import Reply
 from bot.views import Strong
 
 router = Router()
+
+
+def _read_saved_channel(ctx: Context) -> Saved | None:
+    """None if this channel shows no group that the reader runs."""
+    here = ctx.tx.conversations.get(ctx.request.conversation)
+    group = ctx.followed_group()
+    if here is None or group is None or not ctx.may_run(group.id):
+        return None
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
+    return Saved({"group": group.slug, "languages": ",".join(here.languages)})
 
 
 @router.command(
@@ -32,10 +42,14 @@ router = Router()
             "Languages",
             optional=True,
             after="in",
-            hint="One or two, for example fr,en",
+            hint="One or two",
+            options=list_languages,
+            several=True,
         ),
     ),
     title="Show a group here",
+    submit="Show the group here",
+    stored=_read_saved_channel,
 )
 def follow(ctx: Context) -> Reply:
     group = ctx.group()
@@ -78,6 +92,7 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
     example="unfollow {group}",
     params=(GROUP,),
     title="Stop showing a group",
+    submit="Stop showing it",
 )
 def unfollow(ctx: Context) -> Reply:
     """Stops showing new notices. Those already shown are still updated."""

@@ -83,9 +83,12 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
             optional=True,
             after="as",
             options=offer_names("role", (Role.REPRESENTATIVE, Role.OBSERVER)),
+            rare=True,
         ),
     ),
     title="Join a group",
+    submit="Join the group",
+    never_asks=True,
 )
 def join(ctx: Context) -> Reply:
     """Joins a group. If the person is not confirmed yet, their wish is kept."""
@@ -96,6 +99,11 @@ def join(ctx: Context) -> Reply:
         )
     require_active(group, ctx.language)
     role = _read_role(ctx)
+    ctx.propose(
+        ctx.speech.words("Join {group}?", group=group),
+        ctx.speech.text("Your role: {role}.", role=ctx.speech.name("role", role.value)),
+        yes=ctx.speech.words("Join the group"),
+    )
     if ctx.member.organisation_id is None:
         return _keep_wish(ctx, group, role)
     held = list_held_roles(ctx.tx, group.id, ctx.member.id)
@@ -139,6 +147,8 @@ def _read_role(ctx: Context) -> Role:
         replace(OWN_GROUP, optional=True),
         I_AM_SURE,
     ),
+    submit="Leave the group",
+    never_asks=True,
 )
 def leave(ctx: Context) -> Reply:
     """Ends a membership, and asks first if a role ends with it.
@@ -149,18 +159,20 @@ def leave(ctx: Context) -> Reply:
     group = ctx.optional_group()
     if group is None:
         return ctx.commands["unsubscribe"].handler(ctx)
+    ctx.propose(ctx.speech.words("Leave {group}?", group=group), yes=ctx.speech.words("Leave the group"))
     if ctx.tx.join_wishes.drop(ctx.member.id, group.id):
         return ctx.show(ctx.speech.words("You will not join {group}", group=group))
     ctx.authorise(Action.TAKE_PART)
     held = list_held_roles(ctx.tx, group.id, ctx.member.id)
     if not held:
         raise Refusal("You are not in {group}.", group=group)
-    if (given := [role for role in held if role in _GIVEN]) and "yes" not in ctx.values:
-        return _ask_before_leaving(ctx, group, given)
+    if given := [role for role in held if role in _GIVEN]:
+        _confirm_leaving(ctx, group, given)
     lapsed = leave_group(ctx.tx, group, ctx.member.id)
     for last in lapsed:
         delegates = {d.member_id for d in ctx.tx.delegations.of_organisation(last.organisation_id)}
-        key, unit = join_key("unrepresented", last.id), organisation_unit(last.organisation_id)
+        key = join_key("unrepresented", last.id)
+        unit = organisation_unit(last.organisation_id)
         tell(ctx.tx, key, NOT_REPRESENTED, group.id, delegates - {ctx.member.id}, unit)
     ctx.log("left", Key.GROUP.of(group.id), member=ctx.member.id)
     return ctx.show(
@@ -174,13 +186,14 @@ _GIVEN = IN_CHARGE | {Role.GUEST}
 """Roles that nobody gets back by joining again."""
 
 
-def _ask_before_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> Reply:
+def _confirm_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> None:
     names = ", ".join(ctx.speech.name("role", role.value) for role in roles)
-    return ctx.show(
+    ctx.confirm(
         ctx.speech.words("Leave {group} and end your role?", group=group),
         ctx.speech.text("You lead {group}. Joining again does not bring that back.", group=group)
         if LEADING.intersection(roles)
         else ctx.speech.text("Your role there: {role}. Joining again does not bring it back.", role=names),
-        ctx.button("Yes, leave", "leave", group.slug, "yes", style=Style.DANGER),
         ctx.button("Show the group", "show", group.slug),
+        yes=ctx.speech.words("Leave the group"),
+        erases=True,
     )

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import date
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.forms import show_form
+from bot.commands.forms import build_form, describe_values, open_form
 from bot.commands.params import GROUP, offer_names
 from bot.commands.registry import Router
 from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
@@ -23,9 +23,11 @@ from bot.facts.groups import find_group_life, list_lead_ids, list_outdated_group
 from bot.facts.prompts import replan_prompts
 from bot.groups.cards import lifecycle, mandates
 from bot.groups.decisions import DECISION, read_decision, read_long_text
+from bot.groups.forms import build_group_form
 from bot.groups.lifecycle import plan_next_step, take_step
+from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Element
+from bot.views import Element, Form
 from bot.votes.endorsements import refresh_mandate
 
 router = Router()
@@ -34,9 +36,54 @@ REPORT = Param(
     "report", Takes.TEXT, "Final report", after="report", hint="What was achieved, and where the outputs went"
 )
 REASON = Param("reason", Takes.TEXT, "Reason", after="because", hint="Why there is no final report")
-UNTIL = Param("until", Takes.WORD, "Until the end of", after="until", hint="A date such as 2028-12-31")
+UNTIL = Param("until", Takes.MOMENT, "Until the end of", after="until", day=True)
 
-STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", GroupMove))
+STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", GroupMove), key=True)
+
+_TITLES = {
+    GroupMove.APPROVE: marked("Approve {group}"),
+    GroupMove.EXTEND: marked("Extend {group}"),
+    GroupMove.COMPLETE: marked("Complete {group}"),
+    GroupMove.CLOSE: marked("Close {group}"),
+    GroupMove.DORMANT: marked("Make {group} dormant"),
+    GroupMove.REVIVE: marked("Revive {group}"),
+}
+_ACTS = {
+    GroupMove.APPROVE: marked("Approve the group"),
+    GroupMove.EXTEND: marked("Extend the mandate"),
+    GroupMove.COMPLETE: marked("Complete the group"),
+    GroupMove.CLOSE: marked("Close the group"),
+    GroupMove.DORMANT: marked("Make it dormant"),
+    GroupMove.REVIVE: marked("Revive the group"),
+}
+
+
+def _name_step(ctx: Context, group: Group, move: GroupMove) -> tuple[str, str]:
+    """The title and the button of a step's form."""
+    return ctx.speech.words(_TITLES[move], group=group), ctx.speech.words(_ACTS[move])
+
+
+def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Each step has a form of its own. Without a group or a step, it asks for these first."""
+    if "group" not in ctx.values or "step" not in ctx.values:
+        return build_form(ctx, ctx.command, values)
+    group = ctx.group()
+    move = _read_move(ctx)
+    _refuse_unable(ctx, group, move)
+    params: tuple[Param, ...] = (DECISION,)
+    intro: list[Element] = []
+    if move is GroupMove.APPROVE and (draft := ctx.tx.mandates.get_draft(group.id)):
+        intro = mandates.render_draft(draft.charter, ctx.speech)
+    elif move is GroupMove.EXTEND:
+        params = (UNTIL, DECISION)
+    elif move is GroupMove.DORMANT:
+        params = (replace(DECISION, optional=_can_rest_freely(ctx, group)),)
+    elif move in (GroupMove.COMPLETE, GroupMove.CLOSE):
+        params = (DECISION, REPORT if _needs_report(ctx, group, move) or values.get("report") else REASON)
+        intro = [_explain_ending(ctx, group)]
+    title, act = _name_step(ctx, group, move)
+    shown = {**values, "step": move.value}
+    return build_group_form(ctx, group, (GROUP, STEP, *params), shown, title=title, submit=act, intro=intro)
 
 
 @router.command(
@@ -45,10 +92,24 @@ STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", Group
     Action.REST_GROUP,
     summary="Approve, extend, complete, rest, revive or close a group under a decision",
     example="group {group} close under “Decision 4” report “All modules are on the site.”",
-    params=(GROUP, STEP, *(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON))),
+    params=(
+        replace(GROUP, key=True),
+        STEP,
+        *(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON)),
+    ),
     title="Change a group",
+    submit="Change the group",
+    form=_build_step_form,
 )
 def change_group(ctx: Context) -> Reply:
+    move = _read_move(ctx)
+    group = ctx.tx.groups.lock(ctx.group().id)
+    _refuse_unable(ctx, group, move)
+    return _MOVES[move](ctx, group, move)
+
+
+def _read_move(ctx: Context) -> GroupMove:
+    """The requested step, if the sender may take it."""
     move = ctx.find_spelled("group step", GroupMove, ctx.text("step"))
     action = Action.REST_GROUP if move is GroupMove.DORMANT else Action.ADMINISTER
     ctx.authorise(action, Target(group_id=ctx.group().id))
@@ -61,9 +122,7 @@ def change_group(ctx: Context) -> Reply:
                 steps=", ".join(ctx.speech.name("group step", offered.value) for offered in GroupMove),
             ),
         )
-    group = ctx.tx.groups.lock(ctx.group().id)
-    _refuse_unable(ctx, group, move)
-    return _MOVES[move](ctx, group, move)
+    return move
 
 
 def _refuse_unable(ctx: Context, group: Group, move: GroupMove) -> None:
@@ -84,8 +143,7 @@ def _refuse_unable(ctx: Context, group: Group, move: GroupMove) -> None:
 def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:
     draft = ctx.tx.mandates.get_draft(group.id)
     if not ctx.text("decision"):
-        proposed = mandates.render_draft(draft.charter, ctx.speech) if draft else []
-        return _ask_for_missing(ctx, group, move, (DECISION,), proposed)
+        return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
     if draft:
         if find_mandate_end(draft.charter, ctx.tx.community.zone) <= ctx.now:
@@ -96,7 +154,7 @@ def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:
             ).offer("Draft a new version", "amend", group.slug)
         ctx.tx.mandates.adopt(group.id, draft.charter, decision)
         ctx.tx.mandates.delete_draft(group.id)
-    return _take_step(ctx, group, GroupStep(GroupState.APPROVED, ctx.now, ctx.member.id, decision))
+    return _take_step(ctx, group, move, GroupStep(GroupState.APPROVED, ctx.now, ctx.member.id, decision))
 
 
 def _extend(ctx: Context, group: Group, move: GroupMove) -> Reply:
@@ -104,12 +162,12 @@ def _extend(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if mandate is None:
         raise Refusal("{group} has no mandate to extend.", group=group)
     if not (ctx.text("decision") and ctx.text("until")):
-        return _ask_for_missing(ctx, group, move, (UNTIL, DECISION))
+        return _ask_for_missing(ctx)
     extended = replace(mandate.charter, end=_read_later_day(ctx, mandate.charter.end))
     decision = read_decision(ctx, group)
     ctx.tx.mandates.adopt(group.id, extended, decision)
     refresh_mandate(ctx.tx, group)
-    return _take_step(ctx, group, GroupStep(GroupState.EXTENDED, ctx.now, ctx.member.id, decision))
+    return _take_step(ctx, group, move, GroupStep(GroupState.EXTENDED, ctx.now, ctx.member.id, decision))
 
 
 def _read_later_day(ctx: Context, than: date) -> date:
@@ -122,66 +180,68 @@ def _read_later_day(ctx: Context, than: date) -> date:
 
 def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
     """Completes or closes a group, after its last open vote if there is one."""
-    led = bool(list_lead_ids(ctx.tx, group.id))
-    report, reason = read_long_text(ctx, "report"), read_long_text(ctx, "reason")
-    needs_report = led or move is GroupMove.COMPLETE
-    if not ctx.text("decision") or not (report or (reason and not needs_report)):
-        return _ask_for_missing(
-            ctx,
-            group,
-            move,
-            (DECISION, REPORT if needs_report or report else REASON),
-            [_explain_ending(ctx, group, led=led)],
-        )
+    report = read_long_text(ctx, "report")
+    reason = read_long_text(ctx, "reason")
+    if not ctx.text("decision") or not (report or (reason and not _needs_report(ctx, group, move))):
+        return _ask_for_missing(ctx)
     ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
     state = ending if ctx.tx.votes.open_in(group.id) else ENDINGS[ending]
     decision = read_decision(ctx, group)
     reply = _take_step(
-        ctx, group, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
+        ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
     )
     ctx.confirm(
         ctx.speech.words("End {group}?", group=group),
+        *describe_values(ctx, {"decision": decision, "report": report, "reason": "" if report else reason}),
         ctx.speech.text("You cannot undo this."),
-        yes=ctx.speech.words("End the group"),
+        yes=_name_step(ctx, group, move)[1],
         erases=True,
     )
     return reply
 
 
-def _explain_ending(ctx: Context, group: Group, *, led: bool) -> Element:
-    if led:
+def _needs_report(ctx: Context, group: Group, move: GroupMove) -> bool:
+    return move is GroupMove.COMPLETE or bool(list_lead_ids(ctx.tx, group.id))
+
+
+def _explain_ending(ctx: Context, group: Group) -> Element:
+    if list_lead_ids(ctx.tx, group.id):
         return ctx.speech.text("Somebody leads this group, so it closes with a final report.")
     if group.state is GroupState.PROPOSED:
         return ctx.speech.text("It is only proposed. Say why you do not approve it.")
     return ctx.speech.text("Nobody leads this group: it may close without a final report, for a reason.")
 
 
-def _rest(ctx: Context, group: Group, move: GroupMove) -> Reply:
-    """Makes a group dormant. This needs no decision if it was proposed or the mandate is over."""
+def _can_rest_freely(ctx: Context, group: Group) -> bool:
+    """A group becomes dormant without a decision if that was proposed, or if its mandate is over."""
     life = find_group_life(ctx.tx, group)
-    if not (ctx.text("decision") or life.rest_proposal(ctx.now) or life.is_over(ctx.now)):
-        return _ask_for_missing(ctx, group, move, (DECISION,))
+    return bool(life.rest_proposal(ctx.now) or life.is_over(ctx.now))
+
+
+def _rest(ctx: Context, group: Group, move: GroupMove) -> Reply:
+    if not (ctx.text("decision") or _can_rest_freely(ctx, group)):
+        return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
-    return _take_step(ctx, group, GroupStep(GroupState.DORMANT, ctx.now, ctx.member.id, decision))
+    return _take_step(ctx, group, move, GroupStep(GroupState.DORMANT, ctx.now, ctx.member.id, decision))
 
 
 def _revive(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if not ctx.text("decision"):
-        return _ask_for_missing(ctx, group, move, (DECISION,))
+        return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
     state = find_group_life(ctx.tx, group).state_when_woken(ctx.now)
-    return _take_step(ctx, group, GroupStep(state, ctx.now, ctx.member.id, decision))
+    return _take_step(ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision))
 
 
-def _ask_for_missing(
-    ctx: Context, group: Group, move: GroupMove, params: Sequence[Param], intro: Sequence[Element] = ()
-) -> Reply:
-    payload = {"group": group.slug, "step": move.value}
-    payload |= {param.name: words for param in params if (words := ctx.text(param.name))}
-    return show_form(ctx, payload, (GROUP, STEP, *params), intro)
+def _ask_for_missing(ctx: Context) -> Reply:
+    return Reply(open_form(ctx, ctx.words))
 
 
-def _take_step(ctx: Context, group: Group, step: GroupStep) -> Reply:
+def _take_step(ctx: Context, group: Group, move: GroupMove, step: GroupStep) -> Reply:
+    title, act = _name_step(ctx, group, move)
+    until = ctx.text("until") if move is GroupMove.EXTEND else ""
+    facts = describe_values(ctx, {"decision": step.decision, "until": until})
+    ctx.propose(ctx.speech.words("{act}?", act=title), *facts, yes=act)
     take_step(ctx.tx, group.id, step)
     changed = ctx.tx.groups.get(group.id)
     return ctx.show(
@@ -212,6 +272,7 @@ _MOVES: Mapping[GroupMove, Callable[[Context, Group, GroupMove], Reply]] = {
     example="prolong until 2028-12-31",
     params=(UNTIL,),
     title="Extend the mandates",
+    submit="Extend the mandates",
     hidden=True,
 )
 def prolong(ctx: Context) -> Reply:
@@ -219,7 +280,8 @@ def prolong(ctx: Context) -> Reply:
     groups = list_outdated_groups(ctx.tx)
     if not groups:
         raise Refusal("No mandate waits for this.", remedy="Each group’s page shows when its mandate ends.")
-    day, decision = _read_later_day(ctx, date.min), ctx.speech.words("Extended by the secretariat")
+    day = _read_later_day(ctx, date.min)
+    decision = ctx.speech.words("Extended by the secretariat")
     in_force = ctx.tx.mandates.all_current()
     for group in groups:
         ctx.tx.mandates.adopt(group.id, replace(in_force[group.id].charter, end=day), decision)

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from urllib.parse import urlsplit
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import show_form
+from bot.commands.forms import build_form, open_form, open_other_form
 from bot.commands.params import GROUP
 from bot.commands.registry import Router
+from bot.commands.seen_values import SEEN
 from bot.domain.groups.groups import MOST_LINKS, Group, GroupLink
 from bot.domain.groups.outputs import check_output_title
 from bot.domain.keys import Key
@@ -17,13 +19,21 @@ from bot.domain.links import check_link
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.groups.cards.overview import render_links
+from bot.groups.forms import RUN_GROUP
 from bot.requests import Args, Reply
+from bot.views import Form, Link
 
 router = Router()
 
 EDIT = "edit"
-"""This word instead of a link opens the form. As a field, it marks a form that contains all links."""
+"""This word instead of a link opens the form. As a field, it marks a form of an earlier version."""
 LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a title, then the address")
+
+
+def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Without typed links it only asks whose links to show."""
+    form = build_form(ctx, ctx.command, values)
+    return form if "links" in values else replace(form, submit=ctx.speech.words("Show the links"))
 
 
 @router.command(
@@ -32,25 +42,83 @@ LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a
     Action.RUN_GROUP,
     summary="The links of a group; its leads can add and change them",
     example="links {group} Shared folder https://example.org/folder",
-    params=(GROUP, replace(LINKS, rare=True)),
+    params=(GROUP, replace(LINKS, typed_only=True)),
     title="Links of a group",
+    submit="Add the links",
+    form=_build_adding_form,
 )
-def show_or_change_links(ctx: Context) -> Reply:
-    """Shows the links. Typed ones are added, and the form replaces all of them."""
-    group, words = ctx.group(), ctx.text("links").strip()
-    is_form = EDIT in ctx.request.args.fields
-    ctx.authorise(Action.RUN_GROUP if words or is_form else Action.SEE, Target(group_id=group.id))
+def show_or_add_links(ctx: Context) -> Reply:
+    group = ctx.group()
+    words = ctx.text("links").strip()
+    is_old_form = EDIT in ctx.request.args.fields
+    ctx.authorise(Action.RUN_GROUP if words or is_old_form else Action.SEE, Target(group_id=group.id))
     if words == EDIT:
-        lines = "\n".join(f"{link.title} {link.url}" for link in ctx.tx.groups.links(group.id))
-        return show_form(ctx, {"links": lines}, (LINKS,), args=(("group", group.slug), (EDIT, "all")))
-    if words or is_form:
-        kept = () if is_form else ctx.tx.groups.links(group.id)
-        _store_links(ctx, group, [*kept, *(_read_link(line) for line in words.splitlines() if line.strip())])
+        return Reply(open_other_form(ctx, "edit links", {"group": group.slug}))
+    if is_old_form:
+        _replace_links(ctx, group, _read_links(words))
+    elif words:
+        _store_links(ctx, group, [*ctx.tx.groups.links(group.id), *_read_links(words)])
+    return _show_links(ctx, group)
+
+
+def _read_saved_links(ctx: Context) -> Saved:
+    group = ctx.group()
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
+    return Saved({"links": _write_links(ctx.tx.groups.links(group.id))})
+
+
+def _write_links(links: Iterable[GroupLink]) -> str:
+    return "\n".join(f"{link.title} {link.url}" for link in links)
+
+
+def _build_editing_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    form = build_form(ctx, ctx.command, values)
+    group = ctx.optional_group()
+    return replace(form, title=ctx.speech.words("Links: {group}", group=group)) if group else form
+
+
+@router.command(
+    "edit links",
+    Action.RUN_GROUP,
+    summary="Change or remove the links of a group",
+    example="edit links {group}",
+    params=(replace(RUN_GROUP, key=True), LINKS),
+    title="Links of a group",
+    submit="Save the links",
+    stored=_read_saved_links,
+    form=_build_editing_form,
+    hidden=True,
+)
+def edit_links(ctx: Context) -> Reply:
+    """Only its form replaces the links. Typed ones appear in that form, below the stored ones."""
+    group = ctx.group()
+    if "links" not in ctx.request.args.fields:
+        lines = (_write_links(ctx.tx.groups.links(group.id)), ctx.text("links"))
+        return Reply(open_form(ctx, {"group": group.slug, "links": "\n".join(filter(None, lines))}))
+    _replace_links(ctx, group, _read_links(ctx.text("links")))
+    return _show_links(ctx, group)
+
+
+def _replace_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
+    """Asks before it removes a link, unless the form says which links it has shown."""
+    addresses = {link.url for link in wanted}
+    removed = [link for link in ctx.tx.groups.links(group.id) if link.url not in addresses]
+    _store_links(ctx, group, wanted)
+    if removed and SEEN not in ctx.request.args.fields:
+        ctx.confirm(
+            ctx.speech.words("Remove these links?"),
+            *(ctx.speech.paragraph(Link(link.title, link.url)) for link in removed),
+            yes=ctx.speech.words("Remove the links"),
+            erases=True,
+        )
+
+
+def _show_links(ctx: Context, group: Group) -> Reply:
     can_edit = ctx.may_run(group.id)
     return ctx.show(
         ctx.speech.words("Links: {group}", group=group),
         *(render_links(ctx.tx, group, ctx.speech) or [ctx.speech.text("There is no link yet.")]),
-        ctx.button("Edit links", "links", group.slug, EDIT, form=True) if can_edit else None,
+        ctx.button("Edit links", "edit links", group.slug, form=True) if can_edit else None,
         ctx.button("Show the group", "show", group.slug),
     )
 
@@ -59,9 +127,13 @@ def _store_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
     by_address = {link.url: link for link in wanted}
     if len(by_address) > MOST_LINKS:
         refusal = Refusal("A group can have {limit} links.", limit=MOST_LINKS, remedy="Remove one first.")
-        raise refusal.offer("Edit links", "links", group.slug, EDIT)
+        raise refusal.offer("Edit links", "edit links", group.slug)
     ctx.tx.groups.set_links(group.id, [*by_address.values()])
     ctx.log("links-changed", Key.GROUP.of(group.id), links=len(by_address))
+
+
+def _read_links(text: str) -> list[GroupLink]:
+    return [_read_link(line) for line in text.splitlines() if line.strip()]
 
 
 def _read_link(line: str) -> GroupLink:

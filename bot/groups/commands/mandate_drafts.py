@@ -2,30 +2,31 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import show_form
+from bot.commands.forms import build_form, describe_values, open_form
 from bot.commands.params import GROUP, find_language, list_languages
 from bot.commands.registry import Router
+from bot.commands.seen_values import SEEN
 from bot.domain.community import Charter, GroupKind
-from bot.domain.groups.groups import ENDED_STATES, Group, GroupState, GroupStep, require_active
+from bot.domain.groups.groups import ENDED_STATES, Group, GroupState, GroupStep
 from bot.domain.groups.mandate_text import EMPTY, revise_charter, translate_charter, write_charter_fields
 from bot.domain.groups.mandates import MandateDraft, find_mandate_end
 from bot.domain.keys import Key
-from bot.domain.policy import Action
+from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.groups import find_group_life
 from bot.groups.cards import mandates as cards
-from bot.groups.cards.lifecycle import render_last_step
 from bot.groups.commands.mandates import offer_adoption
-from bot.groups.decisions import DECISION, find_named_vote, read_decision, read_long_text
+from bot.groups.decisions import DECISION, find_named_vote, read_decision
+from bot.groups.forms import RUN_GROUP, build_group_form, find_named_group
 from bot.groups.lifecycle import take_step
 from bot.groups.prompts import MANDATE_ADOPTED
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Element, Style
+from bot.views import Element, Form
 from bot.votes.endorsements import refresh_mandate
 
 router = Router()
@@ -40,22 +41,65 @@ DELIVERABLES = Param(
     after="deliverables",
     hint="One per line, with its due date at the end: A module on customs 2027-06-30",
 )
-END = Param("end", Takes.WORD, "Until the end of", after="until", hint="A date such as 2028-12-31")
+END = Param("end", Takes.MOMENT, "Until the end of", after="until", day=True)
 _FIELDS = (
     OBJECTIVES,
     PURPOSE,
     DELIVERABLES,
-    Param("start", Takes.WORD, "From", after="from", hint="A date such as 2028-12-31"),
+    Param("start", Takes.MOMENT, "From", after="from", day=True),
     END,
-    Param("review", Takes.WORD, "Weeks between two reviews", after="weeks"),
-    Param("units", Takes.WORD, "Minimum number of organisations", after="units"),
-    Param("pillar", Takes.LINE, "Pillar", after="pillar", hint="Its title and its link"),
-    Param("plan", Takes.LINE, "Plan", after="plan", hint="Its title and its link"),
+    Param("review", Takes.WORD, "Weeks between two reviews", after="weeks", rare=True),
+    Param("units", Takes.WORD, "Minimum number of organisations", after="units", rare=True),
+    Param("pillar", Takes.LINE, "Pillar", after="pillar", hint="Its title and its link", rare=True),
+    Param("plan", Takes.LINE, "Plan", after="plan", hint="Its title and its link", rare=True),
 )
 NAMES = tuple(param.name for param in _FIELDS)
 TRANSLATED = ("objectives", "purpose", "deliverables", "pillar", "plan")
-LANGUAGE = Param("language", Takes.WORD, "Language", after="in", options=list_languages)
+LANGUAGE = Param("language", Takes.WORD, "Language", after="in", options=list_languages, key=True)
 _NEEDED = frozenset({"objectives", "purpose", "start", "end"})
+
+
+def _read_saved_mandate(ctx: Context) -> Saved:
+    group = ctx.group()
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
+    _refuse_unable(group)
+    language = _read_language(ctx)
+    fields = write_charter_fields(_find_base(ctx, group), language)
+    values = {param.name: fields[param.name] for param in _list_fields(ctx, language)}
+    draft = ctx.tx.mandates.get_draft(group.id)
+    return Saved(values, ctx.tx.people.member(draft.member_id).name, draft.at) if draft else Saved(values)
+
+
+def _list_fields(ctx: Context, language: str) -> list[Param]:
+    """The inputs of the form. A translation has only texts, and needs none of them."""
+    if language == ctx.tx.community.languages[0]:
+        return [replace(param, optional=param.name not in _NEEDED) for param in _FIELDS]
+    return [replace(param, optional=True) for param in _FIELDS if param.name in TRANSLATED]
+
+
+def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    group = ctx.optional_group()
+    if group is None:
+        return build_form(ctx, ctx.command, values)
+    language = _read_language(ctx)
+    original = ctx.tx.community.languages[0]
+    title = ctx.speech.words("Amend {group}’s mandate", group=group)
+    intro: list[Element] = [
+        ctx.speech.text(
+            "The mandate changes only with a decision: a vote of the group, or one that the "
+            "secretariat names."
+        )
+    ]
+    if language != original:
+        base = _find_base(ctx, group)
+        name = ctx.speech.name("language", language)
+        title = ctx.speech.words("{group}’s mandate: {language}", group=group, language=name)
+        intro.append(
+            ctx.speech.text("The original prevails. If you leave a text empty, readers see the original.")
+        )
+        intro += cards.render_draft(base, ctx.speeches(original)) if base is not EMPTY else []
+    params = (GROUP, LANGUAGE, *_list_fields(ctx, language))
+    return build_group_form(ctx, group, params, {**values, "language": language}, title=title, intro=intro)
 
 
 @router.command(
@@ -63,29 +107,34 @@ _NEEDED = frozenset({"objectives", "purpose", "start", "end"})
     Action.RUN_GROUP,
     summary="Draft a new version of a group’s mandate, or its translation",
     example="amend {group} until 2028-12-31",
-    params=(GROUP, *(replace(param, optional=True) for param in (*_FIELDS, LANGUAGE))),
+    params=(replace(RUN_GROUP, key=True), *(replace(param, optional=True) for param in (*_FIELDS, LANGUAGE))),
     title="Amend a mandate",
+    submit="Save the draft",
+    stored=_read_saved_mandate,
+    form=_build_draft_form,
 )
 def amend(ctx: Context) -> Reply:
     """Saves a draft. It becomes the next version through a decision."""
     group = ctx.group()
     _refuse_unable(group)
-    base, language = _find_base(ctx, group), _read_language(ctx)
+    base = _find_base(ctx, group)
+    language = _read_language(ctx)
     fields = _read_fields(ctx)
     if not fields:
-        return _show_draft_form(ctx, group, base, language)
+        return Reply(open_form(ctx, ctx.words))
     original = ctx.tx.community.languages[0]
     earlier = [version.charter for version in ctx.tx.mandates.versions(group.id)]
     charter = (
         revise_charter(base, fields, original, earlier)
         if language == original
-        else translate_charter(base, fields, language)
+        else translate_charter(base, write_charter_fields(base, language) | fields, language)
     )
     if earlier and charter == earlier[-1]:
         raise Refusal("This is the mandate already in force, so there is nothing to decide.")
+    _confirm_overwriting(ctx, group, charter, language)
     ctx.tx.mandates.save_draft(group.id, charter, ctx.member.id)
     ctx.log("mandate-drafted", Key.GROUP.of(group.id), language=language)
-    return _confirm_draft(ctx, group, charter, earlier)
+    return _show_draft(ctx, group, charter, earlier)
 
 
 def _refuse_unable(group: Group) -> None:
@@ -121,27 +170,26 @@ def _read_fields(ctx: Context) -> dict[str, str]:
     return typed | {name: "" for name in NAMES if name in sent and name not in typed}
 
 
-def _show_draft_form(ctx: Context, group: Group, base: Charter, language: str) -> Reply:
-    original = ctx.tx.community.languages[0]
-    fields = [param for param in _FIELDS if language == original or param.name in TRANSLATED]
-    needed = _NEEDED if language == original else frozenset()
-    asked = tuple(replace(param, optional=param.name not in needed) for param in fields)
-    given = {"group": group.slug, "language": language, **write_charter_fields(base, language)}
-    intro: list[Element] = [
-        ctx.speech.text(
-            "The mandate changes only with a decision: a vote of the group, or one that the "
-            "secretariat names."
+def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language: str) -> None:
+    """Asks before it overwrites a text that exists only in the draft, unless a form has shown it."""
+    draft = ctx.tx.mandates.get_draft(group.id)
+    sent = ctx.request.args.fields
+    if draft is None or SEEN in sent or (sent and draft.member_id == ctx.member.id):
+        return
+    in_force = ctx.tx.mandates.get_current(group.id)
+    kept = [write_charter_fields(one, language) for one in (in_force.charter if in_force else EMPTY, charter)]
+    drafted = write_charter_fields(draft.charter, language)
+    if any(all(drafted[name] not in fields[name] for fields in kept) for name in TRANSLATED):
+        person = ctx.tx.people.member(draft.member_id).name
+        ctx.confirm(
+            ctx.speech.words("Replace a text in the draft?"),
+            ctx.muted("{person} kept this draft {at}:", person=person, at=draft.at),
+            *cards.render_difference(draft.charter, charter, ctx.speech),
+            yes=ctx.speech.words("Replace the text"),
         )
-    ]
-    if language != original:
-        intro.append(
-            ctx.speech.text("The original prevails. If you leave a text empty, readers see the original.")
-        )
-        intro += cards.render_draft(base, ctx.speeches(original)) if base is not EMPTY else []
-    return show_form(ctx, given, (GROUP, LANGUAGE, *asked), intro)
 
 
-def _confirm_draft(ctx: Context, group: Group, charter: Charter, earlier: list[Charter]) -> Reply:
+def _show_draft(ctx: Context, group: Group, charter: Charter, earlier: list[Charter]) -> Reply:
     changed = (
         cards.render_difference(earlier[-1], charter, ctx.speech)
         if earlier
@@ -160,13 +208,29 @@ def _confirm_draft(ctx: Context, group: Group, charter: Charter, earlier: list[C
     )
 
 
+def _build_adoption_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    group = find_named_group(ctx, values)
+    changes = _render_changes(ctx, _find_adoptable_draft(ctx, group)) if group else []
+    title = ctx.speech.words("Adopt {group}’s mandate", group=group) if group else ""
+    return build_group_form(ctx, group, ctx.command.params, values, title=title, intro=changes)
+
+
+def _render_changes(ctx: Context, draft: MandateDraft) -> list[Element]:
+    in_force = ctx.tx.mandates.get_current(draft.group_id)
+    if in_force is None:
+        return cards.render_draft(draft.charter, ctx.speech)
+    return cards.render_difference(in_force.charter, draft.charter, ctx.speech)
+
+
 @router.command(
     "adopt",
     Action.ADMINISTER,
     summary="Put the drafted version of a group’s mandate into force, under a decision",
     example="adopt {group} under “Decision 4”",
     params=(GROUP, DECISION),
-    title="A decided mandate",
+    title="Adopt a mandate",
+    submit="Put it into force",
+    form=_build_adoption_form,
 )
 def adopt(ctx: Context) -> Reply:
     """Puts the draft into force. The earlier version stays readable and keeps its endorsement."""
@@ -180,6 +244,12 @@ def adopt(ctx: Context) -> Reply:
             number=vote.id,
             remedy="Put it to another vote.",
         ).offer("Show the mandate", "mandate", group.slug)
+    ctx.propose(
+        ctx.speech.words("Put {group}’s new mandate into force?", group=group),
+        *describe_values(ctx, {"decision": decision}),
+        *_render_changes(ctx, draft),
+        yes=ctx.speech.words("Put it into force"),
+    )
     mandate = ctx.tx.mandates.adopt(group.id, draft.charter, decision)
     ctx.tx.mandates.delete_draft(group.id)
     state = GroupState.APPROVED if group.state is GroupState.APPROVED else GroupState.ACTIVE
@@ -212,45 +282,3 @@ def _find_adoptable_draft(ctx: Context, group: Group) -> MandateDraft:
             remedy="Choose a later last day.",
         ).offer("Edit the draft", "amend", group.slug)
     return draft
-
-
-@router.command(
-    "review",
-    Action.RUN_GROUP,
-    summary="Start the review of a group’s mandate, or record its outcome",
-    example="review {group} Two modules are done; the third waits for a trainer.",
-    params=(
-        GROUP,
-        Param(
-            "outcome",
-            Takes.TEXT,
-            "Outcome",
-            optional=True,
-            hint="What is done, what is left, whether the mandate is still right",
-        ),
-    ),
-    title="A review",
-)
-def review(ctx: Context) -> Reply:
-    """Starts a review; with an outcome, ends it."""
-    group = ctx.tx.groups.lock(ctx.group().id)
-    require_active(group, ctx.language)
-    if ctx.tx.mandates.get_current(group.id) is None:
-        raise Refusal("{group} has no mandate to review.", group=group)
-    outcome, under_way = read_long_text(ctx, "outcome"), group.state is GroupState.UNDER_REVIEW
-    if under_way and not outcome:
-        raise Refusal(
-            "{group} is under review already.",
-            group=group,
-            remedy="Write the outcome after the group’s name, and the review ends with it.",
-        ).offer("Show the mandate", "mandate", group.slug)
-    state = find_group_life(ctx.tx, group).state_after_review(ctx.now) if outcome else GroupState.UNDER_REVIEW
-    take_step(ctx.tx, group.id, GroupStep(state, ctx.now, ctx.member.id, report=outcome))
-    changed = ctx.tx.groups.get(group.id)
-    return ctx.show(
-        changed.name_in(ctx.language),
-        *render_last_step(ctx.tx, changed, ctx.speech),
-        ctx.speech.text("Its members get a message."),
-        ctx.button("Show the mandate", "mandate", changed.slug, style=Style.PRIMARY),
-        ctx.button("Draft a new version", "amend", changed.slug),
-    )

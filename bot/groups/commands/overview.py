@@ -57,7 +57,7 @@ def show_group(ctx: Context) -> Reply:
     if IN_CHARGE.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
         buttons.append(ctx.button("Hand-over sheet", "handover", group.slug))
     if ctx.may_run(group.id):
-        buttons.append(ctx.button("Edit links", "links", group.slug, "edit", form=True))
+        buttons.append(ctx.button("Edit links", "edit links", group.slug, form=True))
     if mine and group.kind in JOINABLE:
         buttons.append(ctx.button("Leave", "leave", group.slug))
     return ctx.show(group.title_in(ctx.language), *body, *buttons)

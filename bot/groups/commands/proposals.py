@@ -9,7 +9,7 @@ from itertools import chain, count
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.forms import build_form
+from bot.commands.forms import build_form, open_form
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain.community import Charter, GroupEntry, GroupKind, Names
@@ -27,7 +27,7 @@ from bot.groups.lifecycle import tell_members
 from bot.groups.prompts import COME_TO
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Line
+from bot.views import Form, Line
 
 router = Router()
 
@@ -42,6 +42,26 @@ _KINDS = (GroupKind.WORKING, GroupKind.INFORMATION)
 KIND = Param("kind", Takes.WORD, "Kind", after="as", options=offer_names("group kind", _KINDS))
 
 
+def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """It has the name in each of the community's languages. A named working group needs its mandate."""
+    kind = ctx.find_spelled("group kind", _KINDS, values.get("kind", "")) or GroupKind.WORKING
+    needed = {"name"}
+    if values.get("name") and kind is GroupKind.WORKING:
+        needed |= {OBJECTIVES.name, PURPOSE.name, END.name}
+    params = tuple(replace(param, optional=param.name not in needed) for param in ctx.command.params)
+    form = build_form(ctx, replace(ctx.command, params=params), {**values, KIND.name: kind.value})
+    translations = tuple(
+        Line(
+            _IN + code,
+            ctx.speech.words("Name ({language})", language=ctx.speech.name("language", code)),
+            ctx.request.args.by_name.get(_IN + code, ""),
+            optional=True,
+        )
+        for code in ctx.tx.community.languages[1:]
+    )
+    return replace(form, inputs=(form.inputs[0], *translations, *form.inputs[1:]))
+
+
 @router.command(
     "propose",
     Action.PROPOSE_GROUP,
@@ -52,13 +72,16 @@ KIND = Param("kind", Takes.WORD, "Kind", after="as", options=offer_names("group 
         *(replace(param, optional=True) for param in (OBJECTIVES, PURPOSE, END, KIND, DELIVERABLES)),
     ),
     title="Propose a group",
+    submit="Propose the group",
+    form=_build_proposal_form,
 )
 def propose(ctx: Context) -> Reply:
-    kind, names = _read_kind(ctx), _read_names(ctx)
+    kind = _read_kind(ctx)
+    names = _read_names(ctx)
     taken = {fold_text(word): group for group in ctx.tx.groups.all() for word in group.entry.list_names()}
     _refuse_taken(names, taken)
     if kind is GroupKind.WORKING and not all(ctx.text(param.name) for param in (OBJECTIVES, PURPOSE, END)):
-        return _ask_for_missing(ctx, names)
+        return Reply(open_form(ctx, ctx.words))
     charter = _read_charter(ctx) if kind is GroupKind.WORKING else None
     entry = GroupEntry(_make_slug(names, taken), kind, names, ())
     proposed = ctx.tx.groups.propose(entry, ctx.member.id)
@@ -90,7 +113,7 @@ def _read_kind(ctx: Context) -> GroupKind:
 def _read_names(ctx: Context) -> Names:
     """The name in each language that was given, in the community's order."""
     translations = {
-        _IN + code: ctx.request.args.fields.get(_IN + code, "") for code in ctx.tx.community.languages
+        _IN + code: ctx.request.args.by_name.get(_IN + code, "") for code in ctx.tx.community.languages
     }
     translations[_IN + ctx.tx.community.languages[0]] = ctx.text("name")
     named = ((key.removeprefix(_IN), " ".join(words.split())) for key, words in translations.items())
@@ -132,23 +155,3 @@ def _read_charter(ctx: Context) -> Charter:
         p.name: ctx.text(p.name) for p in (OBJECTIVES, PURPOSE, END, DELIVERABLES) if p.name in ctx.values
     }
     return revise_charter(EMPTY, {**fields, "start": today.isoformat()}, ctx.tx.community.languages[0])
-
-
-def _ask_for_missing(ctx: Context, names: Names) -> Reply:
-    """The form for missing values, with the name in the community's other languages."""
-    needed = {OBJECTIVES.name, PURPOSE.name, END.name}
-    params = tuple(replace(param, optional=param.name not in needed) for param in ctx.command.params)
-    fields = {param.name: ctx.text(param.name) for param in params if ctx.text(param.name)}
-    form = build_form(
-        ctx, replace(ctx.command, params=params), {KIND.name: GroupKind.WORKING.value, **fields}
-    )
-    others = tuple(
-        Line(
-            _IN + code,
-            ctx.speech.words("Name ({language})", language=ctx.speech.name("language", code)),
-            dict(names).get(code, ""),
-            optional=True,
-        )
-        for code in ctx.tx.community.languages[1:]
-    )
-    return Reply(replace(form, inputs=(form.inputs[0], *others, *form.inputs[1:])))

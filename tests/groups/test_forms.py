@@ -1,0 +1,174 @@
+"""The forms and questions of groups: each has one job, keeps what is stored, and names its act."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.requests import Args, split_command
+from bot.views import Choice, Form
+from tests.groups.steps import guess, open_form, save_form
+from tests.rigs.office import as_form, find_group, read_untouched
+from tests.rigs.reading import lines, reads
+from tests.rigs.timely import Timely
+
+
+def list_labels(form: Form) -> list[str]:
+    """The options of the first input."""
+    choice = form.inputs[0]
+    assert isinstance(choice, Choice)
+    return [label for _, label in choice.options]
+
+
+@pytest.mark.parametrize(
+    ("line", "title", "submit", "inputs"),
+    [
+        ("call training", "Plan a call of Training", "Plan the call", "date link topic"),
+        ("role training as lead", "Who leads Training?", "Name the lead", "person"),
+        ("role training", "A role in Training", "Give the role", "person role"),
+        ("group training extend", "Extend Training", "Extend the mandate", "until decision"),
+        ("group training close", "Close Training", "Close the group", "decision report"),
+        ("group training", "Change a group", "Go on", "step"),
+        ("links training edit", "Links: Training", "Save the links", "links"),
+        ("links", "Links of a group", "Show the links", "group"),
+        ("review", "Review a mandate", "Go on", "group"),
+    ],
+)
+def test_a_form_names_its_job(led: Timely, line: str, title: str, submit: str, inputs: str) -> None:
+    form = open_form(led, "clerk", line)
+
+    assert (form.title, form.submit) == (title, submit)
+    assert [field.name for field in form.inputs] == inputs.split()
+
+
+@pytest.mark.parametrize(
+    ("line", "field", "first", "second"),
+    [
+        ("edit 1", "text", "We met twice.", "We never met."),
+        ("edit links", "links", "A https://x.test/a", "B https://x.test/b"),
+        ("amend", "purpose", "Train more.", "Train less."),
+        ("amend training in fr", "purpose", "Former plus.", "Former moins."),
+    ],
+)
+def test_a_form_changes_nothing_untouched_and_overwrites_nothing_newer(
+    led: Timely, line: str, field: str, first: str, second: str
+) -> None:
+    led.says("lead", "update training: We met.")
+    form = open_form(led, "lead", line)
+    assert save_form(led, "lead", form).view.title == "Nothing changed"
+    save_form(led, "lead", form, **{field: first})
+
+    both = save_form(led, "lead", form, **{field: second})
+
+    assert both.refused
+    assert first in lines(both.view)
+    assert read_untouched(open_form(led, "lead", line))[field] == first
+
+
+def test_choosing_the_group_keeps_what_was_typed(led: Timely) -> None:
+    chooser = open_form(led, "clerk", "amend until 2028-12-31")
+
+    form = as_form(save_form(led, "clerk", chooser, group="training").view)
+
+    assert (form.title, read_untouched(form)["end"]) == ("Amend Training’s mandate", "2028-12-31")
+
+
+def test_a_typed_translation_keeps_the_other_texts(led: Timely) -> None:
+    before = read_untouched(open_form(led, "lead", "amend training in fr"))["objectives"]
+
+    led.says("lead", "amend training purpose “Former plus.” in fr")
+
+    assert before
+    assert read_untouched(open_form(led, "lead", "amend training in fr"))["objectives"] == before
+
+
+def test_a_line_asks_before_it_overwrites_a_drafted_text(led: Timely) -> None:
+    led.says("clerk", "amend training purpose “Train more.”")
+
+    assert "Draft saved" in led.confirms("lead", "amend training purpose “Teach.”")
+
+
+def test_a_role_is_given_to_somebody_from_a_list_that_begins_with_the_group(led: Timely) -> None:
+    form = open_form(led, "clerk", "role training as co-lead")
+    assert [label.split()[0] for label in list_labels(form)] == ["lead", "member", "clerk"]
+    assert "Only for" in reads(led, "lead", "role training as co-lead")
+
+    assert "member is now co-lead" in lines(save_form(led, "clerk", form, person="#3").view)
+
+
+def test_updates_are_chosen_by_their_words(led: Timely) -> None:
+    for text in ("We met.", "We voted."):
+        led.says("member", f"update training: {text}")
+
+    for name, line in (("member", "edit"), ("member", "withdraw"), ("lead", "hide update")):
+        assert list_labels(open_form(led, name, line)) == ["Training: We voted.", "Training: We met."]
+
+
+def test_hiding_warns_once(led: Timely) -> None:
+    led.says("member", "update training: Call 555 0100.")
+    assert led.asks("lead", *split_command("hide update 1 A private number.")).is_question
+    form = open_form(led, "lead", "hide update 1")
+
+    assert "You cannot undo this" in lines(form)
+    assert save_form(led, "lead", form, reason="A private number.").view.title == "Hidden"
+
+
+def test_a_deliverable_is_chosen_by_its_name(led: Timely) -> None:
+    led.says("lead", "amend training deliverables “A glossary 2026-12-01”")
+    led.says("clerk", "adopt training under “Decision 4”")
+    form = open_form(led, "lead", "deliverable")
+    assert list_labels(form) == ["A glossary"]
+
+    assert "1 of 1" in lines(save_form(led, "lead", form).view)
+    assert "0 of 1" in lines(save_form(led, "lead", open_form(led, "lead", "deliverable training open")).view)
+
+
+def test_the_links_form_of_an_earlier_version_asks_before_it_removes_a_link(led: Timely) -> None:
+    led.says("lead", "links training Folder https://x.test/a")
+    fields = {"group": "training", "edit": "all", "links": "Plan https://x.test/b"}
+
+    question = led.asks("lead", "links", Args.from_form(fields))
+
+    assert "Folder" in lines(question.view)
+    assert "Folder" not in lines(led.agrees("lead", question).view)
+
+
+def test_the_form_for_an_output_asks_before_it_makes_a_new_version(led: Timely) -> None:
+    led.says("lead", "output training The first 72 hours https://x.test/a")
+
+    answer = led.fills("lead", "output", {"group": "training", "title": "The first 72 hours"})
+
+    assert "Publish a new version?" in answer
+
+
+@pytest.mark.parametrize(
+    ("name", "command", "values", "title"),
+    [
+        ("member", "join", {"group": "procurement"}, "Join Procurement?"),
+        ("member", "leave", {"group": "training"}, "Leave Training?"),
+        (
+            "clerk",
+            "role",
+            {"group": "training", "person": "member", "role": "lead"},
+            "Make member lead in Training?",
+        ),
+        ("lead", "review", {"group": "training"}, "Start the review of Training’s mandate?"),
+    ],
+)
+def test_a_guess_names_its_act_and_waits_for_a_press(
+    led: Timely, name: str, command: str, values: dict[str, str], title: str
+) -> None:
+    def read_state() -> object:
+        return led.do(lambda tx: (find_group(tx).state, [tx.memberships.of_member(n) for n in (2, 3)]))
+
+    before = read_state()
+    proposal = guess(led, name, command, **values)
+    assert (proposal.view.title, read_state()) == (title, before)
+
+    led.agrees(name, proposal)
+
+    assert read_state() != before
+
+
+def test_leaving_without_a_group_leaves_none(led: Timely) -> None:
+    for line in ("leave", "leave yes"):
+        assert "Leave Training" in reads(led, "member", line)
