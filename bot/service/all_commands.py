@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from bot.commands.registry import Registry
 from bot.elections.commands import candidacies, elections, nominations, seats
 from bot.groups.commands import (
+    call_attendance,
     calls,
     channels,
     joining,
@@ -19,6 +20,7 @@ from bot.groups.commands import (
     overview,
     proposals,
     reports,
+    reviews,
     roles,
     standing,
     updates,
@@ -97,7 +99,7 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
         leaving, absences, mail, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
-        backgrounds, calls, enquiries, new_update, reports,
         meeting_changes, session_changes, sites,
+        backgrounds, calls, enquiries, new_update, reports, call_attendance, reviews,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -152,6 +152,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "call": {g: Row((g, "2027-05-14 15:00", "https://meet.example.org/1"), leads[g]) for g in GROUPS},
         "calls": {"-": Row((), SEEING)},
         **{f"{verb} call": {"-": Row(("1",), leads["training"])} for verb in ("move", "cancel", "repeat")},
+        "miss call": {"-": Row(("1",), CONFIRMED)},
         "in call": {"-": Row(("1",), CONFIRMED)},
         "actions": {"-": Row((), SEEING)},
         "done": {"own": Row((str(world.action),), frozenset({"person", "secretary"}))},
@@ -221,6 +222,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             "-": Row((), EVERYONE),
         },
         "join": {g: Row((g,), EVERYONE) for g in GROUPS},  # the wish of a newcomer is only kept
+        "edit links": {g: Row((g,), leads[g]) for g in GROUPS},
         "links": {
             **{g: Row((g, "Folder https://example.org/f"), leads[g]) for g in GROUPS},
             "form": Row((), leads["training"], {"group": "training", "edit": "all"}),
