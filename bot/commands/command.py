@@ -22,8 +22,6 @@ if TYPE_CHECKING:
 Handler = Callable[["Context"], Reply]
 Options = Callable[["Context"], Sequence[tuple[str, str]]]
 """Lists the values that a parameter can have, each with its label."""
-Stored = Callable[["Context"], str]
-"""Reads the value that is stored for a parameter."""
 ReadStored = Callable[["Context"], "Saved | None"]
 """Reads what a form changes. See `Command.stored`."""
 BuildForm = Callable[["Context", Mapping[str, str]], Form]
@@ -73,8 +71,6 @@ class Param:
     """whether it is the new time of a planned event or deadline. The handler reads it with `read_move`"""
     several: bool = False
     """whether several of its options may be chosen"""
-    stored: Stored | None = None
-    """returns the stored value, which a form shows until the reader changes it"""
     key: bool = False
     """whether it says which thing the command changes. A form carries it without an input"""
     leads_text: bool = False
@@ -154,7 +150,7 @@ class Command:
     @property
     def answers_questions(self) -> bool:
         """Whether it shows something when plain words ask for it, as they give at most a name or a number."""
-        return self.reads or self.shows_numbered or self.name in ("vote", "meeting", "note")  # TEMPORARY
+        return self.reads or self.shows_numbered
 
     @property
     def casts(self) -> bool:

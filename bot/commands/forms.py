@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
-from bot.commands.command import Command, Param, Takes
+from bot.commands.command import Command, Param, Saved, Takes
 from bot.commands.context import Context, Value
 from bot.commands.parsing import write_tokens
 from bot.commands.proposals import EDIT
@@ -19,7 +19,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes import stamps
 from bot.phrases import Speech
-from bot.requests import Args, Reply
+from bot.requests import Args
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
 
 _DAY = re.compile(r"(\d{4}-\d\d-\d\d)(.*)")
@@ -33,27 +33,17 @@ def name_act(command: Command, speech: Speech) -> str:
     return speech.words(command.submit or command.title or command.summary)
 
 
-def show_form(
-    ctx: Context,
-    values: Mapping[str, str],
-    params: Iterable[Param] = (),
-    intro: Iterable[Element] = (),
-    args: tuple[tuple[str, str], ...] = (),
-    title: str = "",
-) -> Reply:
-    """The running command's form, for all its parameters or these. `args` are values without an input."""
-    command = replace(
-        ctx.command, params=tuple(params) or ctx.command.params, title=title or ctx.command.title
-    )
-    form = build_form(ctx, command, values, tuple(intro))
-    return Reply(replace(form, args=(*form.args, *args)))
+def read_saved(ctx: Context) -> Saved | None:
+    """What the running command changes; None if it makes something new, or the thing is not chosen yet."""
+    command = ctx.command
+    has_keys = all(param.name in ctx.values for param in command.params if param.key and not param.optional)
+    return command.stored(ctx) if command.stored and has_keys else None
 
 
 def open_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """The running command's one form. It begins with what is stored, and with `values` on top of that."""
     command = ctx.command
-    has_keys = all(param.name in ctx.values for param in command.params if param.key and not param.optional)
-    saved = command.stored(ctx) if command.stored and has_keys else None
+    saved = read_saved(ctx)
     shown = {**saved.values, **values} if saved else values
     form = command.form(ctx, shown) if command.form else build_form(ctx, command, shown)
     if saved is None:
@@ -89,7 +79,7 @@ def build_form(
     return Form(
         name_form(command, ctx.speech),
         command.name,
-        tuple(_build_input(ctx, param, _fill(ctx, param, prefilled)) for param in params),
+        tuple(_build_input(ctx, param, prefilled.get(param.name, "")) for param in params),
         ctx.speech.words("Go on") if goes_on else name_act(command, ctx.speech),
         ctx.language,
         args=(*hidden, *([(stamps.FIELD, vote)] if vote != prefilled["vote"] else ())),
@@ -127,10 +117,6 @@ def _name_value(ctx: Context, param: Param, value: Value) -> str:
         with suppress(ValueError):
             return f"{ctx.speech.weekday(date.fromisoformat(day[1]))}{day[2]}"
     return dict(param.options(ctx) if param.options else ()).get(value, stamps.drop_stamp(value))
-
-
-def _fill(ctx: Context, param: Param, given: Mapping[str, str]) -> str:
-    return given.get(param.name) or (param.stored(ctx) if param.stored else "")
 
 
 def _build_input(ctx: Context, param: Param, value: str) -> Input:

@@ -128,6 +128,6 @@ def read_refusable(line: Line) -> Attempt | None:
     wrong = [p for p in attempt.wrong if not line.fitter.accepts(attempt.command, p, values[p.name])]
     is_long = len(line.words) > 3 and not line.has_quotes
     is_plain = attempt.command.reads and all(map(line.vocabulary.is_word, line.texts))  # “briefing pack”
-    kinds = (*FREE, Takes.MOMENT, *[Takes.MEETING] * is_plain)
+    kinds = (*FREE, Takes.MOMENT, Takes.PERIOD, *([Takes.MEETING] if is_plain else ()))
     is_sentence = any(not param.after and (is_long or param.takes in kinds) for param in wrong)
     return None if is_sentence or (rest and (wrong or not attempt.given)) else attempt

@@ -15,8 +15,10 @@ from bot.commands.forms import describe_values, name_act, name_form
 from bot.commands.proposals import CONFIRMED, EDIT, LONGEST_ONCE, ONCE, PROPOSED, SURE, Proposal
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.facts.prompts import REWRITTEN
 from bot.phrases import Speeches
 from bot.prompts.previews import describe_messages, preview_messages
 from bot.requests import Args, Reply
@@ -30,7 +32,7 @@ LONGEST_CARRIED = 500
 
 def find_proposal(ctx: Context, *, has_changed: bool) -> Proposal | None:
     """What to ask instead of keeping what a handler has done; None if it can stay."""
-    if not has_changed or ctx.is_sure or SURE in ctx.request.args.by_name:
+    if not has_changed or ctx.is_sure or ctx.is_agreed or SURE in ctx.request.args.by_name:
         return None
     proposal = ctx.proposals[-1] if ctx.proposals else None
     is_guess = ctx.request.is_guess and not ctx.command.only_shows
@@ -39,9 +41,14 @@ def find_proposal(ctx: Context, *, has_changed: bool) -> Proposal | None:
     return None
 
 
+def _list_messages(ctx: Context) -> list[Prompt]:
+    """The messages that the handler has planned, without edits of old ones."""
+    return [prompt for prompt in ctx.tx.deliveries.planned if prompt.kind != REWRITTEN.name]
+
+
 def _count_readers(ctx: Context, proposal: Proposal | None) -> int:
     """How many people get a message. Secretaries do not count, because reading it is their job."""
-    readers = {prompt.member_id for prompt in ctx.tx.deliveries.planned} - {None, ctx.member.id}
+    readers = {prompt.member_id for prompt in _list_messages(ctx)} - {None, ctx.member.id}
     if len(readers) >= MANY:
         readers -= {secretary.id for secretary in ctx.tx.people.list_with_role("secretary")}
     return len(readers) + (proposal.later if proposal else 0)
@@ -86,7 +93,7 @@ def add_other_readings(reply: Reply, others: tuple[Button, ...], speeches: Speec
 
 
 def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
-    messages = preview_messages(ctx, ctx.tx.deliveries.planned)
+    messages = preview_messages(ctx, _list_messages(ctx))
     if proposal.is_warning and messages:
         yield from describe_messages(ctx, messages, named=True)
     elif count := len({reader for message in messages for reader in message.readers}) + proposal.later:

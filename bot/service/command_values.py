@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import open_form
+from bot.commands.forms import open_form, read_saved
 from bot.commands.params import list_own_groups
 from bot.commands.parsing import place_words
 from bot.commands.proposals import EDIT
@@ -76,7 +76,7 @@ def _place_words(ctx: Context, keywords: Mapping[str, str]) -> tuple[dict[str, s
 
 def _read_saved(ctx: Context, raw: Mapping[str, str]) -> Saved | None:
     _resolve_keys(ctx, raw)
-    return ctx.command.stored(ctx) if ctx.command.stored else None
+    return read_saved(ctx)
 
 
 def _resolve_keys(ctx: Context, raw: Mapping[str, str]) -> None:

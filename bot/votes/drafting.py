@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 
 from bot.commands.context import AGAIN, Context
@@ -128,11 +128,6 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile) -> Reply:
     details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
     title = name_question(vote.rule, ctx.speech)
     return ctx.show(title, *drafts.render_plan(*about), *who, *buttons, details, discard)
-
-
-def skip_proposal(ctx: Context) -> None:
-    """Lets this request act at once, because the preview of a draft is its question."""
-    ctx.command = replace(ctx.command, never_asks=True, only_shows=True)
 
 
 def name_draft(tx: Transaction, vote: Vote, speech: Speech) -> str:

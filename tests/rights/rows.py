@@ -57,6 +57,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "contact": {"-": Row(("Hello",), EVERYONE)},
         "reply": {"-": Row(("1", "Hello"), frozenset({"secretary"}))},
         "thanks": {"-": Row((), EVERYONE)},
+        "never mind": {"-": Row((), EVERYONE)},
         "unsubscribe": {"-": Row((), EVERYONE)},
         "answer": {"-": Row((str(world.poll), "1"), EVERYONE)},
         **{

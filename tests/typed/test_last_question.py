@@ -167,7 +167,9 @@ def test_a_label_answers_the_only_open_question_and_otherwise_proposes(tmp_path:
         assert len(office.do(lambda tx: tx.sign_ups.registrations(1))) == 2
 
 
-@pytest.mark.parametrize("text", [NEWS, "Finished", "Note that the course is full", "we are away until Friday"])
+@pytest.mark.parametrize(
+    "text", [NEWS, "Finished", "Note that the course is full", "we are away until Friday"]
+)
 def test_any_text_after_a_request_for_news_is_proposed_next_to_no_news(chatting: Prompted, text: str) -> None:
     ask_for_news(chatting)
 

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form
 from bot.commands.params import EVERYTHING, read_language
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
@@ -21,7 +23,7 @@ from bot.phrases import Speech
 from bot.prompts.commands.desk import build_desk
 from bot.prompts.kinds import ON_DESK, list_duties
 from bot.requests import Reply
-from bot.views import Button, Card, Style
+from bot.views import Button, Card, Form, Style
 
 router = Router()
 
@@ -124,10 +126,11 @@ def _render_greeting(ctx: Context, speech: Speech) -> Card:
     return speech.card(speech.words("Plenary is here."), example, *buttons)
 
 
-def _name_spoken(ctx: Context) -> str:
-    """The language of this conversation."""
+def _build_language_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """The form begins with the language of this conversation."""
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
-    return conversation.languages[0] if conversation and conversation.languages else ctx.language
+    spoken = conversation.languages[0] if conversation and conversation.languages else ctx.language
+    return build_form(ctx, ctx.command, {"language": spoken, **values})
 
 
 @router.command(
@@ -137,8 +140,10 @@ def _name_spoken(ctx: Context) -> str:
     hidden=True,
     summary="Choose the language of this channel",
     example="speak fr",
-    params=(replace(LANGUAGE, stored=_name_spoken),),
+    params=(LANGUAGE,),
     title="Language",
+    submit="Save the language",
+    form=_build_language_form,
 )
 def speak(ctx: Context) -> Reply:
     """Sets the one language in which the bot writes to everybody in this conversation."""

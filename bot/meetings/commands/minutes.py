@@ -58,6 +58,7 @@ STEP = Param(
     params=(replace(MEETING, optional=True), STEP),
     title="Minutes",
     submit="Go on",
+    shows_numbered=True,
 )
 def handle_minutes(ctx: Context) -> Reply:
     if not ctx.text("step"):

@@ -22,7 +22,6 @@ from bot.votes.cards import channel_message
 from bot.votes.cards.draft_forms import build_message_form
 from bot.votes.commands.motions import OPTIONS, QUESTION, check_question, draft_motion, list_votable_groups
 from bot.votes.commands.quick_polls import ask_people, build_alone_refusal, name_yes_no
-from bot.votes.drafting import skip_proposal
 from bot.votes.lookup import may_see
 from bot.votes.options import read_option_names
 
@@ -71,7 +70,6 @@ def put_vote(ctx: Context) -> Reply:
     group = ctx.tx.groups.find_by_slug(whom)
     if group is None:
         raise Refusal("I find no group called “{words}”.", words=whom)
-    skip_proposal(ctx)
     return draft_motion(linked, group)
 
 
