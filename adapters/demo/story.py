@@ -30,8 +30,9 @@ class Line:
 
     def build_request(self) -> Request:
         own = self.persona.session
+        here = self.channel or own.conversation
         return Request(
-            secrets.token_hex(8), own.identity, self.channel or own.conversation, *split_command(self.words)
+            secrets.token_hex(8), own.identity, here, *split_command(self.words), is_addressed=True
         )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
+from adapters.chat.addressing import drop_slash_command
 from adapters.chat.fields import value_at
 from adapters.slack import SlackConnection, rich_text
 from adapters.slack.acts import HomeOpened, Mention
@@ -36,7 +37,7 @@ def read_mention(payload: Payload, ours: SlackConnection) -> Mention | None:
         return None
     text = drop_mention(text_at(event, "text"), _find_our_user(payload))
     here = name_conversation(identifier_at(event, "channel"), ours)
-    request = _build_message_request(payload, event, ours, here, text)
+    request = replace(_build_message_request(payload, event, ours, here, text), is_addressed=True)
     if event.get("thread_ts") is None:
         return Mention(request, "", list_unnamed(text))
     thread, message = token_at(event, "thread_ts"), token_at(event, "ts")
@@ -72,7 +73,9 @@ def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | 
         return None
     channel = identifier_at(event, "channel")
     here = ConversationKey(Platform.SLACK, ours.team, channel, personal=True)
-    request = _build_message_request(payload, message, ours, here, drop_mention(text, bot))
+    words = drop_mention(text, bot)
+    request = _build_message_request(payload, message, ours, here, words)
+    request = drop_slash_command(replace(request, is_addressed=words != text), (ours.command,))
     if message.get("thread_ts") is None:
         return Mention(request, "", list_unnamed(text))
     thread = token_at(message, "thread_ts")
@@ -104,6 +107,7 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
         answers=f"{channel}:{thread}" if kind in _NEW_MESSAGE else "",
         message=f"{channel}:{token_at(message, 'ts')}",
         unasked=True,
+        is_addressed=names_us,
     )
     return Mention(request, thread, list_unnamed(text))
 

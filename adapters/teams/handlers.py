@@ -9,6 +9,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from adapters.chat.addressing import drop_slash_command
 from adapters.chat.answer_cache import Profiles
 from adapters.chat.asgi import Answer, Refused
 from adapters.chat.background import is_late, retry_while_busy
@@ -97,7 +98,7 @@ class Handlers:
             return None
         # If a message was for us, its new version is too.
         request = await self._make_request(
-            arrival, digest, overheard=not arrival.is_addressed and before is None
+            arrival, digest, overheard=not arrival.is_for_us and before is None
         )
         try:
             reply = await self._dispatch(request)
@@ -116,7 +117,7 @@ class Handlers:
             hints = await self._complete_hints(arrival)
         line = typed_text.read_line(arrival, known)
         request = arrival.request(*split_command(line))
-        return replace(
+        request = replace(
             request,
             id=f"{request.id}/{digest}",
             hints=hints,
@@ -126,7 +127,9 @@ class Handlers:
             written=read_activity_text(arrival.raw, line),
             origin=request.id,
             is_edit=arrival.is_edit,
+            is_addressed=arrival.is_addressed,
         )
+        return request if overheard else drop_slash_command(request)
 
     async def note_deletion(self, arrival: Arrival) -> None:
         """Handles a deleted message, which may have been a comment."""

@@ -87,9 +87,13 @@ class Arrival:
         return value_at(self.raw, "from", "role") == "bot" or self.sender.startswith(BOT)
 
     @property
+    def is_for_us(self) -> bool:
+        return self.conversation.personal or self.is_addressed
+
+    @property
     def is_addressed(self) -> bool:
-        """Whether it is for us: in a private chat, with a mention, or as a slash command."""
-        if self.conversation.personal or value_at(self.raw, "recipient", "isTargeted") is True:
+        """Whether it mentions us or is a slash command."""
+        if value_at(self.raw, "recipient", "isTargeted") is True:
             return True
         return any(mentioned.get("id") == self.thread.bot for mentioned, _ in list_mentions(self.raw))
 

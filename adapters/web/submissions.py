@@ -12,6 +12,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
+from adapters.chat.addressing import drop_slash_command
 from adapters.chat.asgi import Refused
 from adapters.web import forms, session, stored_answers, unsent_forms
 from adapters.web.answers import Answer
@@ -65,7 +66,7 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     if "press" in form and command == "home" and (form.get("at") or form.get("back")):
         return site.redirect("/chat")  # links in mails have neither, and get the card
     visit = replace(visit, back=own_path(form.get("back", "")))
-    asked = visit.request(forms.request_id(form), command, args)
+    asked = drop_slash_command(visit.request(forms.request_id(form), command, args))
     return await carry_out(site, request, visit, asked, form.get("at", ""), form.get("text", ""))
 
 

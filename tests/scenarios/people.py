@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable
 from typing import Protocol, TypeVar
 
+from bot.commands.proposals import EDIT, ONCE, SURE
 from tests.rigs.waiting import until
 
 T = TypeVar("T")
@@ -29,7 +30,11 @@ class Person(Protocol):
         ...
 
     def says(self, text: str) -> str:
-        """Types a command to the bot in private."""
+        """Types a command to the bot in private, after `/wg`."""
+        ...
+
+    def writes(self, text: str) -> str:
+        """Writes plain words to the bot in private."""
         ...
 
     def presses(self, button: str, containing: str = "") -> str:
@@ -51,6 +56,10 @@ class Person(Protocol):
         """The buttons of the last answer."""
         ...
 
+    def find_yes(self) -> str | None:
+        """The label of the button that agrees to the last answer; "" for a form, None if it asks nothing."""
+        ...
+
     def reads(self) -> list[str]:
         """All unsolicited private messages, oldest first."""
         ...
@@ -66,8 +75,17 @@ def is_note(answer: str) -> bool:
 
 
 def sure(person: Person, answer: str) -> str:
-    """Confirms if the answer only lists who would get a message, and returns the next answer."""
-    return person.fills() if "Nothing is sent yet." in answer else answer
+    """Says yes if the last answer asks before it acts, and returns the answer after that."""
+    yes = person.find_yes()
+    if yes is None:
+        return answer
+    return person.presses(yes) if yes else person.fills()
+
+
+def is_yes(data: object) -> bool:
+    """Whether the data of a button or form agrees to a question. That of *Edit* does not."""
+    words = re.findall(r"[\w-]+", str(data))
+    return SURE in words and ONCE in words and EDIT not in words
 
 
 def find_draft(person: Person) -> int:
@@ -77,9 +95,9 @@ def find_draft(person: Person) -> int:
 
 def open_motion(clerk: Person, words: str) -> int:
     """Lets somebody draft and open a vote; returns its number."""
-    clerk.says(f"motion {words}")
+    sure(clerk, clerk.says(f"motion {words}"))
     number = find_draft(clerk)
-    assert "is open" in clerk.says(f"open {number}")
+    assert "is open" in sure(clerk, clerk.says(f"open {number}"))
     return number
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any, Unpack
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import is_note, patiently, tidy
+from tests.scenarios.people import is_note, is_yes, patiently, tidy
 from tests.standins.slack import Client, Delivery, FakeSlack, How, Message, Shown, View
 from tests.standins.slack.filling import as_rich_text
 
@@ -24,6 +24,8 @@ class SlackPerson:
     platform: str = "slack"
     pressed: Delivery | None = None
     answered: Delivery | None = None
+    front: Message | None = None
+    """the message with the last answer, if that stays in the private conversation"""
 
     def says(self, text: str, *, channel: str | None = None, **how: Unpack[How]) -> str:
         """Types a command, escaped like Slack does."""
@@ -31,6 +33,13 @@ class SlackPerson:
         seen = len(self.private())
         answer = self._sent(lambda: self.client.command(self.user, "/wg", text, channel=channel, **how))
         return tidy(self.slack.text_of(answer.json)) if answer.body.strip() else self._next(seen)
+
+    def writes(self, text: str, **how: Unpack[How]) -> str:
+        self._put_away()
+        seen = len(self.direct())
+        self._sent(lambda: self.client.say(self.user, text, **how))
+        self.front = until(lambda: self.direct()[seen:])[0]
+        return tidy(self.slack.text_of(self.front))
 
     def presses(
         self, button: str, containing: str = "", *, action_ts: str | None = None, **how: Unpack[How]
@@ -46,7 +55,10 @@ class SlackPerson:
                 self.private()[seen:] or ((now := self.slack.text_of(shown)) != before and not is_note(now))
             )
         )
-        return self._next(seen) if self.private()[seen:] else tidy(self.slack.text_of(shown))
+        if self.private()[seen:]:
+            return self._next(seen)
+        self.front = shown if shown in self.direct() and isinstance(shown, Message) else None
+        return tidy(self.slack.text_of(shown))
 
     def fills(self, **fields: str) -> str:
         """Submits the open modal."""
@@ -75,8 +87,18 @@ class SlackPerson:
         return self._next(seen)
 
     def offered(self) -> list[str]:
-        """The buttons of the newest thing that only this person sees."""
-        return labels(self.private()[-1].content.get("blocks") or [])
+        return labels(self._find_answer().get("blocks") or [])
+
+    def _find_answer(self) -> dict[str, Any]:
+        """The content of the newest thing that only this person sees."""
+        return (self.front or self.private()[-1]).content
+
+    def find_yes(self) -> str | None:
+        content = self._find_answer()
+        if is_yes(content.get("private_metadata")):
+            return ""
+        elements = (element for block in content.get("blocks") or [] for element in block.get("elements", ()))
+        return next((element["text"]["text"] for element in elements if is_yes(element.get("value"))), None)
 
     def reads(self) -> list[str]:
         """The bot's messages in the private conversation."""
@@ -125,6 +147,7 @@ class SlackPerson:
         answer: Delivery = patiently(send, lambda d: (d.status, d.headers.get("retry-after", "1")))
         assert answer.ok, (answer.status, answer.problem, answer.text)
         self.answered = answer
+        self.front = None
         return answer
 
 

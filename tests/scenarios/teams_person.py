@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Unpack
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import is_note, patiently, tidy
+from tests.scenarios.people import is_note, is_yes, patiently, tidy
 from tests.standins.teams import (
     Answer,
     Channel,
@@ -55,6 +55,9 @@ class TeamsPerson:
         until(self.reads)
 
     def says(self, text: str, **how: Unpack[How]) -> str:
+        return self.writes(f"/wg {text}", **how)
+
+    def writes(self, text: str, **how: Unpack[How]) -> str:
         """Waits for the answer, which arrives before the confirmation. A notice may come first."""
         typed = self._sent(lambda: self.client.message(self.user, text, **how)).activity["id"]
         answers = [m for m in self.chat() if m.activity.get("replyToId") == typed]
@@ -128,6 +131,13 @@ class TeamsPerson:
         if self.dialog:
             return labels(self.dialog.card)
         return labels(self.front.seen_by(self.user)) if self.front else []
+
+    def find_yes(self) -> str | None:
+        shown = self.dialog.card if self.dialog else self.front.seen_by(self.user) if self.front else {}
+        for label, button in zip(labels(shown), pressable(shown), strict=True):
+            if is_yes(data := button.action.get("data", {})):
+                return "" if "fields" in data else label
+        return None
 
     def reads(self) -> list[str]:
         """What only this person sees, in the order in which it came."""

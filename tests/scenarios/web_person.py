@@ -12,7 +12,7 @@ from urllib.parse import quote, urlencode, urljoin
 
 from tests.rigs.waiting import PATIENCE
 from tests.scenarios.pages import Form, Page
-from tests.scenarios.people import patiently
+from tests.scenarios.people import is_yes, patiently
 
 
 @dataclass
@@ -47,6 +47,9 @@ class WebPerson:
         return self.sends(next(f for f in page.forms if f.action.startswith("/sign-in"))).whole.text
 
     def says(self, text: str) -> str:
+        return self.writes(f"/wg {text}")
+
+    def writes(self, text: str) -> str:
         page = self.opens("/chat")
         return self.sends(next(f for f in page.forms if "text" in f.fields), text=text).answer.text
 
@@ -92,6 +95,12 @@ class WebPerson:
 
     def offered(self) -> list[str]:
         return [button.label for form in self.front.answering() for button in form.buttons]
+
+    def find_yes(self) -> str | None:
+        forms = self.front.answering()
+        if any(is_yes([name.removeprefix("arg-") for name in form.fields]) for form in forms):
+            return ""
+        return next((button.label for form in forms for button in form.buttons if is_yes(button.value)), None)
 
     def reads(self) -> list[str]:
         messages = self.opens("/messages").whole.text.rpartition("Messages to you")[2]
