@@ -60,6 +60,8 @@ class Chats:
         self._messages: defaultdict[str, list[Message]] = defaultdict(list)
         self.forms: dict[Chat, list[Payload]] = {}
         """the last of each list is in front"""
+        self._openers: dict[Chat, int] = {}
+        """the number of the message whose button was pressed last, which may have opened the form"""
         self.posted = 0
         """number of messages so far"""
         self.version = 0
@@ -90,7 +92,9 @@ class Chats:
     async def press(self, chat: Chat, number: int, action: Payload, fields: Mapping[str, str]) -> None:
         """Presses a button of a message, or of the form in front."""
         place, views = chat.conversation.id, self.forms.get(chat, []) if number == FORM else []
-        message = self._find(place, number)
+        if number != FORM:
+            self._openers[chat] = number
+        message = self._find(place, self._openers.get(chat, FORM))
         is_own = message is not None and not message.payloads
         person = self._make_person(chat, is_ephemeral=is_own)
         answer, self.forms[chat] = await person.press(self._act(chat, number), action, fields, views)
@@ -99,7 +103,7 @@ class Chats:
             return
         if message and not answer:
             self._messages[place].remove(message)
-        elif message and (chat.program is Platform.TEAMS or answer.get("replace_original")):
+        elif message and answer.get("replace_original"):
             message.own[chat.reader] = answer
         elif answer:
             self._add(place, own={chat.reader: answer})

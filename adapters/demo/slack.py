@@ -79,14 +79,17 @@ class _Replies(Replies):
     async def respond(self, url: str, content: Payload) -> None:  # noqa: ARG002
         self.keep(content)
 
-    async def open_modal(self, reply: Reply, request: Request, trigger: str, response_url: str) -> None:  # noqa: ARG002
-        self.views.append(self.render_modal(reply.view, request))
+    async def open_modal(
+        self, reply: Reply, request: Request, trigger: str, response_url: str, step: str = ""
+    ) -> None:
+        del trigger, response_url
+        self.views.append(self.render_modal(reply.view, request, step))
 
-    async def update_modal(self, view: str, reply: Reply, request: Request) -> None:  # noqa: ARG002
-        self.views[-1:] = [self.render_modal(reply.view, request)]
+    async def update_modal(self, view: str, reply: Reply, request: Request, step: str = "") -> None:  # noqa: ARG002
+        self.views[-1:] = [self.render_modal(reply.view, request, step)]
 
-    def render_modal(self, view: View, request: Request) -> Payload:
-        return {**super().render_modal(view, request), "hash": secrets.token_hex(8)}
+    def render_modal(self, view: View, request: Request, step: str = "") -> Payload:
+        return {**super().render_modal(view, request, step), "hash": secrets.token_hex(8)}
 
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
         """Does nothing, because the stage shows public answers to everybody."""
@@ -135,7 +138,7 @@ class SlackPerson(ChatPerson):
         everywhere = {
             "user": {"id": USER}, "user_id": USER, "team": {"id": team}, "team_id": team,
             "channel": {"id": channel}, "channel_id": channel,
-            "trigger_id": secrets.token_hex(8), "response_url": "",
+            "trigger_id": secrets.token_hex(8), "response_url": "demo",
         }  # fmt: skip
         workspace = Workspace(SlackConnection(team, "", "demo", "demo"), _NO_NETWORK, self.speeches, self.now)
         workspace.people = _KnownPeople(team, _NO_NETWORK, self.now)

@@ -30,6 +30,7 @@ from bot.views import Card
 
 Payload = dict[str, Any]
 CONNECTION = TeamsConnection("demo", "demo", "demo")
+_IN_PLACE = {"replace_original": True}
 ANSWER_SECONDS = 10.0
 """Seconds to wait for an answer that the bot sends after Teams has its 200."""
 
@@ -57,10 +58,11 @@ class _Connector(Connector):
         nothing = cast("Any", None)  # it never reaches the network
         super().__init__(CONNECTION, nothing, nothing, now)
         self.note: Payload | None = None
+        """a new message, or with `replace_original` the one that takes the place of the pressed one"""
 
     async def call(self, method: str, target: Reference, path: str, body: Payload | None = None) -> Payload:
-        if method == "POST" and body and (target.kind == PERSONAL or "isTargetedActivity" in path):
-            self.note = body["attachments"][0]["content"]
+        if body and "attachments" in body and (target.kind == PERSONAL or "isTargetedActivity" in path):
+            self.note = {**body["attachments"][0]["content"], **(_IN_PLACE if method == "PUT" else {})}
         return {"id": "1"}
 
 
@@ -70,15 +72,15 @@ class TeamsPerson(ChatPerson):
     async def press(
         self, dispatch: Dispatch, action: Payload, fields: Mapping[str, str], views: Sequence[Payload]
     ) -> tuple[Payload | None, list[Payload]]:
-        """Presses a button. Returns the card that the person sees instead, and the open dialogs."""
+        """Presses a button. Returns the private answer and the open dialogs."""
         if not isinstance(action.get("data"), dict):
             raise Refused(400, "nothing that Teams sends")
         data = {**action["data"], **fields}
         if action.get("type") == "Action.Execute":
             return await self._execute(dispatch, {**action, "data": data}), list(views)
         name = "task/submit" if views else "task/fetch"
-        response = await self._invoke(dispatch, name, {"data": data})
-        return None, [response["task"]["value"]["card"]["content"]] if response else []
+        response, note = await self._invoke(dispatch, name, {"data": data})
+        return note, [response["task"]["value"]["card"]["content"]] if response else []
 
     async def refresh(self, dispatch: Dispatch, card: Payload) -> Payload | None:
         """The person's own view of a card, for which Teams asks by itself."""
@@ -98,15 +100,17 @@ class TeamsPerson(ChatPerson):
         return connector.note, []
 
     async def _execute(self, dispatch: Dispatch, action: Payload, trigger: str = "manual") -> Payload | None:
-        response = await self._invoke(dispatch, "adaptiveCard/action", {"action": action, "trigger": trigger})
-        return response["value"] if response["type"] == CONTENT_TYPE else None
+        value = {"action": action, "trigger": trigger}
+        response, note = await self._invoke(dispatch, "adaptiveCard/action", value)
+        return {**response["value"], **_IN_PLACE} if response["type"] == CONTENT_TYPE else note
 
-    async def _invoke(self, dispatch: Dispatch, name: str, value: Payload) -> Payload:
-        handlers, _ = self._answer(dispatch)
-        arrival = self._arrive({"type": "invoke", "name": name, "value": value})
+    async def _invoke(self, dispatch: Dispatch, name: str, value: Payload) -> tuple[Payload, Payload | None]:
+        """Returns the answer to an invoke, and the message that the bot has sent or edited for it."""
+        handlers, connector = self._answer(dispatch)
+        arrival = self._arrive({"type": "invoke", "name": name, "value": value, "replyToId": "1"})
         response: Payload = orjson.loads((await answer_invoke(arrival, handlers)).body)
         await handlers.replies.close(ANSWER_SECONDS)
-        return response
+        return response, connector.note
 
     def _answer(self, dispatch: Dispatch) -> tuple[Handlers, _Connector]:
         connector = _Connector(self.now)

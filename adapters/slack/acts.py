@@ -22,6 +22,8 @@ class Press:
     ephemeral: bool = False
     view: str = ""
     home: bool = False
+    step: str = ""
+    """the response_url of the step that has the button, or that has opened its modal"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +43,8 @@ class Submission:
     lacking: Mapping[str, str]
     view: str = ""
     """the id of the modal with the form"""
+    step: str = ""
+    """the response_url of the step that has opened the modal"""
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,10 +7,12 @@ from dataclasses import dataclass, field
 
 import orjson
 
-from adapters.chat.fields import is_storable
+from adapters.chat.fields import is_storable, optional_text_at
 
 ACTION = "plenary"
 """The start of all our action ids."""
+STEP = f"{ACTION}-step"
+"""The start of the action ids on a card that `is_step`."""
 LONGEST_METADATA = 3000
 
 
@@ -18,13 +20,15 @@ LONGEST_METADATA = 3000
 class ModalData:
     """Data stored in a modal: the form's command and arguments, and the channel in which it was opened.
 
-    `needed` contains an error message for each required input that Slack would accept empty.
+    `needed` contains an error message for each required input that Slack would accept empty. `step` is the
+    response_url of the step whose button has opened the modal.
     """
 
     command: str = ""
     args: Mapping[str, str] = field(default_factory=dict)
     channel: str = ""
     needed: Mapping[str, str] = field(default_factory=dict)
+    step: str = ""
 
 
 def write_button(command: str, args: tuple[str, ...]) -> str:
@@ -57,6 +61,7 @@ def parse_modal_data(text: str) -> ModalData:
             map(is_storable, (command, channel, *args.values()))
         ):
             needed = more.get("needed")
-            return ModalData(command, args, channel, needed if isinstance(needed, dict) else {})
+            step = optional_text_at(more, "step")
+            return ModalData(command, args, channel, needed if isinstance(needed, dict) else {}, step)
         case _:
             raise ValueError("not the data of a modal")

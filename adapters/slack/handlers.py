@@ -14,6 +14,7 @@ from adapters.chat.changes import Changes
 from adapters.slack.acts import Command, Mention, Press, Submission
 from adapters.slack.events import EVERYTHING
 from adapters.slack.people import MOST_EXCHANGED
+from adapters.slack.replies import carry_step
 from adapters.slack.rich_text import add_names
 from adapters.slack.spans import Json
 from adapters.slack.typed_text import insert_names
@@ -132,12 +133,16 @@ class Handlers:
             view = workspace.replies.render_modal(note.view, submission.request)
             return {"response_action": "update", "view": view}
         request, reply = asking.result()
+        settling = asyncio.create_task(workspace.replies.settle_step(submission.step, reply, request))
+        if await is_late(settling, LONGEST_NOTE):
+            self._late.run(_finish_task(settling))
         if reply.posted:
             return {"response_action": "clear"}
         if reply.public and not request.conversation.personal:
             self._posts.run(workspace.replies.post(reply, request))
         action = "push" if reply.refused and isinstance(reply.view, Card) else "update"
-        return {"response_action": action, "view": workspace.replies.render_modal(reply.view, request)}
+        view = workspace.replies.render_modal(reply.view, request, carry_step(submission.step, reply))
+        return {"response_action": action, "view": view}
 
     async def _finish_submission(
         self, workspace: Workspace, submission: Submission, asking: asyncio.Task[tuple[Request, Reply]]
@@ -146,7 +151,10 @@ class Handlers:
         request, reply = await self._finish(workspace, submission.request, asking)
         if reply.public and not reply.posted and not request.conversation.personal:
             self._posts.run(workspace.replies.post(reply, request))
-        await workspace.replies.update_modal(submission.view, reply, request)
+        await workspace.replies.settle_step(submission.step, reply, request)
+        await workspace.replies.update_modal(
+            submission.view, reply, request, carry_step(submission.step, reply)
+        )
 
     async def show_home(self, workspace: Workspace, request: Request) -> None:
         request, reply = await self._ask(workspace, request)
@@ -235,6 +243,10 @@ class Handlers:
         start = replace(pressed, id=f"{pressed.id}:home", command="home", args=EVERYTHING, clicked_at=None)
         reply = await self._dispatch(replace(start, in_chat=False))
         await workspace.replies.publish_home(reply.view, start)
+
+
+async def _finish_task(task: asyncio.Task[None]) -> None:
+    await task
 
 
 async def _send_or_give_up(message: Awaitable[None]) -> None:

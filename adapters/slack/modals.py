@@ -24,12 +24,12 @@ def render_home(view: View, place: Place) -> Json:
     return {"type": "home", "blocks": render_blocks(card.title, card.body, card.language, place, VIEW)}
 
 
-def render_modal(view: View, place: Place, channel: str) -> Json:
+def render_modal(view: View, place: Place, channel: str, step: str = "") -> Json:
     """A modal. `channel` is the conversation in which it was opened, or "" for a private one."""
     match view:
         case Card():
             blocks = render_blocks(view.title, view.body, view.language, place, VIEW)
-            return _render_modal(view, blocks, place, ModalData(channel=channel))
+            return _render_modal(view, blocks, place, ModalData(channel=channel, step=step))
         case Form():
             speech = place.speeches(view.language)
             inputs = [block for field in view.inputs for block in render_input(field, speech)]
@@ -38,7 +38,7 @@ def render_modal(view: View, place: Place, channel: str) -> Json:
             if (ranking.is_ballot(view) and not _is_whole(view, blocks)) or any(map(is_cut, view.inputs)):
                 return render_modal(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
             data = ModalData(
-                view.command, dict(view.args), channel, write_missing_errors(view.inputs, speech)
+                view.command, dict(view.args), channel, write_missing_errors(view.inputs, speech), step
             )
             return _render_modal(view, blocks, place, data)
         case _:
@@ -67,7 +67,7 @@ def build_opener_card(form: Form, place: Place, command: str = "", args: tuple[s
     """A card that replaces a form if no modal can be opened. A press on its button may open one."""
     label = place.speeches(form.language).words("Open the form")
     button = Button(label, command, args, Style.PRIMARY)
-    return Card(form.title, (*form.intro, Actions((button,))), form.language)
+    return Card(form.title, (*form.intro, Actions((button,))), form.language, is_step=True)
 
 
 def _is_whole(form: Form, blocks: list[Json]) -> bool:

@@ -73,26 +73,33 @@ class Replies:
         language = self._spoken.get(request.identity.user) or next(reversed(self._spoken.values()), "")
         return self._speeches(language)
 
-    def render_modal(self, view: View, request: Request) -> Json:
-        """A view as a modal that knows in which conversation it was opened."""
-        conversation = request.conversation
-        return render_modal(view, self._make_place(request), "" if conversation.personal else conversation.id)
+    def render_modal(self, view: View, request: Request, step: str = "") -> Json:
+        """A view as a modal that knows in which conversation it was opened, and by which step."""
+        channel = "" if request.conversation.personal else request.conversation.id
+        return render_modal(view, self._make_place(request), channel, step)
 
     async def answer_press(self, press: Press, reply: Reply) -> None:
-        """Shows the answer next to the message, in the modal, or in front of the Home tab."""
+        """Shows the answer in the message's place, next to it, in the modal, or in front of the Home tab."""
         request = press.request
         if press.view and not press.home:
-            await self.update_modal(press.view, reply, request)
+            await self.settle_step(press.step, reply, request)
+            await self.update_modal(press.view, reply, request, carry_step(press.step, reply))
         elif press.view or isinstance(reply.view, Form):
-            await self.open_modal(reply, request, press.trigger, press.response_url)
+            await self.open_modal(reply, request, press.trigger, press.response_url, press.step)
         elif reply.posted:
-            if press.ephemeral:
+            if reply.settles or (press.ephemeral and not reply.keeps):
                 await self._remove_question(press, await self.add_invite_hint(reply, request))
         else:
-            content = self.render_message(reply, request)
-            # The answer replaces a private message, but not one that everybody sees.
-            content["replace_original"] = reply.replaces or (press.ephemeral and not reply.public)
+            is_own_ballot = press.ephemeral and not (reply.keeps or reply.public)
+            replaces = reply.replaces or reply.settles or is_own_ballot
+            content = {**self.render_message(reply, request), "replace_original": replaces}
             await self.respond(press.response_url, content)
+
+    async def settle_step(self, step: str, reply: Reply, request: Request) -> None:
+        """Shows the answer of a modal in the place of the message that has opened it."""
+        if step and reply.settles and isinstance(reply.view, Card):
+            instead = {**self.render_message(reply, request), "replace_original": True}
+            await self.respond(step, {"delete_original": True} if reply.posted else instead)
 
     async def _remove_question(self, press: Press, reply: Reply) -> None:
         """Removes a private message once the conversation shows the answer, or says why it cannot."""
@@ -100,20 +107,25 @@ class Replies:
         instead = {**self.render_message(reply, press.request), "replace_original": True}
         await self.respond(press.response_url, gone if reply.posted else instead)
 
-    async def update_modal(self, view: str, reply: Reply, request: Request) -> None:
+    async def update_modal(self, view: str, reply: Reply, request: Request, step: str = "") -> None:
         """Shows a reply in an open modal."""
-        await call_slack(self._client.views_update(view_id=view, view=self.render_modal(reply.view, request)))
+        modal = self.render_modal(reply.view, request, step)
+        await call_slack(self._client.views_update(view_id=view, view=modal))
 
-    async def open_modal(self, reply: Reply, request: Request, trigger: str, response_url: str) -> None:
+    async def open_modal(
+        self, reply: Reply, request: Request, trigger: str, response_url: str, step: str = ""
+    ) -> None:
         """Opens a modal within Slack's three seconds. If that fails, posts a button to open it."""
         try:
             await call_slack(
-                self._client.views_open(trigger_id=trigger, view=self.render_modal(reply.view, request))
+                self._client.views_open(trigger_id=trigger, view=self.render_modal(reply.view, request, step))
             )
         except Undelivered as error:
             log.warning("a modal did not open: %s", error)
             if response_url:
-                await self.respond(response_url, self.render_message(reply, request))
+                await self.respond(
+                    response_url, {**self.render_message(reply, request), "replace_original": False}
+                )
 
     async def answer_mention(self, mention: Mention, reply: Reply) -> None:
         """Answers in the mention's thread, only for the person who wrote it unless the answer is public."""
@@ -221,6 +233,12 @@ class Replies:
     def _make_place(self, request: Request) -> Place:
         ours = self._connection
         return Place(ours.team, self._speeches, request.hints.zone or "UTC", ours.command)
+
+
+def carry_step(step: str, reply: Reply) -> str:
+    """The step that a modal still belongs to when it shows this reply; "" if the reply has ended it."""
+    has_ended = reply.settles and isinstance(reply.view, Card) and not reply.view.is_step
+    return "" if has_ended else step
 
 
 def find_response_address(url: str, api_origin: URL) -> URL | None:

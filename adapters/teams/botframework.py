@@ -14,7 +14,7 @@ from botbuilder.schema import Activity, ActivityTypes, ConversationReference, Re
 
 from adapters.chat.asgi import Answer
 from adapters.chat.background import TEMPORARY_ERRORS
-from adapters.teams.handlers import Handlers
+from adapters.teams.handlers import Handlers, find_step
 from adapters.teams.payloads import Arrival, as_text
 from adapters.teams.reference import Reference
 from adapters.teams.replies import Replies
@@ -105,7 +105,9 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         if arrival.by_bot:
             return
         if arrival.data is not None:
-            await self._say(turn_context, await self._handlers.answer_press(arrival, arrival.data))
+            pressed = await self._handlers.answer_press(arrival, arrival.data)
+            await self._handlers.replies.settle(arrival, find_step(arrival, arrival.data), pressed)
+            await self._say(turn_context, pressed)
         elif (reply := await self._handlers.answer_typed(arrival)) is not None:
             await self._say(turn_context, reply)
 

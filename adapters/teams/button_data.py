@@ -23,6 +23,11 @@ ONCE = "once"
 REFRESHED = "refreshed"
 """The data of an action that marks the people for whom Teams refreshes the message."""
 LENGTH_OF_MARK = 4
+STEP = "step"
+"""The data of an action on a step: `THIS_MESSAGE`, or in a dialog the id of the message that has opened it."""
+THIS_MESSAGE = "this"
+OWN_VIEW = "own"
+"""The data of the action with which a client asks for its reader's own view of a message."""
 
 
 def mark_person(user: str) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from os.path import commonprefix
 
-from adapters.teams.button_data import MENU, ONCE, REFRESHED, VERB, mark_person
+from adapters.teams.button_data import MENU, ONCE, OWN_VIEW, REFRESHED, STEP, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
 from adapters.teams.spans import Block, Reader
 from adapters.text.card_text import cut_text
@@ -126,7 +126,7 @@ def render_refresh(own: Own, reader: Reader) -> Block:
 
     Without ids, Teams refreshes the card for everybody in a conversation of up to sixty people.
     """
-    data = {"command": own.command, "args": list(own.args), **_name_refreshed(reader)}
+    data = {"command": own.command, "args": list(own.args), OWN_VIEW: True, **_name_refreshed(reader)}
     action = {"type": "Action.Execute", "title": "Refresh", "verb": VERB, "data": data}
     return {"action": action} if own.label else {"action": action, "userIds": list(reader.voters or ())}
 
@@ -137,6 +137,18 @@ def mark_refreshed(body: Iterable[Block], reader: Reader) -> list[Block]:
 
     def mark(action: Block) -> Block:
         return action | {"data": action["data"] | marks} if action["type"] == "Action.Execute" else action
+
+    return [
+        block | {"actions": [*map(mark, block["actions"])]} if "actions" in block else block for block in body
+    ]
+
+
+def mark_step(body: Iterable[Block], step: str) -> list[Block]:
+    """Notes in each button which message its answer may replace."""
+
+    def mark(action: Block) -> Block:
+        marked = action | {"data": action["data"] | {STEP: step}} if "data" in action else action
+        return marked | {"fallback": mark(action["fallback"])} if "fallback" in action else marked
 
     return [
         block | {"actions": [*map(mark, block["actions"])]} if "actions" in block else block for block in body

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Coroutine, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, TypeVar
 
 from adapters.chat.addressing import drop_slash_command
 from adapters.chat.answer_cache import Profiles
@@ -16,12 +16,21 @@ from adapters.chat.background import is_late, retry_while_busy
 from adapters.chat.changes import Changes
 from adapters.chat.fields import value_at
 from adapters.teams import typed_text
-from adapters.teams.button_data import ONCE, VERB, list_written, loses_answer, parse_button
+from adapters.teams.button_data import (
+    ONCE,
+    OWN_VIEW,
+    STEP,
+    THIS_MESSAGE,
+    VERB,
+    list_written,
+    loses_answer,
+    parse_button,
+)
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import Arrival, as_object, as_text
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE, summarise_view
-from adapters.teams.replies import Replies
+from adapters.teams.replies import Replies, name_step
 from adapters.teams.rich_text import read_activity_text
 from bot.commands.rich_text import offer_as_update
 from bot.phrases import Speech, Speeches
@@ -30,7 +39,7 @@ from bot.requests import Args, Hints, Reply, Request, Written, split_command
 from bot.sending.bounded_dict import BoundedDict
 from bot.service.dispatch import Dispatch, NotForUs
 from bot.service.refusals import answer_busy, ask_to_wait, quote_written
-from bot.views import View
+from bot.views import Card, View
 
 MOST_WELCOMES = 10_000  # conversations that have got a welcome message
 MOST_HEARD = 10_000  # messages whose text we remember, because people may edit them
@@ -42,7 +51,12 @@ BALLOT = "vote"
 
 WAITS = 6.0
 """Seconds after which somebody who pressed a button is asked to wait. Teams gives up after ten to fifteen."""
+LONGEST_SENDING = 2.0
+"""Seconds that the answer to a press waits for the message that it sends or edits."""
 
+T = TypeVar("T")
+
+CARD_ACTION = "adaptiveCard/action"
 TOAST = "application/vnd.microsoft.activity.message"
 DIALOG = {"height": "large", "width": "medium"}
 
@@ -80,12 +94,14 @@ class Handlers:
     async def answer_press(self, arrival: Arrival, data: object) -> Reply:
         """Returns the reply to a button, a form or a refresh. Only a refresh may raise `NotForUs`."""
         command, args = parse_button(data)
-        clicked_at = None if args.fields else arrival.clicked_at(self._now())
-        form = as_text(value_at(data, ONCE)) if args.fields else ""
-        reply = await self._dispatch(arrival.request(command, args, clicked_at=clicked_at, form=form))
+        is_form = "fields" in as_object(data)
+        clicked_at = None if is_form else arrival.clicked_at(self._now())
+        form = as_text(value_at(data, ONCE)) if is_form else ""
+        request = arrival.request(command, args, clicked_at=clicked_at, form=form)
+        reply = await self._dispatch(replace(request, from_step=STEP in as_object(data)))
         if not reply.refused:
             return reply
-        return quote_written(reply, list_written(data), self.get_speech(arrival))  # it replaces the form
+        return quote_written(reply, list_written(data), self.get_speech(arrival))  # it may hide the form
 
     async def offer_update(self, arrival: Arrival, written: Written) -> Reply:
         """Returns the preview of a message as an update."""
@@ -188,10 +204,30 @@ class Handlers:
                 reply = await retry_while_busy(pressing, lambda: self.answer_press(arrival, data))
             except Overloaded:
                 reply = answer_busy(arrival.request("", Args()), speech)
+            await self.replies.settle(arrival, find_step(arrival, data), reply)
             await self.replies.say(arrival, reply)
 
         self.replies.run_later(finish_press())
         return ask_to_wait(speech)
+
+    async def wait_briefly(self, sending: Coroutine[Any, Any, T]) -> T | None:
+        """The result of `sending`; None if that is slow, and goes on after Teams has got its answer."""
+        task = asyncio.create_task(sending)
+        if not await is_late(task, LONGEST_SENDING):
+            return task.result()
+
+        async def finish() -> None:
+            await task
+
+        self.replies.run_later(finish())
+        return None
+
+
+def find_step(arrival: Arrival, data: object) -> str:
+    """The id of the message that an answer may replace for good. Others never see that message."""
+    step = as_text(value_at(data, STEP))
+    is_this = step == THIS_MESSAGE or (arrival.name == CARD_ACTION and arrival.conversation.personal)
+    return arrival.pressed if is_this else step
 
 
 async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
@@ -206,27 +242,40 @@ async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
 
 
 async def _answer_card(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
-    """Returns the card that replaces the current one for this person."""
+    """Returns the card that replaces the current one for this person, or a notice if that one stays."""
     action = as_object(value_at(arrival.raw, "value", "action"))
     if action.get("verb") != VERB or action.get("type") != "Action.Execute":
         return _keep_card("This button is not known here.")
     data = as_object(action.get("data"))
     pressing = asyncio.create_task(handlers.answer_press(arrival, data))
     if await is_late(pressing, WAITS) and not arrival.is_refresh:
-        note = handlers.finish_later(arrival, data, pressing)
-        return {"statusCode": 200, "type": TOAST, "value": summarise_view(note.view)}
+        return _write_toast(handlers.finish_later(arrival, data, pressing).view)
     try:
         reply = await pressing
     except NotForUs:
         reply = None
     if reply is None or (reply.refused and arrival.is_refresh):
         return _keep_card("There is no other view of this card.")
-    await handlers.replies.publish(arrival, reply)
+    if reply.keeps and OWN_VIEW not in data:
+        if await handlers.wait_briefly(handlers.replies.show_apart(arrival, reply)) is not False:
+            return _write_toast(reply.view)
+    else:
+        await handlers.replies.publish(arrival, reply)
+    step = find_step(arrival, data) if reply.settles else ""
+    if step:
+        await handlers.wait_briefly(handlers.replies.settle(arrival, step, reply))
     is_fleeting = loses_answer(data, arrival.sender)
     if is_fleeting and data.get("command") == BALLOT and not reply.refused:
         handlers.replies.send_receipt(arrival, reply.view)
-    card = handlers.replies.render(arrival, reply.view, crowded=is_fleeting)
+    card = handlers.replies.render(
+        arrival, reply.view, crowded=is_fleeting, step=step and name_step(reply.view)
+    )
     return {"statusCode": 200, "type": CONTENT_TYPE, "value": card}
+
+
+def _write_toast(view: View) -> dict[str, Any]:
+    """A short notice. The card stays as it is, with everything that was typed into it."""
+    return {"statusCode": 200, "type": TOAST, "value": summarise_view(view) or "…"}
 
 
 def _keep_card(why: str) -> dict[str, Any]:
@@ -237,15 +286,21 @@ def _keep_card(why: str) -> dict[str, Any]:
 
 async def answer_dialog(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     """Shows the reply in the dialog. An empty answer closes it, if the conversation shows the reply."""
-    reply = await handlers.answer_press(arrival, value_at(arrival.raw, "value", "data"))
+    data = value_at(arrival.raw, "value", "data")
+    reply = await handlers.answer_press(arrival, data)
+    step = find_step(arrival, data)
+    if reply.settles and isinstance(reply.view, Card):
+        await handlers.wait_briefly(handlers.replies.settle(arrival, step, reply))
+        step = step if reply.view.is_step else ""
     if reply.posted:
         return {}
     await handlers.replies.publish(arrival, reply)
-    return write_dialog(arrival, reply.view, handlers)
+    return write_dialog(arrival, reply.view, handlers, step)
 
 
-def write_dialog(arrival: Arrival, view: View, handlers: Handlers) -> dict[str, Any]:
-    """An open dialog that shows the card of a view."""
-    attachment = {"contentType": CONTENT_TYPE, "content": handlers.replies.render(arrival, view, dialog=True)}
+def write_dialog(arrival: Arrival, view: View, handlers: Handlers, step: str = "") -> dict[str, Any]:
+    """An open dialog that shows the card of a view. `step` is the id of the step that has opened it."""
+    card = handlers.replies.render(arrival, view, dialog=True, step=step)
+    attachment = {"contentType": CONTENT_TYPE, "content": card}
     dialog = {"title": summarise_view(view) or "…", "card": attachment, **DIALOG}
     return {"task": {"type": "continue", "value": dialog}}

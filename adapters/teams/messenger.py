@@ -90,7 +90,9 @@ class TeamsMessenger:
             raise
 
     async def replace_answer(self, target: Reference, message: str, activity: dict[str, Any]) -> None:
-        await self._connector.call("PUT", target, _write_path(target.conversation, message), activity)
+        """Replaces a message that only one person sees. Among others, that is a targeted message."""
+        query = "" if target.kind == PERSONAL else "?isTargetedActivity=true"
+        await self._connector.call("PUT", target, _write_path(target.conversation, message) + query, activity)
 
     async def whisper(self, target: Reference, user: str, activity: dict[str, Any]) -> bool:
         """Posts a message in a conversation of many that only `user` sees; returns whether Teams took it.

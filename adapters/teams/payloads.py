@@ -132,6 +132,11 @@ class Arrival:
         value = as_object(self.raw.get("value"))
         return value if "command" in value else None
 
+    @property
+    def pressed(self) -> str:
+        """The id of the message whose button was pressed."""
+        return as_text(self.raw.get("replyToId"))
+
     def request(
         self, command: str, args: Args, *, clicked_at: datetime | None = None, form: str = ""
     ) -> Request:

@@ -110,6 +110,8 @@ class _CardRenderer:
             )
         if self._reader.crowded:
             body = buttons.mark_refreshed(body, self._reader)
+        if self._reader.step:
+            body = buttons.mark_step(body, self._reader.step)
         return {
             "$schema": "http://adaptivecards.io/schemas/adaptive-card.json",
             "type": "AdaptiveCard",

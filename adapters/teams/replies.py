@@ -11,6 +11,7 @@ from functools import partial
 from typing import Any
 
 from adapters.chat.background import TEMPORARY_ERRORS, Errands, send_patiently
+from adapters.teams.button_data import THIS_MESSAGE
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import Arrival
 from adapters.teams.reference import Reference
@@ -20,7 +21,7 @@ from bot.phrases import Speeches, marked
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply
 from bot.sending.bounded_dict import BoundedDict
-from bot.views import Card, View
+from bot.views import Card, Form, View
 
 MOST = 10_000  # answers that wait to be sent, and answers whose id we remember
 RECEIPTS_AT_ONCE = 3
@@ -47,12 +48,12 @@ class Replies:
         """The messenger of the bot that received the activity."""
         return self._messengers[arrival.connection.app_id]
 
-    def render(self, arrival: Arrival, view: View, *, dialog: bool = False, crowded: bool = False) -> Block:
+    def render(
+        self, arrival: Arrival, view: View, *, dialog: bool = False, crowded: bool = False, step: str = ""
+    ) -> Block:
         """A view as a card that only the sender sees."""
-        reader = self._make_reader(arrival)
-        return render_view(
-            view, replace(reader, crowded=True) if crowded else reader, self._speeches, dialog=dialog
-        )
+        reader = replace(self._make_reader(arrival), crowded=crowded, step=step)
+        return render_view(view, reader, self._speeches, dialog=dialog)
 
     def render_shared(self, arrival: Arrival, card: Card) -> Block:
         """A card that its sender shows to others. Each reader's client asks for the current one."""
@@ -99,6 +100,34 @@ class Replies:
         for target, message in await send_patiently(partial(self.address_reply, arrival, reply)):
             await self.deliver(arrival, target, message)
 
+    async def show_apart(self, arrival: Arrival, reply: Reply) -> bool:
+        """Sends the answer to a press as a message of its own; returns False if Teams does not allow that."""
+        if reply.posted:
+            return True
+        message = self._write(arrival, reply.view)
+        try:
+            if reply.public or arrival.conversation.personal:
+                await self.deliver(arrival, arrival.thread, message)
+            elif not await self.get_messenger(arrival).whisper(arrival.thread, arrival.sender, message):
+                await self.deliver(arrival, *await self._write_privately(arrival, reply.view))
+        except Undelivered as error:
+            log.info("an answer is shown in the pressed message: %s", type(error).__name__)
+            return False
+        return True
+
+    async def settle(self, arrival: Arrival, step: str, reply: Reply) -> None:
+        """Edits the message of a step. Teams forgets the card in the answer to a press at the next reload."""
+        if not (step and reply.settles):
+            return
+        messenger = self.get_messenger(arrival)
+        attempt = partial(messenger.replace_answer, arrival.thread, step, self._write(arrival, reply.view))
+        try:
+            await attempt()
+        except TEMPORARY_ERRORS as error:
+            self.run_later(send_patiently(attempt, error))
+        except Undelivered as error:  # a targeted message lasts for a day
+            log.info("a pressed message was not edited: %s", type(error).__name__)
+
     async def publish(self, arrival: Arrival, reply: Reply) -> None:
         """Posts a public reply to a press for the others. The person who pressed sees it anyway."""
         if reply.public and not reply.replaces and not arrival.conversation.personal:
@@ -133,7 +162,8 @@ class Replies:
         return False
 
     def _write(self, arrival: Arrival, view: View) -> Block:
-        return self.get_messenger(arrival).write_activity(view, self._make_reader(arrival))
+        reader = replace(self._make_reader(arrival), step=name_step(view))
+        return self.get_messenger(arrival).write_activity(view, reader)
 
     def _write_note(self, arrival: Arrival, reply: Reply, sentence: str) -> tuple[Reference, Block]:
         speech = self._speeches(reply.view.language)
@@ -142,7 +172,13 @@ class Replies:
     async def _write_privately(self, arrival: Arrival, view: View) -> tuple[Reference, Block]:
         messenger = self.get_messenger(arrival)
         chat = await messenger.open_chat(arrival.identity, arrival.thread)
-        return chat, messenger.write_activity(view, messenger.make_reader(arrival.hints.zone, chat))
+        reader = replace(messenger.make_reader(arrival.hints.zone, chat), step=name_step(view))
+        return chat, messenger.write_activity(view, reader)
 
     def _make_reader(self, arrival: Arrival) -> Reader:
         return self.get_messenger(arrival).make_reader(arrival.hints.zone, arrival.thread)
+
+
+def name_step(view: View) -> str:
+    """What the buttons of a private message say about it."""
+    return THIS_MESSAGE if isinstance(view, Form) or view.is_step else ""

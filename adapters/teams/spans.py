@@ -51,6 +51,8 @@ class Reader:
     """whether more people vote there than Teams refreshes a message for"""
     year: int = 0
     """the current year, which dates leave out"""
+    step: str = ""
+    """what buttons say about the message that their answer may replace; see `button_data.STEP`"""
 
     def typed(self, words: str) -> str:
         """What people type for the command `words`."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import html
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from adapters.chat.fields import join_name, list_at, value_at
 from adapters.teams.payloads import BOT, Arrival, Json, as_text, list_mentions
@@ -55,12 +55,14 @@ def read_line(arrival: Arrival, known: Mapping[str, str]) -> str:
     `known` contains Entra ids that are missing in the activity.
     """
     text = _QUOTED.sub(" ", as_text(arrival.raw.get("text"), LONGEST_TEXT))
-    tokens: dict[str, list[str]] = {}
+    people: dict[str, list[Json]] = {}
     for person, tag in list_mentions(arrival.raw):
         if tag:
-            tokens.setdefault(tag, []).append(_write_mention(person, known) if _is_person(person) else " ")
-    pieces = re.split(f"({'|'.join(map(re.escape, tokens))})", text) if tokens else [text]
-    return replace_emoji_names("".join(_replace_mentions(pieces, tokens)).strip())
+            people.setdefault(tag, []).append(person)
+    pieces = re.split(f"({'|'.join(map(re.escape, people))})", text) if people else [text]
+    parts = _join_names(_find_mentioned(pieces, people))
+    line = "".join(part if isinstance(part, str) else _write_mention(part, known) for part in parts)
+    return replace_emoji_names(line.strip())
 
 
 def _is_person(mentioned: Json) -> bool:
@@ -69,16 +71,33 @@ def _is_person(mentioned: Json) -> bool:
 
 
 def _write_mention(person: Json, known: Mapping[str, str]) -> str:
+    if not _is_person(person):
+        return " "
     ours = as_text(person.get("id"))
     user = as_text(person.get("aadObjectId")) or known.get(ours, ours)
     return f"<@{join_name(user, '')}|{join_name(as_text(person.get('name')))}>"
 
 
-def _replace_mentions(pieces: list[str], tokens: dict[str, list[str]]) -> Iterator[str]:
-    """If two people have the same name, their order in the text decides."""
+def _find_mentioned(pieces: list[str], people: dict[str, list[Json]]) -> Iterator[str | Json]:
+    """Yields words and mentioned people. If two people have the same name, their order in the text decides."""
     for piece in pieces:
-        known = tokens.get(piece)
-        if known is None:
+        named = people.get(piece)
+        if named is None:
             yield _ENTITY.sub(lambda entity: html.unescape(entity[0]), piece)
         else:
-            yield known.pop(0) if len(known) > 1 else known[0]
+            yield named.pop(0) if len(named) > 1 else named[0]
+
+
+def _join_names(parts: Iterable[str | Json]) -> list[str | Json]:
+    """Teams sends a name of several words as one mention per word, all with the same id."""
+    joined: list[str | Json] = []
+    for part in parts:
+        match joined[-2:]:
+            case [{"id": str(user)} as first, str(gap)] if (
+                value_at(part, "id") == user and gap.strip() in ("", ",")  # as in “Otieno, Ann”
+            ):
+                name = f"{as_text(first.get('name'))}{gap.strip()} {as_text(value_at(part, 'name'))}"
+                joined[-2:] = [{**first, "name": name}]
+            case _:
+                joined.append(part)
+    return joined

@@ -1,27 +1,89 @@
-"""Decides what an answer does to the message whose button was pressed."""
+"""Decides what an answer does to the message whose button was pressed. Platforms only carry that out.
+
+A message stays, and the answer comes next to it. There are two exceptions: the answer to a step takes that
+step's place, and the answer to a ballot takes the place of the ballot for its voter.
+"""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from bot.commands.command import Command
-from bot.requests import TYPED, Reply, Request
-from bot.views import Form
+from bot.commands.proposals import EDIT, SURE
+from bot.requests import TYPED, Args, Reply, Request
+from bot.views import Actions, Card, Form, Style
+
+_AROUND_BALLOTS = frozenset({"cast", "change", "fill", "nextvote", "unanswer"})
+"""Commands with which a voter moves within one ballot, or on to the next."""
 
 
 def place_reply(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
     """The reply with its place. `line` is what was typed, if the request began as words."""
-    del command
-    return _adapt_to_typing(reply, request, line) if line else reply
+    is_ballot = command is not None and (command.casts or command.name in _AROUND_BALLOTS)
+    is_typed = bool(line) and request.clicked_at is None
+    if line:
+        reply = _adapt_to_typing(reply, request, line)
+    if request.unasked or (is_ballot and not is_typed):
+        return reply
+    if isinstance(reply.view, Card) and _is_step(reply, reply.view, command):
+        reply = replace(reply, view=replace(reply.view, is_step=True))
+    if is_typed or reply.public and reply.replaces:
+        return reply
+    if reply.replaces or _settles(reply, request, command):
+        return replace(reply, settles=True)
+    return replace(reply, keeps=True)
+
+
+def _is_step(reply: Reply, card: Card, command: Command | None) -> bool:
+    """Whether the card's buttons are all about one act, so that none is of use after that act."""
+    if reply.public or reply.posted or not card.buttons:
+        return False
+    if reply.is_question or reply.refused:
+        return True
+    if command is None or command.reads or command.casts:
+        return False
+    return command.only_shows or _is_preview(card)
+
+
+def _is_preview(card: Card) -> bool:
+    """Whether it has one row of buttons, which begins with a filled one or with the answers to one question."""
+    first, *others = card.buttons
+    if sum(isinstance(part, Actions) for part in card.body) > 1 or any(b.url for b in card.buttons):
+        return False
+    if alike := [button for button in others if button.command == first.command]:
+        return len(first.args) > 1 and all(button.args[:1] == first.args[:1] for button in alike)
+    return first.style in (Style.PRIMARY, Style.DANGER) and not (first.form or first.page)
+
+
+def _settles(reply: Reply, request: Request, command: Command | None) -> bool:
+    """Whether the answer ends the step that the request comes from, or is its next version."""
+    is_yes = SURE in request.args.by_name and EDIT not in request.args.by_name
+    is_submitted = request.clicked_at is None
+    if not (request.from_step or is_yes) or reply.public:
+        return False
+    if isinstance(reply.view, Form):
+        return is_submitted
+    if reply.refused:
+        return False
+    if is_submitted or is_yes:
+        return True
+    if reply.is_question or command is None or command.reads:
+        return False
+    return reply.view.is_step or not command.only_shows
 
 
 def _adapt_to_typing(reply: Reply, request: Request, line: str) -> Reply:
     """Typed words may press a button, but have no message that its answer could replace, and open no form."""
     if isinstance(reply.view, Form):
-        is_read = request.args.pressed or request.args.by_name
-        return replace(
-            reply, opens=(request.command, *request.args.to_button()) if is_read else (TYPED, line)
-        )
+        return replace(reply, opens=_write_opener(request, line))
     if request.is_edit:  # the answer to its earlier words can be replaced
         return reply
     return replace(reply, replaces=False) if reply.replaces and request.conversation.personal else reply
+
+
+def _write_opener(request: Request, line: str) -> tuple[str, ...]:
+    """The button that shows a form again. For a guess it must not run the command, which would then act."""
+    args = request.args
+    if request.is_guess and args.by_name:
+        return (request.command, *Args.from_form({**args.to_fields(), EDIT: "yes"}).to_button())
+    return (request.command, *args.to_button()) if args.pressed or args.by_name else (TYPED, line)

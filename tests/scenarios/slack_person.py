@@ -104,6 +104,9 @@ class SlackPerson:
         """The bot's messages in the private conversation."""
         return [tidy(self.slack.text_of(m)) for m in self.direct()]
 
+    def reloads(self) -> None:
+        self.client.reload(self.user)
+
     def direct(self) -> list[Message]:
         """The bot's messages in the private conversation."""
         return [m for m in self.slack.dms(self.team, self.user) if m.author != self.user]

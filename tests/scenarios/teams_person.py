@@ -33,7 +33,9 @@ class TeamsPerson:
     user: User
     platform: str = "teams"
     front: Message | None = None
-    """the message with the last answer"""
+    """the message that was pressed last, or that answers the last line"""
+    apart: Message | None = None
+    """the answer to the last press, if it came as a message of its own"""
     pressed: Answer | None = None
     answered: Answer | None = None
     dialog: Dialog | None = None
@@ -62,8 +64,13 @@ class TeamsPerson:
         typed = self._sent(lambda: self.client.message(self.user, text, **how)).activity["id"]
         answers = [m for m in self.chat() if m.activity.get("replyToId") == typed]
         assert answers, f"no answer to {text!r}"
-        self.front, self.dialog = answers[-1], None
-        return self._text(self.front)
+        self._turn_to(answers[-1])
+        return self._text(answers[-1])
+
+    def _turn_to(self, message: Message) -> None:
+        self.front = message
+        self.apart = None
+        self.dialog = None
 
     def says_in(self, channel: Channel, text: str) -> None:
         """Mentions the bot in a channel."""
@@ -72,22 +79,36 @@ class TeamsPerson:
     def presses(self, button: str, containing: str = "", **how: Unpack[How]) -> str:
         if self.dialog and self.dialog.is_open and (shown := titled(self.dialog.card, button)):
             return self._submitted(self.dialog, shown, {}, **how)
-        self.front, self.dialog = self.sees(button, containing), None
-        message = self.front
+        message = self.sees(button, containing)
+        self._turn_to(message)
         title = titled(message.seen_by(self.user), button)
         if opens_dialog(message.seen_by(self.user), title):
             return self._shown(lambda: self.client.fetch_dialog(self.user, message, title, **how))
         return self._answered(lambda: self.client.press(self.user, message, title, **how))
 
     def _answered(self, press: Callable[[], Answer]) -> str:
-        """The answer takes the message's place; a late one is a message of its own."""
+        """The answer takes the message's place, or is a message of its own whose title Teams shows."""
         seen = len(self.chat())
+        earlier = set(self.teams.log.all())
         self.pressed = answer = self._sent(press)
         text = tidy(text_of(answer.card or {})) or str(answer.json)
         if is_note(text):
-            self.front = until(lambda: self.chat()[seen:])[-1]
-            text = self._text(self.front)
-        return text
+            self._turn_to(until(lambda: self.chat()[seen:])[-1])
+        elif answer.toast:
+            self.apart = until(lambda: self._find_titled(answer.toast, earlier))
+        else:
+            return text
+        return tidy(text_of(self._find_answer()))
+
+    def _find_titled(self, title: str | None, earlier: set[Message]) -> Message | None:
+        new = (message for message in (*self._channels(), *self.chat()) if message not in earlier)
+        return next((message for message in new if message.activity.get("summary") == title), None)
+
+    def _find_answer(self) -> dict[str, Any]:
+        if self.dialog:
+            return self.dialog.card
+        message = self.apart or self.front
+        return message.seen_by(self.user) if message else {}
 
     def _submitted(self, dialog: Dialog, which: str | int, inputs: dict[str, str], **how: Unpack[How]) -> str:
         return self._shown(lambda: self.client.submit_dialog(self.user, dialog, inputs, which=which, **how))
@@ -117,23 +138,28 @@ class TeamsPerson:
         return self._filled(dict.fromkeys(texts, "x"), activity={"value": {"action": {"data": data}}})
 
     def _filled(self, fields: dict[str, str], **how: Unpack[How]) -> str:
-        """Presses the last button of the card."""
+        """Presses the button that sends the form. After a refusal, the form is still in the pressed message."""
+        if self.apart and any(
+            b.inputs or "fields" in b.action.get("data", {}) for b in pressable(self.apart)
+        ):
+            self.front = self.apart
+        self.apart = None
         message = self.front
         assert message, "no form is open"
-        pressed = pressable(self.dialog.card if self.dialog else message.seen_by(self.user))
-        last, kinds = len(pressed) - 1, {item["id"]: item["type"] for item in pressed[-1].inputs}
+        pressed = pressable(self._find_answer())
+        sending = (at for at, button in enumerate(pressed) if "fields" in button.action.get("data", {}))
+        last = next(sending, len(pressed) - 1)
+        kinds = {item["id"]: item["type"] for item in pressed[last].inputs}
         inputs = {f"input.{name}": given(name, kinds.get(f"input.{name}"), fields[name]) for name in fields}
         if self.dialog:
             return self._submitted(self.dialog, last, inputs, **how)
         return self._answered(lambda: self.client.press(self.user, message, last, inputs, **how))
 
     def offered(self) -> list[str]:
-        if self.dialog:
-            return labels(self.dialog.card)
-        return labels(self.front.seen_by(self.user)) if self.front else []
+        return labels(self._find_answer())
 
     def find_yes(self) -> str | None:
-        shown = self.dialog.card if self.dialog else self.front.seen_by(self.user) if self.front else {}
+        shown = self._find_answer()
         for label, button in zip(labels(shown), pressable(shown), strict=True):
             if is_yes(data := button.action.get("data", {})):
                 return "" if "fields" in data else label
@@ -143,6 +169,10 @@ class TeamsPerson:
         """What only this person sees, in the order in which it came."""
         alone = [m for m in self._channels() if m.only_for is self.user]
         return [self._text(m) for m in sorted([*self.chat(), *alone], key=lambda m: int(m.id))]
+
+    def reloads(self) -> None:
+        self.dialog = None
+        self.client.reload(self.user)
 
     def chat(self) -> list[Message]:
         """The bot's messages in the private chat."""

@@ -2,10 +2,17 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
-from tests.scenarios.people import sure
+from tests.rigs.waiting import until
+from tests.scenarios.people import Person, sure, told
+from tests.scenarios.slack_person import labels
 from tests.scenarios.town import PLATFORMS, Town
+from tests.standins.teams import buttons
+
+LINK = "https://meet.example.org/abc"
 
 
 @pytest.mark.parametrize("platform", PLATFORMS)
@@ -20,3 +27,67 @@ def test_a_question_is_answered_with_its_first_button(stage: Town, platform: str
 
     assert f"Cancel vote {number}?" in question
     assert "This vote is cancelled" in sure(lead, question)
+
+
+def test_in_teams_the_link_to_a_call_is_still_there_after_checking_in(stage: Town) -> None:
+    lead, member = stage.delegate("slack"), stage.delegate("teams")
+    for person in (lead, member):
+        person.says("join training")
+    stage.makes_lead(lead, "training")
+    begins = (stage.now + timedelta(days=1)).replace(hour=12, minute=0, second=0)
+    lead.says(f"call training {begins.date()} 13:00 {LINK}")
+    told(member, "Training call")
+    stage.later(seconds=(begins - stage.now).total_seconds())
+    until(lambda: any("I am here" in repr(m.seen_by(member.user)) for m in member.chat()))
+
+    member.presses("I am here")
+
+    assert LINK in repr(member.front.seen_by(member.user))
+
+
+def test_in_slack_a_preview_that_was_posted_no_longer_asks_to_be_posted(stage: Town) -> None:
+    member = stage.delegate("slack")
+    member.says("join procurement")
+    member.client.say(member.user, "update Procurement of tents has started in Goma")
+    told(member, "tents has started")
+
+    member.presses("Post it", "tents has started")
+    stage.later(seconds=120)
+    stage.rests()
+
+    assert not any("Post it" in labels(message.blocks) for message in member.direct())
+
+
+def list_lasting_buttons(person: Person) -> list[str]:
+    """The buttons in the private conversation after a reload."""
+    person.reloads()
+    if person.platform == "slack":
+        return [label for message in person.direct() for label in labels(message.blocks)]
+    return [label for message in person.chat() for label in buttons(message.seen_by(person.user))]
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_a_posted_preview_says_so_after_a_reload(stage: Town, platform: str, is_edited: bool) -> None:
+    member = stage.delegate(platform)
+    member.says("join procurement")
+    member.writes("update Procurement of blankets has started in Goma")
+    assert "Post it" in list_lasting_buttons(member)
+
+    if is_edited:
+        member.presses("Edit", "blankets")
+        assert "posted" in member.fills(text="The blankets have arrived").casefold()
+    else:
+        assert "posted" in member.presses("Post it", "blankets").casefold()
+
+    assert "Post it" not in list_lasting_buttons(member)
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+def test_a_list_keeps_its_other_buttons_after_one_is_pressed(stage: Town, platform: str) -> None:
+    member = stage.delegate(platform)
+    member.says("groups")
+    first, second, *_ = (label for label in member.offered() if label.startswith("Join"))
+
+    assert "Welcome to" in member.presses(first)
+    assert "Welcome to" in member.presses(second)

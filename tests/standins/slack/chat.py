@@ -133,7 +133,9 @@ def answer(world: World, url: ResponseUrl, body: Json, where: str = "response_ur
     if body.get("replace_original") is True and url.message is not None:
         if url.message.deleted:
             raise Refused("message_not_found")
-        kept = {"metadata": url.message.metadata} if url.message.metadata else {}
+        kept = {
+            name: value for name, value in url.message.content.items() if name in ("metadata", "thread_ts")
+        }
         return world.edit(url.message, kept | content)
     bot, to = world.workspaces[url.team].bot_user, "" if public else url.user
     return world.post(Message(url.team, url.channel, world.new_ts(), bot, content, ephemeral_to=to))

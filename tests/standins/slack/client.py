@@ -136,6 +136,13 @@ class Client:
         with self._world.lock:
             self._world.stack(self._workspace.id, user).remove(self._front(user))
 
+    def reload(self, user: str) -> None:
+        """Starts Slack again. It keeps neither modals nor ephemeral messages."""
+        with self._world.lock:
+            self._world.stack(self._workspace.id, user).clear()
+            for message in self._world.ephemerals(self._workspace.id, user):
+                message.deleted = True
+
     def open_home(self, user: str, **how: Unpack[How]) -> Delivery:
         self._person(user)
         with self._world.lock:

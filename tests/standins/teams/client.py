@@ -167,6 +167,11 @@ class Client:
             raise LookupError(f"{which!r} is an {pressed.action['type']}: submit or fetch_dialog")
         return self._execute(user, message, pressed.action, filled(pressed, inputs), "manual", how)
 
+    def reload(self, user: User) -> None:
+        """Starts Teams again. It does not keep the cards that came in the answers to presses."""
+        for message in self._log.all():
+            message.reload(user)
+
     def refresh(self, user: User, message: Message, *, by_hand: bool = False, **how: Unpack[How]) -> Answer:
         """Refreshes a card like Teams does for everybody named in it, or like any person by hand.
 

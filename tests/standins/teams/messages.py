@@ -52,8 +52,11 @@ class Message:
         return self.activity | {"attachments": [{"contentType": ADAPTIVE, "content": card}]}
 
     def show(self, user: User, card: Json) -> None:
-        """Shows this person another card until the bot edits the message."""
+        """Shows this person another card until the bot edits the message or they reload it."""
         self._seen[user] = card
+
+    def reload(self, user: User) -> None:
+        self._seen.pop(user, None)
 
     def edit(self, activity: Json, at: datetime) -> None:
         self.history.append(self.activity)
