@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from importlib.resources import files
 
+from adapters.chat.form_values import predict_untouched
 from adapters.demo.cast import CAST, CHANNELS, Persona
 from bot.domain.keys import Key
 from bot.domain.people.people import Platform
 from bot.ports import Transaction
-from bot.requests import ConversationKey, Hints, Request, split_command
+from bot.requests import Args, ConversationKey, Hints, Request, split_command
+from bot.views import Form, View
 
 FOUNDED = datetime(2026, 3, 30, 9, tzinfo=UTC)
 """When the story begins: the groups are new, and a global meeting is three weeks away."""
@@ -34,6 +36,17 @@ class Line:
         return Request(
             secrets.token_hex(8), own.identity, here, *split_command(self.words), is_addressed=True
         )
+
+    def build_yes(self, question: View) -> Request:
+        """The request that agrees to what Plenary has asked about this line."""
+        request = self.build_request()
+        if isinstance(question, Form):
+            inputs = {field.name: predict_untouched(field) for field in question.inputs}
+            return replace(
+                request, command=question.command, args=Args.from_form(dict(question.args) | inputs)
+            )
+        yes = question.buttons[0]
+        return replace(request, command=yes.command, args=Args.from_button(*yes.args))
 
 
 def read_scenes() -> Mapping[datetime, list[Line]]:

@@ -14,6 +14,7 @@ ACTION = "plenary"
 STEP = f"{ACTION}-step"
 """The start of the action ids on a card that `is_step`."""
 LONGEST_METADATA = 3000
+LONGEST_VALUE = 2000
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,12 +45,17 @@ def parse_button(value: str) -> tuple[str, tuple[str, ...]]:
     return command, tuple(args)
 
 
+def fits_button(command: str, args: tuple[str, ...]) -> bool:
+    return len(write_button(command, args)) <= LONGEST_VALUE
+
+
+def fits_modal(data: ModalData) -> bool:
+    return len(write_modal_data(data)) <= LONGEST_METADATA
+
+
 def write_modal_data(data: ModalData) -> str:
-    """Writes a modal's private_metadata; raises ValueError if it is too long for Slack."""
-    text = orjson.dumps(data).decode()
-    if len(text) > LONGEST_METADATA:
-        raise ValueError("a form carries more than fits into a modal")
-    return text
+    """Writes a modal's private_metadata."""
+    return orjson.dumps(data).decode()
 
 
 def parse_modal_data(text: str) -> ModalData:

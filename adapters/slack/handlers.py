@@ -13,6 +13,7 @@ from adapters.chat.background import Errands, is_late, retry_while_busy
 from adapters.chat.changes import Changes
 from adapters.slack.acts import Command, Mention, Press, Submission
 from adapters.slack.events import EVERYTHING
+from adapters.slack.modals import renew_inputs
 from adapters.slack.people import MOST_EXCHANGED
 from adapters.slack.replies import carry_step
 from adapters.slack.rich_text import add_names
@@ -60,7 +61,7 @@ class Handlers:
 
     async def answer_press(self, workspace: Workspace, press: Press) -> None:
         """Carries out a button press. It does nothing slow, because ballots are button presses."""
-        request = workspace.channels.correct(press.request)
+        request = workspace.replies.openers.unpack(workspace.channels.correct(press.request))
         if request is not press.request:
             press = replace(press, request=request)
         asking = asyncio.ensure_future(self._dispatch(request))
@@ -142,7 +143,8 @@ class Handlers:
             self._posts.run(workspace.replies.post(reply, request))
         action = "push" if reply.refused and isinstance(reply.view, Card) else "update"
         view = workspace.replies.render_modal(reply.view, request, carry_step(submission.step, reply))
-        return {"response_action": action, "view": view}
+        is_shown_again = reply.refused and isinstance(reply.view, Form)
+        return {"response_action": action, "view": renew_inputs(view) if is_shown_again else view}
 
     async def _finish_submission(
         self, workspace: Workspace, submission: Submission, asking: asyncio.Task[tuple[Request, Reply]]

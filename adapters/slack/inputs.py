@@ -6,15 +6,17 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import assert_never
 
-from adapters.chat import ranking
+from adapters.chat import form_values, ranking
+from adapters.chat.pickers import build_words_line
 from adapters.slack.buttons import LONGEST_OPTION_VALUE
-from adapters.slack.pickers import build_typed_line, list_pickers
-from adapters.slack.rich_text import write_input
+from adapters.slack.pickers import render_pickers
+from adapters.slack.rich_text import read_input, write_input
 from adapters.slack.shortening import LONGEST_LABEL
 from adapters.slack.spans import NOTHING, Json, render_context, render_label, render_plain
 from adapters.text.card_text import add_limit, cut_text
+from bot.domain.prose import write_markdown
 from bot.phrases import Speech
-from bot.views import NO_OPINION, Choice, Input, Line, Paragraph, Ranking, Several, ranking_field
+from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
 
 LONGEST_INPUT_LABEL = 2000
 LONGEST_INPUT = 3000
@@ -45,12 +47,28 @@ def is_offered(field: Input) -> bool:
             assert_never(field)
 
 
+def predict_untouched(field: Input, speech: Speech) -> str:
+    """What Slack sends for an input that nobody touches. Rich text has its own way to write a list."""
+    if isinstance(field, Paragraph) and field.shaped:
+        return write_markdown(read_input(write_input(speech.prose(field.value).lines)))
+    return form_values.predict_untouched(field)
+
+
+def render_inputs(form: Form, speech: Speech) -> list[Json]:
+    """The blocks of all inputs. Slack cannot fold any, so the rare ones come last, under a heading."""
+    rare = [field for field in form.inputs if form_values.is_folded(form, field)]
+    first = [block for field in form.inputs if field not in rare for block in render_input(field, speech)]
+    last = [block for field in rare for block in render_input(field, speech)]
+    heading = [{"type": "divider"}, render_label(speech.words("More settings"))] if last else []
+    return [*first, *heading, *last]
+
+
 def render_input(field: Input, speech: Speech) -> list[Json]:
     """The blocks of an input; none for a choice without options."""
     match field:
         case Line() if field.holds:
-            chosen = [_render_block(*picker) for picker in list_pickers(field, speech)]
-            return [*chosen, *render_input(build_typed_line(field, speech), speech)]
+            chosen = [_render_block(*picker) for picker in render_pickers(field, speech)]
+            return [*chosen, *render_input(build_words_line(field, speech), speech)]
         case Line():
             element: Json = {"type": "plain_text_input"}
             value = field.value

@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import json
+import secrets
+from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import ranking
-from adapters.slack.button_data import ACTION, ModalData, write_modal_data
-from adapters.slack.inputs import is_cut, is_offered, render_input
+from adapters.chat.form_values import list_carried
+from adapters.slack.button_data import ACTION, ModalData, fits_modal, write_modal_data
+from adapters.slack.buttons import render_actions
+from adapters.slack.inputs import is_cut, is_offered, predict_untouched, render_inputs
 from adapters.slack.pickers import write_missing_errors
 from adapters.slack.render import render_blocks
 from adapters.slack.shortening import VIEW, Room
@@ -31,18 +35,34 @@ def render_modal(view: View, place: Place, channel: str, step: str = "") -> Json
             blocks = render_blocks(view.title, view.body, view.language, place, VIEW)
             return _render_modal(view, blocks, place, ModalData(channel=channel, step=step))
         case Form():
+            modal = _render_form(view, place, ModalData(view.command, channel=channel, step=step))
             speech = place.speeches(view.language)
-            inputs = [block for field in view.inputs for block in render_input(field, speech)]
-            room = Room(VIEW.blocks - len(inputs), VIEW.characters)
-            blocks = render_blocks(view.title, view.intro, view.language, place, room) + inputs
-            if (ranking.is_ballot(view) and not _is_whole(view, blocks)) or any(map(is_cut, view.inputs)):
-                return render_modal(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
-            data = ModalData(
-                view.command, dict(view.args), channel, write_missing_errors(view.inputs, speech), step
-            )
-            return _render_modal(view, blocks, place, data)
+            return modal or render_modal(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
         case _:
             assert_never(view)
+
+
+def _render_form(form: Form, place: Place, data: ModalData) -> Json | None:
+    """The modal of a form; None if Slack could not show or carry all of it."""
+    speech = place.speeches(form.language)
+    inputs = render_inputs(form, speech) + render_actions(Actions(form.others), place, f"{ACTION}:others")
+    room = Room(VIEW.blocks - len(inputs), VIEW.characters)
+    blocks = render_blocks(form.title, form.intro, form.language, place, room) + inputs
+    if (ranking.is_ballot(form) and not _is_whole(form, blocks)) or any(map(is_cut, form.inputs)):
+        return None
+    carried = list_carried(form, lambda field: predict_untouched(field, speech))
+    data = replace(data, args=carried, needed=write_missing_errors(form.inputs, speech))
+    return _render_modal(form, blocks, place, data) if fits_modal(data) else None
+
+
+def renew_inputs(modal: Json) -> Json:
+    """The modal with new ids for its inputs. With the old ones, Slack would keep what they contained."""
+    mark = secrets.token_hex(2)
+    blocks = [
+        block | {"block_id": f"{block['block_id']}~{mark}"} if block["type"] == "input" else block
+        for block in modal["blocks"]
+    ]
+    return modal | {"blocks": blocks}
 
 
 def _render_modal(view: View, blocks: list[Json], place: Place, data: ModalData) -> Json:

@@ -8,31 +8,32 @@ from datetime import UTC, datetime
 
 from adapters.chat.asgi import Refused
 from adapters.chat.fields import optional_text_at, value_at
+from adapters.chat.pickers import PICKED, Picker, list_pickers
 from adapters.slack.fields import identifier_at
 from adapters.slack.spans import Json
 from bot.phrases import Speech
-from bot.views import Holds, Line
-
-PICKERS: Mapping[Holds, str] = {"person": "users_select", "day": "datepicker", "moment": "datetimepicker"}
-_PICKED, _END = ".picked", ".picked.to"
-"""Suffixes of an input's name for its picker, and for a second picker with the end of a period."""
+from bot.views import Line
 
 
-def list_pickers(field: Line, speech: Speech) -> list[tuple[Line, Json]]:
+def render_pickers(field: Line, speech: Speech) -> list[tuple[Line, Json]]:
     """The pickers for an input. They may stay empty, because people can also use words."""
-    if field.holds != "hours":
-        return [(Line(f"{field.name}{_PICKED}", field.label, optional=True), {"type": PICKERS[field.holds]})]
-    first = speech.words("{label}, from", label=field.label)
-    last = speech.words("{label}, to", label=field.label)
-    return [
-        (Line(f"{field.name}{_PICKED}", first, optional=True), {"type": "timepicker"}),
-        (Line(f"{field.name}{_END}", last, optional=True), {"type": "timepicker"}),
-    ]
+    pickers = list_pickers(field, speech)
+    only = Line(f"{field.name}{PICKED}", field.label, optional=True)
+    if not pickers:
+        return [(only, {"type": "users_select"})]
+    if field.holds == "moment" and not pickers[0].value:  # it is exact in every time zone
+        return [(only, {"type": "datetimepicker"})]
+    if field.holds == "hours":
+        first = replace(pickers[0], label=speech.words("{label}, from", label=field.label))
+        pickers = [first, replace(pickers[1], label=speech.words("{label}, to", label=field.label))]
+    return [(Line(picker.name, picker.label, optional=True), _render_picker(picker)) for picker in pickers]
 
 
-def build_typed_line(field: Line, speech: Speech) -> Line:
-    """The input below a picker."""
-    return replace(field, label=speech.words("Or in words"), optional=True, holds="")
+def _render_picker(picker: Picker) -> Json:
+    return {
+        "type": f"{picker.kind}picker",
+        **({f"initial_{picker.kind}": picker.value} if picker.value else {}),
+    }
 
 
 def write_missing_errors(fields: tuple[object, ...], speech: Speech) -> dict[str, str]:
@@ -60,19 +61,9 @@ def read_picked(state: object) -> str | None:
             return None
 
 
-def merge_picked(fields: Mapping[str, str]) -> dict[str, str]:
-    """Returns the fields, with values from pickers instead of words. The words may be older."""
-    typed = {name: text for name, text in fields.items() if _PICKED not in name}
-    for name in sorted(fields.keys() - typed.keys()):
-        if fields[name]:
-            line, _, end = name.partition(_PICKED)
-            typed[line] = f"{typed.get(line, '')}-{fields[name]}" if end else fields[name]
-    return typed
-
-
 def find_missing_inputs(fields: Mapping[str, str], sentences: Mapping[str, str]) -> dict[str, str]:
     """Errors for Slack, which shows them below the pickers."""
-    return {f"{name}{_PICKED}": text for name, text in sentences.items() if not fields.get(name, "").strip()}
+    return {f"{name}{PICKED}": text for name, text in sentences.items() if not fields.get(name, "").strip()}
 
 
 def _format_instant(timestamp: object) -> str:

@@ -17,6 +17,7 @@ from adapters.slack.api import call_slack, make_client
 from adapters.slack.channels import DIRECT, Channels
 from adapters.slack.errors import retry_after
 from adapters.slack.modals import build_opener_card, render_home, render_modal
+from adapters.slack.openers import Openers
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place
 from bot.domain.refusal import to_type
@@ -49,6 +50,7 @@ class Replies:
         self._channels = channels
         self._speeches = speeches
         self._api_origin = URL(connection.api_url).origin()
+        self.openers = Openers()
         self._spoken = BoundedDict[str, Language](MOST_SPOKEN)
         self._answers = BoundedDict[str, str](MOST_SPOKEN)
 
@@ -64,7 +66,8 @@ class Replies:
         card, place = reply.view, self._make_place(request)
         self._spoken[request.identity.user] = card.language
         if isinstance(card, Form):
-            command, *args = reply.opens or (request.command, *request.args.tokens)
+            opens = reply.opens or (request.command, *request.args.to_button())
+            command, *args = self.openers.pack(opens, request.identity.user, card.command)
             card = build_opener_card(card, place, command, tuple(args))
         return render_message(card, place)
 

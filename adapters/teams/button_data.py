@@ -7,6 +7,7 @@ from hashlib import sha256
 
 from adapters.chat.asgi import Refused
 from adapters.chat.fields import is_storable
+from adapters.chat.form_values import read_values
 from adapters.chat.ranking import is_place, parse_entry
 from adapters.teams.payloads import LONGEST_NAME, Json, as_object, as_text
 from adapters.text.emoji_names import replace_emoji_names
@@ -24,7 +25,7 @@ REFRESHED = "refreshed"
 """The data of an action that marks the people for whom Teams refreshes the message."""
 LENGTH_OF_MARK = 4
 STEP = "step"
-"""The data of an action on a step: `THIS_MESSAGE`, or in a dialog the id of the message that has opened it."""
+"""The data of an action on a step: `THIS_MESSAGE`, or in a dialog the id of the message behind it."""
 THIS_MESSAGE = "this"
 OWN_VIEW = "own"
 """The data of the action with which a client asks for its reader's own view of a message."""
@@ -45,7 +46,7 @@ def parse_button(data: object) -> tuple[str, Args]:
         inputs = {key.removeprefix(INPUT): value for key, value in values.items() if key.startswith(INPUT)}
         named = {**fields, **{name: _read_input(name, value) for name, value in inputs.items()}}
         if all(map(is_storable, named.values())):
-            return command, Args.from_form(named)
+            return command, Args.from_form(read_values(named))
     elif isinstance(args, list):
         tokens = [*args, values.get(as_text(values[MENU]))] if MENU in values else args
         if all(map(is_storable, tokens)):

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from os.path import commonprefix
 
+from adapters.chat.form_values import list_carried
 from adapters.teams.button_data import MENU, ONCE, OWN_VIEW, REFRESHED, STEP, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
 from adapters.teams.spans import Block, Reader
@@ -108,12 +109,13 @@ def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) 
     return {"type": "ColumnSet", "columns": columns}
 
 
-def render_submit(form: Form, *, dialog: bool) -> Block:
-    """The row with the button that sends a form."""
-    fields = {**dict(form.args), **list_defaults(form)}
+def render_submit(form: Form, speech: Speech, *, dialog: bool) -> Block:
+    """The row with the button that sends a form, and the form's other buttons."""
+    fields = {**list_carried(form), **list_defaults(form, speech)}
     data = {"command": form.command, "fields": fields, ONCE: secrets.token_urlsafe(12)}
     action = {"title": cut_text(form.submit.strip(), LONGEST_LABEL) or "…", "style": _STYLES[Style.PRIMARY]}
-    return _render_row(_render_sending(action, data, dialog=dialog))
+    others = (_render_button(b, cut_text(b.label, LONGEST_LABEL), dialog=dialog) for b in form.others)
+    return _render_row(_render_sending(action, data, dialog=dialog), *others)
 
 
 def render_link(title: str, url: str) -> Block:

@@ -7,6 +7,8 @@ from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import ranking
+from adapters.chat.form_values import is_folded
+from adapters.chat.pickers import PERSON, build_words_line, list_pickers
 from adapters.teams.button_data import INPUT
 from adapters.teams.spans import Block, SpanWriter, escape_line
 from adapters.text.card_text import add_limit
@@ -16,23 +18,39 @@ from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking,
 FEW_CHOICES = 3
 MANY_CHOICES = 12  # with more choices, people can search by typing
 MOST_PLACES = 200  # in all ranking lists of a form; each takes 30 bytes of the card
+FOLDED = "folded"
+"""The id of the container with the inputs that few people need."""
+_DIRECTORY = {"type": "Data.Query", "dataset": "graph.microsoft.com/users"}
 
 
 def render_inputs(form: Form, writer: SpanWriter, speech: Speech) -> list[Block]:
     ranked = [field for field in form.inputs if isinstance(field, Ranking) and field.no_opinion]
     lists = sum(len(field.options) ** 2 for field in ranked) <= MOST_PLACES
     inputs = _Inputs(writer, speech, lists=lists)
-    return [block for field in form.inputs for block in inputs.render(field)]
+    rare = [field for field in form.inputs if is_folded(form, field)]
+    blocks = [block for field in form.inputs if field not in rare for block in inputs.render(field)]
+    if not rare:
+        return blocks
+    toggle = {
+        "type": "Action.ToggleVisibility",
+        "title": speech.words("More settings"),
+        "targetElements": [FOLDED],
+    }
+    items = [block for field in rare for block in inputs.render(field)]
+    folded = {"type": "Container", "id": FOLDED, "isVisible": False, "items": items}
+    return [*blocks, {"type": "ActionSet", "actions": [toggle]}, folded]
 
 
-def list_defaults(form: Form) -> dict[str, str]:
+def list_defaults(form: Form, speech: Speech) -> dict[str, str]:
     """Default values for a submitted form, because some clients leave out empty inputs."""
     fields: dict[str, str] = {}
     for field in form.inputs:
-        if isinstance(field, Several):
-            fields[field.name] = ""
-        elif isinstance(field, Ranking):
+        if isinstance(field, Ranking):
             fields |= {ranking_field(field.name, value): "" for value, _ in field.options}
+        else:
+            fields[field.name] = ""
+        if isinstance(field, Line):
+            fields |= {picker.name: "" for picker in list_pickers(field, speech)}
     return fields
 
 
@@ -46,6 +64,8 @@ class _Inputs:
 
     def render(self, field: Input) -> list[Block]:
         match field:
+            case Line() if field.holds:
+                return [self._render_pickers(field), *self.render(build_words_line(field, self._speech))]
             case Line():
                 return [{"type": "Input.Text", **self._describe(field), "value": field.value}]
             case Paragraph():
@@ -74,6 +94,23 @@ class _Inputs:
                 return self._render_ranking(field)
             case _:
                 assert_never(field)
+
+    def _render_pickers(self, field: Line) -> Block:
+        """The pickers of a value, next to each other. They may stay empty, because people can use words."""
+        columns = []
+        for picker in list_pickers(field, self._speech):
+            item = {
+                "type": f"Input.{picker.kind.title()}",
+                "id": f"{INPUT}{picker.name}",
+                "label": picker.label,
+            }
+            if picker.value:
+                item["value"] = picker.value
+            columns.append({"type": "Column", "width": 3 if picker.kind == "date" else 2, "items": [item]})
+        if columns:
+            return {"type": "ColumnSet", "columns": columns}
+        people = {"id": f"{INPUT}{field.name}{PERSON}", "label": field.label, "choices.data": _DIRECTORY}
+        return {"type": "Input.ChoiceSet", **people, "choices": []}
 
     def _describe(self, field: Input) -> Block:
         block: Block = {"id": f"{INPUT}{field.name}", "label": field.label or " "}

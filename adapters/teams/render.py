@@ -127,7 +127,7 @@ class _CardRenderer:
         inputs = render_inputs(form, self._writer, self._speech)
         if look := name_look(form, self._speech):
             form = replace(form, submit=look, args=(*form.args, (LOOK, "1")))
-        return [*inputs, buttons.render_submit(form, dialog=self._dialog)]
+        return [*inputs, buttons.render_submit(form, self._speech, dialog=self._dialog)]
 
     def _render_elements(self, elements: Sequence[Element]) -> list[Block]:
         body: list[Block] = []

@@ -117,7 +117,9 @@ def _halve_input(field: Input) -> Input:
         case Line() | Paragraph():
             return replace(field, hint="")  # without its value, saving would erase the text
         case Choice(options=options):
-            return replace(field, options=_first_half(options)) if len(options) > 1 else field
+            half = _first_half(options) if len(options) > 1 else options
+            chosen = (option for option in options if option[0] == field.value and option not in half)
+            return replace(field, options=(*half, *chosen))
         case Several() | Ranking():
             return field  # a ballot must have all its options
         case _:

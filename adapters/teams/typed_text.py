@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 
 from adapters.chat.fields import join_name, list_at, value_at
-from adapters.teams.payloads import BOT, Arrival, Json, as_text, list_mentions
+from adapters.teams.payloads import BOT, Arrival, Json, as_object, as_text, list_mentions
 from adapters.teams.reference import THREAD, Posted
 from adapters.teams.rich_text import read_activity_text
 from adapters.text.emoji_names import replace_emoji_names
@@ -79,7 +79,7 @@ def _write_mention(person: Json, known: Mapping[str, str]) -> str:
 
 
 def _find_mentioned(pieces: list[str], people: dict[str, list[Json]]) -> Iterator[str | Json]:
-    """Yields words and mentioned people. If two people have the same name, their order in the text decides."""
+    """Yields words and mentioned people. If two have the same name, their order in the text decides."""
     for piece in pieces:
         named = people.get(piece)
         if named is None:
@@ -92,12 +92,12 @@ def _join_names(parts: Iterable[str | Json]) -> list[str | Json]:
     """Teams sends a name of several words as one mention per word, all with the same id."""
     joined: list[str | Json] = []
     for part in parts:
-        match joined[-2:]:
-            case [{"id": str(user)} as first, str(gap)] if (
-                value_at(part, "id") == user and gap.strip() in ("", ",")  # as in “Otieno, Ann”
-            ):
-                name = f"{as_text(first.get('name'))}{gap.strip()} {as_text(value_at(part, 'name'))}"
-                joined[-2:] = [{**first, "name": name}]
-            case _:
-                joined.append(part)
+        first = as_object(joined[-2]) if len(joined) > 1 else {}
+        gap = joined[-1] if first else None
+        is_next = isinstance(gap, str) and gap.strip() in ("", ",")  # as in “Otieno, Ann”
+        if is_next and not isinstance(part, str) and part.get("id") == first.get("id"):
+            name = f"{as_text(first.get('name'))}{str(gap).strip()} {as_text(part.get('name'))}"
+            joined[-2:] = [{**first, "name": name}]
+        else:
+            joined.append(part)
     return joined

@@ -10,6 +10,7 @@ from urllib.parse import parse_qsl
 from starlette.requests import Request as HttpRequest
 
 from adapters.chat.asgi import Refused, read_body
+from adapters.chat.form_values import read_values
 from adapters.text.emoji_names import replace_emoji_names
 from bot.domain.spelling import hash_text
 from bot.requests import Args, split_command
@@ -20,6 +21,7 @@ LARGEST_RETURNED = 4 * LARGEST
 """Bytes of a refused form whose texts a member gets back."""
 MOST_FIELDS = 1000
 _ONCE = re.compile(r"[0-9a-f]{16}")
+_OF_PAGE = ("token", "once", "at", "back")
 _TICK = re.compile(r"tick-[0-9]+-(.*)", re.DOTALL)
 
 
@@ -55,6 +57,13 @@ async def read_fields(request: HttpRequest, most: int = LARGEST) -> dict[str, st
 def clean_text(value: str) -> str:
     """Uses newlines for all line breaks, and removes NUL characters."""
     return value.replace("\r\n", "\n").replace("\r", "\n").replace("\0", "")
+
+
+def drop_unused_inputs(form: Mapping[str, str]) -> Mapping[str, str]:
+    """Turns a press on one of a form's other buttons into a plain press, without the form's inputs."""
+    if "other" not in form:
+        return form
+    return {"press": form["other"], **{name: form[name] for name in _OF_PAGE if name in form}}
 
 
 def parse_form(form: Mapping[str, str]) -> tuple[str, Args]:
@@ -97,7 +106,7 @@ def _merge_fields(form: Mapping[str, str]) -> dict[str, str]:
     for name, value in form.items():
         if tick := _TICK.fullmatch(name):
             filled[tick[1]] = ",".join(filter(None, (filled.get(tick[1]), value)))
-    return carried | filled
+    return read_values(carried | filled)
 
 
 def request_id(form: Mapping[str, str]) -> str:

@@ -26,6 +26,8 @@ def refill_form(form: views.Form, fields: Mapping[str, str]) -> views.Form:
 
 def _refill_input(field: views.Input, fields: Mapping[str, str]) -> views.Input:
     match field:
+        case views.Line() | views.Paragraph() | views.Choice() | views.Several() if field.name not in fields:
+            return field
         case views.Ranking():
             return replace(field, places=tuple(_read_places(fields.get(field.name, ""))))
         case views.Several():

@@ -14,16 +14,17 @@ from jinja2 import Environment
 from jinja2.filters import do_mark_safe
 
 from adapters.chat import ranking
+from adapters.chat.form_values import is_folded, list_carried
+from adapters.chat.pickers import build_words_line, list_pickers
 from adapters.text.card_text import add_limit, prepare_paragraph
 from adapters.text.directions import isolate_spans
 from adapters.text.prose import nest_blocks, read_markdown, write_html
 from adapters.text.times import format_near
 from bot import views
 from bot.phrases import Speech, marked
+from bot.requests import VALUES
 from bot.votes.cards.ballot_forms import name_look
 
-MOST_OPTIONAL = 2
-"""Number of optional inputs that a form shows at once. More are folded."""
 MOST_RANKS = 7
 """Number of ranks that fit next to each other. With more options, each gets a list."""
 BESIDE = 20
@@ -48,7 +49,7 @@ _PICKERS = {
     "moment": ("datetime-local", re.compile(rf"{_DAY}T\d\d:\d\d")),
     "day": ("date", re.compile(_DAY)),
 }
-"""The browser's inputs for times and days, and the values they accept. Other values stay plain text."""
+"""The browser's inputs for a whole time or day, and the values they accept. Other values stay plain text."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +90,8 @@ class Renderer:
         self._numbers = count(1)
         self.unsent: tuple[str, Mapping[str, str]] = ("", {})
         """the command and the fields of a form on this page that was refused"""
+        self.people: tuple[tuple[str, str], ...] = ()
+        """the people whom the forms of this page offer, as (value, label) pairs"""
         self._is_filled = False
 
     def view(self, view: views.View, level: int = 2) -> str:
@@ -169,7 +172,7 @@ class Renderer:
                 b.label,
                 json.dumps((b.command, *b.args)),
                 "" if is_ballot else self._choose_look(b.style),
-                b.url or (b.page and f"{self._root}/{b.page}"),
+                self._find_address(b),
                 self.warn(b.command, *b.args),
             )
             for b in buttons
@@ -182,6 +185,9 @@ class Renderer:
             reason=reason and replace(reason, hint=add_limit(reason, self._reader.speech)),
         )  # fmt: skip
 
+    def _find_address(self, button: views.Button) -> str:
+        return button.url or (button.page and f"{self._root}/{button.page}")
+
     def fill(self) -> str:
         """The class of a filled button for the first one that asks, because a page has only one."""
         was_filled, self._is_filled = self._is_filled, True
@@ -189,6 +195,8 @@ class Renderer:
 
     def warn(self, command: str, *args: object) -> str:
         """What a button says before it sends a command that cannot be undone; otherwise empty."""
+        if args[:1] == (VALUES,):  # the button of a question
+            return ""
         warning = _WARNINGS.get(f"{command} {args[-1]}" if args else "") or _WARNINGS.get(command)
         return self._reader.speech.words(warning) if warning else ""
 
@@ -227,18 +235,17 @@ class Renderer:
         )  # fmt: skip
 
     def form(self, form: views.Form, level: int = 0, wrong: Mapping[str, str] | None = None) -> str:
-        """Renders a form, with the errors in `wrong` next to their inputs. It folds many empty inputs."""
+        """Renders a form, with the errors in `wrong` next to their inputs."""
         errors = wrong or {}
-        optional = [field for field in form.inputs if field.optional]
-        # A form with one required input, such as a proposal, is mostly about the others.
-        folds = len(optional) > MOST_OPTIONAL and len(form.inputs) - len(optional) > 1
-        folded = [field.name for field in optional if folds and is_empty(field)]
+        folded = [field.name for field in form.inputs if is_folded(form, field)]
         inputs = [
             (field.name, self._render_input(field, errors.get(field.name, ""))) for field in form.inputs
         ]
         return self._call(
             "form",
             form=form,
+            carried=list_carried(form),
+            others=[(b.label, json.dumps((b.command, *b.args)), self._find_address(b)) for b in form.others],
             intro=self.elements(form.intro, level + 1 if level else 3),
             inputs=[html for name, html in inputs if name not in folded],
             folded=[html for name, html in inputs if name in folded],
@@ -253,13 +260,13 @@ class Renderer:
         )
 
     def inputs(self, form: views.Form, wrong: Mapping[str, str]) -> list[tuple[str, str]]:
-        """Renders a form's inputs by name, with date pickers, and the errors in `wrong` next to them."""
+        """Renders a form's inputs by name, with one picker per date and the errors in `wrong`."""
         return [
-            (field.name, self._render_input(field, wrong.get(field.name, ""), picks=True))
+            (field.name, self._render_input(field, wrong.get(field.name, ""), is_whole=True))
             for field in form.inputs
         ]
 
-    def _render_input(self, field: views.Input, wrong: str, *, picks: bool = False) -> str:
+    def _render_input(self, field: views.Input, wrong: str, *, is_whole: bool = False) -> str:
         shared = {
             "field": field,
             "id": f"in{next(self._numbers)}",
@@ -268,9 +275,7 @@ class Renderer:
         }
         match field:
             case views.Line():
-                picker = _PICKERS.get(field.holds) if picks else None
-                fits = picker and (not field.value or picker[1].fullmatch(field.value))
-                return self._call("line", **shared, picker=picker[0] if picker and fits else "")
+                return self._render_line(field, shared, is_whole=is_whole)
             case views.Paragraph():
                 limited = replace(field, hint=add_limit(field, self._reader.speech))
                 return self._call("paragraph_input", **{**shared, "field": limited})
@@ -282,6 +287,23 @@ class Renderer:
                 return self._render_ranking(field, shared)
             case _:
                 assert_never(field)
+
+    def _render_line(self, field: views.Line, shared: dict[str, Any], *, is_whole: bool) -> str:
+        speech = self._reader.speech
+        if is_whole:
+            picker = _PICKERS.get(field.holds)
+            fits = picker and (not field.value or picker[1].fullmatch(field.value))
+            return self._call("line", **shared, picker=picker[0] if picker and fits else "")
+        if pickers := list_pickers(field, speech):
+            return self._call("times", **shared, pickers=pickers, typed=build_words_line(field, speech))
+        is_listed = field.value in ("", *dict(self.people))
+        if field.holds == "person" and self.people and (is_listed or not shared["wrong"]):
+            known = () if is_listed else ((field.value, field.value),)
+            choice = views.Choice(
+                field.name, field.label, (*known, *self.people), field.value, "", field.optional
+            )
+            return self._call("choice", **{**shared, "field": choice})
+        return self._call("line", **shared, picker="")
 
     def _render_ranking(self, field: views.Ranking, shared: dict[str, Any]) -> str:
         places, name = ranking.get_given_places(field), field.name

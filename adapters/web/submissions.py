@@ -23,7 +23,7 @@ from adapters.web.pages.report import find_working_group
 from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Visit, own_path
-from bot.commands.proposals import SURE
+from bot.commands.proposals import EDIT, SURE
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.votes import stamps
 from bot.domain.votes.remarks import RemarkKind
@@ -54,7 +54,7 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
         return await fewer_mails.answer_link(site, request, visit) or site.redirect("/sign-in")
     if visit.session and forms.is_too_long(request):
         return await refuse_too_long(site, request, visit)
-    form = await site.read_unchecked_form(request)
+    form = forms.drop_unused_inputs(await site.read_unchecked_form(request))
     command, args = forms.parse_form(form)
     if visit.session is None:
         return unsent_forms.keep_form(site, form)
@@ -111,6 +111,10 @@ def _build_answer(
 ) -> Answer:
     """Builds the answer to a request. If it was refused, people can correct the form or the `typed` line."""
     fields = asked.args.fields
+    if isinstance(reply.view, Form) and (reply.is_question or EDIT in asked.args.by_name):
+        return Answer(reply)
+    if isinstance(reply.view, Form) and reply.refused and fields:  # it already has the writer's text
+        return Answer(reply, reply.view)
     form = reply.view if isinstance(reply.view, Form) and reply.view.command == asked.command else None
     is_preview = ballot_forms.LOOK in fields
     if is_preview or (
@@ -150,7 +154,7 @@ def _list_forms(tx: Transaction, at: str, visit: Visit) -> Iterator[Form | None]
 def _find_vote_number(command: str, args: Args) -> int:
     """The vote in which a request casts a ballot; 0 if there is none, or more than one."""
     if command == "vote":
-        return stamps.parse_vote_number(args.tokens[0] if args.tokens else args.fields.get("vote", ""))
+        return stamps.parse_vote_number(args.tokens[0] if args.tokens else args.by_name.get("vote", ""))
     numbers = {int(ballot[1]) for name in args.fields if (ballot := _BALLOT.fullmatch(name))}
     return numbers.pop() if command == "cast" and len(numbers) == 1 else 0
 
@@ -174,8 +178,10 @@ def build_unsent_answer(tx: Transaction, unsent: Mapping[str, str], visit: Visit
 
 
 def _describe_sending(command: str, args: Args, speech: Speech) -> tuple[Code, Actions]:
-    typed = " ".join((speech.name("verb", command), *map(stamps.drop_stamp, args.tokens)))
-    return Code(typed), Actions((Button(speech.words("Send"), command, args.tokens, Style.PRIMARY),))
+    params = _COMMANDS[command].params if command in _COMMANDS else ()
+    words = args.tokens or [args.by_name[param.name] for param in params if args.by_name.get(param.name)]
+    typed = " ".join((speech.name("verb", command), *map(stamps.drop_stamp, words)))
+    return Code(typed), Actions((Button(speech.words("Send"), command, args.to_button(), Style.PRIMARY),))
 
 
 async def open_link(site: Site, visit: Visit, press: str) -> Response:
@@ -197,6 +203,8 @@ def _parse_link(press: str, visit: Visit) -> Request:
 
 def _find_report_page(asked: Request, reply: Reply) -> str:
     """The page to show instead of the form for a report, because it also has the facts."""
-    if asked.command == "report" and isinstance(reply.view, Form) and len(asked.args.tokens) < 2:
-        return f"/groups/{dict(reply.view.args)['group']}/report"
+    is_empty = not (asked.args.by_name or reply.refused or reply.is_question) and len(asked.args.tokens) < 2
+    if asked.command == "report" and isinstance(reply.view, Form) and is_empty:
+        group = dict(reply.view.args).get("group")
+        return f"/groups/{group}/report" if group else ""
     return ""

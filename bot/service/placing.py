@@ -27,7 +27,7 @@ def place_reply(reply: Reply, request: Request, command: Command | None, line: s
         return reply
     if isinstance(reply.view, Card) and _is_step(reply, reply.view, command):
         reply = replace(reply, view=replace(reply.view, is_step=True))
-    if is_typed or reply.public and reply.replaces:
+    if is_typed or (reply.public and reply.replaces):
         return reply
     if reply.replaces or _settles(reply, request, command):
         return replace(reply, settles=True)
@@ -46,7 +46,7 @@ def _is_step(reply: Reply, card: Card, command: Command | None) -> bool:
 
 
 def _is_preview(card: Card) -> bool:
-    """Whether it has one row of buttons, which begins with a filled one or with the answers to one question."""
+    """Whether it has one row of buttons, which begins with a filled one or with several answers."""
     first, *others = card.buttons
     if sum(isinstance(part, Actions) for part in card.body) > 1 or any(b.url for b in card.buttons):
         return False

@@ -63,7 +63,9 @@ class SlackPerson:
     def fills(self, **fields: str) -> str:
         """Submits the open modal."""
         front = self.slack.modals(self.team, self.user)[-1]
-        kinds = {b["block_id"]: b["element"]["type"] for b in front.blocks if b["type"] == "input"}
+        kinds = {
+            b["element"]["action_id"]: b["element"]["type"] for b in front.blocks if b["type"] == "input"
+        }
         return self._submitted({name: given(name, kinds.get(name), fields[name]) for name in fields})
 
     def forces(self, **texts: str) -> str:

@@ -138,7 +138,7 @@ class TeamsPerson:
         return self._filled(dict.fromkeys(texts, "x"), activity={"value": {"action": {"data": data}}})
 
     def _filled(self, fields: dict[str, str], **how: Unpack[How]) -> str:
-        """Presses the button that sends the form. After a refusal, the form is still in the pressed message."""
+        """Presses the button that sends the form. After a refusal, it is still in the pressed message."""
         if self.apart and any(
             b.inputs or "fields" in b.action.get("data", {}) for b in pressable(self.apart)
         ):

@@ -17,11 +17,14 @@ from adapters.web.refused_forms import explain_refusal
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.facts import votes as facts
+from bot.facts.people import describe_member
 from bot.ports import CommitUnknown, Overloaded, Transaction
-from bot.views import Card, Form
+from bot.views import Card, Form, Line
 
 log = logging.getLogger("plenary.web")
 
+MOST_PEOPLE = 400
+"""People whom a list offers. In a larger community, names are typed, so that pages stay small."""
 OF_DESK = ("nudge", "invitations")
 """Commands that write to many people. The desk shows their progress."""
 
@@ -66,6 +69,7 @@ async def show_answer(site: Site, visit: Visit, answer: Answer, at: str = "", st
             "fault": explain_refusal(answer.form, answer.reply, visit.reader) if answer.form else None,
             "panel": build_panel(tx, vote, visit) if vote else None,
             "to_do": select_waiting(list_panels(tx, visit) if visit.sees else [], visit.speech),
+            "people": _list_people(tx, answer) if visit.sees else (),
         }
 
     try:
@@ -75,16 +79,35 @@ async def show_answer(site: Site, visit: Visit, answer: Answer, at: str = "", st
         return await render_answer(site, visit, answer, status)
 
 
+def _list_people(tx: Transaction, answer: Answer) -> tuple[tuple[str, str], ...]:
+    """The options for the form's inputs that take a person; none if it has no such input."""
+    form = answer.form or answer.reply.view
+    inputs = form.inputs if isinstance(form, Form) else ()
+    if not any(isinstance(field, Line) and field.holds == "person" for field in inputs):
+        return ()
+    members = sorted(tx.people.list_all_confirmed(), key=lambda member: member.name.casefold())
+    return tuple((f"#{m.id}", describe_member(tx, m)) for m in members) if len(members) <= MOST_PEOPLE else ()
+
+
 async def render_answer(
     site: Site, visit: Visit, answer: Answer, status: int = 200, at: str = "", page: Content | None = None
 ) -> Response:
     view = answer.reply.view
     visit = replace(visit, back=answer.back)
     form = view if isinstance(view, Form) else None
+    renderer = site.make_renderer(visit, at=at)
+    renderer.people = page["people"] if page else ()
     return await site.page(
-        visit, "answer.html", site.make_renderer(visit, at=at), status=status, answer=answer, page=page,
+        visit, "answer.html", renderer, status=status, answer=answer, page=page,
         shows_ballot=form is not None and answer.form is not None and not form.inputs,
-        lists_readers=form is not None and answer.reply.is_question,
         leads_home=isinstance(view, Card) and any(button.command == "home" for button in view.buttons),
-        of_desk=form is not None and form.command in OF_DESK,
+        of_desk=any(command in OF_DESK for command in _list_commands(answer)),
     )  # fmt: skip
+
+
+def _list_commands(answer: Answer) -> list[str]:
+    """The commands that a form or a question would send."""
+    view = answer.reply.view
+    if isinstance(view, Form):
+        return [view.command]
+    return [button.command for button in view.buttons] if answer.reply.is_question else []

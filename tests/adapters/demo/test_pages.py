@@ -136,7 +136,7 @@ def test_a_form_that_is_sent_twice_in_the_chat_is_carried_out_once(
     browser, _ = become(demo, 11)
     typed = browser.get(f"/demo?program={program}").form("text")
     form = browser.post(typed.action, {**typed.fields, "text": "decide 1"}).form(next(iter(filled)))
-    (send,) = [given["value"] for label, given in form.buttons if label.strip() == "Send"]
+    (send,) = [given["value"] for _, given in form.buttons if given.get("class") == "primary"]
 
     for _ in range(2):
         page = browser.post(form.action, {**form.fields, **filled, "press": send})

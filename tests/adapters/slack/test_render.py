@@ -384,9 +384,11 @@ def test_a_modal_remembers_its_command_arguments_and_channel() -> None:
     assert (note.command, dict(note.args), note.channel) == ("motion", {"group": "7"}, "C1")
 
 
-def test_a_form_that_carries_too_much_is_a_mistake_of_ours() -> None:
-    with pytest.raises(ValueError, match="more than fits"):
-        render_modal(Form("T", "x", (), "Go", "en", (("ids", "9" * 3000),)), HERE, "")
+def test_a_form_that_carries_too_much_leads_to_the_web() -> None:
+    modal = render_modal(Form("T", "x", (), "Go", "en", (("ids", "9" * 3000),)), HERE, "")
+
+    assert "submit" not in modal
+    assert "Open on the web" in repr(modal)
 
 
 @pytest.mark.parametrize(

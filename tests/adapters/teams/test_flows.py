@@ -724,3 +724,22 @@ def test_a_press_that_takes_long_is_answered_once_it_is_stored(
 
     bot.core.waits = False
     until(lambda: len(fake.personal(ann)) == 2)
+
+
+def test_a_name_that_teams_mentions_word_by_word_is_one_person(teams: Client, bot: Bot, ann: User) -> None:
+    words = (("a", "Ana"), ("a", "de"), ("a", "Reyes"), ("b", "Ana"), ("b", "Li"))
+    mentions = [
+        {
+            "type": "mention",
+            "mentioned": {"id": f"29:{user}", "aadObjectId": user, "name": word},
+            "text": f"<at>{word}</at>",
+        }
+        for user, word in words
+    ]
+    text = "update Thanks to " + "&nbsp;".join(mention["text"] for mention in mentions)
+    html = {"contentType": "text/html", "content": f"<p>{text}</p>"}
+
+    teams.message(ann, "update", activity={"text": text, "entities": mentions, "attachments": [html]})
+
+    assert bot.core.last.args.tokens == ("Thanks", "to", "<@a|Ana_de_Reyes>", "<@b|Ana_Li>")
+    assert bot.core.last.written.lines[0].words.split()[3:] == ["Ana", "de", "Reyes", "Ana", "Li"]

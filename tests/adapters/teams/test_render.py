@@ -468,7 +468,11 @@ def test_a_form_is_a_card_with_labelled_inputs_and_its_arguments() -> None:
     assert (title["id"], title["label"], title["isRequired"]) == ("input.title", "Title", True)
     assert title["errorMessage"] == "This is needed."
     assert "isRequired" not in choice
-    sent = {"command": "update", "fields": {"draft": "9"}, "once": submit["data"]["once"]}
+    sent = {
+        "command": "update",
+        "fields": {"draft": "9", "title": "", "group": ""},
+        "once": submit["data"]["once"],
+    }
     assert submit["data"] == sent == submit["fallback"]["data"]
     assert "associatedInputs" not in submit
 

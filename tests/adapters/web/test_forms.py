@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+import json
 import zlib
 from base64 import urlsafe_b64encode
+from dataclasses import replace
 from urllib.parse import urlencode
 
 import pytest
 
-from adapters.web import unsent_forms
+from adapters.web import forms, submissions, unsent_forms
+from bot.requests import Args, Reply, Request
+from bot.views import Button, Form, Line, Paragraph
+from tests.adapters.web.rendered import written
 from tests.adapters.web.rig import Browser, Page, Website
 
 
@@ -200,3 +205,77 @@ def test_a_made_up_draft_is_nothing(site: Website) -> None:
         ana = site.member("Ana Reyes")
         ana.cookies[unsent_forms.COOKIE] = made_up
         assert "to do" in ana.get("/chat").text
+
+
+CALL = Form(
+    "Change the call",
+    "call",
+    (Line("when", "When", "2027-05-14 15:00-16:30", holds="period"), Paragraph("text", "Topic", "Mine")),
+    "Save the call",
+    "en",
+    others=(Button("Keep that version", "never mind"),),
+)
+
+
+def test_a_period_is_picked_and_comes_back_as_it_was() -> None:
+    page = written(CALL)
+    fields = page.forms[0].fields
+
+    def send(changed: dict[str, str]) -> str:
+        return forms.parse_form(fields | changed)[1].fields["when"]
+
+    pickers = [(one["type"], one["value"]) for one in page.of("input") if one.get("type") in ("date", "time")]
+    assert pickers == [("date", "2027-05-14"), ("time", "15:00"), ("time", "16:30")]
+    assert send({}) == "2027-05-14 15:00-16:30"
+    assert send({"field-when.picked.to": "17:00"}) == "2027-05-14 15:00-17:00"
+    assert send({"field-when": "2027-06-01 09:00"}) == "2027-06-01 09:00"
+
+
+def test_people_and_days_are_picked_and_no_line_for_commands_is_next_to_a_form(site: Website) -> None:
+    ingrid = site.member("Ingrid Solberg")
+    ana = site.run(lambda tx: tx.people.find_by_name("Ana Reyes")[0])
+
+    page = ingrid.says("action")
+
+    assert f'<option value="#{ana.id}">Ana Reyes' in page.html
+    assert "Write to Plenary" not in page.text
+    picked = {"text": "Book a room", "person": f"#{ana.id}", "due.picked": "2027-01-10"}
+    assert "Ana Reyes" in ingrid.fills(page, "text", **picked).text
+
+
+def test_an_overtaken_form_keeps_its_text_and_offers_the_other_version(
+    site: Website, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def overtake(_request: Request) -> Reply:
+        return Reply(replace(CALL, args=(("seen", "newer"),)), refused=True)
+
+    ingrid = site.member("Ingrid Solberg")
+    first = ingrid.says("action")
+    carry_out = submissions.carry_out
+    with monkeypatch.context() as patch:
+        patch.setattr(
+            submissions, "carry_out", lambda ours, *rest: carry_out(replace(ours, dispatch=overtake), *rest)
+        )
+        page = ingrid.fills(first, "text", text="Mine")
+
+    fields = page.form("field-text").fields
+    assert (fields["field-text"].strip(), fields["arg-seen"]) == ("Mine", "newer")
+    assert "Nothing changed" in ingrid.press(page, "Keep that version").text
+
+
+def test_a_question_has_its_own_page_with_a_way_back(site: Website) -> None:
+    page = site.member("Ingrid Solberg").says("/wg void 3 It was a test.")
+
+    assert "Cancel vote 3?" in page.text
+    assert '<a class="link" href="/chat">Not now</a>' in page.html
+    assert "Write to Plenary" not in page.text
+
+
+def test_a_button_with_named_values_can_be_sent_after_signing_in_again(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    press = json.dumps(("name", *Args.from_names({"name": "Ana R. Reyes"}).to_button()))
+
+    page = ana.post("/chat", {"press": press, "token": "of an older session", "once": "0" * 16})
+    ana.press(page, "Send")
+
+    assert site.run(lambda tx: tx.people.find_by_name("Ana R. Reyes"))

@@ -161,18 +161,15 @@ def test_every_input_of_a_form_has_its_label_and_keeps_its_value(form: Form) -> 
 
 
 @pytest.mark.parametrize(
-    ("required", "optional", "wrong", "folds"),
-    [(2, 2, {}, []), (1, 3, {}, []), (2, 3, {}, [{}]), (2, 3, {"b1": "?"}, [{"open": ""}])],
+    ("folded", "wrong", "folds"),
+    [((), {}, []), (("a",), {}, []), (("b1",), {}, [{}]), (("b1",), {"b1": "?"}, [{"open": ""}])],
 )
-def test_many_optional_inputs_are_folded_until_one_is_wrong(
-    required: int, optional: int, wrong: dict[str, str], folds: list[dict[str, str]]
+def test_rare_inputs_are_folded_until_one_is_wrong(
+    folded: tuple[str, ...], wrong: dict[str, str], folds: list[dict[str, str]]
 ) -> None:
-    inputs = (
-        *(Line(f"a{n}", f"Title {n}") for n in range(required)),
-        *(Line(f"b{n}", f"Detail {n}", optional=True) for n in range(optional)),
-    )
+    inputs = (Line("a", "Title"), *(Line(f"b{n}", f"Detail {n}", optional=True) for n in range(3)))
     renderer = Renderer(ENVIRONMENT, Reader(ENGLISH, "UTC"), Keys("the-token", "once"), "")
-    page = Elements(renderer.form(Form("Plan", "meeting", inputs, "Send", "en"), wrong=wrong))
+    page = Elements(renderer.form(Form("Plan", "meeting", inputs, "Send", "en", folded=folded), wrong=wrong))
 
     assert page.of("details") == folds
 

@@ -5,7 +5,7 @@ import re
 from collections.abc import Callable, Iterator
 
 from .people import Json
-from .vocabulary import ACTION, ACTIONS, ELEMENTS, INPUT, INPUTS, KINDS, SHARED, Kind
+from .vocabulary import ACTION, ACTIONS, ELEMENTS, INPUT, INPUTS, KINDS, PICKED, SHARED, Kind
 
 CARD_BYTES = 28 * 1024
 PRIMARY_ACTIONS = 6
@@ -114,6 +114,8 @@ class _Check:
                 self.choices(where, item)
             case "Input.Number":
                 self.number(where, item)
+            case "Input.Date" | "Input.Time" if "value" in item and not PICKED[name].fullmatch(item["value"]):
+                self.wrong(where, f"a picker cannot show {item['value']!r}")
             case "Table":
                 self.rows(where, item)
         if name in ELEMENTS and isinstance(item.get("fallback"), dict):
@@ -132,7 +134,7 @@ class _Check:
 
     def choices(self, where: str, item: Json) -> None:
         values = [str(choice.get("value")) for choice in objects(item.get("choices"))]
-        if not values or len(set(values)) < len(values):
+        if not (values or "choices.data" in item) or len(set(values)) < len(values):
             self.wrong(where, "no choices, or two of one value")
         chosen = str(item.get("value") or "")
         several = item.get("isMultiSelect")

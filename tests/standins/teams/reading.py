@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from .messages import Message, cards_of
 from .people import Json
+from .vocabulary import PICKED
 
 AT = re.compile(r"<at>(.*?)</at>")
 LINK = re.compile(r"(?<!\\)\[((?:[^\]\\]|\\.)*)\]\([^)\s]*\)")
@@ -41,7 +42,7 @@ class Button:
 
 
 def pressable(shown: Message | Json) -> list[Button]:
-    """All visible actions, in reading order."""
+    """All actions that send or open something, in reading order."""
     if isinstance(shown, Message):
         shown = shown.activity
     cards = [shown] if shown.get("type") == "AdaptiveCard" else cards_of(shown)
@@ -94,7 +95,9 @@ def _within(item: Json, value: object) -> None:
     if value in (None, ""):
         return
     text, name = str(value), item.get("label")
-    if item["type"] == "Input.ChoiceSet":
+    if item["type"] in PICKED and not PICKED[item["type"]].fullmatch(text):
+        raise ValueError(f"nobody can pick {text!r} in {name!r}")
+    if item["type"] == "Input.ChoiceSet" and "choices.data" not in item:
         chosen = text.split(",") if item.get("isMultiSelect") else [text]
         known = {choice["value"] for choice in item["choices"]}
         if not known.issuperset(chosen):
@@ -150,7 +153,8 @@ def _buttons(card: Json) -> Iterator[Button]:
     own = tuple(item for item in _parts(card) if str(item.get("type")).startswith("Input."))
     for item in _parts(card):
         for action in (*item.get("actions", ()), *filter(None, [item.get("selectAction")])):
-            yield Button(action, own)
+            if action.get("type") != "Action.ToggleVisibility":
+                yield Button(action, own)
 
 
 def _parts(item: Json) -> Iterator[Json]:

@@ -1,5 +1,6 @@
 """The types of Adaptive Cards 1.5 that Plenary sends: where each is allowed, and its properties."""
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
@@ -8,6 +9,9 @@ YES_NO = (bool,)
 NUMBER = (int, float)
 LIST = (list,)
 MAP = (dict,)
+
+PICKED = {"Input.Date": re.compile(r"\d{4}-\d\d-\d\d"), "Input.Time": re.compile(r"\d\d:\d\d")}
+"""The values that pickers show and send."""
 
 CONTAINER_STYLE = frozenset({"default", "emphasis", "good", "attention", "warning", "accent"})
 COLOR = frozenset({"default", "dark", "light", "accent", "good", "warning", "attention"})
@@ -33,13 +37,13 @@ FONT = {
     "fontType": frozenset({"default", "monospace"}),
 }
 
-INPUTS = frozenset({"Input.Text", "Input.Number", "Input.ChoiceSet"})
+INPUTS = frozenset({"Input.Text", "Input.Number", "Input.Date", "Input.Time", "Input.ChoiceSet"})
 ELEMENTS = INPUTS | {"Container", "ColumnSet", "TextBlock", "RichTextBlock", "FactSet", "Table", "ActionSet"}
-ACTIONS = frozenset({"Action.Execute", "Action.Submit", "Action.OpenUrl"})
+ACTIONS = frozenset({"Action.Execute", "Action.Submit", "Action.OpenUrl", "Action.ToggleVisibility"})
 
 # Properties of every element.
 SHARED = Kind(
-    optional={"id": TEXT, "separator": YES_NO, "requires": MAP, "rtl": YES_NO},
+    optional={"id": TEXT, "separator": YES_NO, "isVisible": YES_NO, "requires": MAP, "rtl": YES_NO},
     words={
         "spacing": SPACING,
         "height": frozenset({"auto", "stretch"}),
@@ -130,9 +134,11 @@ KINDS: Mapping[str, Kind] = {
         words={"style": frozenset({"text", "tel", "url", "email", "password"})},
     ),
     "Input.Number": Kind(optional={"min": NUMBER, "max": NUMBER, "value": NUMBER}),
+    "Input.Date": Kind(optional={"value": TEXT}),
+    "Input.Time": Kind(optional={"value": TEXT}),
     "Input.ChoiceSet": Kind(
         required={"choices": LIST},
-        optional={"isMultiSelect": YES_NO, "value": TEXT, "wrap": YES_NO},
+        optional={"isMultiSelect": YES_NO, "value": TEXT, "wrap": YES_NO, "choices.data": MAP},
         words={"style": frozenset({"compact", "expanded", "filtered"})},
         holds={"choices": frozenset({"Choice"})},
     ),
@@ -147,6 +153,7 @@ KINDS: Mapping[str, Kind] = {
         optional={"data": MAP},
         words={"associatedInputs": frozenset({"auto", "none"})},
     ),
+    "Action.ToggleVisibility": Kind(required={"title": TEXT, "targetElements": LIST}),
     "Action.OpenUrl": Kind(required={"title": TEXT, "url": TEXT}),
 }
 ACTION = Kind(

@@ -1,0 +1,103 @@
+"""Splits a date, a time or a period into the pickers of a form, and joins what they send.
+
+Next to the pickers is an input for the same value in words. It has the name of the value itself.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Literal
+
+from bot.phrases import Speech
+from bot.views import Holds, Line
+
+PICKED = ".picked"
+"""Follows an input's name in the names of all its pickers."""
+PERSON = f"{PICKED}.person"
+"""Ends the name of a picker that sends the bare id of a user."""
+_FROM = f"{PICKED}.from"
+_TO = f"{PICKED}.to"
+_SHOWN = f"{PICKED}.shown"
+"""Ends the name of the hidden value with which the pickers began."""
+
+_DAY = r"(?P<day>\d{4}-\d\d-\d\d)"
+_HOUR = r"(?:[01]\d|2[0-3]):[0-5]\d"
+_MOMENT = re.compile(rf"{_DAY}(?: (?P<start>{_HOUR}))?", re.ASCII)
+_FORMATS: Mapping[Holds, re.Pattern[str]] = {
+    "day": _MOMENT,
+    "moment": _MOMENT,
+    "period": re.compile(rf"{_DAY}(?: (?P<start>{_HOUR})(?:-(?P<end>{_HOUR}))?)?", re.ASCII),
+    "hours": re.compile(rf"(?P<start>{_HOUR})-(?P<end>{_HOUR})", re.ASCII),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Picker:
+    name: str
+    kind: Literal["date", "time"]
+    label: str
+    value: str
+
+
+def list_pickers(field: Line, speech: Speech) -> list[Picker]:
+    """The pickers for a value in time, which begin with that value if it is exact; none for other values."""
+    parts = _split_value(field)
+    day = Picker(f"{field.name}{PICKED}", "date", speech.words("Day"), parts.get("day", ""))
+    start = Picker(f"{field.name}{_FROM}", "time", speech.words("From"), parts.get("start", ""))
+    end = Picker(f"{field.name}{_TO}", "time", speech.words("To"), parts.get("end", ""))
+    match field.holds:
+        case "period":
+            return [day, start, end]
+        case "hours":
+            return [replace(start, name=day.name), end]
+        case "day" if not start.value:
+            return [replace(day, label=field.label)]
+        case "day" | "moment":
+            return [replace(day, label=field.label), replace(start, label=speech.words("Time"))]
+        case _:
+            return []
+
+
+def build_words_line(field: Line, speech: Speech) -> Line:
+    """The input below the pickers. It has the value if they cannot show it."""
+    value = "" if _split_value(field) else field.value
+    return replace(field, label=speech.words("Or in words"), value=value, optional=True, holds="")
+
+
+def note_shown(field: Line) -> dict[str, str]:
+    """The hidden value by which `merge_picked` knows pickers that nobody has touched."""
+    return {f"{field.name}{_SHOWN}": field.value} if _split_value(field) else {}
+
+
+def merge_picked(fields: Mapping[str, str]) -> dict[str, str]:
+    """The fields with one value for each input: what was picked, or the words if nothing new was."""
+    merged = {name: text for name, text in fields.items() if PICKED not in name}
+    for name in dict.fromkeys(name.partition(PICKED)[0] for name in fields if PICKED in name):
+        picked = _join_parts(fields, name)
+        words = merged.get(name, "")
+        is_untouched = picked in ("", fields.get(f"{name}{_SHOWN}"))
+        merged[name] = words if is_untouched and words.strip() else picked
+    return merged
+
+
+def _join_parts(fields: Mapping[str, str], name: str) -> str:
+    if user := fields.get(f"{name}{PERSON}"):
+        return f"<@{user}>"
+    start = fields.get(f"{name}{_FROM}")
+    end = fields.get(f"{name}{_TO}")
+    beginning = f"{fields.get(f'{name}{PICKED}', '')} {start or ''}".strip()
+    # After a day alone, an end would be read as the offset of a time zone.
+    return f"{beginning}-{end}" if end and start != "" else beginning
+
+
+def _split_value(field: Line) -> dict[str, str]:
+    match = _FORMATS[field.holds].fullmatch(field.value) if field.holds in _FORMATS else None
+    parts = match.groupdict("") if match else {}
+    try:
+        date.fromisoformat(parts.get("day") or str(date.min))
+    except ValueError:
+        return {}
+    return parts

@@ -1,0 +1,121 @@
+"""What an answer does to the pressed message: the decision, and how Slack and Teams carry it out."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.commands.proposals import EDIT, SURE
+from bot.domain.people.people import IdentityKey, Platform
+from bot.requests import Args, ConversationKey, Reply, Request
+from bot.service.placing import place_reply
+from bot.views import Actions, Button, Card, Form, Style, link_button
+from tests.adapters.slack.rig import now, scene
+from tests.adapters.teams.rig import add_ann, add_customs, said, serve_teams, teams_bot
+from tests.rigs.office import REGISTRY
+from tests.rigs.waiting import until
+from tests.standins.teams import buttons, text_of
+
+POST = Button("Post it", "post-update", ("1", "training"), Style.PRIMARY)
+FORM = Form("Write an update", "update", (), "Post it", "en")
+DONE = said("Done.")
+
+
+def offer(*offered: Button) -> Reply:
+    return Reply(Card("Post this?", (Actions(offered),), "en"))
+
+
+def place(reply: Reply, command: str, line: str = "", **how: object) -> Reply:
+    who = IdentityKey(Platform.SLACK, "T1", "U1")
+    here = ConversationKey(Platform.SLACK, "T1", "D1", personal=True)
+    request = Request("1", who, here, command, clicked_at=None if line else now())
+    return place_reply(reply, replace(request, **how), REGISTRY.commands[command], line)
+
+
+@pytest.mark.parametrize(
+    ("reply", "command", "how", "outcome"),
+    [
+        (DONE, "join", {}, "keeps"),
+        (DONE, "join", {"args": Args.from_names({SURE: "yes"})}, "settles"),
+        (DONE, "post-update", {"from_step": True}, "settles"),
+        (DONE, "groups", {"from_step": True}, "keeps"),
+        (replace(DONE, refused=True), "post-update", {"from_step": True}, "keeps"),
+        (replace(DONE, is_question=True), "discard", {"from_step": True}, "keeps"),
+        (Reply(FORM), "update", {"from_step": True}, "keeps"),
+        (Reply(FORM, refused=True), "update", {"from_step": True, "clicked_at": None}, "settles"),
+        (replace(DONE, replaces=True), "never mind", {}, "settles"),
+        (DONE, "vote", {}, ""),
+        (DONE, "own", {"unasked": True}, ""),
+    ],
+)
+def test_only_the_answer_to_a_step_takes_its_place(
+    reply: Reply, command: str, how: dict[str, object], outcome: str
+) -> None:
+    placed = place(reply, command, **how)
+
+    assert (placed.keeps, placed.settles) == (outcome == "keeps", outcome == "settles")
+
+
+@pytest.mark.parametrize(
+    ("reply", "command", "is_step"),
+    [
+        (offer(POST, Button("Edit", "edit-preview")), "update", True),
+        (offer(POST, replace(POST, args=("1", "customs"))), "update", True),
+        (offer(POST), "home", False),
+        (offer(POST, link_button("Join the call", "https://example.org")), "call", False),
+        (offer(*(Button("Join", "join", (slug,), Style.PRIMARY) for slug in "ab")), "link", False),
+        (replace(offer(POST), public=True), "update", False),
+    ],
+)
+def test_a_card_is_a_step_if_all_its_buttons_are_about_one_act(
+    reply: Reply, command: str, is_step: bool
+) -> None:
+    assert place(reply, command, "typed words").view.is_step == is_step
+
+
+def test_the_button_that_opens_the_form_of_a_guess_does_not_run_it() -> None:
+    guessed = Args.from_names({"text": "We met"})
+
+    _, *args = place(Reply(FORM), "update", "We met", args=guessed, is_guess=True).opens
+
+    assert Args.from_button(*args).named == {"text": "We met", EDIT: "yes"}
+
+
+@pytest.mark.slow
+def test_slack_keeps_an_ephemeral_message_next_to_what_its_button_shows() -> None:
+    with scene() as here:
+        here.core.replies = {"list": offer(POST), "post-update": replace(DONE, keeps=True)}
+        here.people.command("UANN", "/wg", "list", channel="C1")
+        (listed,) = here.slack.ephemerals("T1", "UANN")
+
+        here.people.press("UANN", listed, "Post it")
+
+        until(lambda: here.slack.ephemerals("T1", "UANN")[1:])
+        assert "Post it" in here.slack.text_of(listed)
+
+
+@pytest.mark.slow
+def test_in_a_channel_of_teams_a_notice_stays_and_a_step_is_replaced_for_good() -> None:
+    with serve_teams() as fake, teams_bot(fake) as bot:
+        ann = add_ann(fake)
+        teams = fake.client(bot.url)
+        question = replace(offer(Button("Yes", "yes")).view, is_step=True)
+        bot.core.replies = {
+            "notice": replace(offer(POST), public=True),
+            "post-update": Reply(question, keeps=True),
+            "yes": replace(DONE, settles=True),
+        }
+        teams.mention(ann, add_customs(fake, ann), "notice")
+        notice = fake.log.all()[-1]
+
+        assert teams.press(ann, notice, "Post it").toast
+        step = fake.log.all()[-1]
+        teams.press(ann, step, "Yes")
+        teams.reload(ann)
+
+        assert bot.core.last.from_step
+        assert buttons(notice.seen_by(ann)) == ["Post it"]
+        assert step.only_for is ann
+        assert "Done." in text_of(step.seen_by(ann))
+        assert fake.violations == []
