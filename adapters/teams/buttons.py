@@ -8,7 +8,7 @@ from functools import lru_cache
 from os.path import commonprefix
 
 from adapters.chat.form_values import list_carried
-from adapters.teams.button_data import MENU, ONCE, OWN_VIEW, REFRESHED, STEP, VERB, mark_person
+from adapters.teams.button_data import MENU, ONCE, OWN_VIEW, REFRESHED, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
 from adapters.teams.spans import Block, Reader
 from adapters.text.card_text import cut_text
@@ -145,11 +145,11 @@ def mark_refreshed(body: Iterable[Block], reader: Reader) -> list[Block]:
     ]
 
 
-def mark_step(body: Iterable[Block], step: str) -> list[Block]:
-    """Notes in each button which message its answer may replace."""
+def add_data(body: Iterable[Block], data: Block) -> list[Block]:
+    """Adds this data to each button that sends something."""
 
     def mark(action: Block) -> Block:
-        marked = action | {"data": action["data"] | {STEP: step}} if "data" in action else action
+        marked = action | {"data": action["data"] | data} if "data" in action else action
         return marked | {"fallback": mark(action["fallback"])} if "fallback" in action else marked
 
     return [

@@ -16,6 +16,7 @@ import orjson
 
 from adapters.chat import ranking
 from adapters.teams import buttons
+from adapters.teams.button_data import OWN_VIEW, STEP
 from adapters.teams.inputs import render_inputs
 from adapters.teams.shortening import shorten_view
 from adapters.teams.spans import Block, Reader, SpanWriter, is_valid_link, write_prose
@@ -99,9 +100,10 @@ class _CardRenderer:
     def render(self, view: View, *, shortened: bool) -> Block:
         elements = view.body if isinstance(view, Card) else view.intro
         own = view.own if isinstance(view, Card) and self._reader.voters is not None else None
-        if own and own.label:
-            elements += (Actions((Button(own.label, own.command, own.args),)),)
         body = [_render_title(cut_text(view.title, LONGEST_TITLE)), *self._render_elements(elements)]
+        if own and own.label:
+            row = self._render_actions(Actions((Button(own.label, own.command, own.args),)), elements)
+            body += buttons.add_data(row, {OWN_VIEW: True})
         if isinstance(view, Form):
             body += self._render_form(view)
         if shortened:
@@ -111,7 +113,7 @@ class _CardRenderer:
         if self._reader.crowded:
             body = buttons.mark_refreshed(body, self._reader)
         if self._reader.step:
-            body = buttons.mark_step(body, self._reader.step)
+            body = buttons.add_data(body, {STEP: self._reader.step})
         return {
             "$schema": "http://adaptivecards.io/schemas/adaptive-card.json",
             "type": "AdaptiveCard",
