@@ -72,10 +72,10 @@ class Client:
             home, here = person.team, self._workspace
             if home != here.id and here.id not in self._world.workspaces_of(person, here):
                 raise Impossible(f"{user} is of another workspace, where the command does not exist")
-            here = self._in(channel, user)
-            url = self._world.response_url(self._workspace.id, here.id, user, None)
+            conversation = self._in(channel, user)
+            url = self._world.response_url(self._workspace.id, conversation.id, user, None)
             said = text if raw else self._escaped(text)
-            at = self._world, self._workspace, person, here.id
+            at = self._world, self._workspace, person, conversation.id
             fields = payloads.command(*at, word, said, self._actions + url)
         delivery = self._deliver(COMMAND, fields, how)
         if delivery.ok and delivery.body.strip() and _genuine(how):

@@ -150,6 +150,6 @@ def _spans(value: Any, names: Mapping[str, str]) -> str:
     if "elements" in value:
         return _spans(value["elements"], names) + ("\n" if value["type"] == "rich_text_section" else "")
     if value["type"] == "user":
-        return "@" + names.get(value["user_id"], value["user_id"])
+        return f"@{names.get(value['user_id'], value['user_id'])}"
     shown = ("text", "url", "fallback", "user_id", "channel_id", "usergroup_id", "range", "name")
     return next(str(value[name]) for name in shown if name in value)

@@ -284,6 +284,7 @@ class Client:
         place = self._place(channel)
         one = found.json["composeExtension"]["attachments"][0]
         activity = {"attachments": [{name: one[name] for name in ("contentType", "content")}]}
+        assert place.channel
         self._directory.install(self._app, place.channel.team)  # its buttons bring the bot along
         return self._log.add(place, None, activity, user)
 

@@ -170,7 +170,7 @@ class Directory:
         """Also to a private or shared channel, which does not have the apps of its team."""
         self._installed.add((app.id, _scope(app, where)))
 
-    def uninstall(self, app: App, where: User | Team) -> None:
+    def uninstall(self, app: App, where: User | Team | Channel) -> None:
         self._installed.discard((app.id, _scope(app, where)))
 
     def block(self, app: App, user: User) -> None:
