@@ -21,8 +21,7 @@ from adapters.text.directions import isolate_spans
 from adapters.text.prose import nest_blocks, read_markdown, write_html
 from adapters.text.times import format_near
 from bot import views
-from bot.phrases import Speech, marked
-from bot.requests import VALUES
+from bot.phrases import Speech
 from bot.votes.cards.ballot_forms import name_look
 
 MOST_RANKS = 7
@@ -37,12 +36,6 @@ ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*"
 
 _VOTING = ("vote", "answer")
 """Commands whose buttons are the answers of a ballot, which all look alike."""
-_WARNINGS = {
-    "certify": marked("A final result can no longer be challenged or changed."),
-    "discard": marked("The draft is deleted. You cannot undo this."),
-    "note publish": marked("Published minutes get their number and can no longer change."),
-}
-"""Commands, or their steps, that cannot be undone and do not ask by themselves."""
 
 _DAY = r"\d{4}-\d\d-\d\d"
 _PICKERS = {
@@ -173,7 +166,6 @@ class Renderer:
                 json.dumps((b.command, *b.args)),
                 "" if is_ballot else self._choose_look(b.style),
                 self._find_address(b),
-                self.warn(b.command, *b.args),
             )
             for b in buttons
         ]
@@ -193,13 +185,6 @@ class Renderer:
         was_filled, self._is_filled = self._is_filled, True
         return "" if was_filled else "primary"
 
-    def warn(self, command: str, *args: object) -> str:
-        """What a button says before it sends a command that cannot be undone; otherwise empty."""
-        if args[:1] == (VALUES,):  # the button of a question
-            return ""
-        warning = _WARNINGS.get(f"{command} {args[-1]}" if args else "") or _WARNINGS.get(command)
-        return self._reader.speech.words(warning) if warning else ""
-
     def _choose_look(self, style: str) -> str:
         return self.fill() if style == views.Style.PRIMARY else style
 
@@ -210,7 +195,7 @@ class Renderer:
         press = json.dumps((command, *map(str, args)))
         return self._call(
             "button", label=label, value=press, style=self._choose_look(style), described_by=described_by,
-            warning=self.warn(command, *args), keys=self.keys, root=self._root,
+            keys=self.keys, root=self._root,
         )  # fmt: skip
 
     def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:

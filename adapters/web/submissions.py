@@ -204,7 +204,8 @@ def _parse_link(press: str, visit: Visit) -> Request:
 def _find_report_page(asked: Request, reply: Reply) -> str:
     """The page to show instead of the form for a report, because it also has the facts."""
     is_empty = not (asked.args.by_name or reply.refused or reply.is_question) and len(asked.args.tokens) < 2
-    if asked.command == "report" and isinstance(reply.view, Form) and is_empty:
-        group = dict(reply.view.args).get("group")
+    form = reply.view
+    if asked.command == "report" and is_empty and isinstance(form, Form) and form.command == "send-report":
+        group = dict(form.args).get("group")
         return f"/groups/{group}/report" if group else ""
     return ""

@@ -127,6 +127,8 @@ class Command:
     """whether it acts at once however many people get a message, as an update or a ballot does"""
     only_shows: bool = False
     """whether it stores no more than a preview, a private link or a bookmark, so that a guess may run it"""
+    is_part_of_ballot: bool = False
+    """whether a voter moves with it within one ballot, or on to the next. Its answer takes the ballot's place"""
     shows_numbered: bool = False
     """whether it only shows something if it gets no more than a number, so that a question may ask for it"""
     helps: Helps | None = None
@@ -192,6 +194,7 @@ class CommandFields(TypedDict, total=False):
     hidden: bool
     never_asks: bool
     only_shows: bool
+    is_part_of_ballot: bool
     shows_numbered: bool
     helps: Helps | None
     title: str

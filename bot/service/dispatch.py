@@ -86,17 +86,17 @@ class Dispatcher:
         """The answer; raises `Overloaded`, and `NotForUs` if nobody asked. A refusal changes nothing."""
         request = _unpack_typed_line(request)
         line = request.args.line
+        command = None
         try:
             if request.is_link:
                 return await self._answer_link(*self._choose_command(request))
             request, others = await self._understand(request)
             request, command = self._choose_command(request)
             reply = add_other_readings(await self._answer(request, command), others, self.speeches)
-            reply = place_reply(reply, request, command, line)
-        except Unchanged as unchanged:  # the words were not understood
+        except Unchanged as unchanged:  # the words get a question, or the link has its answer
             reply = unchanged.reply
             if reply.is_question:  # it is for the writer alone, also under a vote
-                return reply
+                request = replace(request, unasked=False)
         except (Overloaded, NotForUs):
             raise
         except CommitUnknown as error:
@@ -108,7 +108,7 @@ class Dispatcher:
             reply = answer_failure(request, reference, self._guess_speech(request))
         if request.unasked and request.message:
             raise NotForUs
-        return reply
+        return place_reply(reply, request, command, line)
 
     # Step 1: which command the words mean
 

@@ -13,13 +13,10 @@ from bot.commands.proposals import EDIT, SURE
 from bot.requests import TYPED, Args, Reply, Request
 from bot.views import Actions, Card, Form, Style
 
-_AROUND_BALLOTS = frozenset({"cast", "change", "fill", "nextvote", "unanswer"})
-"""Commands with which a voter moves within one ballot, or on to the next."""
-
 
 def place_reply(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
     """The reply with its place. `line` is what was typed, if the request began as words."""
-    is_ballot = command is not None and (command.casts or command.name in _AROUND_BALLOTS)
+    is_ballot = command is not None and (command.casts or command.is_part_of_ballot)
     is_typed = bool(line) and request.clicked_at is None
     if line:
         reply = _adapt_to_typing(reply, request, line)

@@ -187,7 +187,10 @@ def _read_plain_words(typed: str, line: Line, guess: Guess) -> Understood | None
 
 
 def _try_readers(line: Line) -> Understood | None:
-    return next(filter(None, (read(line) for read in _PLAIN_WORDS)), None)
+    for read in _PLAIN_WORDS:
+        if understood := read(line):
+            return understood
+    return None
 
 
 def _offer_wish_too(answer: Reading, wished: Understood, line: Line) -> Understood:

@@ -31,12 +31,14 @@ from bot.facts.briefing import find_briefing_time
 from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.decisions import find_outcome_time
 from bot.facts.prompt_kinds import Reminder
-from bot.facts.prompts import REWRITTEN
+from bot.facts.prompts import REWRITTEN, tell
+from bot.groups.prompts import NEWS_ASKED
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from bot.prompts.kinds import KINDS, QUESTIONS, WITH_SECRET, render_afterwards, render_prompt
 from bot.views import Card
 from store.schema.groups import updates
+from store.schema.outgoing import deliveries
 from store.schema.record import epochs
 from tests.rigs.office import WORDS, Office, find_group
 from tests.rigs.server import ROOT
@@ -202,6 +204,12 @@ class World:
         self.tx.memberships.join(self.group.id, self.ana.id, self.home.id, Role.REPRESENTATIVE)
         return self.group.id
 
+    def leave_unposted(self) -> int:
+        """Ana was asked for news, and has written a text without posting it."""
+        tell(self.tx, "asked", NEWS_ASKED, self.step_down(), [self.ana.id], deadline=self.meeting.starts_at)
+        self.tx._sql.execute(update(deliveries).values(sent_to=self.ana.id, sent_at=self.tx.now))
+        return self.tx.update_drafts.add(self.ana.id, "We met.", None).id
+
     def report(self) -> int:
         sender = (self.ben.id, self.home.id)
         stalled = ReportContent("No trainers.", ReportState.STALLED)
@@ -309,6 +317,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "session-changed": lambda w: (w.tx.sessions.of_meeting(w.meeting.id)[0].id, w.tx.now.isoformat()),
     "link-changed": World.link,
     "call": lambda w: w.call(w.meeting.starts_at),
+    "call-missed": lambda w: (w.call(w.meeting.starts_at), str(w.ben.id)),
     "call-news": lambda w: w.call(w.meeting.starts_at),
     "call-over": lambda w: w.call(w.tx.now - DAY),
     "news": World.post_last_week,
@@ -321,6 +330,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "update": lambda w: w.group.id,
     "any-news": lambda w: (w.step_down(), w.meeting.id)[1],
     "news-asked": World.step_down,
+    "unposted": World.leave_unposted,
     "report-trouble": World.report,
     "update-hidden": World.report,
     "review-due": lambda w: w.group.id,

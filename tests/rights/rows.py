@@ -118,6 +118,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "hide update": {"-": Row((str(world.update), "It names a person."), leads["training"])},
         "preview-update": {g: Row((g, "Done."), CONFIRMED) for g in GROUPS},
         **{command: {"-": Row(("1", "training"), CONFIRMED)} for command in ("post-update", "edit-preview")},
+        "drop-preview": {"-": Row(("1",), CONFIRMED)},
         "no-news": {g: Row((g,), CONFIRMED) for g in GROUPS},
         "report": {"read": Row(("training",), EVERYONE), **reports("Nothing to report")},
         "send-report": reports(),

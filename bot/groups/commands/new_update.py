@@ -263,6 +263,7 @@ def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Re
     params=(DRAFT, ANY_GROUP, OBJECTIVE),
     title="Write an update",
     never_asks=True,
+    submit="Post it",
 )
 def post_draft(ctx: Context) -> Reply:
     """Without a group, it asks for one. A second press shows the update that the first has posted."""
@@ -325,6 +326,7 @@ def find_draft(ctx: Context, number: str) -> UpdateDraft:
     example="no-news {group}",
     params=(ANY_GROUP,),
     title="No news",
+    submit="No news",
 )
 def note_no_news(ctx: Context) -> Reply:
     """It counts as taking part, like “nothing to report”, but no channel shows it."""

@@ -333,6 +333,7 @@ def _read_content(ctx: Context) -> ReportContent:
     params=(REPORTED, replace(TEXT, optional=False)),
     title="Finish the report",
     only_shows=True,
+    submit="Preview",
 )
 def preview_report(ctx: Context) -> Reply:
     group = ctx.group()

@@ -250,12 +250,11 @@ def _publish(ctx: Context) -> Reply:
     ctx.log("note-published", key, number=numbered, hash=published.latest.hash)
     show_to_community(ctx.tx, key)
     replan_prompts(ctx.tx)  # for the link to the minutes
-    if ctx.in_chat or not ctx.request.args.pressed:  # a page has said it next to the button
-        ctx.confirm(
-            ctx.speech.words("Publish the minutes of {meeting}?", meeting=meeting),
-            ctx.speech.text("Published minutes get their number and can no longer change."),
-            yes=ctx.speech.words("Publish the minutes"),
-        )
+    ctx.confirm(
+        ctx.speech.words("Publish the minutes of {meeting}?", meeting=meeting),
+        ctx.speech.text("Published minutes get their number and can no longer change."),
+        yes=ctx.speech.words("Publish the minutes"),
+    )
     return _show_minutes(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))
 
 

@@ -30,6 +30,7 @@ LONGEST, LONGEST_IN_LINK = 40, 200
     example="find portfolio",
     params=(Param("text", Takes.TEXT, "Words", hint="The beginning of a word is enough."),),
     title="Find",
+    submit="Search",
 )
 def find(ctx: Context) -> Reply:
     typed = ctx.request.args.source or ctx.text("text")  # as typed, with quotation marks

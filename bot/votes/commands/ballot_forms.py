@@ -44,6 +44,7 @@ _BALLOT = re.compile(rf"{cards.BALLOT}(\d{{1,9}})")
     summary="Fill in one vote, or all that wait for you",
     example="fill 12",
     params=(replace(VOTE, optional=True),),
+    is_part_of_ballot=True,
 )
 def fill(ctx: Context) -> Reply:
     if ctx.member.organisation_id is None and ctx.actor.admitted and not ctx.is_allowed(Action.SEE):
@@ -78,6 +79,7 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
     summary="Send the votes of a form",
     example="cast",
     never_asks=True,
+    is_part_of_ballot=True,
 )
 def cast_(ctx: Context) -> Reply:
     """Casts all ballots of a form, in the order of the votes' numbers. Each gets its own answer."""

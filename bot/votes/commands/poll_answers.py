@@ -91,6 +91,7 @@ def answer(ctx: Context) -> Reply:
     hidden=True,
     submit="Take it back",
     never_asks=True,
+    is_part_of_ballot=True,
 )
 def unanswer(ctx: Context) -> Reply:
     poll = _find_open(ctx)

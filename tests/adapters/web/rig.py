@@ -359,7 +359,7 @@ def opened(site: Website, profile: str) -> int:
     draft = find_in(
         lead.says(f"motion training “Where do we meet?” {CITIES} as {profile}").text, r"Draft (\d+)"
     )
-    assert "is open" in lead.says(f"open {draft}").text
+    assert "is open" in lead.press(lead.get(f"/drafts/{draft}"), "Open the vote").text
     return int(draft)
 
 

@@ -21,9 +21,9 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, draft_rule
 from bot.facts.agenda import put_on_agenda
 from bot.ports import Store, Transaction
-from bot.requests import ConversationKey, Request, split_command
+from bot.requests import Args, ConversationKey, Request, split_command
 from bot.service.dispatch import Dispatch
-from tests.rigs.office import WORDS, find_group
+from tests.rigs.office import WORDS, as_card, find_group
 
 FOUNDED = datetime(2026, 3, 2, 9, tzinfo=UTC)
 PRESENT = datetime(2026, 9, 15, 13, 20, tzinfo=UTC)
@@ -221,9 +221,17 @@ class Story:
         words = line.words.replace("{}", str(self.motion if line.words.startswith("open") else meeting))
         who = BY_NAME[line.who].session
         request = Request(
-            secrets.token_hex(8), who.identity, place or who.conversation, *split_command(words)
+            secrets.token_hex(8),
+            who.identity,
+            place or who.conversation,
+            *split_command(words),
+            is_addressed=True,
         )
         reply = await self.dispatch(request)
+        if reply.is_question:
+            yes = Args.from_button(*as_card(reply.view).buttons[0].args)
+            command = as_card(reply.view).buttons[0].command
+            reply = await self.dispatch(replace(request, id=secrets.token_hex(8), command=command, args=yes))
         assert not reply.refused, (line, reply)
 
     async def move(self, at: datetime, hurry: float) -> None:

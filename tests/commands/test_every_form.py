@@ -1,0 +1,194 @@
+"""A form changes only what its writer has touched. These tests go through all commands, also future ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from bot.commands.parsing import write_tokens
+from bot.commands.proposals import EDIT
+from bot.domain.groups.groups import Role
+from bot.domain.people.people import IdentityKey, Platform
+from bot.requests import Args, ConversationKey, Reply, Request, split_command
+from bot.views import Form
+from tests.rigs.digest import digests
+from tests.rigs.office import REGISTRY, Office, as_form, read_untouched
+
+OF_ANY_ANSWER = {"requests", "conversations", "identities", "questions", "sqlite_sequence"}
+LINK = "https://meet.example.org/a"
+
+
+@dataclass(frozen=True)
+class Case:
+    """How to get a stored thing, and two different changes of one of its inputs."""
+
+    input: str
+    theirs: str
+    mine: str
+    keys: Mapping[str, str] = field(default_factory=dict)
+    before: tuple[str, ...] = ()
+    also: Mapping[str, str] = field(default_factory=dict)
+    """what else has to be filled in"""
+
+
+def change_text(name: str, *before: str, **keys: str) -> Case:
+    return Case(name, "Their words", "My words", keys, before)
+
+
+def change_date(name: str, *before: str, **keys: str) -> Case:
+    return Case(name, "2026-09-20 10:00", "2026-09-21 10:00", keys, before)
+
+
+VOTE = ("motion training “Adopt it?”", "open 1")
+DRAFT = "motion training “Adopt it?”"
+ITEM = "item “Warehouses”"
+MEETING_BEGINS = "(the meeting begins)"
+CASES = {
+    "amend": change_text("purpose", group="training"),
+    "attend": Case("how", "online", "no", {"meeting": "1"}, ("attend 1 in",)),
+    "away": change_date("until", "away until 2026-09-10"),
+    "background": change_text("text", ITEM, "background item 1 Old words", about="item", number="1"),
+    "change-session": change_text("title", meeting="1", session="1"),
+    "change-site": Case(
+        "zone",
+        "Africa/Dakar",
+        "Asia/Tokyo",
+        {"meeting": "1", "name": "Rome"},
+        ("site 1 Rome zone Europe/Rome",),
+    ),
+    "correct-decision": change_text("text", MEETING_BEGINS, "decide 1 Old words", entry="1.1"),
+    "correct-discussion": change_text("text", ITEM, MEETING_BEGINS, "discussion 1 Old words", entry="1.1"),
+    "correct-parts": change_text("text-agenda", MEETING_BEGINS, "note 1 draft", meeting="1", part="agenda"),
+    "edit": change_text("text", "update training: - Old **words**", update="1"),
+    "edit links": Case(
+        "links", f"A {LINK}1", f"B {LINK}2", {"group": "training"}, (f"links training {LINK}",)
+    ),
+    "extend": replace(change_date("until", *VOTE, vote="1"), also={"reason": "Travel"}),
+    "follow": Case("languages", "fr", "es", before=("follow training",)),
+    "language": Case("language", "fr", "es"),
+    "link-meeting": Case("link", f"{LINK}1", f"{LINK}2", {"meeting": "1"}, (f"meeting 1 link {LINK}",)),
+    "mail": Case("address", "a@example.org", "b@example.org"),
+    "move call": change_text("topic", f"call training 2026-09-17 15:00-18:00 {LINK} Old words", call="1"),
+    "move-meeting": Case("date", "2026-11-03 09:00", "2026-11-04 09:00", {"meeting": "1"}),
+    "name": change_text("name"),
+    "person": change_text("name", person="#2"),
+    "quiet": Case("hours", "19:00-08:00", "20:00-07:00", before=("quiet 22:00-06:00 weekends",)),
+    "reason": change_text("text", *VOTE, "vote 1 yes because Old words", vote="1"),
+    "reassign": Case("person", "#1", "#3", {"action": "1"}, ("action “Send it” Ben in 9d",)),
+    "redraft": change_text("question", DRAFT, vote="1"),
+    "rename": change_text("name", organisation="Blue Ridge Relief"),
+    "reword": change_text("text", *VOTE, "comment 1 Old words", remark="1"),
+    "seat": Case("until", "2027-05-14", "2027-06-14", {"seat": "sag-ngo-1"}, ("seat sag-ngo-1 Ben",)),
+    "send-report": replace(
+        change_text("text", "send-report training 1 on-track “Old words”", group="training", meeting="1")
+    ),
+    "set-phase": change_date("when", meeting="1", phase="papers"),
+    "snooze": change_date("until", "snooze 3d"),
+    "statement": change_text(
+        "statement",
+        "call-election sag until 2026-09-20",
+        "nominate 1 Ana",
+        "accept 1 Old words",
+        election="1",
+    ),
+    "time-item": Case("minutes", "25", "35", {"item": "1"}, (f"{ITEM} lasts 20",)),
+    "timezone": Case("zone", "Africa/Dakar", "Asia/Tokyo"),
+    "translate": change_text("question", DRAFT, "translate 1 fr “Adopter ?”", vote="1", language="fr"),
+}
+EVERY_FORM = pytest.mark.parametrize("name", CASES)
+
+
+class Writer:
+    """Ana, who is a secretary and leads Training. She writes in a channel, and can get mail."""
+
+    def __init__(self, office: Office) -> None:
+        self.office = office
+        self._sent = 0
+
+    def sends(self, command: str, args: Args, *, is_link: bool = False) -> Reply:
+        self._sent += 1
+        key = IdentityKey(Platform.WEB, "web", "Ana")
+        here = ConversationKey(Platform.WEB, "web", "channel", personal=command not in ("follow",))
+        here = here if not here.personal else replace(here, id="Ana")
+        request = Request(f"form {self._sent}", key, here, command, args, is_addressed=True, is_link=is_link)
+        return self.office.replies(request)
+
+    def agrees(self, reply: Reply) -> Reply:
+        return self.office.agrees("Ana", reply)
+
+    def opens(self, name: str) -> Form:
+        return as_form(self.sends(name, Args.from_names({**CASES[name].keys, EDIT: "yes"})).view)
+
+    def saves(self, form: Form, **changes: str) -> Reply:
+        return self.agrees(self.sends(form.command, Args.from_form({**read_untouched(form), **changes})))
+
+    def read_state(self) -> dict[str, str]:
+        return digests(self.office.url, OF_ANY_ANSWER)
+
+
+@pytest.fixture
+def ana(tmp_path: Path, name: str) -> Iterator[Writer]:
+    with Office(tmp_path, mails=True) as office:
+        office.add_voting_lead("Ana", "secretary")
+        office.members("Ben", "Cleo")
+        office.joins("Ben", Role.REPRESENTATIVE)
+        office.says("Ana", "meeting new “Autumn meeting” date 2026-11-02 09:00")
+        writer = Writer(office)
+        for line in CASES[name].before:
+            if line == MEETING_BEGINS:
+                office.now += timedelta(days=62, minutes=30)
+            else:
+                assert not writer.agrees(writer.sends(*split_command(line))).refused, line
+        yield writer
+
+
+def test_every_command_that_changes_a_stored_thing_has_a_case() -> None:
+    assert CASES.keys() == {command.name for command in REGISTRY.commands.values() if command.stored}
+
+
+def test_the_button_of_every_form_that_writes_names_its_act() -> None:
+    writing = [command for command in REGISTRY.commands.values() if command.params and not command.reads]
+
+    assert [command.name for command in writing if not (command.submit or command.hidden)] == []
+    assert [command.name for command in writing if command.submit == "Send"] == []
+
+
+@EVERY_FORM
+@pytest.mark.slow
+def test_a_form_that_is_saved_untouched_changes_nothing_however_it_was_opened(ana: Writer, name: str) -> None:
+    tokens = write_tokens(REGISTRY.commands[name], CASES[name].keys)
+    typed = " ".join((name, *(f"“{token}”" if " " in token else token for token in tokens)))
+    before = ana.read_state()
+    views = [
+        ana.opens(name),
+        ana.sends(name, Args.from_button(*tokens)).view,
+        ana.sends(name, Args.from_button(*tokens), is_link=True).view,
+        ana.sends(*split_command(typed)).view,
+    ]
+    forms = [view for view in views if isinstance(view, Form)]
+
+    assert [ana.saves(form).view.title for form in forms] == ["Nothing changed"] * len(forms)
+    assert ana.read_state() == before
+
+
+@EVERY_FORM
+@pytest.mark.slow
+def test_a_form_that_is_saved_after_another_overwrites_nothing(ana: Writer, name: str) -> None:
+    case = CASES[name]
+    older = ana.opens(name)
+    at_first = ana.read_state()
+    assert not ana.saves(ana.opens(name), **case.also, **{case.input: case.theirs}).refused
+    theirs = ana.read_state()
+    assert theirs != at_first
+
+    ana.saves(older)
+    both = as_form(ana.saves(older, **case.also, **{case.input: case.mine}).view)
+
+    assert ana.read_state() == theirs
+    assert read_untouched(both)[case.input] == case.mine
+    assert not ana.saves(both).refused
+    assert ana.read_state() != theirs
