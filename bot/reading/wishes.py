@@ -75,6 +75,12 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
     return values, [at for at in left if not _is_small(line, at, command)]
 
 
+def find_names(line: Line, command: Command) -> dict[str, str]:
+    """The group, meeting, organisation or number that a line names for each parameter, if there is just one."""
+    named = ((param.name, {one.value for one in _list_named(line, param)}) for param in command.params)
+    return {name: values.pop() for name, values in named if len(values) == 1}
+
+
 def _is_small(line: Line, at: int, command: Command) -> bool:
     """Whether a word never changes what the command means."""
     known, word = line.vocabulary, line.texts[at]

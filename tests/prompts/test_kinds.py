@@ -207,7 +207,7 @@ class World:
     def leave_unposted(self) -> int:
         """Ana was asked for news, and has written a text without posting it."""
         tell(self.tx, "asked", NEWS_ASKED, self.step_down(), [self.ana.id], deadline=self.meeting.starts_at)
-        self.tx._sql.execute(update(deliveries).values(sent_to=self.ana.id, sent_at=self.tx.now))
+        self.tx._sql.execute(deliveries.update().values(sent_to=self.ana.id, sent_at=self.tx.now))
         return self.tx.update_drafts.add(self.ana.id, "We met.", None).id
 
     def report(self) -> int:

@@ -46,7 +46,7 @@ _VOTE = (Offer(marked("Show vote {number}"), "vote", "{vote}"), _VOTES)
 _GROUPS = Offer(marked("See groups"), "groups")
 _GROUP = Offer(marked("Show {group}"), "show", "{group}")
 _MEETING = Offer(marked("See the meeting"), "meeting")
-_SIGN_UP = Offer(marked("Sign up for the global meeting"), "attend")
+_SIGN_UP = Offer(marked("Sign up for {meeting}"), "attend")
 _ME = Offer(marked("My profile"), "me")
 _UPDATES = (
     Offer(marked("Updates: {group}"), "updates", "{group}"),
@@ -168,17 +168,17 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "plan meeting": (Offer(marked("Plan a meeting"), "meeting", "new", action=Action.ADMINISTER),),
     "sign up": (_SIGN_UP,),
     "in the room": (
-        Offer(marked("Attend the global meeting in the room"), "attend", "{meeting} in", acts=True),
+        Offer(marked("Attend {meeting} in the room"), "attend", "{meeting} in", acts=True),
         _SIGN_UP,
     ),
     "online": (
-        Offer(marked("Attend the global meeting online"), "attend", "{meeting} online", acts=True),
+        Offer(marked("Attend {meeting} online"), "attend", "{meeting} online", acts=True),
         _SIGN_UP,
     ),
     "not coming": (
         Offer(marked("Not coming to {group}’s call"), "miss call", "{call}"),
-        Offer(marked("Not coming to the global meeting"), "attend", "{meeting} no", acts=True),
-        Offer(marked("Sign up for the global meeting"), "attend", "{meeting}"),
+        Offer(marked("Not coming to {meeting}"), "attend", "{meeting} no", acts=True),
+        Offer(marked("Sign up for {meeting}"), "attend", "{meeting}"),
         _CALLS,
     ),
     "agenda": (Offer(marked("See the agenda"), "agenda"),),
@@ -326,7 +326,7 @@ def build_button(
     opens_form: bool = True,
 ) -> Button:
     """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
-    label = ctx.speech.words(offer.label, **labels)
+    label = ctx.speech.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
     params = _find_params(offer, ctx.commands[offer.command], values)
     if params.keys() <= offer.placeholders - {"date"}:
         return Button(label, offer.command, tuple(word.format_map(values) for word in offer.args.split()))

@@ -23,6 +23,7 @@ from bot.home.cards.guesses import (
 from bot.home.reading.particulars import Particulars
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, read_as_press
+from bot.reading.wishes import find_names
 from bot.requests import Args, Reply
 from bot.views import Button
 
@@ -118,19 +119,28 @@ class Guess:
         is_question = self._line.is_question
         offers = self._list_offers(_PLAUSIBLE)
         best = self._choose_offers(self.sure)
-        if best and (self._only_shows(best[0]) or (not is_question and self._can_propose(best[0]))):
-            others = self._build_buttons(offer for offer in offers if offer != best[0])
-            button = build_button(
-                best[0], self._particulars.values, self._particulars.labels, self._ctx, opens_form=False
-            )
-            return replace(read_as_press(button), others=others[:_MOST_OTHERS])
+        others = self._build_buttons(offer for offer in offers if offer not in best[:1])[:_MOST_OTHERS]
+        if best and self._only_shows(best[0]):
+            return replace(self._read_as_shown(best[0]), others=others)
+        if best and not is_question and self._can_propose(best[0]):
+            return replace(self._read_as_command(best[0]), others=others)
         if is_question and not best and self._ctx.is_allowed(Action.SEE):
-            others = (
-                *self._build_buttons(offers)[:_MOST_OTHERS],
-                offer_secretariat(self._typed, self._ctx.speech),
-            )
+            others += (offer_secretariat(self._typed, self._ctx.speech),)
             return Reading("find", Args.from_button(self._typed), others=others)
         return None
+
+    def _read_as_command(self, offer: Offer) -> Reading:
+        particulars = self._particulars
+        return read_as_press(
+            build_button(offer, particulars.values, particulars.labels, self._ctx, opens_form=False)
+        )
+
+    def _read_as_shown(self, offer: Offer) -> Reading:
+        """An offer without arguments shows the meeting or the group that the line names, and not the usual one."""
+        command = self._ctx.commands[offer.command]
+        has_name = self._line.meetings or self._line.groups or self._line.organisations
+        names = find_names(self._line, command) if has_name and not offer.args else {}
+        return Reading(command.name, Args.from_names(names)) if names else self._read_as_command(offer)
 
     def _only_shows(self, offer: Offer) -> bool:
         command = self._ctx.commands[offer.command]
