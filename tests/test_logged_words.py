@@ -37,9 +37,9 @@ THERE = {
 
 
 def test_words_of_members_are_in_the_log_only_as_a_digest(room: Room) -> None:
-    answers = {kind: [room.says("clerk", line) for line in lines] for kind, lines in BEFORE.items()}
+    answers = {kind: [room.office.does("clerk", line) for line in lines] for kind, lines in BEFORE.items()}
     room.begins(room.first)
-    answers |= {kind: [room.says("clerk", line) for line in lines] for kind, lines in THERE.items()}
+    answers |= {kind: [room.office.does("clerk", line) for line in lines] for kind, lines in THERE.items()}
 
     def logged(tx: Transaction) -> list[tuple[str, str]]:
         rows = tx.log._sql.execute(select(events.c.kind, events.c.payload))  # type: ignore[attr-defined]

@@ -95,7 +95,7 @@ def read_wrong_value(line: Line) -> Attempt | None:
     if attempt is None or attempt.left or not attempt.wrong or not all(attempt.values.values()):
         return None
     rest = range(1, len(attempt.args.tokens))
-    has_rest = any(param.after or param.takes is Takes.NUMBERED for param in attempt.given)
+    has_rest = any(p.after or p.leads_text or p.takes is Takes.NUMBERED for p in attempt.given)
     is_formal = has_rest or (rest and all(map(attempt.args.is_quoted, rest)))
     is_named = is_formal and all(param.takes in _NAMED for param in attempt.wrong)
     is_dated = all(p.after not in ("", "from") and p.takes is Takes.MOMENT for p in attempt.wrong)

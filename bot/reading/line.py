@@ -84,7 +84,7 @@ class Line:
 
     def is_separated(self, at: int) -> bool:
         """Whether a colon or dash comes before a word."""
-        return bool(_SEPARATED.fullmatch(self.before(at)[self.words[at - 1].end :]))
+        return at < len(self.words) and bool(_SEPARATED.fullmatch(self.before(at)[self.words[at - 1].end :]))
 
     def split_text(self) -> tuple[int, str]:
         """A text for others and the place of its first word: after a colon, a dash, a mark or “that”."""

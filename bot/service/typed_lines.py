@@ -9,9 +9,10 @@ import re
 from collections.abc import Callable
 from dataclasses import replace
 
+from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.commands.fitting import FREE, Attempt, Fitter
-from bot.commands.forms import name_form
+from bot.commands.forms import name_act, name_form
 from bot.commands.proposals import EDIT
 from bot.commands.registry import Registry
 from bot.domain.policy import can_be_allowed
@@ -155,8 +156,14 @@ def _offer_command_too(understood: Understood, line: Line, exact: Attempt) -> Un
         return understood
     if not _may_run(line, exact) or len(line.text) > LONGEST_ARGUMENT:
         return replace(understood, is_certain=False)
-    button = Button(name_form(exact.command, ctx.speech), PROPOSE, (line.text,))
+    button = Button(_name_command(exact.command, ctx), PROPOSE, (line.text,))
     return replace(understood, is_certain=False, others=(button, *understood.others))
+
+
+def _name_command(command: Command, ctx: Context) -> str:
+    """The label of its button, unless that is one word such as “Preview”, which needs the form's title."""
+    act = name_act(command, ctx.speech)
+    return act if " " in act else name_form(command, ctx.speech)
 
 
 def _read_sentence(typed: str, line: Line, guess: Guess, *, as_command: bool = True) -> Understood:
@@ -197,7 +204,7 @@ def _offer_wish_too(answer: Reading, wished: Understood, line: Line) -> Understo
     """After a request for a text, “we are away until Friday” may be that text. A ballot is none."""
     if not isinstance(wished, Reading) or line.ctx.commands[wished.command].answers_questions:
         return wished
-    label = name_form(line.ctx.commands[wished.command], line.ctx.speech)
+    label = _name_command(line.ctx.commands[wished.command], line.ctx)
     values = Args.from_names({**wished.args.named, EDIT: "yes"})
     return replace(answer, others=(Button(label, wished.command, values.to_button(), form=True),))
 
@@ -205,7 +212,12 @@ def _offer_wish_too(answer: Reading, wished: Understood, line: Line) -> Understo
 def _read_attempt(line: Line, attempt: Attempt | None) -> Reading | None:
     if attempt is None:
         return None
-    return Reading(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
+    reading = Reading(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
+    text = attempt.args.source
+    if any(param.leads_text for param in attempt.wrong) and len(text) <= LONGEST_ARGUMENT:
+        whole = Args.from_names({"text": text}).to_button()
+        return replace(reading, others=(line.ctx.button("It is all text", "preview-update", *whole),))
+    return reading
 
 
 def _read_mistake(line: Line, guess: Guess) -> Understood | None:

@@ -130,6 +130,14 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile) -> Reply:
     return ctx.show(title, *drafts.render_plan(*about), *who, *buttons, details, discard)
 
 
+def accept_as_draft(ctx: Context) -> None:
+    """Lets a typed question become a private draft at once, because its preview is the proposal.
+
+    Words without a question mark may be any sentence: “Motion sickness tablets have arrived”.
+    """
+    ctx.is_agreed = "?" in ctx.text("question")
+
+
 def name_draft(tx: Transaction, vote: Vote, speech: Speech) -> str:
     if was_on_agenda(tx, vote):
         return speech.words("Draft {number}, on the agenda", number=vote.id)

@@ -220,7 +220,7 @@ def test_an_old_button_for_nothing_does_not_replace_a_report(room: Room) -> None
 
 
 def test_a_lead_who_posts_an_update_after_being_asked_is_offered_it_as_the_report(room: Room) -> None:
-    offer = room.office.chats("lead", "update We met twice.").buttons[0]
+    offer = room.office.chats("lead", "update: We met twice.").buttons[0]
     form = as_form(room.office.chats_form("lead", offer))
 
     assert read_draft(form) == "We met twice."
@@ -252,7 +252,7 @@ def test_an_answer_to_the_request_can_be_posted_as_an_update_instead(room: Room)
 
 
 def test_a_withdrawn_update_does_not_begin_the_report(room: Room) -> None:
-    offer = room.office.chats("lead", "update We met twice.").buttons[0]
+    offer = room.office.chats("lead", "update: We met twice.").buttons[0]
     room.says("lead", "withdraw 1 yes")
 
     assert read_draft(as_form(room.office.chats_form("lead", offer))) == ""

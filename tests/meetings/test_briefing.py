@@ -53,7 +53,7 @@ def test_groups_that_need_help_come_first_and_those_without_a_report_last(room: 
 def test_a_hidden_report_is_not_in_the_briefing(room: Room) -> None:
     room.reports("lead", "It names somebody.")
 
-    room.says("clerk", "hide update 1 It names a private person.")
+    room.office.confirms("clerk", "hide update 1 It names a private person.")
 
     briefing = read_briefing(room)
     assert [topic.label for topic in briefing.reports if topic.title == "Training"] == ["No report"]

@@ -35,7 +35,8 @@ def test_the_chair_can_close_it_from_the_agenda_after_the_last_ballot(hall: Held
     hall.says("Dede", "vote 1 no")
     assert "Close vote 1" not in hall.says("Alba", "agenda")
 
-    hall.office.presses("chair", hall.office.chats("chair", "agenda"), "Close vote 1")
+    question = hall.office.presses("chair", hall.office.chats("chair", "agenda"), "Close vote 1")
+    hall.office.chats("chair", question.buttons[0])
 
     assert not is_open(hall)
     assert "Close vote 1" not in hall.says("chair", "agenda")

@@ -27,7 +27,7 @@ def test_somebody_without_a_name_is_somebody_on_slack_until_slack_says_more(admi
 def test_what_somebody_has_said_of_themselves_slack_does_not_change(admitted: Office) -> None:
     admitted.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
     admitted.writes("U1", name="bea", zone="Europe/Rome", mail="bea@x.example")
-    assert "Others see you as " in admitted.writes("U1", "name Bea Slow")
+    assert "Others see you as " in admitted.writes("U1", "name: Bea Slow")
 
     answer = admitted.writes("U1", name="bea 🌴", zone="Asia/Manila", mail="bea@y.example")
 

@@ -157,7 +157,7 @@ def test_an_invitation_sent_again_replaces_the_earlier_code(listed: Office, agai
 
 
 def test_after_an_invitation_a_button_invites_the_next_person_on_the_list(listed: Office) -> None:
-    answer = listed.chats("sol", f"invite “{HARBOUR}” Ana Reyes")
+    answer = listed.chats("sol", f"invite “{HARBOUR}” “Ana Reyes”")
     assert [button.label for button in answer.buttons] == ["Invite Ben Okoro"]
 
     answer = listed.chats("sol", answer.buttons[0])

@@ -39,6 +39,6 @@ def test_a_secretary_without_an_organisation_names_a_delegate_for_that_of_the_pe
     clerk, ana = office.member("clerk", "secretary"), office.member("ana")
     office.do(lambda tx: tx.people.set(clerk.id, organisation_id=None))
 
-    assert "Blue Ridge Relief" in office.says("clerk", "make @ana the delegate")
+    assert "Blue Ridge Relief" in office.confirms("clerk", "make @ana the delegate")
     (held,) = office.do(lambda tx: tx.delegations.of_member(ana.id))
     assert held.organisation_id == ana.organisation_id

@@ -38,7 +38,7 @@ from bot.votes.commands.motions import (
     read_question,
     refuse_unable,
 )
-from bot.votes.drafting import create_draft, preview_draft
+from bot.votes.drafting import accept_as_draft, create_draft, preview_draft
 from bot.votes.new_votes import list_askable_groups
 from bot.votes.options import build_options, limit_to_one_answer
 
@@ -193,6 +193,7 @@ def poll(ctx: Context) -> Reply:
         return Reply(open_form(ctx, {**typed, "question": question}))
     rule = draft_rule(profile, ((ctx.language, question),), build_options(ctx, profile, options))
     rule = rule if ctx.text("several") else limit_to_one_answer(ctx, rule)
+    accept_as_draft(ctx)
     return preview_draft(ctx, create_draft(ctx, group, profile, rule), profile)
 
 
