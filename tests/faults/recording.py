@@ -222,7 +222,7 @@ def _posted(voter: Person, words: str) -> Told:
     return _told(
         voter,
         lambda: voter.says(f"update training {words}"),
-        "Thank you: update posted",
+        "Posted to",
         Promise(0, update=words),
     )
 

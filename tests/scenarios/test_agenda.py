@@ -50,7 +50,7 @@ def test_groups_report_nothing_or_something_about_an_objective_and_all_read_it(s
     for person, group in ((slack, "training"), (teams, "preparedness"), (web, "procurement")):
         person.says(f"join {group}")
 
-    assert "Thank you: update posted" in slack.says("update training nothing to report")
+    assert "Posted to" in slack.says("update training nothing to report")
     teams.says("update preparedness")
     assert "Objective 1:" in teams.fills(text="A calendar is drafted.", objective="1")
     web.says("update procurement Prices fell.")
@@ -87,7 +87,7 @@ def test_the_digest_for_the_meeting_reaches_the_last_group(stage: Town) -> None:
     for group in groups:
         writer = stage.delegate("slack")
         writer.says(f"join {group}")
-        assert "update posted" in writer.says(f"update {group} {report} End of {group}.")
+        assert "Posted to" in writer.says(f"update {group} {report} End of {group}.")
 
     reader = stage.secretary
     digest = reader.says("digest")

@@ -22,7 +22,7 @@ def test_a_member_joins_a_group_and_posts_an_update(stage: Town, chat: str, othe
 
     author.says("groups")
     assert "Welcome to Training" in author.presses("Join Training")
-    assert "update posted" in author.says("update We can host a course in Goma.")
+    assert "Posted to" in author.says("update We can host a course in Goma.")
 
     assert author.name in stage.await_in_channel("We can host a course in Goma.")
     assert "We can host a course in Goma." in reader.says("updates training")

@@ -42,7 +42,7 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
     press("join", newcomer, "See groups")
     assert "Welcome to Training" in press("join", newcomer, "Join Training")
 
-    assert "update posted" in newcomer.says("update We can host a course in Goma.")
+    assert "Posted to" in newcomer.says("update We can host a course in Goma.")
     web.opens("/groups/training")
     presses["update on the web"] += 1
     web.fills(text="The French module is ready.")
@@ -55,7 +55,7 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
     stage.rests()
     slack.client.say(slack.user, "The pilot in Dakar is finished.")
     told(slack, "Post this to Training?")
-    assert "update posted" in press("update as an answer", slack, "Post it")
+    assert "Posted to" in press("update as an answer", slack, "Post it")
 
     press("report", lead, "Finish the report")
     presses["report"] += 2  # the state, and “Send the report”

@@ -214,7 +214,7 @@ def test_a_form_names_its_limit_and_keeps_a_longer_text(stage: Town, authors: Au
         else person.front.seen_by(person.user)
     )
     assert repr(form).count("word ") == 700
-    assert "update posted" in person.fills(text=f"Shorter, {platform}")
+    assert "Posted to" in person.fills(text=f"Shorter, {platform}")
 
 
 @pytest.mark.parametrize("where", ["private", "channel", "teams"])
@@ -292,7 +292,7 @@ def test_any_message_can_be_posted_as_an_update_from_its_menu(stage: Town, autho
     message, _ = slack.client.talk(slack.user, CHANNEL, MRKDWN)
     slack.client.shortcut(slack.user, message, "post_as_update")
     until(lambda: any("Post this to Training?" in stage.slack.text_of(m) for m in slack.private()[-1:]))
-    assert "update posted" in slack.presses("Post it", "The pilot")
+    assert "Posted to" in slack.presses("Post it", "The pilot")
     assert authors.list_updates()[-1].text == MARKDOWN
 
     teams.says("help")
@@ -301,4 +301,4 @@ def test_any_message_can_be_posted_as_an_update_from_its_menu(stage: Town, autho
     teams.dialog = teams.client.open_action(teams.user, typed, "postupdate", activity=chosen)
     assert LINES in text_of(teams.dialog.card)
     posted = teams.client.submit_action(teams.user, teams.dialog, which="Post it")
-    assert "update posted" in text_of(posted.card)
+    assert "Posted to" in text_of(posted.card)

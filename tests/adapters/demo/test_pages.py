@@ -113,7 +113,7 @@ def test_a_text_in_a_form_is_not_taken_for_a_typed_line(demo: Website) -> None:
     form = browser.post(typed.action, {**typed.fields, "text": "update"}).form("text")
     filled = {**form.fields, "group": "training", "text": "All well.", "press": "{}"}
 
-    assert "update posted" in browser.post(form.action, filled).text
+    assert "Posted to" in browser.post(form.action, filled).text
 
 
 def test_people_who_have_only_a_browser_read_short_answers_in_the_chat(demo: Website) -> None:

@@ -34,7 +34,7 @@ def test_an_answer_has_an_address_and_is_loaded_again_without_being_done_again(s
     form = ana.get("/chat").form("text")
     address = sent(ana, "/chat", form.fields | {"text": "update training Loaded twice."})
 
-    assert all("Thank you: update posted" in ana.get(address).text for _ in range(3))
+    assert all("Posted to" in ana.get(address).text for _ in range(3))
     assert [u.text for u in site.run(lambda tx: tx.updates.list_latest(None, 9))].count("Loaded twice.") == 1
 
 
@@ -153,7 +153,7 @@ def test_what_was_written_when_the_session_had_ended_comes_back(site: Website) -
     assert again.fields["field-text"].strip("\n") == text
     assert 'value="training" selected' in page.html
     sent_at_last = other.post(again.action, again.fields | {"field-group": "training"})
-    assert "Thank you: update posted" in sent_at_last.text
+    assert "Posted to" in sent_at_last.text
     assert unsent_forms.COOKIE not in other.cookies
     assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) == text
 

@@ -76,7 +76,7 @@ def test_a_command_without_its_arguments_opens_a_form_that_sends_it(site: Websit
         form.fields | {"field-group": "training", "field-text": "First line\r\nsecond <b>line</b>"},
     )
 
-    assert "Thank you: update posted" in page.text
+    assert "Posted to" in page.text
     assert "First line second <b>line</b>" in page.text
     assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) == "First line\nsecond <b>line</b>"
 
@@ -88,7 +88,7 @@ def test_a_form_sent_twice_is_done_once_and_gets_its_first_answer(site: Website)
     pages = [ana.post(form.action, filled) for _ in range(3)]
 
     assert {page.status for page in pages} == {200}
-    assert all("Thank you: update posted" in page.text for page in pages)
+    assert all("Posted to" in page.text for page in pages)
     assert [u.text for u in site.run(lambda tx: tx.updates.list_latest(None, 20))].count("Only once.") == 1
 
 
