@@ -73,7 +73,9 @@ def _try_mended(text: str, line: Line) -> Attempt | None:
     near = [] if line.vocabulary.is_word(word) else sorted(registry.verbs.find_near(word.strip(".,:;!?")))
     is_clear = len({registry.resolve(verb, Args())[0] for verb in near}) == 1
     attempt = line.fitter.try_command(f"{near[0]} {args.source}") if is_clear else None
-    return None if attempt and attempt.is_only_text and not attempt.command.reads else attempt
+    if attempt and attempt.is_only_text and not attempt.command.reads:
+        return attempt if _may_begin_with_group(line, attempt) else None
+    return attempt
 
 
 def strip_courtesy(line: Line) -> str:

@@ -141,7 +141,8 @@ def ana(tmp_path: Path, name: str) -> Iterator[Writer]:
             if line == MEETING_BEGINS:
                 office.now += timedelta(days=62, minutes=30)
             else:
-                assert not writer.agrees(writer.sends(*split_command(line))).refused, line
+                reply = writer.agrees(writer.sends(*split_command(line)))
+                assert not reply.refused, (line, reply.view.title)
         yield writer
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from bot.home.cards.guesses import ENDING, OFFERS, TELLING
 from bot.requests import Args
-from bot.views import Card, Choice
+from bot.views import Card
 from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
@@ -80,7 +80,7 @@ def test_a_proposed_call_keeps_its_day_and_its_link(stage: Stage) -> None:
     form = as_form(stage.office.asks("lead", edit.command, Args.from_button(*edit.args)).view)
     filled = read_untouched(form)
 
-    assert {"2026-09-03 14:00", "https://meet.example.org/abc"} <= set(plan.args)
+    assert {"2026-09-03 14:00-15:00", "https://meet.example.org/abc"} <= set(plan.args)
     assert filled["date"].startswith("2026-09-03 14:00")
     assert filled["link"] == "https://meet.example.org/abc"
 
@@ -245,8 +245,7 @@ def test_a_mistyped_command_gets_the_offer_of_a_similar_one(stage: Stage) -> Non
 
 def test_the_form_to_sign_up_begins_with_the_next_meeting_and_has_no_session(prepared: Office) -> None:
     prepared.says("secretary", "meeting new “Spring meeting” date 2027-04-05")
-    inputs = as_form(prepared.asks("delegate", "attend", Args.from_button()).view).inputs
+    form = as_form(prepared.asks("delegate", "attend", Args.from_button()).view)
 
-    assert [one.name for one in inputs] == ["meeting", "how", "person"]
-    assert isinstance(inputs[0], Choice)
-    assert (len(inputs[0].options), inputs[0].value) == (2, "1")
+    assert [one.name for one in form.inputs] == ["how", "person"]
+    assert dict(form.args)["meeting"] == "1"

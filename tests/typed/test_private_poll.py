@@ -29,7 +29,7 @@ def test_the_question_ends_at_its_mark(office: Office, typed: str, question: str
     office.member("Lea")
     office.says("Clerk", "role training Lea as lead")
 
-    office.chats("Lea", office.chats("Lea", typed).buttons[0])
+    office.chats("Lea", typed)
 
     draft = expect(office.do(lambda tx: tx.votes.get(1)))
     assert [text for _, text in draft.rule.question] == [question]

@@ -96,12 +96,12 @@ def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(led
 def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(led_group: Office) -> None:
     for question in ("Adopt one?", "adopt one", "Adopt two?", "Adopt three?"):
         assert "sent it to Ana" in read(led_group.chats("Ben", f"suggest training “{question}”"))
-    assert "your last 3 questions" in led_group.chats("Ben", "suggest training Adopt four?").title
+    assert "your last 3 questions" in led_group.chats("Ben", "suggest training “Adopt four?”").title
 
     drafts = led_group.chats("Ana", "drafts")
     assert "three" in str(drafts)
     led_group.presses("Ana", led_group.presses("Ana", drafts, "Discard"), "Discard the draft")
-    assert "sent it to Ana" in read(led_group.chats("Ben", "suggest training Adopt four?"))
+    assert "sent it to Ana" in read(led_group.chats("Ben", "suggest training “Adopt four?”"))
 
 
 def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(led_group: Office) -> None:

@@ -118,16 +118,25 @@ class Guess:
             return self.read_as_news()
         is_question = self._line.is_question
         offers = self._list_offers(_PLAUSIBLE)
-        best = self._choose_offers(self.sure)
+        least = (_CERTAIN if self._has_topic() else _LIKELY) if is_question else _SURE
+        intention = self._find_first(least)
+        best = self._choose_offers(intention) if intention in OFFERS or intention == self.certain else []
         others = self._build_buttons(offer for offer in offers if offer not in best[:1])[:_MOST_OTHERS]
         if best and self._only_shows(best[0]):
             return replace(self._read_as_shown(best[0]), others=others)
         if best and not is_question and self._can_propose(best[0]):
             return replace(self._read_as_command(best[0]), others=others)
         if is_question and not best and self._ctx.is_allowed(Action.SEE):
-            others += (offer_secretariat(self._typed, self._ctx.speech),)
+            guesses = self._build_buttons(self._list_offers(_POSSIBLE))[:_MOST_OTHERS]
+            others = (*guesses, offer_secretariat(self._typed, self._ctx.speech))
             return Reading("find", Args.from_button(self._typed), others=others)
         return None
+
+    def _has_topic(self) -> bool:
+        """Whether several long words are none of Plenary's own, so that a search may find more than a guess."""
+        words = self._particulars.sentence.rstrip("?").split()
+        known = self._line.vocabulary
+        return sum(word.isalpha() and len(word) > 4 and not known.is_known(word) for word in words) > 1
 
     def _read_as_command(self, offer: Offer) -> Reading:
         particulars = self._particulars
