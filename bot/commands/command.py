@@ -128,7 +128,7 @@ class Command:
     only_shows: bool = False
     """whether it stores no more than a preview, a private link or a bookmark, so that a guess may run it"""
     is_part_of_ballot: bool = False
-    """whether a voter moves with it within one ballot, or on to the next. Its answer takes the ballot's place"""
+    """whether it leads a voter through a ballot or on to the next, so that its answer replaces the ballot"""
     shows_numbered: bool = False
     """whether it only shows something if it gets no more than a number, so that a question may ask for it"""
     helps: Helps | None = None

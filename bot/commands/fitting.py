@@ -28,7 +28,7 @@ _CODE = re.compile(r"\S*[\d@/]\S*")
 
 FREE = (Takes.TEXT, Takes.LINES, Takes.LINE)
 """Kinds of parameters that can have any words."""
-NUMBERED = ("update", "action")
+NUMBERED = ("update",)
 """Parameters that are a number although they take any word."""
 
 

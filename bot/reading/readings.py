@@ -10,7 +10,7 @@ from bot.views import Button
 
 @dataclass(frozen=True, slots=True)
 class Reading:
-    """A command that words may mean. It can change something only if it `is_certain`; otherwise it proposes."""
+    """A command that words may mean. Unless it `is_certain`, it only proposes its change."""
 
     command: str
     args: Args

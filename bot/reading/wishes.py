@@ -76,7 +76,7 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
 
 
 def find_names(line: Line, command: Command) -> dict[str, str]:
-    """The group, meeting, organisation or number that a line names for each parameter, if there is just one."""
+    """What a line names for each parameter, such as a group or a meeting, if there is just one."""
     named = ((param.name, {one.value for one in _list_named(line, param)}) for param in command.params)
     return {name: values.pop() for name, values in named if len(values) == 1}
 

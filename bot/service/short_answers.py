@@ -1,4 +1,4 @@
-"""Reads typed words as the answer to a question: yes, no, the label of a button, or a text that was asked for."""
+"""Reads typed words as the answer to a question: yes, no, the label of a button, or a text."""
 
 from __future__ import annotations
 

@@ -181,7 +181,7 @@ def _read_sentence(typed: str, line: Line, guess: Guess, *, as_command: bool = T
 
 
 def _read_plain_words(typed: str, line: Line, guess: Guess) -> Understood | None:
-    """A wish in which every word has a place. Spelling is corrected only if the words make no sense as they are."""
+    """A wish in which every word has a place. Spelling is corrected only if it has none as typed."""
     if len(typed) > LONGEST_READ:
         return wishes.read_text(line)
     wished = (

@@ -90,9 +90,9 @@ CASES = {
     "snooze": change_date("until", "snooze 3d"),
     "statement": change_text(
         "statement",
-        "call-election sag sag-ngo until 2026-09-20",
+        "call-election sag sag-ngo until “in 9d”",
         "nominate 1 Ana",
-        "accept 1 Old words",
+        "statement 1 Old words",
         election="1",
     ),
     "time-item": Case("minutes", "25", "35", {"item": "1"}, (f"{ITEM} lasts 20",)),

@@ -1,4 +1,4 @@
-"""The framework for commands and typed lines knows no single command, and handlers leave their values alone."""
+"""The framework knows no single command, and handlers leave their values alone."""
 
 from __future__ import annotations
 

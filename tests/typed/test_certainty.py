@@ -27,7 +27,8 @@ from tests.typed.stage import Stage
 def test_a_certain_command_acts_at_once(stage: Stage, line: str) -> None:
     reply = stage.types("delegate", line).reply
 
-    assert not (reply.is_question or reply.refused)
+    assert not reply.is_question
+    assert not reply.refused
     assert "?" not in reply.view.title.removeprefix("Adopt the new charter?")
 
 
@@ -48,7 +49,8 @@ def test_unmarked_words_are_proposed_in_private_and_act_after_the_command_word(
 ) -> None:
     assert stage.types("delegate", line).reply.is_question
     reply = stage.types("delegate", line, is_addressed=True).reply
-    assert not (reply.is_question or reply.refused)
+    assert not reply.is_question
+    assert not reply.refused
 
 
 @pytest.mark.parametrize("line", ["update on the vote?", "update 12", "name of the next meeting"])

@@ -88,7 +88,7 @@ def find_judge(stage: Stage) -> Judge:
 
 
 def _told(reply: Reply) -> str:
-    """An answer without repeated input, the receipt of a ballot, other guesses, and what a form begins with."""
+    """An answer without repeated input, a ballot's receipt and other guesses. Of a form only its command."""
     view = reply.view
     if isinstance(view, Form):
         return f"the form {view.command}"

@@ -1,4 +1,4 @@
-"""Guesses what a sentence means from example sentences. It shows or proposes the best guess, and offers others."""
+"""Guesses from example sentences what a line means. It shows or proposes one guess, and offers others."""
 
 from __future__ import annotations
 
@@ -133,7 +133,7 @@ class Guess:
         return None
 
     def _has_topic(self) -> bool:
-        """Whether several long words are none of Plenary's own, so that a search may find more than a guess."""
+        """Whether several long words are none of Plenary's own, so that a search may beat a guess."""
         words = self._particulars.sentence.rstrip("?").split()
         known = self._line.vocabulary
         return sum(word.isalpha() and len(word) > 4 and not known.is_known(word) for word in words) > 1
@@ -145,7 +145,7 @@ class Guess:
         )
 
     def _read_as_shown(self, offer: Offer) -> Reading:
-        """An offer without arguments shows the meeting or the group that the line names, and not the usual one."""
+        """An offer without arguments shows the meeting or group that the line names, not the usual one."""
         command = self._ctx.commands[offer.command]
         has_name = self._line.meetings or self._line.groups or self._line.organisations
         names = find_names(self._line, command) if has_name and not offer.args else {}
