@@ -87,16 +87,17 @@ def test_an_error_is_corrected_by_keyboard(site: Website, chromium: Browser, scr
         page.fill("#text", "action")
         page.keyboard.press("Enter")
         page.get_by_label("What is to be done").fill("Translate the module")
-        page.get_by_label("Person").fill("Ana Reyse")
-        page.get_by_label("Due").fill("2027-01-10")
+        page.get_by_label("Person").focus()
+        page.keyboard.type("Omar")
+        page.get_by_role("textbox", name="Due").fill("2025-01-10")
         page.keyboard.press("Enter")
-        page.get_by_text("nobody called").wait_for()
-        assert page.evaluate("document.activeElement.value") == "Ana Reyse"  # the focus is on the wrong input
-        page.keyboard.press("Control+A")
-        page.keyboard.type("Ana Reyes")
+        page.locator(".field .error", has_text="in the past").wait_for()
+        assert page.evaluate("document.activeElement.value") == "2025-01-10"  # the wrong input has the focus
+        page.locator(":focus").fill("2027-01-10")
         page.keyboard.press("Enter")
 
         page.locator(".answer", has_text="Translate the module").wait_for()
+        assert "Omar Haddad" in page.inner_text(".answer")
         assert [action.text for action in site.run(lambda tx: tx.actions.list_open())] == [
             "Translate the module"
         ]
@@ -154,7 +155,7 @@ def test_what_is_new_is_offered(site: Website, chromium: Browser) -> None:
         until(lambda: site.app._hub._pages)
         aissa = site.member("Aïssa Moussa")
         aissa.says("motion formation “Un autre module ?”")
-        aissa.says("ouvrir 6")
+        aissa.press(aissa.says("ouvrir 6"), "Ouvrir le vote")
         site.wait(site.duties.tick())
         page.wait_for_selector("#news", state="visible")
         page.click("#news a")
