@@ -105,7 +105,7 @@ def test_updates_and_reports_are_news_without_their_text(office: Office) -> None
     with receiving(Receiver()) as tool:
         room, tools = Room(office), Tools(office, tool)
         room.says("ana", "update We met in Dakar.")
-        room.says("lead", "hide update 1 It is wrong.")
+        office.confirms("lead", "hide update 1 It is wrong.")
         room.reports("lead", "We met in Goma.")
         room.reports("lead", "We met in Goma twice.")
         tools.happens()

@@ -110,7 +110,7 @@ HOME = (
     page("/chat", 'name="text"', SIGNED_IN),
     part("/chat", c.OPEN_VOTE, CONFIRMED),
     part('/chat?press=["votes"]', c.OPEN_VOTE, CONFIRMED),
-    form("/chat", {"text": "update training We are ready."}, "updates", IN_GROUP),
+    form("/chat", {"text": "update training: We are ready."}, "updates", IN_GROUP),
     form("/chat", {"text": "vote {open_vote} yes"}, "ballots", DELEGATE),
     form("/chat?fewer={leads_proof}", {}, "members", EVERYBODY),
     form("/chat?fewer={forged_proof}", {}, "members", NOBODY),

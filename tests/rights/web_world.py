@@ -255,8 +255,11 @@ class WebWorld:
                 tx.tokens.mark_used(token.id)
 
     def _say(self, role: str, words: str) -> str:
-        reply = self.office.asks(NAMES[role], *split_command(words))
+        """Types a command, and says yes if it asks first."""
+        first = self.office.asks(NAMES[role], *split_command(words))
+        reply = self.office.agrees(NAMES[role], first)
         assert not reply.refused, (words, reply)
+        assert not reply.is_question, (words, reply)
         return encode_reply(reply)
 
     def _wait(self, days: int) -> None:

@@ -12,6 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.ports import Transaction
+from bot.requests import Args
 from tests.elections.electing import Harbour
 from tests.rigs.server import ROOT
 
@@ -59,7 +60,7 @@ class Years(Harbour):
         drafted = self.says(mover, f"motion {group} “=What about {profile}?” {options} as {profile}")
         (vote,) = self.do(lambda tx: tx.votes.list_in_state(states=(VoteState.DRAFT,)))
         assert str(vote.id) in drafted
-        self.says(mover, f"open {vote.id}")
+        self.does(mover, f"open {vote.id}")
         opened = self.vote(vote.id)
         assert opened.state is VoteState.OPEN, (profile, self.says(mover, f"open {vote.id}"))
         if kind is Kind.CONSENSUS:
@@ -79,7 +80,8 @@ class Years(Harbour):
             self.says(letter, f"vote {vote.id} {self.choice(vote)} because I say so")
             self.says(letter, f"vote {vote.id} {self.choice(vote)}")
         if self.random.random() < 0.3:
-            self.fills(letters[0], "recuse", {"vote": str(vote.id)})
+            question = self.asks(letters[0], "recuse", Args.from_form({"vote": str(vote.id)}))
+            self.agrees(letters[0], question)
         if self.random.random() < 0.3:
             self.confirms(opener, f"extend {vote.id} by 2 days because Some are travelling.")
 
@@ -99,10 +101,10 @@ class Years(Harbour):
 
     def settle(self, number: int) -> None:
         """Takes the decisions of the chair or the secretariat."""
-        self.says("chair", f"tiebreak {number} yes")
-        self.says("chair", f"lot {number} 48151623")
+        self.does("chair", f"tiebreak {number} yes")
+        self.does("chair", f"lot {number} 48151623")
         self.later(days=4)
-        self.says("clerk", f"certify {number}")
+        self.does("clerk", f"certify {number}")
 
     def elect(self) -> None:
         """Elects members of the board, at most one per organisation."""

@@ -82,7 +82,7 @@ def crowded_site(story: Path) -> Iterator[Website]:
         lead = site.member("Aïssa Moussa")
         for number in range(6, 29):
             lead.says(f"motion training “Shall we adopt part {number} of the common vocabulary?”")
-            lead.says(f"open {number}")
+            lead.press(lead.says(f"open {number}"), "Ouvrir le vote")
         yield site
 
 

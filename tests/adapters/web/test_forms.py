@@ -32,7 +32,7 @@ def beside(page: Page, name: str) -> tuple[str, str]:
 def test_an_answer_has_an_address_and_is_loaded_again_without_being_done_again(site: Website) -> None:
     ana = site.member("Ana Reyes")
     form = ana.get("/chat").form("text")
-    address = sent(ana, "/chat", form.fields | {"text": "update training Loaded twice."})
+    address = sent(ana, "/chat", form.fields | {"text": "update training: Loaded twice."})
 
     assert all("Posted to" in ana.get(address).text for _ in range(3))
     assert [u.text for u in site.run(lambda tx: tx.updates.list_latest(None, 9))].count("Loaded twice.") == 1
@@ -168,7 +168,7 @@ def test_a_page_from_before_one_signed_in_again_gives_the_text_back(site: Websit
     assert page.status == 403
     again = page.form("field-text")
     assert again.fields["field-text"].strip() == "Written before."
-    assert "Thank you" in ana.post(again.action, again.fields | {"field-group": "training"}).text
+    assert "Posted to" in ana.post(again.action, again.fields | {"field-group": "training"}).text
 
 
 def test_a_line_and_a_press_come_back_too(site: Website) -> None:

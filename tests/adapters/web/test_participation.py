@@ -8,7 +8,7 @@ from tests.adapters.web.rig import Website
 
 def test_the_chart_of_a_group_shows_who_took_part_and_says_it_in_a_table(site: Website) -> None:
     ana = site.member("Ana Reyes")
-    ana.says("update training Nothing to report.")
+    ana.says("update training: Nothing to report.")
 
     page = ana.get("/groups/training/standing")
 

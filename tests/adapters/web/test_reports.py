@@ -24,7 +24,7 @@ def test_an_update_is_posted_from_the_box_and_one_that_is_too_long_stays_in_it(s
 def test_older_updates_have_pages_of_their_own(site: Website) -> None:
     ana = site.member("Ana Reyes")
     for number in range(7):
-        ana.says(f"update training Step {number} is done.")
+        ana.says(f"update training: Step {number} is done.")
 
     first = ana.get(GROUP)
     older = next(link["href"] for link in first.elements.of("a") if "before=" in link["href"])
@@ -35,7 +35,7 @@ def test_older_updates_have_pages_of_their_own(site: Website) -> None:
 
 
 def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(site: Website) -> None:
-    site.member("Ana Reyes").says("update training We can host a course.")
+    site.member("Ana Reyes").says("update training: We can host a course.")
     lead = site.member("Aïssa Moussa")
     lead.says("language en")
     page = lead.get(REPORT)

@@ -45,7 +45,9 @@ def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hal
     assert "Missing: 1." in chair.says(f"close {number} Done.").text
 
     hall.member(last).says(f"vote {number} no")
-    chair.press(chair.get(PAGE), "Close the vote")
+    question = chair.press(chair.get(PAGE), "Close the vote")
+    assert f"Close vote {number} now?" in question.text
+    chair.press(question, "Close the vote")
 
     assert hall.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1].state) is not VoteState.OPEN
     assert "Meet in Nairobi? Passed Yes 5 No 1 Abstain 0" in chair.get(SCREEN).text
@@ -53,7 +55,7 @@ def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hal
 
 def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> None:
     secretary = hall.member("Ingrid Solberg")
-    for line in ("item 1 lasts 20", "background item 1 Two seats are vacant.", "item 1 now"):
+    for line in ("item 1 lasts 20", "background item 1 “Two seats are vacant.”", "item 1 now"):
         secretary.says(line)
 
     hall.clock.step(hall.clock.now() + timedelta(minutes=12))

@@ -16,14 +16,16 @@ def fill(browser: Browser, page: Page, **values: str) -> Page:
     return browser.post(form.action, fields | {f"field-{name}": value for name, value in values.items()})
 
 
+def wait(site: Website, **span: int) -> Browser:
+    """Moves the clock, and signs the secretary in again."""
+    site.clock.step(site.clock.now() + timedelta(**span))
+    site.wait(site.duties.tick())
+    return site.member(SECRETARY)
+
+
 def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Website) -> None:
     def press(label: str) -> Page:
         return secretary.press(secretary.get(here), label)
-
-    def wait(**span: int) -> Browser:
-        site.clock.step(site.clock.now() + timedelta(**span))
-        site.wait(site.duties.tick())
-        return site.member(SECRETARY)
 
     secretary, here = site.member(SECRETARY), "/meetings"
     fill(secretary, press("Plan a meeting"), title="Extra", date="in 120h")
@@ -38,20 +40,20 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     secretary.press(question, "Close the agenda")
     site.member(DELEGATE).says(f"attend {meeting.id} online")
 
-    secretary = wait(hours=120, minutes=5)
+    secretary = wait(site, hours=120, minutes=5)
     press("Next item")
     fill(secretary, press("Record a decision"), meeting=str(meeting.id), text="We meet again in May.")
     secretary.press(press("See the draft"), "Open the vote")
     (vote,) = site.run(lambda tx: tx.votes.of_meeting(meeting.id))
     site.member(DELEGATE).says(f"vote {vote.id} yes")
 
-    wait(days=6)
-    secretary = wait(days=6)
-    for label in ("Make it final", "Draft the minutes"):
-        press(label)
+    wait(site, days=6)
+    secretary = wait(site, days=6)
+    assert "Decided" in secretary.press(press("Make it final"), "Make it final").text
+    press("Draft the minutes")
     secretary.press(press("Send it round"), "Send them round")
-    secretary = wait(days=11)
-    press("Publish")
+    secretary = wait(site, days=11)
+    secretary.press(press("Publish"), "Publish the minutes")
 
     minutes = site.member(DELEGATE).get(f"/notes/{meeting.id}").text
     assert all(
