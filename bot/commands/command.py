@@ -131,6 +131,8 @@ class Command:
     """whether it leads a voter through a ballot or on to the next, so that its answer replaces the ballot"""
     shows_numbered: bool = False
     """whether it only shows something if it gets no more than a number, so that a question may ask for it"""
+    is_heading: Callable[[Context, str], bool] = lambda _ctx, _words: False
+    """whether these words before a colon are a choice and no free text: “on track: We met”"""
     helps: Helps | None = None
     """gets the refusal for somebody who may not use the command, and returns a more helpful one"""
     title: str = ""
@@ -196,6 +198,7 @@ class CommandFields(TypedDict, total=False):
     only_shows: bool
     is_part_of_ballot: bool
     shows_numbered: bool
+    is_heading: Callable[[Context, str], bool]
     helps: Helps | None
     title: str
     submit: str

@@ -39,13 +39,22 @@ def is_marked(line: Line, attempt: Attempt) -> bool:
         return False
     if line.is_addressed:  # a number alone more likely names something: “update 12”
         return not (attempt.is_only_text and "".join(attempt.free_texts).isdecimal())
-    args = attempt.args
-    quoted = {token for at, token in enumerate(args.tokens) if args.is_quoted(at)}
-    if all(text in quoted or quoted.issuperset(text.splitlines()) for text in attempt.free_texts):
+    if all(_is_quoted(text, attempt.args) for text in attempt.free_texts):
         return True
     colon = _COLON.search(line.text)
     opening = read_command(Line(line.text[: colon.start()], line.fitter)) if colon else None
-    return opening is not None and opening.command is attempt.command and not opening.free_texts
+    if opening is None or opening.command is not attempt.command:
+        return False
+    return all(attempt.command.is_heading(line.ctx, text) for text in opening.free_texts)
+
+
+def _is_quoted(text: str, args: Args) -> bool:
+    """Whether a value consists of quoted passages. A mail address may follow a quoted name."""
+    quoted = {token for at, token in enumerate(args.tokens) if args.is_quoted(at)}
+    if text in quoted or quoted.issuperset(text.splitlines()):
+        return True
+    name, *others = Args.from_text(text).tokens
+    return name in quoted and all("@" in word for word in others)
 
 
 def _is_no_name(line: Line, attempt: Attempt) -> bool:

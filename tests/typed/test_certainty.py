@@ -58,6 +58,10 @@ def test_some_lines_are_no_text_even_after_the_command_word(stage: Stage, line: 
     assert not stage.types("delegate", line, is_addressed=True).changed
 
 
+def test_a_quoted_name_may_have_an_address_after_it(stage: Stage) -> None:
+    assert stage.types("secretary", "invite “Blue Ridge Relief” “Tom Weber” tom@example.org").changed
+
+
 def test_the_likelier_reading_is_proposed_and_the_other_leads_to_its_own_proposal(stage: Stage) -> None:
     card = as_card(stage.types("delegate", "Name tags are printed").reply.view)
     other = card.buttons[-1]

@@ -68,4 +68,4 @@ def _ask_for_news(tx: Transaction, groups: Sequence[Group], member: Member, spee
         no_news,
     )
     answer = TextAnswer("preview-update", "text", tuple(("group", name) for name in slug))
-    return replace(card, asks=Asks(no=no_news, text=answer))
+    return replace(card, asks=Asks(text=answer))

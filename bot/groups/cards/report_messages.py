@@ -41,7 +41,7 @@ def render_report_request(
         nothing,
     )
     answer = TextAnswer("preview-report", "text", (("group", group.slug),))
-    return replace(card, asks=Asks(no=nothing, text=answer))
+    return replace(card, asks=Asks(text=answer))
 
 
 def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, speech: Speech) -> str:

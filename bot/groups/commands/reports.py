@@ -92,6 +92,7 @@ def _build_typed_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Finish the report",
     submit="Send the report",
     form=_build_typed_form,
+    is_heading=lambda ctx, words: _split_state(ctx, words)[0] is not None,
     never_asks=True,
 )
 def open_report(ctx: Context) -> Reply:

@@ -15,7 +15,7 @@ from bot.domain.keys import Key
 from bot.domain.people.hours import Hours
 from bot.domain.policy import Action
 from bot.domain.prompts.daytime import FRIDAY, SATURDAY, SUNDAY, THURSDAY, find_weekend
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, name_parameter
 from bot.facts.prompts import replan_prompts
 from bot.people.absences import write_last_day
 from bot.phrases import marked
@@ -152,7 +152,8 @@ def snooze(ctx: Context) -> Reply:
         ctx.propose(ctx.speech.words("Get reminders again?"), yes=ctx.speech.words("Resume reminders"))
         _set_snooze(ctx, None)
         return ctx.done("Reminders are on again.")
-    until = read_instant(ctx.text("until"), ctx.now, ctx.member.zone)
+    with name_parameter("until"):
+        until = read_instant(ctx.text("until"), ctx.now, ctx.member.zone)
     ctx.exact["until"] = write_last_day(until, ctx.member.zone)
     ctx.propose(
         ctx.speech.words("Pause your reminders?"),
