@@ -40,6 +40,18 @@ def test_two_equal_results_are_complete_and_come_before_the_news_in_the_subject(
     ]
 
 
+def test_the_mail_about_a_cancelled_vote_names_no_ballot_because_others_preview_it(bot: Prompted) -> None:
+    ana = bot.person("ana", "A", "delegate")
+    bot.opens("Print it?")
+    bot.says("ana", "vote 1 yes")
+    bot.does("clerk", "void 1 It was a test.")
+
+    mail = write_mail(bot, ana, ("result", 1))
+
+    assert mail.subject == "Cancelled: Print it?"
+    assert "You voted" not in mail.text
+
+
 def test_only_a_lead_reads_that_they_lead_the_group(bot: Prompted) -> None:
     readers = bot.person("ana", "A", "delegate", roles=("lead",)), bot.person("ben", "B", "delegate")
     prompt = Prompt("", "news", bot.do(find_group).id, bot.now, bot.now, "", 0)

@@ -65,7 +65,8 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
         speech.paragraph(question, style=Style.HEADING),
         speech.paragraph(*say_outcome(tx, vote, speech)) if is_counted else None,
         *render_winners(tx, vote, speech),
-        *own_ballots.render_own_vote(tx, vote, member, speech),
+        # The person who cancels a vote sees this message first, while the ballots are still hidden.
+        *(own_ballots.render_own_vote(tx, vote, member, speech) if is_counted else ()),
         *endorsements.render_worth(vote, speech),
         speech.button("See the result", "web", f"votes/{vote.id}"),
     )
