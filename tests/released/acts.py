@@ -8,6 +8,7 @@ from html import unescape
 from typing import Any
 from urllib.parse import parse_qs
 
+from tests.released.examples import said
 from tests.released.mailed import Mailed
 from tests.scenarios.people import Person, tidy
 from tests.scenarios.slack_person import SlackPerson
@@ -61,6 +62,18 @@ def again(person: Person, act: Json | str) -> str:
     raise TypeError(person)
 
 
+def name_command(act: Json | str) -> str:
+    """The command that a press, form or link sends, or the first word of a typed text."""
+    match act:
+        case str():
+            return act.split()[0]
+        case {"private_metadata": hidden}:
+            return str(json.loads(hidden)["command"])
+        case {"data": {"command": command}} | {"fields": {"form": command}}:
+            return str(command)
+    return said(act)[0]
+
+
 def _presses(person: SlackPerson, button: Json) -> str:
     world = person.slack.world
     place = world.dm(world.workspaces[person.team], person.user).id
@@ -101,8 +114,9 @@ def answered(person: Person) -> Json:
     match person:
         case SlackPerson(slack=slack, team=team, user=user):
             return dict((slack.modals(team, user) or person.private())[-1].content)
-        case TeamsPerson(answered=answer):
-            return (answer and answer.card) or {"body": []}
+        case TeamsPerson(answered=answer, apart=apart, user=user):
+            card = _read_card(apart.seen_by(user)) if apart else answer and answer.card
+            return card or {"body": []}
         case Mailed(front=page):
             title = re.search(
                 r'(?:class="answer|^(?!.*class="answer)).*?<h1[^>]*>(.*?)</h1>', page.html, re.DOTALL
@@ -112,6 +126,10 @@ def answered(person: Person) -> Json:
                 "forms": [f.fields for f in page.answering()],
             }
     raise TypeError(person)
+
+
+def _read_card(activity: Json) -> Json:
+    return dict(activity["attachments"][0]["content"])
 
 
 def heading(person: Person) -> str:

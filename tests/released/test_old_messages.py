@@ -11,10 +11,11 @@ from typing import Any
 import pytest
 import vobject
 
-from tests.released.acts import again, carried, heading, in_dialog
+from tests.released.acts import Json, again, carried, heading, in_dialog, name_command
 from tests.released.mailed import Mailed
 from tests.released.opening import CALENDAR, Opened
 from tests.released.reworded import replaced, shows
+from tests.scenarios.people import Person, sure
 
 
 def rows(version: Path, name: str) -> Iterator[dict[str, Any]]:
@@ -24,6 +25,32 @@ def rows(version: Path, name: str) -> Iterator[dict[str, Any]]:
 
 _CONFIRMED = re.compile(r"""["'](?:vote|admit)["']""")
 """The commands of buttons whose answer is a short confirmation."""
+
+_ASKS_FIRST = frozenset(
+    {"discard", "unsay", "withdraw"}  # they discard a text
+    | {
+        "cancel-election",
+        "certify",
+        "decline",
+        "lot",
+        "note",
+        "recuse",
+        "ruling",
+        "tiebreak",
+        "tools",
+        "void",
+    }  # final
+    | {"call", "freeze", "open", "review"}  # they reach many people
+)
+"""Commands that acted at once in a released version and now ask first."""
+_AGREES = re.compile(r"""\b(?:Yes|Oui), |["'](?:arg-)?sure["']""")
+"""A button or form with which a released version asked whether somebody was sure."""
+
+
+def agree(person: Person, act: Json | str, answer: str) -> str:
+    """The answer after one press on its question, if this command may ask one and has not asked before."""
+    may_ask = name_command(act) in _ASKS_FIRST and not _AGREES.search(json.dumps(act).replace("\\", ""))
+    return sure(person, answer) if may_ask else answer
 
 
 def lacks(answer: str, says: list[str]) -> list[str]:
@@ -73,17 +100,25 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
     wrong = []
     for row in rows(version, "buttons"):
         person = community.people[row["who"]]
-        title, about = row["says"]
         answer = again(person, row["act"])
-        if any(words in answer for words in replaced(title, about)):
-            continue
-        titled = shows(heading(person), title) or (about and about in heading(person))
-        same = titled and not lacks(answer, [about])
-        # A refusal only names its subject in the title. A confirmation does not repeat the buttons.
-        brief = title == "Not done" or _CONFIRMED.search(str(row["act"]))
-        if not same or (not brief and carried(person, row["carries"]) != row["carries"]):
+        if not is_same_card(person, row, answer):
+            answer = agree(person, row["act"], answer)
+        if not is_same_card(person, row, answer):
             wrong.append(f"{row}\n{answer}")
     assert not wrong, "\n\n".join(wrong)
+
+
+def is_same_card(person: Person, row: Json, answer: str) -> bool:
+    """Whether an answer has the title, the subject and the values that the released version's had."""
+    title, about = row["says"]
+    if any(words in answer for words in replaced(title, about)):
+        return True
+    titled = shows(heading(person), title) or (about and about in heading(person))
+    if not titled or lacks(answer, [about]):
+        return False
+    # A refusal only names its subject in the title. A confirmation does not repeat the buttons.
+    brief = title == "Not done" or _CONFIRMED.search(str(row["act"]))
+    return bool(brief) or carried(person, row["carries"]) == row["carries"]
 
 
 def test_old_ballots_objections_registrations_updates_and_other_forms_have_their_effect(
@@ -91,7 +126,10 @@ def test_old_ballots_objections_registrations_updates_and_other_forms_have_their
 ) -> None:
     wrong = []
     for row in rows(version, "acts"):
-        answer = again(community.people[row["who"]], row["act"])
+        person = community.people[row["who"]]
+        answer = again(person, row["act"])
+        if lacks(answer, row["says"]):
+            answer = agree(person, row["act"], answer)
         if missing := lacks(answer, row["says"]):
             wrong.append(f"{row}\nlacks {missing}:\n{answer}")
     assert not wrong, "\n\n".join(wrong)
