@@ -82,6 +82,18 @@ def sure(person: Person, answer: str) -> str:
     return person.presses(yes) if yes else person.fills()
 
 
+def confirm(person: Person, text: str) -> str:
+    """Types a command that must ask first, says yes, and returns the answer after that."""
+    question = person.says(text)
+    assert person.find_yes() is not None, question
+    return sure(person, question)
+
+
+def do(person: Person, text: str) -> str:
+    """Types a command that asks first only if it reaches many people, and returns its last answer."""
+    return sure(person, person.says(text))
+
+
 def is_yes(data: object) -> bool:
     """Whether the data of a button or form agrees to a question. That of *Edit* does not."""
     words = re.findall(r"[\w-]+", str(data))

@@ -119,7 +119,7 @@ NONSENSE = {
     "quiet 25:00-99:99": "“25:00-99:99” is not a span of hours",
     "attend 99 in": "I cannot find a coming meeting 99",
     "link AAAAA-AAAAA": "This code does not work: it is unknown, used or too old",
-    "update training {long}": "Too long: 10000 characters of 3000",
+    "update training: {long}": "Too long: 10000 characters of 3000",
     "{long}": "I do not know “xxxx",
     "🎉": "I am here if you need me",
     "\u202egniniart nioj": "I do not know “",
@@ -152,7 +152,7 @@ def test_a_nul_in_a_text_is_left_out(stage: Town, platform: str) -> None:
     person = stage.member(platform, next(stage.organisations))
     person.says("join training")
 
-    assert "beforeafter" in person.says("update training before\0after")
+    assert "beforeafter" in person.says("update training: before\0after")
     assert "beforeafter" in person.says("updates training")
 
 
@@ -362,7 +362,7 @@ def test_an_update_shows_its_text_as_it_was_typed_and_calls_nobody(stage: Town, 
     team, reader = add_readers(stage)
     author.says("join training")
     typed = HOSTILE if platform == "teams" else f"{HOSTILE} {ENTITIES}"
-    assert typed in author.says(f"update training {typed}")
+    assert typed in author.says(f"update training: {typed}")
 
     shown = until(
         lambda: [m for m in stage.slack.messages(TEAM, CHANNEL) if _holds(author, stage.slack.text_of(m))]
@@ -383,7 +383,7 @@ def test_an_update_shows_its_text_as_it_was_typed_and_calls_nobody(stage: Town, 
     assert typed in reader.front.whole.text
     assert typed in reader.says("updates training")
 
-    author.says("update training ![i](https://pictures.example/i)")
+    author.says("update training: ![i](https://pictures.example/i)")
     assert not re.search(r"<img[^>]*pictures", reader.opens("/groups/training").html)
 
 

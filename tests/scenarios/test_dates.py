@@ -41,4 +41,4 @@ def test_a_vote_extended_by_days_closes_at_the_same_hour_after_a_change_of_clock
         stage.secretary, stage.secretary.says(f"extend {vote} by 3 days because Friday is a holiday")
     )
 
-    assert "2027-11-01 17:00" in answer, answer
+    assert "2027-11-01 16:00 UTC instead of 2027-10-29 15:00 UTC" in answer, answer  # both 17:00 in Rome

@@ -57,7 +57,7 @@ def test_what_is_said_in_a_thread_reaches_the_others_and_is_followed(
     assert "Not before June" not in circle.web.opens(f"/votes/{number}").whole.text
 
 
-def test_a_mention_in_the_thread_is_a_comment_and_a_choice_there_a_ballot(
+def test_a_mention_in_the_thread_is_a_comment_and_a_choice_there_leads_to_a_ballot(
     stage: Town, circle: Circle
 ) -> None:
     question, person = "Lend the van?", circle.slack
@@ -70,7 +70,9 @@ def test_a_mention_in_the_thread_is_a_comment_and_a_choice_there_a_ballot(
     circle.is_read(question, "Who would drive it to the port?", number, but="slack")
 
     person.client.talk(person.user, CHANNEL, "yes", thread=first)
-    assert counted(tidy(stage.slack.text_of(until(lambda: person.private()[seen + 1 :])[0])), "Yes")
+    assert "Vote Yes for" in tidy(stage.slack.text_of(until(lambda: person.private()[seen + 1 :])[0]))
+    assert not counted(person.says(f"vote {number}"))
+    assert counted(person.presses("Vote Yes", question), "Yes")
     person.client.talk(person.user, CHANNEL, "no", thread=first)  # to somebody else
     assert "You voted Yes" in person.says(f"vote {number}")
 

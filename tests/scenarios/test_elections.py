@@ -10,7 +10,7 @@ import pytest
 from tests.rigs.finding import find_in
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, shown, told
+from tests.scenarios.people import Person, confirm, do, shown, told
 from tests.scenarios.town import CHANNEL, Town
 
 pytestmark = pytest.mark.lab
@@ -29,7 +29,7 @@ def _delegates(stage: Town, *platforms: str) -> list[Person]:
 
 def _called(stage: Town, words: str) -> int:
     """Lets the secretary call an election; returns its number."""
-    answer = stage.secretary.says(f"call-election board {words}")
+    answer = do(stage.secretary, f"call-election board {words}")
     return int(find_in(answer, r"Election (\d+):"))
 
 
@@ -127,9 +127,9 @@ def _opened(stage: Town, race: Race) -> tuple[int, dict[str, str]]:
     first = _drafted(stage, race.election)
     told(race.ebro, "You are not a candidate, because 0 of 1 other organisations seconded you.")
     assert "Nominations of election" in race.fraser.says(f"nominate {race.election} me")
-    assert "You have withdrawn" in race.danube.says(f"decline {race.election}")
+    assert "You have withdrawn" in confirm(race.danube, f"decline {race.election}")
     vote = until(lambda: number if (number := _drafted(stage, race.election)) != first else 0)
-    assert "is open until" in stage.secretary.says(f"open {vote}")
+    assert "is open until" in do(stage.secretary, f"open {vote}")
     ballot = _letters(race.amazon.says(f"vote {vote}"))
     standing = {"a": race.amazon, "b": race.benue, "c": race.congo, "d": race.second_of_amazon}
     assert ballot.keys() == {person.name for person in standing.values()}
@@ -169,9 +169,9 @@ def _channel(stage: Town) -> str:
 def _replaced(stage: Town, race: Race, ends: str) -> None:
     """The runner-up's organisation has no free seat until its own becomes vacant."""
     clerk, following = stage.secretary, race.second_of_amazon
-    assert "There is no runner-up" in clerk.says("seat warden-2 vacant moved to another country")
+    assert "There is no runner-up" in do(clerk, "seat warden-2 vacant moved to another country")
     assert "Nobody is runner-up" in clerk.says("offer warden-2")
-    assert following.name in clerk.says("seat warden-1 vacant gave it up")
+    assert following.name in do(clerk, "seat warden-1 vacant gave it up")
     assert "I have asked" in clerk.presses("Offer the seat", "Warden 1")
     assert "has not answered" in clerk.says("offer warden-1")
     told(following, "you are the next runner-up")

@@ -11,7 +11,7 @@ from babel.dates import format_date
 
 from adapters import clock, community
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, find_draft
+from tests.scenarios.people import Person, confirm, counted, do, find_draft
 from tests.scenarios.slack_person import labels
 from tests.scenarios.town import CHANNEL, TEAM, Town
 
@@ -52,7 +52,7 @@ def _lead(stage: Town, platform: str) -> Person:
 
 def _opens(stage: Town, *numbers: int) -> None:
     for number in numbers:
-        assert "with the meeting" in stage.secretary.says(f"open {number}")
+        assert "with the meeting" in do(stage.secretary, f"open {number}")
     stage.later(days=1, seconds=1)
     until(lambda: all("have voted" in stage.secretary.says(f"vote {number}") for number in numbers))
 
@@ -67,7 +67,7 @@ def _certified(stage: Town, *numbers: int) -> None:
     until(lambda: all("voted." in stage.secretary.says(f"result {number}") for number in numbers))
     stage.later(days=5)
     for number in numbers:
-        assert f": vote {number}" in stage.secretary.says(f"certify {number}")
+        assert f": vote {number}" in confirm(stage.secretary, f"certify {number}")
 
 
 def _channel(stage: Town) -> str:

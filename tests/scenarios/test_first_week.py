@@ -169,12 +169,12 @@ def _invited(office: Week, sol: WebPerson) -> list[WebPerson]:
 def _prepared(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> None:
     office.presses(sol, "Secretariat", "Invite a person")
     office.presses(sol, "Secretariat", "Plan a meeting")
-    office.writes(sol, "Send", title="First General Assembly", date="in 3 days")
+    office.writes(sol, "Plan the meeting", title="First General Assembly", date="in 3 days")
     for person, place in ((ana, "In the room"), (marie, "In the room"), (tom, "Online")):
         office.presses(office.sees(person, "/chat"), place)
         assert "First General Assembly" in person.front.whole.text
     office.presses(sol, "Secretariat", "Give a role")
-    office.writes(sol, "Send", group="training", person="ana@example.org", role="lead")
+    office.writes(sol, "Give the role", group="training", person="ana@example.org", role="lead")
     office.writes(office.sees(ana, "/groups/training"), "Post", text="We tested the module in Dakar.")
     assert "We tested the module in Dakar." in tom.opens("/groups/training").whole.text
 
@@ -190,9 +190,9 @@ def _decided(office: Week, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> 
 def _asked(office: Week, sol: WebPerson, ana: WebPerson) -> None:
     office.types(ana, "output")
     output = {"title": "Common vocabulary", "link": "https://example.org/vocabulary"}
-    office.writes(ana, "Send", **output)
+    office.writes(ana, "Publish the output", **output)
     office.presses(ana, "Ask for endorsement")
-    office.writes(ana, "Send", question="Do we endorse it?")
+    office.writes(ana, "Preview", question="Do we endorse it?")
     office.presses(ana, "Put it on the agenda")
     office.presses(sol, "Secretariat", "See the vote", "Open the vote")
     assert "with the meeting" in sol.front.whole.text
@@ -206,7 +206,7 @@ def _endorsed(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, to
     _result(office, sol, 2, "Passed. 2 for, 0 against, 1 abstained.")
     office.later(5)
     until(lambda: "1 result to make final" in office.sees(sol, "/desk").front.whole.text)
-    office.presses(sol, "Make vote 2 final")
+    office.presses(sol, "Make vote 2 final", "Make it final")
     assert "Endorsed by the General Assembly: vote 2" in tom.says("outputs")
     office.sees(tom)
 

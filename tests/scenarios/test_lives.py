@@ -10,7 +10,7 @@ import pytest
 from tests.rigs.finding import find_in
 from tests.scenarios.company import COMMUNITY as LIVES
 from tests.scenarios.company import Company
-from tests.scenarios.people import counted, find_draft, sure, told
+from tests.scenarios.people import confirm, counted, do, find_draft, sure, told
 from tests.scenarios.town import Town
 
 pytestmark = pytest.mark.lab
@@ -34,7 +34,7 @@ def test_a_chair_breaks_the_tie_of_the_board_and_silence_means_not_passed(
         assert "Only for: the chair of the body" in person.says(f"tiebreak {broken} yes")
     assert "does not break a tie" in chair.says(f"tiebreak {broken} perhaps")
     told(chair, "you decide", asked)
-    assert "Passed. 3 for, 3 against" in chair.presses("Yes", asked)
+    assert "Passed. 3 for, 3 against" in sure(chair, chair.presses("Yes", asked))
     assert "does not wait for the chair" in chair.says(f"tiebreak {broken} no")
 
     stage.later(hours=72)
@@ -78,7 +78,7 @@ def test_a_vote_whose_quorum_is_missed_by_one_is_run_again_once(company: Company
     assert second > first
     assert f"is run again as vote {second} already" in clerk.says(f"rerun {first} Once more")
     assert f"Run again as vote {second}" in company.delegates[1].says(f"result {first}")
-    assert "is open" in lead.says(f"open {second}")
+    assert "is open" in do(lead, f"open {second}")
     assert f"This is vote {first}, run again" in company.delegates[2].says(f"vote {second}")
     company.cast(second, "yes yes yes")
     stage.later(days=1, hours=1)
@@ -112,12 +112,14 @@ def test_a_result_is_challenged_the_challenge_dismissed_and_the_result_certified
     for person in (clerk, company.president, company.delegates[1], company.lead):
         assert "Only for" in person.says(f"ruling {number} dismissed The roll was complete.")
     company.chair.presses("Reject the challenge", question)
-    assert f"vote {number}" in company.chair.fills(reason="The roll was complete").lower()
+    assert (
+        f"vote {number}" in sure(company.chair, company.chair.fills(reason="The roll was complete")).lower()
+    )
     for person in company.delegates[:3]:
         told(person, f"Challenge rejected: vote {number}", "The roll was complete")
     assert "could be challenged until" in company.delegates[3].says(f"challenge {number} Too late.")
 
-    assert f"Passed: vote {number}" in clerk.says(f"certify {number}")
+    assert f"Passed: vote {number}" in confirm(clerk, f"certify {number}")
 
     assert "Final since" in company.delegates[0].says(f"result {number}")
     assert "nothing to make final" in clerk.says(f"certify {number}")
@@ -131,7 +133,7 @@ def test_whoever_moved_a_motion_does_not_rule_on_it_and_upheld_it_is_void_and_ru
     company.registered()
     company.chair.says(f"motion assembly “{question}”")
     number = find_draft(company.chair)
-    assert "is open until" in clerk.says(f"open {number}")
+    assert "is open until" in do(clerk, f"open {number}")
     company.cast(number, "yes yes yes no no")
     stage.later(days=1, seconds=5)
     company.result(number, "Passed. 3 for, 2 against")
@@ -141,7 +143,7 @@ def test_whoever_moved_a_motion_does_not_rule_on_it_and_upheld_it_is_void_and_ru
     told(president, f"The result of vote {number} is challenged", question)
     assert "is not a decision" in president.says(f"ruling {number} maybe Who knows")
     president.presses("Accept the challenge", question)
-    assert "This vote is cancelled" in president.fills(reason="It came too late")
+    assert "This vote is cancelled" in sure(president, president.fills(reason="It came too late"))
 
     told(challenger, f"Challenge accepted: vote {number} is cancelled", "It came too late")
     told(company.delegates[0], f"Vote {number} is cancelled", question)
@@ -208,7 +210,7 @@ def test_a_vote_closes_early_once_every_delegate_has_voted_and_three_days_are_ov
     stage.later(hours=73)
     assert "Missing: 1" in lead.says(f"close {number} It is clear.")
     assert "voté Non" in company.delegates[5].says(f"voter {number} non")
-    assert "Passed. 5 for, 1 against" in lead.says(f"close {number} Everybody has voted.")
+    assert "Passed. 5 for, 1 against" in confirm(lead, f"close {number} Everybody has voted.")
     assert "is not open" in lead.says(f"close {number} Again.")
     assert "Everybody has voted." in company.delegates[0].says(f"result {number}")
 
@@ -238,7 +240,7 @@ def test_a_lot_among_four_is_drawn_with_the_committed_number_and_the_chairs(
     asking = told(president, "A lot decides: your number", asked)
     assert "East, North, South, West" in asking
     president.presses("Enter a number", asked)
-    assert "Chosen: " in president.fills(number="48151623")
+    assert "Chosen: " in sure(president, president.fills(number="48151623"))
 
     sheet = company.result(drawn, "Numbers of the lot")
     _verify(sheet, seen, "48151623")

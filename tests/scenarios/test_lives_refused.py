@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
 import pytest
 
+from tests.rigs.waiting import until
 from tests.scenarios.company import COMMUNITY as LIVES
 from tests.scenarios.company import Company
-from tests.scenarios.people import Person
+from tests.scenarios.people import Person, confirm, sure, tidy
+from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import SEEN, Town
 from tests.scenarios.waiting import at_once
 
@@ -95,10 +98,17 @@ def _one(answers: list[str], won: str, lost: str) -> None:
     assert sorted(bool(re.search(lost, a)) for a in answers) == [False] + [True] * (len(answers) - 1), answers
 
 
+def _prepare(person: Person, text: str) -> Callable[[], str]:
+    """Types a command that asks first, and returns the press that agrees."""
+    question = person.says(text)
+    assert person.find_yes(), question
+    return partial(sure, person, question)
+
+
 def test_of_two_who_run_a_vote_again_at_once_one_does(company: Company, stage: Town) -> None:
     for turn in range(3):
         number = company.opens("garden", f"Again, turn {turn}?", among="as decision")
-        stage.secretary.says(f"void {number} It was a test.")
+        confirm(stage.secretary, f"void {number} It was a test.")
         acts = (partial(clerk.says, f"rerun {number} Because") for clerk in stage.clerks[:3])
         _one(at_once(*acts), "Keep as a draft", r"is run again as vote \d+ already")
 
@@ -113,11 +123,20 @@ def test_of_two_who_break_a_tie_or_certify_at_once_one_does(company: Company, st
     company.result(tied, "Tie.")
     company.result(adopted, "Passed.")
 
-    acts = (partial(company.chair.says, f"tiebreak {tied} {choice}") for choice in ("yes", "no"))
-    _one(at_once(*acts), r"(Passed|Rejected)\. 3 for", "does not wait for the chair")
+    chair = company.chair
+    assert isinstance(chair, SlackPerson)
+    questions = []
+    for choice in ("Yes", "No"):
+        chair.says(f"tiebreak {tied} {choice}")
+        questions.append(chair.sees("Break the tie", f"You decide: {choice}"))
+    seen = len(chair.private())
+    at_once(*(partial(chair.client.press, chair.user, one, "Break the tie") for one in questions))
+    until(lambda: len(chair.private()) >= seen + 2)
+    answers = [tidy(stage.slack.text_of(answer)) for answer in chair.private()[seen:]]
+    _one(answers, r"(Passed|Rejected)\. 3 for", "does not wait for the chair")
 
     stage.later(days=5)
-    acts = (partial(clerk.says, f"certify {adopted}") for clerk in stage.clerks[:3])
+    acts = [_prepare(clerk, f"certify {adopted}") for clerk in stage.clerks[:3]]
     _one(at_once(*acts), f"Passed: vote {adopted}", "nothing to make final")
     assert company.result(adopted, "Final since").count(" certified ") <= 2
 
@@ -134,11 +153,11 @@ def test_an_early_close_and_a_void_race_with_the_close_and_one_comes_true(
         company.cast(number, "yes yes yes yes yes oui")
     with stage.standing_still(closes - BEFORE):
         assert "have voted" in stage.secretary.says(f"vote {early[0]}")
+        acts = [_prepare(clerk, f"close {n} Done.") for clerk, n in zip(stage.clerks, early, strict=False)]
+        acts += [
+            _prepare(clerk, f"void {n} Wrong.") for clerk, n in zip(stage.clerks[3:], voided, strict=False)
+        ]
 
-    acts = [partial(clerk.says, f"close {n} Done.") for clerk, n in zip(stage.clerks, early, strict=False)]
-    acts += [
-        partial(clerk.says, f"void {n} Wrong.") for clerk, n in zip(stage.clerks[3:], voided, strict=False)
-    ]
     answers = at_once(*acts)
 
     for number, answer in zip(early, answers[:2], strict=True):

@@ -58,7 +58,7 @@ def test_a_member_writes_to_the_secretariat_and_gets_its_reply_by_mail(
     sol, ana = Browser(mail_only_bot.url), Browser(mail_only_bot.url)
     sol.press(sol.get(open_mail("Plenary is ready", "")), "Sign in")
     sol.says("add organisation “Atlas Aid” as ngo")
-    sol.says("invite “Atlas Aid” Ana Reyes ana@example.org")
+    sol.says("invite “Atlas Aid” “Ana Reyes ana@example.org”")
     until(lambda: "ana@example.org" in host.received[-1]["To"])
     ana.press(ana.get(found(host, r"(/sign-in\?code=\S+)>")), "Sign in")
 

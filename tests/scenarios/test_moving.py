@@ -9,7 +9,7 @@ import pytest
 
 from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, counted, find_draft, sure, told
+from tests.scenarios.people import Person, counted, do, find_draft, sure, told
 from tests.scenarios.town import PLATFORMS, Town
 
 pytestmark = pytest.mark.lab
@@ -111,7 +111,7 @@ def test_a_vote_that_opened_with_the_meeting_is_voided_and_waits_for_it_again(st
     clerk.fills(reason="With the meeting.")
     again = find_draft(clerk)
 
-    assert "with the meeting" in clerk.says(f"open {again}")
+    assert "with the meeting" in do(clerk, f"open {again}")
     assert f"Vote {again} is not open yet" in voter.says(f"vote {again} yes")
     stage.later(days=LATE + 1)
     until(lambda: counted(voter.says(f"vote {again} no"), "No"))
@@ -121,7 +121,7 @@ def _scheduled(stage: Town, group: str) -> str:
     """Schedules a vote on the group's mandate for the opening of the meeting; returns its number."""
     stage.secretary.says(f"motion “global meeting” “Endorse {group}?” as endorsement on {group}")
     number = str(find_draft(stage.secretary))
-    assert "with the meeting" in stage.secretary.says(f"open {number}")
+    assert "with the meeting" in do(stage.secretary, f"open {number}")
     return number
 
 
@@ -132,7 +132,7 @@ def test_prompts_and_what_opens_with_the_meeting_move_with_it(stage: Town) -> No
     stage.makes_lead(lead, "training")
     lead.says("motion “global meeting” “Endorse the mandate?” as endorsement on training")
     number = find_draft(lead)
-    assert "with the meeting" in stage.secretary.says(f"open {number}")
+    assert "with the meeting" in do(stage.secretary, f"open {number}")
     stage.later(days=SOON - 55)
     until(lambda: _reminded(lead) == 1)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, told
+from tests.scenarios.people import Person, do, told
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import CHANNEL, Town
 
@@ -36,7 +36,7 @@ def test_one_motion_is_voted_on_all_platforms_and_has_one_result(stage: Town) ->
     lead, alternate, other, late = _cast(stage)
     draft = lead.says("motion training “Adopt the common vocabulary?” closes in 5d")
     assert "A majority of the 3 organisations" in draft
-    assert "open until" in lead.says("open 1")
+    assert "open until" in do(lead, "open 1")
     stage.await_in_channel("Adopt the common")
 
     answer = lead.presses("Yes / Oui", "Adopt the common vocabulary?")

@@ -13,7 +13,7 @@ from adapters.clock import list_occurrences
 from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
 from tests.scenarios.names import MINISTRIES
-from tests.scenarios.people import Person, counted, shown
+from tests.scenarios.people import Person, confirm, counted, do, shown
 from tests.scenarios.town import Town
 
 pytestmark = pytest.mark.lab
@@ -25,7 +25,7 @@ WEEK = timedelta(weeks=1)
 
 
 def _called(stage: Town, words: str) -> int:
-    answer = stage.secretary.says(f"call-election sag {words}")
+    answer = do(stage.secretary, f"call-election sag {words}")
     return int(find_in(answer, r"Election (\d+):"))
 
 
@@ -42,7 +42,7 @@ def _vote_of(stage: Town, election: int) -> int:
     """Lets the secretary schedule the drafted vote for the opening of the meeting; returns its number."""
     page = shown(stage.secretary, f"election {election}", "Draft of vote")
     draft = find_in(page, r"Draft of vote (\d+)")
-    assert "with the meeting" in stage.secretary.says(f"open {draft}")
+    assert "with the meeting" in do(stage.secretary, f"open {draft}")
     return int(draft)
 
 
@@ -112,7 +112,7 @@ def test_twenty_organisations_elect_the_advisory_group(stage: Town) -> None:
     assert "can be challenged until" in stage.secretary.says(f"certify {vote}")
     again = _reopened(stage, observer, watched)
     stage.later(days=5, hours=1)
-    assert "Final since" in stage.secretary.says(f"certify {vote}")
+    assert "Final since" in confirm(stage.secretary, f"certify {vote}")
 
     board = shown(voters[3], "show sag", candidates["c"].name)
     for number, key in enumerate("cos", 1):

@@ -43,7 +43,7 @@ MRKDWN = f"""The pilot is finished.
 • *Next:* Goma
 1. Read <{REPORT}|Final report>
 2. See <{html.escape(STOCK)}> and <{DRAFTS}>"""
-HTML = f"""<p>update training The pilot is finished.</p>
+HTML = f"""<p>update training: The pilot is finished.</p>
 <ul><li>24 people, <em>all new</em></li><li><p><strong>Next: </strong>Goma</p></li></ul>
 <ol><li>Read <a href="{REPORT}">Final report</a></li>
 <li>See <a href="{STOCK}">{STOCK}</a> and <a href="{DRAFTS}">{DRAFTS}</a></li></ol>"""
@@ -74,9 +74,9 @@ def paste(authors: Authors, way: str) -> None:
             slack.client.command(slack.user, "/wg", f"update training {MRKDWN}", raw=True)
         case "teams-html":
             twin = {"attachments": [{"contentType": "text/html", "content": HTML}]}
-            teams.says(re.sub("<.*?>", "", HTML), activity=twin)
+            teams.writes(re.sub("<.*?>", "", HTML), activity=twin)
         case "slack-message":
-            authors.write_in_slack(f"update training {MRKDWN}", blocks=[rich_text("update training ")])
+            authors.write_in_slack(f"update training: {MRKDWN}", blocks=[rich_text("update training: ")])
         case "teams-markdown":
             teams.says(f"update training {MARKDOWN}")
         case "slack-modal":
@@ -136,7 +136,7 @@ def test_an_update_with_lists_bold_words_and_awkward_links_looks_the_same_everyw
 
 def test_files_are_linked_or_said_to_be_left_out(stage: Town, authors: Authors) -> None:
     stock = {"name": "stock.xlsx", "permalink": "https://example.org/stock.xlsx"}
-    answer = authors.write_in_slack("update training Our figures", files=[stock, {"name": "map.png"}])
+    answer = authors.write_in_slack("update training: Our figures", files=[stock, {"name": "map.png"}])
     assert "I keep only a link to stock.xlsx. Others may need access" in answer
     assert "I left out map.png" in answer
     assert authors.list_updates()[-1].text == "Our figures\n\n[stock.xlsx](https://example.org/stock.xlsx)"
@@ -157,7 +157,7 @@ def test_slacks_codes_for_people_and_channels_become_words_that_notify_nobody(
     stage: Town, authors: Authors
 ) -> None:
     authors.write_in_slack(
-        f"update training Ask <@{authors.slack.user}> in <#C0GENERAL|> or <#C1|depot> <!here>"
+        f"update training: Ask <@{authors.slack.user}> in <#C0GENERAL|> or <#C1|depot> <!here>"
     )
 
     assert authors.list_updates()[-1].text == f"Ask @{authors.slack.name} in #general or #depot @here"
@@ -176,7 +176,7 @@ def test_the_channel_shows_the_lines_of_an_update(stage: Town, authors: Authors)
 
 def test_a_shortened_update_links_to_the_whole_address_or_not_at_all(stage: Town, authors: Authors) -> None:
     link = "https://docs.example.org/document/d/1AbCdEfGhIjKlMnOpQrStUvWxYz0123456789abcdefg/edit"
-    authors.slack.says(f"update training {link} is our report")
+    authors.slack.says(f"update training: {link} is our report")
 
     for command in ("updates", "updates training"):
         authors.slack.says(command)
@@ -186,7 +186,7 @@ def test_a_shortened_update_links_to_the_whole_address_or_not_at_all(stage: Town
 
 
 def test_a_text_that_begins_with_a_number_is_no_list_in_teams(stage: Town, authors: Authors) -> None:
-    authors.teams.says(f"update training 1. Mai is a holiday, see {STOCK}")
+    authors.teams.says(f"update training: 1. Mai is a holiday, see {STOCK}")
 
     assert r"'1\\. Mai is a holiday" in repr(authors.teams.chat()[-1].card)
     assert "1. Mai is a holiday" in authors.teams.says("updates training")
@@ -221,7 +221,7 @@ def test_a_form_names_its_limit_and_keeps_a_longer_text(stage: Town, authors: Au
 def test_editing_the_message_edits_its_update(stage: Town, authors: Authors, where: str) -> None:
     slack, teams, before = authors.slack, authors.teams, len(authors.list_updates())
     mention = f"<@{stage.slack.world.workspaces[TEAM].bot_user}> " if where == "channel" else ""
-    words = f"update training 14 pallets, {where}"
+    words = f"update training: 14 pallets, {where}"
     if where == "teams":
         teams.says(words)
     elif where == "channel":
@@ -231,7 +231,7 @@ def test_editing_the_message_edits_its_update(stage: Town, authors: Authors, whe
     until(lambda: authors.list_updates()[before:])
 
     for count in (41, 14, 41):
-        words = f"{mention}update training {count} pallets, {where}"
+        words = f"{mention}update training: {count} pallets, {where}"
         if where == "teams":
             teams.client.edit(teams.answered, words)
         else:
@@ -297,7 +297,7 @@ def test_any_message_can_be_posted_as_an_update_from_its_menu(stage: Town, autho
 
     teams.says("help")
     typed = next(m for m in reversed(stage.teams.log.all()) if m.by is teams.user)
-    chosen = {"value": {"messagePayload": {"body": {"content": HTML.replace("update training ", "")}}}}
+    chosen = {"value": {"messagePayload": {"body": {"content": HTML.replace("update training: ", "")}}}}
     teams.dialog = teams.client.open_action(teams.user, typed, "postupdate", activity=chosen)
     assert LINES in text_of(teams.dialog.card)
     posted = teams.client.submit_action(teams.user, teams.dialog, which="Post it")

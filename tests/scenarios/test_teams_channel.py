@@ -60,12 +60,12 @@ def test_a_ballot_to_fill_in_lies_in_a_dialog_that_no_edit_reaches(
     until(lambda: "2 of" in text_of(shown))
 
 
-def test_a_bare_ballot_under_the_notice_counts_and_other_talk_does_not(
+def test_a_bare_choice_under_the_notice_leads_to_its_button_and_other_talk_does_not(
     stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
     first = teams_voters[0]
     stage.teams.directory.consent(stage.teams.app, teams_channel.team)
-    stage.opens("procurement", "Shall we paint the van?")
+    number = stage.opens("procurement", "Shall we paint the van?")
     stage.opens("procurement", "Shall we wash the van?")
     shown = notice(stage, teams_channel, "Shall we paint the van?")
 
@@ -79,14 +79,18 @@ def test_a_bare_ballot_under_the_notice_counts_and_other_talk_does_not(
     assert "Nobody has voted" in text_of(shown) or "0 of" in text_of(shown)
     typed = first.client.talk(first.user, teams_channel, "yes", thread=shown)
 
-    assert told(first, "You voted Yes", "Shall we paint the van?")
+    assert told(first, "Vote Yes for", "Shall we paint the van?")
+    assert not any("You voted" in text for text in first.reads())
+    assert "You voted Yes" in first.presses("Vote Yes", "Shall we paint the van?")
     first.client.talk(first.user, teams_channel, "no", thread=shown)  # to somebody else
     first.client.edit(typed, "abstain")
-    assert told(first, "You voted Abstain", "Shall we paint the van?")
-    assert not any("You voted No" in text for text in first.reads())
+    assert "You voted Yes" in first.says(f"vote {number}")
+    assert not any("You voted No" in text or "You voted Abstain" in text for text in first.reads())
 
-    teams_voters[1].client.mention(teams_voters[1].user, teams_channel, "no", thread=shown)
-    assert told(teams_voters[1], "You voted No", "Shall we paint the van?")
+    second = teams_voters[1]
+    second.client.mention(second.user, teams_channel, "no", thread=shown)
+    assert told(second, "Vote No for", "Shall we paint the van?")
+    assert "You voted No" in second.presses("Vote No", "Shall we paint the van?")
 
 
 def test_who_has_no_vote_sees_the_card_of_all(stage: Town, teams_channel: Channel) -> None:
@@ -103,11 +107,10 @@ def test_a_colleague_who_is_mentioned_is_shown_by_name(stage: Town, teams_voters
     named = {"mentioning": (second.user,)}
 
     first._sent(
-        lambda: first.client.message(first.user, f"update procurement Thanks, @{second.name}!", **named)
+        lambda: first.client.message(first.user, f"update procurement: Thanks, @{second.name}!", **named)
     )
     assert told(first, f"Thanks, @{second.name}!")
-    first._sent(lambda: first.client.message(first.user, f"@{second.name}", **named))
-    assert told(first, "What would you like to do?")
+    assert "people of" in first.writes(f"@{second.name}", **named)
     assert second.user.aad_id not in "".join(first.reads())
 
 

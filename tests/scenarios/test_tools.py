@@ -11,7 +11,7 @@ from typing import Any
 from tests.rigs.finding import find_in
 from tests.rigs.server import free_port
 from tests.rigs.waiting import PATIENCE, until
-from tests.scenarios.people import Person
+from tests.scenarios.people import Person, sure
 from tests.scenarios.town import Town
 from tests.standins.tool import Receiver, receiving
 
@@ -56,7 +56,9 @@ def test_a_tool_reads_until_its_token_is_ended(stage: Town, platform: str) -> No
     until(lambda: "Last used on" in person.says("tools"))
 
     listed = find_in(person.says("tools"), rf"Token (\d+): {re.escape(name)}")
-    assert "reads nothing here any more" in person.presses(f"End token {listed}")
+    question = person.presses(f"End token {listed}")
+    assert read(stage, "results", token)[0] == 200
+    assert "reads nothing here any more" in sure(person, question)
     assert read(stage, "results", token)[0] == 401
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.scenarios.people import find_draft
+from tests.scenarios.people import do, find_draft
 from tests.scenarios.town import Town
 
 
@@ -18,13 +18,14 @@ def test_a_draft_is_translated_before_it_opens_and_never_after(stage: Town, plat
         draft = lead.presses("Details", f"Where, {platform}?")
     assert "The question is not in French, Spanish" in draft
     assert "Translate" in lead.presses("Translate", f"Where, {platform}?")
-    few = lead.fills(question=f"Où, {platform} ?", options="Dakar", language="fr")
+    assert "Translate into French" in lead.fills(language="fr")
+    few = lead.fills(question=f"Où, {platform} ?", options="Dakar")
     assert "Translate all 2 options" in few
     lead.says(f"motion training “Again, {platform}?”")
     number = find_draft(lead)
     lead.says(f"translate {number} fr “Encore, {platform} ?”")
     assert "is not a language to translate" in lead.says(f"translate {number} en “Again?”")
-    opened = lead.says(f"open {number}")
+    opened = do(lead, f"open {number}")
     assert "open until" in opened
 
     assert f"Encore, {platform} ?" in french.says(f"voter {number}")

@@ -100,7 +100,7 @@ def test_a_vote_is_in_its_channel_within_three_seconds_and_all_are_asked_within_
         number = town.do(lambda tx: max(v.id for v in tx.votes.list_in_state(states=("draft",))))
         opened = town.now.timestamp()
         town.slack.posted.clear()
-        assert "is open until" in town.says("clerk", f"open {number}")
+        assert "is open until" in town.does("clerk", f"open {number}")
         town.passes(60)
 
         first = {to: at - opened for at, to in reversed(town.slack.posted)}
@@ -121,7 +121,7 @@ def test_two_hundred_ballots_become_few_edits_and_hold_up_no_post(tmp_path: Path
         town.slack.posted.clear()
         town.says("clerk", "motion training “And now?” closes in 5d")
         voted = town.now.timestamp()
-        town.says("clerk", f"open {number + 1}")
+        town.does("clerk", f"open {number + 1}")
         town.passes(10)
 
         assert min(at for at, to in town.slack.posted if to == "C1") - voted <= 3
