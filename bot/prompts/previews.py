@@ -96,6 +96,14 @@ def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool 
         yield ctx.muted("Everybody reads it in their own language.")
 
 
+def name_readers(ctx: Context, messages: Sequence[Message]) -> Iterator[Text]:
+    """Who would get which message. It shows only titles, because a message may say how its reader voted."""
+    for message in messages[:MOST_SHOWN]:
+        readers = ctx.speech.say("{names} read:", names=_join_readers(ctx, message.readers))
+        yield ctx.speech.paragraph(*readers, " ", Strong(message.card.title))
+    yield from ctx.speech.count_more(len(messages) - MOST_SHOWN)
+
+
 def _render_excerpt(ctx: Context, card: Card) -> Iterator[Element]:
     """A message without its buttons, because pressing them here would be an answer of one's own."""
     yield ctx.speech.paragraph(Strong(card.title))

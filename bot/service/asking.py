@@ -20,7 +20,7 @@ from bot.domain.spelling import hash_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.prompts import REWRITTEN
 from bot.phrases import Speeches
-from bot.prompts.previews import describe_messages, preview_messages
+from bot.prompts.previews import name_readers, preview_messages
 from bot.requests import Args, Reply
 from bot.views import Actions, Button, Element, Form, Paragraph, Style
 
@@ -95,7 +95,7 @@ def add_other_readings(reply: Reply, others: tuple[Button, ...], speeches: Speec
 def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
     messages = preview_messages(ctx, _list_messages(ctx))
     if proposal.is_warning and messages:
-        yield from describe_messages(ctx, messages, named=True)
+        yield from name_readers(ctx, messages)
     elif count := len({reader for message in messages for reader in message.readers}) + proposal.later:
         yield ctx.speech.count_text(
             "{count} person gets a message.", "{count} people get a message.", count, Style.MUTED

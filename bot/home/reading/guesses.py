@@ -75,7 +75,10 @@ class Guess:
         """Whether the line is an ordinary sentence that asks for more than its first word does."""
         words, is_word = self._particulars.sentence.split(), self._line.vocabulary.is_word
         odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
-        is_named = "".join(self._line.text.split()[1:2]).istitle() and not self._line.has("personal")
+        is_capital = "".join(self._line.text.split()[1:2]).istitle()
+        # “contact Who can help me?”
+        begins_question = self._line.text[:1].islower() and self._line.is_unclear
+        is_named = is_capital and (begins_question or not self._line.has("personal"))
         is_formal = is_named or "{number}" in words or self._line.has_quotes
         is_weak = (self.certain if fits else self.sure) in ("", "other")
         if is_formal or is_weak or len(odd) > max(1, len(words) // 3):
