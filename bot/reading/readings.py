@@ -17,10 +17,16 @@ class Reading:
     is_certain: bool = False
     others: tuple[Button, ...] = ()
     """what else the words may mean"""
+    ends_proposal: bool = False
+    """whether the words press a button of the proposal that the writer's last line has got"""
 
 
 Understood = Reading | Reply
 """The command to run, or the question to ask instead."""
+
+
+def answer_proposal(button: Button) -> Reading:
+    return Reading(button.command, Args.from_button(*button.args), is_certain=True, ends_proposal=True)
 
 
 def read_as_press(button: Button, *, is_certain: bool = False) -> Reading:

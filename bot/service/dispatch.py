@@ -128,7 +128,8 @@ class Dispatcher:
         # Of those who talk to each other, only somebody who casts a ballot gets an answer.
         stays_silent = request.unasked and not self.registry.commands[understood.command].casts
         meant = replace(request, command=understood.command, args=understood.args, unasked=stays_silent)
-        return replace(meant, is_guess=not understood.is_certain), understood.others
+        from_step = request.from_step or understood.ends_proposal
+        return replace(meant, is_guess=not understood.is_certain, from_step=from_step), understood.others
 
     def _is_plain(self, request: Request) -> bool:
         """Whether it comes from a button or a form, or is a line that can mean only one thing.

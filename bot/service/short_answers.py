@@ -11,7 +11,7 @@ from bot.domain.typed_words import split_texts
 from bot.facts.questions import NEVER_MIND, Question, find_question
 from bot.prompts.kinds import list_open_questions
 from bot.reading.line import Line
-from bot.reading.readings import Reading, Understood, read_as_press
+from bot.reading.readings import Reading, Understood, answer_proposal, read_as_press
 from bot.requests import Args, Reply
 from bot.service.last_questions import find_replied_card
 from bot.views import Actions, Button, Card, Element, Strong, Style, Text
@@ -37,7 +37,7 @@ def read_courtesy(line: Line) -> Understood | None:
     if words and not (is_polite or (is_noted and known.is_phrase("acknowledging", words))):
         return None
     if known.is_phrase("declining", line.texts) and ctx.question.no:
-        return read_as_press(ctx.question.no, is_certain=True)
+        return answer_proposal(ctx.question.no)
     if known.is_phrase("agreeing", words) and (ctx.question.proposed or ctx.question.no):
         return _read_yes_or_no(line, "yes")
     greets = None in known.blank_phrases("greeting", line.texts)
@@ -94,9 +94,9 @@ def _read_yes_or_no(line: Line, word: str) -> Understood | None:
     ctx = line.ctx
     question = ctx.question
     if word == "no" and question.no:
-        return read_as_press(question.no, is_certain=True)
+        return answer_proposal(question.no)
     if question.takes_yes and question.proposed:
-        return read_as_press(question.proposed, is_certain=True)
+        return answer_proposal(question.proposed)
     if question.no and (vote := find_asked_vote(ctx)):
         return remind_to_press(ctx, vote)
     if question.no and question.proposed:
@@ -155,7 +155,7 @@ def _read_label(line: Line) -> Reading | None:
     ctx = line.ctx
     latest = _find_labelled(line, ctx.question)
     if latest and ctx.question.no:  # the proposal for their own last line
-        return read_as_press(latest[0], is_certain=True)
+        return answer_proposal(latest[0])
     questions = [find_question(Reply(card)) for card in _list_questions(ctx)]
     matches = [_find_labelled(line, question) for question in questions]
     buttons = latest or [button for some in matches for button in some]
