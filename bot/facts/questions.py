@@ -42,7 +42,7 @@ class Question:
         sent = find_question(Reply(card))
         if not (sent.buttons or sent.text or sent.vote):
             return self
-        return replace(sent, proposed=self.proposed)
+        return replace(sent, proposed=self.proposed, no=None)
 
     def dump(self) -> str:
         """The unused fifth place keeps it readable for the previous version."""
@@ -70,7 +70,7 @@ def _load_buttons(rows: list[Any]) -> tuple[Button, ...]:
 
 
 def find_question(reply: Reply) -> Question:
-    """What an answer or a message asks. Only a reply that `is_question` is a proposal."""
+    """What an answer or a message asks. It is a proposal if it `is_question`, or says what a no does."""
     card = reply.view
     if isinstance(card, Form):
         return _find_in_form(card, is_proposal=reply.is_question)
@@ -79,10 +79,11 @@ def find_question(reply: Reply) -> Question:
     others = [button for button in card.buttons if button not in ballots and not button.url]
     filled = [button for button in others if button.style in (Style.PRIMARY, Style.DANGER)]
     no = card.asks.no if card.asks else None
+    is_proposal = reply.is_question or no is not None
     return Question(
         tuple(_strip(button) for button in others if button.style is not Style.DANGER),
-        _strip(filled[0]) if filled and reply.is_question else None,
-        _strip(no or NEVER_MIND) if reply.is_question else None,
+        _strip(filled[0]) if filled and is_proposal else None,
+        _strip(no or NEVER_MIND) if is_proposal else None,
         card.asks.text if card.asks else None,
         votes.pop() if len(votes) == 1 and not any(isinstance(part, Divider) for part in card.body) else "",
     )

@@ -86,7 +86,7 @@ def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool 
     """The messages, with the names of their readers if these are not shown elsewhere."""
     for message in messages[:MOST_SHOWN]:
         if named:
-            yield ctx.speech.text("{names} read:", names=_join_readers(ctx, message.readers))
+            yield ctx.speech.text("{names} will get:", names=_join_readers(ctx, message.readers))
         yield from _render_excerpt(ctx, message.card)
     if rest := messages[MOST_SHOWN:]:
         also = tuple((message.card.title, _join_readers(ctx, message.readers)) for message in rest)
@@ -99,7 +99,7 @@ def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool 
 def name_readers(ctx: Context, messages: Sequence[Message]) -> Iterator[Text]:
     """Who would get which message. It shows only titles, because a message may say how its reader voted."""
     for message in messages[:MOST_SHOWN]:
-        readers = ctx.speech.say("{names} read:", names=_join_readers(ctx, message.readers))
+        readers = ctx.speech.say("{names} will get:", names=_join_readers(ctx, message.readers))
         yield ctx.speech.paragraph(*readers, " ", Strong(message.card.title))
     yield from ctx.speech.count_more(len(messages) - MOST_SHOWN)
 

@@ -39,6 +39,11 @@ def is_marked(line: Line, attempt: Attempt) -> bool:
         return False
     if line.is_addressed:  # a number alone more likely names something: “update 12”
         return not (attempt.is_only_text and "".join(attempt.free_texts).isdecimal())
+    return has_marks(line, attempt)
+
+
+def has_marks(line: Line, attempt: Attempt) -> bool:
+    """Whether the command's free text follows a colon or is in quotation marks."""
     if all(_is_quoted(text, attempt.args) for text in attempt.free_texts):
         return True
     colon = _COLON.search(line.text)

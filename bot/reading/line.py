@@ -18,7 +18,9 @@ LONGEST_READ = 500
 """How many characters to read as plain words. Longer lines end with a text for other people."""
 OPENING = "“«\"„'‘"
 _QUOTED = re.compile(rf"(?:^|\s)[{OPENING}]\s?$")
-_SEPARATED = re.compile(r"\s*(?::|…|\.{2,}|\s[-–—]\s)\s*[¿¡]?")
+_SEPARATED = re.compile(r"\s*(?::(?:\s+[-•*])?|…|\.{2,}|\s[-–—]\s)\s*[¿¡]?")
+_BEFORE_TEXT = re.compile(r"[ :,;.…–—\-\u00a0]*\n?")
+"""What parts a text from its opening. The bullet of a list on the next line belongs to the text."""
 _PERSON = re.compile(r"<@[^<>]+>|(?<![\w.+-])[\w.+-]+@[\w-]+\.[\w.-]+")
 _NUMBER_SIGN = re.compile(
     r"(?:\bn(?:r?o|[úu]m)\.|(?:(?<=\bvote )|(?<=\bfor )|(?<=\bon ))no|\bn\.?[°º]|#)\s*$", re.IGNORECASE
@@ -91,7 +93,9 @@ class Line:
         for at in range(1, len(self.words)):
             is_that = self.between([at - 1]).casefold() in self.vocabulary.words("that")  # “qué” asks
             if is_that or self.is_separated(at) or _QUOTED.search(self.before(at)):
-                return at, self.text[self.words[at - 1].end :].lstrip(" :,;.…–—-\u00a0")
+                return at, _BEFORE_TEXT.sub("", self.text[self.words[at - 1].end :], count=1)
+            if "\n" in self.before(at).lstrip():  # an opening has one line
+                break
         return 0, ""
 
     @cached_property

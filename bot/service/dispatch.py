@@ -144,7 +144,8 @@ class Dispatcher:
         if command is None:
             return bool(args.by_name)
         is_ballot = command.casts and 0 < len(args.tokens) <= 3 and args.tokens[0].isdecimal()
-        return not args.line or not args.tokens or is_ballot
+        may_be_label = request.conversation.personal and bool(command.params) and not command.reads
+        return not args.line or is_ballot or not (args.tokens or may_be_label)
 
     def _overhear(self, tx: Transaction, request: Request) -> Understood:
         """What people say to each other, if it is a ballot or a comment."""

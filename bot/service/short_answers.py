@@ -40,6 +40,8 @@ def read_courtesy(line: Line) -> Understood | None:
         return answer_proposal(ctx.question.no)
     if known.is_phrase("agreeing", words) and (ctx.question.proposed or ctx.question.no):
         return _read_yes_or_no(line, "yes")
+    if not words and ctx.question.takes_yes and (word := _find_yes_or_no(line)):  # a thumb
+        return _read_yes_or_no(line, word)
     greets = None in known.blank_phrases("greeting", line.texts)
     return Reading("thanks" if _SAYS_SOMETHING.search(line.text) and not greets else "home", Args())
 
@@ -125,7 +127,8 @@ def _ask_which_question(line: Line) -> Understood | None:
         return remind_to_press(ctx, vote) if question.no and (vote := find_asked_vote(ctx)) else None
     votes = [propose_ballot(ctx, vote, choice).view for vote, choice in ballots]
     cards = [*others[:1], *(card for card in votes[:1] if isinstance(card, Card)), *others[1:2]]
-    return Reply(_join_questions(ctx, cards), refused=True)
+    is_clear = len(cards) == 1 and not answers
+    return Reply(cards[0] if is_clear else _join_questions(ctx, cards), refused=True)
 
 
 def _list_answers(question: Question) -> list[Button]:

@@ -45,6 +45,7 @@ _PLAIN_WORDS: tuple[Callable[[Line], Understood | None], ...] = (
     wishes.read_wish,
 )
 """In this order, because a ballot is shorter than a text, and a text may contain any words."""
+_SHORTEST_STATEMENT = 4
 _LONGEST_WISH = 9
 """In words. After `/wg`, a longer line that begins with a command is never taken for another wish."""
 
@@ -80,29 +81,28 @@ def _read_exact(typed: str, line: Line, exact: Attempt, guess: Guess) -> Underst
         if is_same or exact.is_only_text:
             return replace(wish, is_certain=wish.is_certain or (is_same and commands.is_marked(line, exact)))
     reading = Reading(exact.command.name, exact.args, commands.is_marked(line, exact))
-    is_sentence = not (reading.is_certain or exact.command.name == "update")
-    if _asks_for_something_else(line, exact, guess, is_marked=reading.is_certain):
+    if _asks_for_something_else(line, exact, guess):
         likelier = _read_sentence(typed, line, guess, as_command=False)
         if isinstance(likelier, Reading) and likelier.command == exact.command.name and not likelier.args:
             return replace(reading, is_certain=False, others=likelier.others)  # its form would lose the words
         return _offer_command_too(likelier, line, exact)
-    if (
-        is_sentence
-        and _is_statement(line, exact, guess)
-        and (news := read_text_answer(typed, line) or guess.read_as_news())
-    ):
-        return _offer_command_too(news, line, exact)
-    return (
-        replace(reading, others=guess.offer_as_news()) if is_sentence and line.text[:1].isupper() else reading
+    is_whole = reading.is_certain and (line.is_addressed or set(exact.command.required) <= set(exact.given))
+    if is_whole or not line.text[:1].isupper() or not exact.args.tokens:
+        return reading
+    news = (
+        (read_text_answer(typed, line) or guess.read_as_news()) if _is_statement(line, exact, guess) else None
     )
+    if news:
+        return _offer_command_too(news, line, exact)
+    return reading if exact.command.name == "update" else replace(reading, others=guess.offer_as_news())
 
 
-def _asks_for_something_else(line: Line, exact: Attempt, guess: Guess, *, is_marked: bool) -> bool:
+def _asks_for_something_else(line: Line, exact: Attempt, guess: Guess) -> bool:
     """Whether the examples know the line as another wish: “update my time zone”."""
     name = exact.command.name
     if _may_fit_by_chance(line, exact, guess) and guess.contradicts(name):
         return True
-    if not exact.is_only_text or (is_marked and not line.is_addressed) or line.is_separated(1):
+    if not exact.is_only_text or commands.has_marks(line, exact) or line.is_separated(1):
         return False
     is_short = 1 + exact.command.reads < len(line.words) <= _LONGEST_WISH and "\n" not in line.text
     return is_short and guess.outweighs(name, fits=True) and guess.sure != "news"
@@ -110,9 +110,10 @@ def _asks_for_something_else(line: Line, exact: Attempt, guess: Guess, *, is_mar
 
 def _is_statement(line: Line, exact: Attempt, guess: Guess) -> bool:
     """Whether it reads as one sentence, of which the command's word is a part: “Name tags are printed”."""
-    goes_on = line.text[:1].isupper() and exact.args.tokens[0][:1].islower() and len(line.words) > 3
-    if not goes_on or line.is_question:
+    if not exact.args.tokens[0][:1].islower() or len(line.words) < _SHORTEST_STATEMENT or line.is_question:
         return False
+    if exact.command.name == "update":  # its word begins a heading: “Update from Goma: …”
+        return "group" not in exact.values and any(map(line.is_separated, range(2, _SHORTEST_STATEMENT + 1)))
     is_plain = not line.has("personal") and guess.certain != exact.command.name
     return is_plain or guess.may_be_news or bool(line.ctx.question.text) or not _may_run(line, exact)
 
@@ -175,7 +176,10 @@ def _read_sentence(typed: str, line: Line, guess: Guess, *, as_command: bool = T
     wished = _read_plain_words(typed, line, guess)
     answer = None if wished and (line.is_addressed or line.is_unclear) else read_text_answer(typed, line)
     if answer and not (isinstance(wished, Reading) and wished.command in ("update", answer.command)):
-        return answer if wished is None else _offer_wish_too(answer, wished, line)
+        if wished:
+            return _offer_wish_too(answer, wished, line)
+        if answer.command == "preview-update" or not guess.asks_for_command:
+            return replace(answer, others=guess.offer_commands())
     understood = wished or mistaken or read_comment(typed, line.ctx)
     return understood or (_read_mistake(line, guess) if as_command else None) or _guess(typed, line, guess)
 
@@ -222,7 +226,8 @@ def _read_attempt(line: Line, attempt: Attempt | None) -> Reading | None:
 
 def _read_mistake(line: Line, guess: Guess) -> Understood | None:
     """A command whose answer can say what is wrong with it, unless the line is more likely something else."""
-    refusable = commands.read_refusable(line)
+    is_statement = line.text[:1].isupper() and len(line.words) > _SHORTEST_STATEMENT and not line.has_quotes
+    refusable = None if is_statement and not line.is_addressed else commands.read_refusable(line)
     is_overruled = guess.contradicts if len(line.words) < 3 else guess.outweighs
     return (
         _read_attempt(line, refusable if line.has_odd_number or line.has_quotes else None)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.commands.context import AGAIN, Context
@@ -18,10 +18,11 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
 from bot.facts.agenda import suggest_items, was_on_agenda
+from bot.facts.questions import NEVER_MIND
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Reply
-from bot.views import Style
+from bot.views import Asks, Style
 from bot.votes.cards import drafts
 from bot.votes.cards.questions import name_question
 from bot.votes.endorsements import add_endorsement
@@ -108,6 +109,7 @@ def _read_clock(at: datetime, ctx: Context) -> datetime:
 
 
 def preview_draft(ctx: Context, vote: Vote, profile: Profile) -> Reply:
+    """The draft as a proposal, which a typed “yes” opens."""
     units = build_roll(ctx.tx, vote, profile)
     without = list_units_without_voter(ctx.tx, vote, units)
     number = str(vote.id)
@@ -124,10 +126,12 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile) -> Reply:
     about = (ctx.tx, vote, units, without, ctx.speech, ctx.url)
     if not ctx.is_brief:
         title = name_draft(ctx.tx, vote, ctx.speech)
-        return ctx.show(title, *drafts.render_draft(*about), *who, *buttons, discard)
-    details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
-    title = name_question(vote.rule, ctx.speech)
-    return ctx.show(title, *drafts.render_plan(*about), *who, *buttons, details, discard)
+        card = ctx.speech.card(title, *drafts.render_draft(*about), *who, *buttons, discard)
+    else:
+        details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
+        title = name_question(vote.rule, ctx.speech)
+        card = ctx.speech.card(title, *drafts.render_plan(*about), *who, *buttons, details, discard)
+    return Reply(replace(card, asks=Asks(no=NEVER_MIND)))
 
 
 def accept_as_draft(ctx: Context) -> None:

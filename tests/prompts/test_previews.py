@@ -31,8 +31,8 @@ def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(signe
 
     assert "Move Rome?" in said
     assert "Move the meeting" in said
-    assert "ana (Blue Ridge Relief), ben (Harbour Aid) read:" in said
-    assert "now it begins" in said
+    assert "ana (Blue Ridge Relief), ben (Harbour Aid) will get:" in said
+    assert "Rome would begin" in said
     assert now_is(signed_up) == before
     assert not _told(signed_up)
 

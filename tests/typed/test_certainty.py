@@ -58,6 +58,10 @@ def test_some_lines_are_no_text_even_after_the_command_word(stage: Stage, line: 
     assert not stage.types("delegate", line, is_addressed=True).changed
 
 
+def test_a_colon_settles_a_line_that_the_examples_would_take_for_another_wish(stage: Stage) -> None:
+    assert stage.types("lead", "report needs help: We lost our trainer", is_addressed=True).changed
+
+
 def test_a_quoted_name_may_have_an_address_after_it(stage: Stage) -> None:
     assert stage.types("secretary", "invite “Blue Ridge Relief” “Tom Weber” tom@example.org").changed
 

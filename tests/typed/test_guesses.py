@@ -8,7 +8,7 @@ import pytest
 
 from bot.home.cards.guesses import ENDING, OFFERS, TELLING
 from bot.requests import Args
-from bot.views import Card
+from bot.views import Card, Prose
 from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
@@ -204,7 +204,9 @@ def test_a_sentence_about_another_organisation_does_not_answer_for_the_reader(of
 def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> None:
     text = "our fleet course has moved to June"
 
-    assert ask(stage, f"pls pass this on to everyone: {text}").buttons[0].args == (text,)
+    card = ask(stage, f"pls pass this on to everyone: {text}")
+
+    assert [part.words for part in card.body if isinstance(part, Prose)] == [text]
 
 
 @pytest.mark.parametrize(
@@ -215,6 +217,52 @@ def test_a_group_that_may_be_the_first_word_of_an_update_is_not_cut_off(stage: S
 
     assert answer.changed == text.startswith("se ")
     assert text in answer.text
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "News:\n- 3 courses\n- 1 cancelled",
+        "Updates:\n- Goma: 3 courses\n- Bunia: 1 cancelled",
+        "Bad news: the course in Goma was cancelled",
+        "Procurement: we bought 40 tents",
+        "Update from Goma: roads are closed",
+    ],
+)
+def test_a_heading_stays_part_of_a_proposed_update(prepared: Office, text: str) -> None:
+    prepared.chats("delegate", prepared.chats("delegate", text).buttons[0])
+
+    assert prepared.do(lambda tx: [update.text for update in tx.updates.list_latest(None, 9)]) == [text]
+
+
+@pytest.mark.parametrize(
+    ("line", "period"),
+    [
+        ("Move the call to 3pm", "2026-09-10 15:00-17:00"),
+        ("Move thursday's call to 3pm", "2026-09-10 15:00-17:00"),
+        ("Move the 10 Sept call to 16:00", "2026-09-10 16:00-18:00"),
+        ("Next call 24 Sept 10:00-11:30 on https://meet.example.org/q", "2026-09-24 10:00-11:30"),
+    ],
+)
+def test_a_form_that_follows_a_sentence_has_its_day_and_hours(
+    prepared: Office, line: str, period: str
+) -> None:
+    prepared.does("lead", "call training 2026-09-10 14:00-16:00")
+    buttons = prepared.chats("lead", line).buttons
+
+    form = as_form(prepared.chats_form("lead", next(button for button in buttons if button.form)))
+
+    assert read_untouched(form)["date"] == period
+
+
+def test_an_apology_that_names_nothing_offers_the_next_call_first(prepared: Office) -> None:
+    prepared.does("lead", "call training 2026-09-10 14:00")
+
+    commands = [button.command for button in prepared.chats("delegate", "I can't come").buttons]
+    prepared.chats("delegate", "yes")
+
+    assert commands[:2] == ["miss call", "attend"]
+    assert not prepared.do(lambda tx: tx.sign_ups.registrations(1))
 
 
 def test_a_statement_is_shown_as_an_update(stage: Stage) -> None:

@@ -58,7 +58,7 @@ def ask_for_news(office: Prompted) -> None:
     assert any(sent.user == "mia" and "Any news" in sent.text for sent in office.later(minutes=30))
 
 
-@pytest.mark.parametrize("word", ["yes", "ok", "go ahead", "Oui", "yes please", "post it"])
+@pytest.mark.parametrize("word", ["yes", "ok", "go ahead", "Oui", "yes please", "post it", "👍"])
 def test_yes_presses_the_button_of_a_proposal(prepared: Office, word: str) -> None:
     assert says(prepared, NEWS, "thanks", word).title == "Posted to Training"
     assert list_posted(prepared) == [NEWS]
@@ -71,6 +71,18 @@ def test_no_drops_a_proposal(prepared: Office, word: str) -> None:
     assert says(prepared, word).title == "Not posted"
     prepared.chats("delegate", proposal.buttons[0])
     assert list_posted(prepared) == []
+
+
+def test_a_label_that_is_also_a_command_means_the_button_of_the_proposal(prepared: Office) -> None:
+    says(prepared, NEWS)
+
+    assert NEWS in repr(prepared.chats_form("delegate", "Edit"))
+
+
+def test_yes_opens_the_draft_that_was_just_shown(prepared: Office) -> None:
+    prepared.chats("lead", "poll Monday or Tuesday?")
+
+    assert "is open" in repr(prepared.chats("lead", "yes"))
 
 
 def test_after_an_hour_yes_only_leads_to_the_button(prepared: Office) -> None:
@@ -178,6 +190,14 @@ def test_any_text_after_a_request_for_news_is_proposed_next_to_no_news(chatting:
     assert proposal.title == "Post this to Training?"
     assert text in repr(proposal)
     assert "No news" in [button.label for button in proposal.buttons]
+
+
+def test_a_wish_after_a_request_for_news_is_offered_too(chatting: Prompted) -> None:
+    ask_for_news(chatting)
+
+    proposal = chatting.chats("mia", "heading to the field until 15 March")
+
+    assert "away" in [button.command for button in proposal.buttons]
 
 
 @pytest.mark.parametrize("words", ["no news", "nothing to report", "rien à signaler"])

@@ -92,6 +92,8 @@ def _told(reply: Reply) -> str:
     view = reply.view
     if isinstance(view, Form):
         return f"the form {view.command}"
+    if view.title == "What is kept about you":  # it counts the previews of earlier lines
+        return view.title
     end = next((at for at, part in enumerate(view.body) if _offers_others(part)), None)
     text = encode_reply(Reply(replace(view, body=view.body[:end])))
     return re.sub(r"“[^”]*”|\?q=[^\"]*|\b\w{4}-\w{4}-\w{4}\b", "“”", text)

@@ -15,6 +15,8 @@ from bot.requests import Args, Reply
 from bot.views import Button
 
 _MOST_GUESSES = 3
+_LONGEST_WISH = 6
+"""A sentence with more words also says what a new thing is about."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,7 +131,9 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "update": (_WRITE,),
     "tell": (
         Offer(marked("Post this to {group}"), "update", "{own} {told}", acts=True),
+        Offer(marked("Post this to {group}"), "preview-update", "{group} {told}"),
         Offer(marked("Post this as an update"), "preview-update", "{told}"),
+        Offer(marked("Post this as an update"), "preview-update", "{text}"),
         _WRITE,
     ),
     "no news": (
@@ -176,10 +180,18 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         _SIGN_UP,
     ),
     "not coming": (
+        Offer(marked("Not coming to {group}’s call"), "miss call", "{call}", acts=True),
         Offer(marked("Not coming to {group}’s call"), "miss call", "{call}"),
-        Offer(marked("Not coming to {meeting}"), "attend", "{meeting} no", acts=True),
+        Offer(marked("Not coming to {group}’s call"), "miss call", "{soon}"),
+        *_also(Offer(marked("Not coming to {meeting}"), "attend", "{meeting} no", acts=True)),
         Offer(marked("Sign up for {meeting}"), "attend", "{meeting}"),
         _CALLS,
+    ),
+    "session": (
+        Offer(marked("Change a session"), "change-session"),
+        *_also(
+            Offer(marked("Add a session"), "add-session"), Offer(marked("Cancel a session"), "cancel-session")
+        ),
     ),
     "agenda": (Offer(marked("See the agenda"), "agenda"),),
     "item": (Offer(marked("Propose an item"), "item"),),
@@ -295,7 +307,14 @@ _KEPT: Mapping[str, tuple[Takes, ...]] = {
     "told": (Takes.TEXT, Takes.LINE),
 }
 """What a proposal or a form keeps of a sentence, with the kinds of parameters that can take it."""
-_SAME = {"own": "group", "other": "group", "address": "person", "since": "date", "until": "date"}
+_SAME = {
+    "own": ("group",),
+    "other": ("group",),
+    "address": ("person",),
+    "since": ("date",),
+    "until": ("date",),
+    "call": ("group", "date"),
+}
 """Placeholders that stand for one of these."""
 
 
@@ -313,8 +332,8 @@ def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> d
 
 def list_lost(offer: Offer, command: Command, values: Mapping[str, str]) -> set[str]:
     """What the sentence names and the offer has no place for."""
-    kept = {*(_SAME.get(name, name) for name in offer.placeholders), *_find_params(offer, command, values)}
-    return _KEPT.keys() & values.keys() - kept
+    kept = {kind for name in offer.placeholders for kind in _SAME.get(name, (name,))}
+    return _KEPT.keys() & values.keys() - kept - _find_params(offer, command, values).keys()
 
 
 def build_button(
@@ -327,12 +346,32 @@ def build_button(
 ) -> Button:
     """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
     label = ctx.speech.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
-    params = _find_params(offer, ctx.commands[offer.command], values)
-    if params.keys() <= offer.placeholders - {"date"}:
+    command = ctx.commands[offer.command]
+    params = _find_params(offer, command, values)
+    named = {
+        param.name: _choose_value(kind, param, command, values) for kind, param in sorted(params.items())
+    }
+    words = _fill_text(offer, command, values) if opens_form and "told" not in params else {}
+    if params.keys() <= offer.placeholders - {"date"} and not words:
         return Button(label, offer.command, tuple(word.format_map(values) for word in offer.args.split()))
-    named = {param.name: values[kind] for kind, param in sorted(params.items())}
-    args = Args.from_names({**named, EDIT: "yes"} if opens_form else named)
+    args = Args.from_names({**named, **words, EDIT: "yes"} if opens_form else named)
     return Button(label, offer.command, args.to_button(), form=opens_form)
+
+
+def _choose_value(kind: str, param: Param, command: Command, values: Mapping[str, str]) -> str:
+    if kind != "date":
+        return values[kind]
+    if command.stored and param.moves:  # “to 3pm” keeps the stored day
+        return values.get("new date", values[kind])
+    return values["period"] if param.takes is Takes.PERIOD else values[kind]
+
+
+def _fill_text(offer: Offer, command: Command, values: Mapping[str, str]) -> dict[str, str]:
+    """A long sentence as the text of something new, so that its writer need only shorten it."""
+    words = values.get("words", "")
+    is_new = not (command.answers_questions or command.stored) and offer.args in ("", "{group}")
+    texts = [p for p in command.required if p.takes in _KEPT["told"] and not (p.options or p.after)]
+    return {texts[0].name: words} if is_new and texts and len(words.split()) > _LONGEST_WISH else {}
 
 
 def offer_secretariat(typed: str, speech: Speech) -> Button:

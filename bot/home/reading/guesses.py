@@ -37,6 +37,10 @@ _SURE = 0.45
 _CERTAIN = 0.7
 """The least probability of a guess that is proposed."""
 _MOST_OTHERS = 2
+_SHORTEST_REQUEST = 4
+"""Fewer words before a colon are a heading and part of the text: “Bad news: …”."""
+_TEXTS = frozenset({"news", "tell", "report"})
+"""Intentions of lines that are themselves the text."""
 _STATEMENT = 6
 """From this many words on, a statement may be news."""
 
@@ -53,7 +57,15 @@ class Guess:
         whole, opening = (Particulars(self._line, self._typed, tells=tells) for tells in (False, True))
         (plain, least), (telling, chance) = whole.ranked[0], opening.ranked[0]
         is_told = telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", "tell") else least)
-        return opening if is_told else whole
+        is_heading = (
+            telling == "tell" and opening.opening < _SHORTEST_REQUEST and not self._is_to_own_group(opening)
+        )
+        return opening if is_told and not is_heading else whole
+
+    def _is_to_own_group(self, particulars: Particulars) -> bool:
+        """Whether the line begins with one of the writer's groups alone: “Training: We met”."""
+        is_alone = any(group.places == range(particulars.opening) for group in self._line.groups)
+        return is_alone and "own" in particulars.values
 
     @cached_property
     def _chances(self) -> dict[str, float]:
@@ -125,7 +137,11 @@ class Guess:
         intention = self._find_first(least)
         best = self._choose_offers(intention) if intention in OFFERS or intention == self.certain else []
         others = self._build_buttons(offer for offer in offers if offer not in best[:1])[:_MOST_OTHERS]
-        if best and self._only_shows(best[0]):
+        first = best or offers
+        if first and first[0].command == "preview-update" and (best or len(self._build_buttons(offers)) == 1):
+            return replace(self._read_as_command(first[0]), others=others if best else ())  # it proposes
+        is_statement = self.may_be_news and not (is_question or self._line.has("personal"))
+        if best and self._only_shows(best[0]) and (intention == self.certain or not is_statement):
             return replace(self._read_as_shown(best[0]), others=others)
         if best and not is_question and self._can_propose(best[0]):
             return replace(self._read_as_command(best[0]), others=others)
@@ -175,6 +191,17 @@ class Guess:
         if not offers and best != "contact":
             offers = [*OFFERS["help"]]
         return ask_what_is_meant(self._build_buttons(offers), self._typed, self._ctx.speech)
+
+    @property
+    def asks_for_command(self) -> bool:
+        """Whether the line surely asks Plenary for something, and is no text for others."""
+        return self.sure not in _TEXTS and bool(self._choose_offers(self.sure))
+
+    def offer_commands(self) -> tuple[Button, ...]:
+        """The buttons for what a text may ask for instead."""
+        return self._build_buttons(self._choose_offers(self.sure) if self.asks_for_command else ())[
+            :_MOST_OTHERS
+        ]
 
     def offer_as_news(self) -> tuple[Button, ...]:
         """The button that proposes the whole line as an update, if the reader is in a group."""

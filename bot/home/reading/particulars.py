@@ -4,9 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from datetime import timedelta
 
 from bot.commands.params import list_own_groups
+from bot.commands.periods import join_period, split_period
 from bot.commands.rich_text import shape_words
+from bot.domain.groups.calls import Call
+from bot.domain.instants import write_moment
 from bot.domain.periods import Period, PeriodReader
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.reading.line import Line
@@ -14,6 +18,8 @@ from bot.votes.reading.ballots import find_likely_vote
 
 _AFTER = {"after", "apres", "despues"}
 """These belong to a date, and also stay in the sentence: “no messages after 7pm” is no pause until then."""
+_SOON = timedelta(weeks=2)
+"""An apology that names nothing may be for a call within this time."""
 _LINK = re.compile(r"https?://\S+")
 _LATEST_UPDATES, _LONGEST_OPENING = 50, 9
 
@@ -31,9 +37,12 @@ class Particulars:
         self.is_ambiguous = False
         """whether a value may be the wrong one: “from Geneva to Nairobi”, “I speak no French”"""
         at, news = line.split_text()
+        self.opening = at
+        """how many words come before a text for others"""
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
         if len(text := shape_words(ctx, typed)) <= LONGEST_ARGUMENT:
             self.values["text"] = text
+            self.values["words"] = " ".join(_LINK.sub("", text).split())
             if tells and at <= _LONGEST_OPENING and is_opened and len(news.split()) > 2:
                 self._words[at:] = line.texts[at:]
                 self._take("told", range(at, len(line.words)), shape_words(ctx, news))
@@ -41,6 +50,8 @@ class Particulars:
         periods = PeriodReader(ctx.now, ctx.member.zone, line.vocabulary, ctx.speech.zones_of)
         for period in periods.find([*self._words], line.between):
             self._take_period(period)
+        if "date" in self.values:
+            self.values["period"] = join_period(self.values["date"], split_period(line.text).length)
         for number in line.numbers:
             self._take("number", number.places, number.value)
         self.is_ambiguous |= self.values.keys() >= {"number", "date"}  # “off tomorrow, back on 21”
@@ -75,17 +86,37 @@ class Particulars:
             values["update"] = str(updates[0].id)
 
     def _add_event(self) -> None:
-        """The next call, if the line is about one or about a group. Otherwise it may be about the meeting."""
+        """The call or the meeting that the line is about. If it names neither, it may mean both."""
         ctx = self._line.ctx
-        named = self.values.get("group")
-        if not named and ctx.list_spellings("verb", "call").isdisjoint(self._line.texts):
-            if meeting := ctx.tx.meetings.next():
-                self.values["meeting"] = str(meeting.id)
-            return
-        groups = [group.id for group in ctx.tx.groups.all() if group.slug == named] or list_own_groups(ctx)
-        if call := next(iter(ctx.tx.calls.list_coming(groups)), None):
-            self.values["call"] = str(call.id)
+        is_meeting = bool(self._line.meetings) or self._names_command("meetings")
+        is_call = self._names_command("calls") or ("group" in self.values and not is_meeting)
+        meeting = None if is_call else ctx.tx.meetings.next()
+        if meeting:
+            self.values["meeting"] = str(meeting.id)
+        call = self._find_call() if is_call or not is_meeting else None
+        if call and (is_call or call.starts_at < ctx.now + _SOON):
+            self.values["call" if is_call else "soon"] = str(call.id)
             self.labels.setdefault("group", ctx.tx.groups.get(call.group_id).name_in(ctx.language))
+
+    def _names_command(self, plural: str) -> bool:
+        """Whether the line has the word of a command that lists things, or its singular, in any language."""
+        names = self._line.ctx.list_spellings("verb", plural)
+        return any(
+            len(word) > 3 and name.startswith(word) and len(name) - len(word) < 3
+            for word in self._line.texts
+            for name in names
+        )
+
+    def _find_call(self) -> Call | None:
+        """The next call of the named group or of the reader's groups; that of the named day if there is one."""
+        ctx = self._line.ctx
+        named = [group.id for group in ctx.tx.groups.all() if group.slug == self.values.get("group")]
+        calls = ctx.tx.calls.list_coming(named or list_own_groups(ctx))
+        day = self.values.get("date", "")[:10]
+        on_that_day = (
+            call for call in calls if day and write_moment(call.starts_at, ctx.member.zone).startswith(day)
+        )
+        return next(on_that_day, calls[0] if calls else None)
 
     def _take_names(self) -> None:
         line, speech = self._line, self._line.ctx.speech
@@ -119,3 +150,6 @@ class Particulars:
                 if day and name not in self.values:
                     self.values[name], self.labels[name] = day.typed, day.write(known)
             self._take("date", places[line.texts[places[0]] in _AFTER :], last.typed, last.write(known))
+            self.values["new date"] = line.between(
+                places
+            )  # the last one, in words that count from the old one
