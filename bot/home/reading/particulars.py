@@ -47,11 +47,7 @@ class Particulars:
                 self._words[at:] = line.texts[at:]
                 self._take("told", range(at, len(line.words)), shape_words(ctx, news))
         self._take_names()
-        periods = PeriodReader(ctx.now, ctx.member.zone, line.vocabulary, ctx.speech.zones_of)
-        for period in periods.find([*self._words], line.between):
-            self._take_period(period)
-        if "date" in self.values:
-            self.values["period"] = join_period(self.values["date"], split_period(line.text).length)
+        self._take_dates()
         for number in line.numbers:
             self._take("number", number.places, number.value)
         self.is_ambiguous |= self.values.keys() >= {"number", "date"}  # “off tomorrow, back on 21”
@@ -108,7 +104,7 @@ class Particulars:
         )
 
     def _find_call(self) -> Call | None:
-        """The next call of the named group or of the reader's groups; that of the named day if there is one."""
+        """The call of the named day, or else the next one, in the named group or the reader's groups."""
         ctx = self._line.ctx
         named = [group.id for group in ctx.tx.groups.all() if group.slug == self.values.get("group")]
         calls = ctx.tx.calls.list_coming(named or list_own_groups(ctx))
@@ -138,6 +134,15 @@ class Particulars:
             last = line.texts[zone.places[-1]]
             if " " not in zone.value and len(last) > 3 and not line.vocabulary.is_known(last):
                 self._take("place", zone.places, zone.value, line.between(zone.places))
+
+    def _take_dates(self) -> None:
+        line = self._line
+        ctx = line.ctx
+        periods = PeriodReader(ctx.now, ctx.member.zone, line.vocabulary, ctx.speech.zones_of)
+        for period in periods.find([*self._words], line.between):
+            self._take_period(period)
+        if "date" in self.values:
+            self.values["period"] = join_period(self.values["date"], split_period(line.text).length)
 
     def _take_period(self, period: Period) -> None:
         line, known, places, last = self._line, self._line.vocabulary, period.places, period.last
