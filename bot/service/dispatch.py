@@ -97,6 +97,8 @@ class Dispatcher:
             reply = unchanged.reply
             if reply.is_question:  # it is for the writer alone, also under a vote
                 request = replace(request, unasked=False)
+            elif line and not reply.refused:  # a stored answer must look as it did the first time
+                command = self.registry.resolve(request.command, request.args)[0]
         except (Overloaded, NotForUs):
             raise
         except CommitUnknown as error:
