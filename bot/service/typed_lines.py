@@ -63,6 +63,9 @@ def read_line(typed: str, ctx: Context, registry: Registry) -> Understood:
         if code := pattern.fullmatch(typed):
             return Reading(command, Args.from_button(re.sub(r"[–—]", "-", code[1]).upper()), is_certain=True)
     exact = commands.read_command(line)
+    is_name = exact is not None and not exact.args.tokens and len(typed.split()) == len(line.words) == 1
+    if exact and is_name and not ctx.question.no:  # only a proposal's label comes before a command's name
+        return Reading(exact.command.name, exact.args, is_certain=True)
     is_bare = exact is None or (not exact.args.tokens and bool(exact.command.params))
     return (
         read_new_date(line)
