@@ -113,6 +113,14 @@ CALL_MISSED = PromptKind(
     waits=True,
     why=_explain,
 )
+CALL_REJOINED = PromptKind(
+    "call-rejoined",
+    cards.render_apology,
+    afterwards=cards.render_outcome,
+    topic=_name_topic,
+    waits=True,
+    why=_explain,
+)
 CALL = Reminder(
     "call",
     cards.render_reminder,

@@ -12,6 +12,7 @@ from bot.domain.groups.standing import Deed
 from bot.domain.tools.webhooks import News
 from bot.meetings.cards import calendar_feeds
 from bot.ports import Transaction
+from bot.prompts.kinds import render_prompt
 from bot.prompts.mail_envelopes import build_envelope
 from bot.requests import Args
 from bot.service.live_cards import render_notice
@@ -375,6 +376,50 @@ def test_somebody_who_cannot_come_tells_the_lead_once(timely: Timely) -> None:
             timely.presses("ben", listed, "I can’t come").title == "You are not coming to the Training call"
         )
         assert {name: card.title for name, card in receive(timely, "call-missed").items()} == expected
+
+
+def _send_apologies(tx: Transaction) -> list[str]:
+    """Their titles. Like the real sender, it skips a prompt without content instead of marking it as sent."""
+    titles = []
+    for delivery in claimed(tx, lease=timedelta(0)):
+        reader = tx.people.member(expect(delivery.prompt.member_id))
+        card = render_prompt(tx, delivery.prompt, reader, WORDS("en"), "")
+        if card and delivery.prompt.kind in ("call-missed", "call-rejoined"):
+            tx.deliveries.mark_sent(delivery, reader.id, "")
+            titles.append(card.title)
+        else:
+            tx.deliveries.skip(delivery, "")
+    return titles
+
+
+@pytest.mark.parametrize(
+    ("rounds", "heard"),
+    [
+        (["miss", "rejoin", "miss"], ["cannot come", "can come", "cannot come"]),
+        (["miss rejoin", "rejoin"], []),
+        (["miss rejoin miss"], ["cannot come"]),
+        (["miss", "rejoin miss"], ["cannot come"]),
+        (["rejoin"], []),
+    ],
+)
+def test_the_lead_hears_of_a_change_of_mind_only_if_it_is_news(
+    timely: Timely, rounds: list[str], heard: list[str]
+) -> None:
+    timely.says("ana", PLAN)
+    titles = []
+
+    for verbs in rounds:
+        for verb in verbs.split():
+            timely.says("ben", f"{verb} call 1")
+        timely.later(seconds=1)
+        titles += timely.do(_send_apologies)
+
+    assert [title.partition(") ")[2].partition(" to ")[0] for title in titles] == heard
+    assert ("I can come after all" in lines(timely.chats("ben", "calls"))) == rounds[-1].endswith("miss")
+
+
+def test_a_length_is_given_in_hours_and_minutes(timely: Timely) -> None:
+    assert "2 hours 30 minutes" in lines(timely.chats("ana", "call training 2026-09-17 15:00-17:30"))
 
 
 def test_checking_in_keeps_the_button_to_join(timely: Timely) -> None:

@@ -132,6 +132,12 @@ def test_the_links_form_of_an_earlier_version_asks_before_it_removes_a_link(led:
     assert "Folder" not in lines(led.agrees("lead", question).view)
 
 
+def test_a_guess_that_adds_a_link_names_the_group(led: Timely) -> None:
+    proposal = guess(led, "lead", "links", group="training", links="Plan https://x.test/b")
+
+    assert proposal.view.title == "Add to the links of Training?"
+
+
 def test_the_form_for_an_output_asks_before_it_makes_a_new_version(led: Timely) -> None:
     led.says("lead", "output training The first 72 hours https://x.test/a")
 

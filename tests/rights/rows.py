@@ -155,6 +155,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "calls": {"-": Row((), SEEING)},
         **{f"{verb} call": {"-": Row(("1",), leads["training"])} for verb in ("move", "cancel", "repeat")},
         "miss call": {"-": Row(("1",), CONFIRMED)},
+        "rejoin call": {"-": Row(("1",), CONFIRMED)},
         "in call": {"-": Row(("1",), CONFIRMED)},
         "actions": {"-": Row((), SEEING)},
         "done": {"own": Row((str(world.action),), frozenset({"person", "secretary"}))},

@@ -12,9 +12,22 @@ from bot.domain.instants import to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.people import describe_member
+from bot.groups import apologies
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Button, Card, Link, Strong, Style, Text, TextAnswer, join_facts, link_button
+from bot.views import (
+    Asks,
+    Button,
+    Card,
+    Link,
+    Strong,
+    Style,
+    Text,
+    TextAnswer,
+    join_facts,
+    join_sentences,
+    link_button,
+)
 
 
 def name_call(tx: Transaction, call: Call, speech: Speech) -> str:
@@ -47,11 +60,11 @@ def describe_call(call: Call, speech: Speech) -> Text:
 
 def describe_topic(call: Call, speech: Speech) -> Text:
     """Its topic and length."""
-    minutes = call.length // timedelta(minutes=1)
-    if minutes % 60:
-        length = speech.count("{count} minute", "{count} minutes", minutes)
-    else:
-        length = speech.count("{count} hour", "{count} hours", minutes // 60)
+    hours, minutes = divmod(call.length // timedelta(minutes=1), 60)
+    length = join_sentences(
+        speech.count("{count} hour", "{count} hours", hours) if hours else (),
+        speech.count("{count} minute", "{count} minutes", minutes) if minutes else (),
+    )
     return speech.paragraph(*join_facts((Strong(call.topic),) if call.topic else (), length))
 
 
@@ -123,13 +136,18 @@ def render_news(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech
 def render_apology(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
-    """Tells a lead that somebody cannot come. The prompt's `unit` is that member's id."""
+    """Tells a lead that somebody cannot come, or can after all. The prompt's `unit` is that member's id."""
     call = tx.calls.get(prompt.subject_id)
     if call is None or call.starts_at != prompt.deadline or not call.is_ahead(tx.now):
         return None
+    if not apologies.is_news(tx, call, prompt):
+        return None
     person = describe_member(tx, tx.people.member(int(prompt.unit)))
     group = tx.groups.get(call.group_id)
-    title = speech.words("{person} cannot come to the {group} call", person=person, group=group)
+    if prompt.kind == apologies.MISSED:
+        title = speech.words("{person} cannot come to the {group} call", person=person, group=group)
+    else:
+        title = speech.words("{person} can come to the {group} call after all", person=person, group=group)
     return speech.card(title, describe_call(call, speech))
 
 

@@ -10,12 +10,13 @@ from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
-from bot.domain.keys import join_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.groups import list_lead_ids
+from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import tell
-from bot.groups.calls import CALL_MISSED
+from bot.groups import apologies
+from bot.groups.calls import CALL_MISSED, CALL_REJOINED
 from bot.groups.cards import calls as cards
 from bot.groups.commands.calls import CALL, describe_calls, find_call, find_coming_call, list_changes
 from bot.groups.forms import list_run_groups
@@ -66,13 +67,31 @@ def list_calls(ctx: Context) -> Reply:
 def _list_buttons(ctx: Context, call: Call) -> tuple[Button, ...]:
     buttons = cards.list_buttons(call, ctx.now, ctx.speech)
     if call.group_id in list_own_groups(ctx) and _list_hosts(ctx, call) and not call.is_live(ctx.now):
-        buttons.insert(1, ctx.button("I can’t come", "miss call", str(call.id)))
+        excuse = ctx.button("I can’t come", "miss call", str(call.id))
+        buttons.insert(1, _offer_coming(ctx, call) if _list_expecting_absence(ctx, call) else excuse)
     return (*buttons, *list_changes(ctx, call))
 
 
 def _list_hosts(ctx: Context, call: Call) -> set[int]:
     """Who hears that the reader cannot come: the other leads or, without a lead, the call's planner."""
     return (list_lead_ids(ctx.tx, call.group_id) or {call.member_id}) - {ctx.member.id}
+
+
+def _list_expecting_absence(ctx: Context, call: Call) -> set[int]:
+    """The hosts to whom the reader has last said that they cannot come."""
+    return {
+        host for host in _list_hosts(ctx, call) if apologies.is_excused(ctx.tx, call, ctx.member.id, host)
+    }
+
+
+def _offer_coming(ctx: Context, call: Call) -> Button:
+    return ctx.button("I can come after all", "rejoin call", str(call.id))
+
+
+def _tell_hosts(ctx: Context, call: Call, kind: PromptKind, hosts: set[int]) -> None:
+    for host in sorted(hosts):
+        key = apologies.write_next_key(ctx.tx, call, ctx.member.id, host)
+        tell(ctx.tx, key, kind, call.id, [host], str(ctx.member.id), call.starts_at)
 
 
 @router.command(
@@ -124,8 +143,7 @@ def excuse_from_call(ctx: Context) -> Reply:
             "Nobody else leads {group}.", group=group, remedy="You can move or cancel the call."
         )
         raise refusal.offer("See calls", "calls", group.slug)
-    key = join_key(CALL_MISSED.name, call.id, call.starts_at, ctx.member.id)
-    tell(ctx.tx, key, CALL_MISSED, call.id, hosts, str(ctx.member.id), call.starts_at)
+    _tell_hosts(ctx, call, CALL_MISSED, hosts - _list_expecting_absence(ctx, call))
     facts = cards.describe_call(call, ctx.speech)
     title = ctx.speech.words("Not coming to the {group} call?", group=group)
     ctx.propose(title, facts, yes=ctx.speech.words("Tell the lead"))
@@ -134,6 +152,31 @@ def excuse_from_call(ctx: Context) -> Reply:
         ctx.speech.words("You are not coming to the {group} call", group=group),
         facts,
         ctx.muted("I will tell {names}.", names=names),
+        _offer_coming(ctx, call),
+    )
+
+
+@router.command(
+    "rejoin call",
+    Action.TAKE_PART,
+    summary="Say that you can come to a group’s call after all",
+    example="rejoin call 1",
+    params=(OWN_CALL,),
+    title="Come to a call",
+    submit="Tell the lead",
+    never_asks=True,
+    hidden=True,
+)
+def take_back_excuse(ctx: Context) -> Reply:
+    """Leads who have not yet got the first message get neither."""
+    call = find_coming_call(ctx)
+    group = ctx.tx.groups.get(call.group_id)
+    _require_membership(ctx, group)
+    _tell_hosts(ctx, call, CALL_REJOINED, _list_expecting_absence(ctx, call))
+    return ctx.show(
+        ctx.speech.words("You are coming to the {group} call", group=group),
+        cards.describe_call(call, ctx.speech),
+        *_list_buttons(ctx, call),
     )
 
 

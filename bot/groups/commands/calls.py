@@ -30,7 +30,7 @@ from bot.groups.cards import calls as cards
 from bot.groups.forms import RUN_GROUP, build_group_form, find_named_group
 from bot.groups.lifecycle import wake_group
 from bot.requests import Reply
-from bot.views import Button, Form, Strong, Text
+from bot.views import Button, Form, Strong
 
 router = Router()
 
@@ -137,9 +137,9 @@ def _read_time(ctx: Context, before: Call | None) -> tuple[datetime, timedelta |
 
 def _read_start(ctx: Context, words: str) -> datetime:
     if not is_exact(words):
-        raise Refusal(
-            "I cannot read “{words}” as a time.", words=words, remedy="Put a topic in quotation marks."
-        ).offer("Plan a call", "call")
+        remedy = None if ctx.request.args.fields else phrase("Put a topic in quotation marks.")
+        refusal = Refusal("I cannot read “{words}” as a time.", words=words, remedy=remedy)
+        raise refusal.offer("Plan a call", "call")
     if not _HAS_HOUR.search(words):
         raise Refusal(
             "At what time does the call begin?", remedy="For example Friday 15:00, by your own clock"
@@ -221,11 +221,15 @@ def _propose_call(ctx: Context, call: Call, title: str, yes: str) -> None:
     ctx.propose(title, facts, cards.render_channels(ctx.tx, call, ctx.speech), yes=yes)
 
 
-def _show_planned(ctx: Context, call: Call, change: Text | None = None) -> Reply:
+def _show_planned(ctx: Context, call: Call, before: Call | None = None) -> Reply:
+    group = ctx.tx.groups.get(call.group_id)
+    was = (before or call).starts_at
     return ctx.show(
-        ctx.speech.words("Planned: {group} call", group=ctx.tx.groups.get(call.group_id)),
+        ctx.speech.words("Changed: {group} call", group=group)
+        if before and before != call
+        else ctx.speech.words("Planned: {group} call", group=group),
         cards.describe_call(call, ctx.speech),
-        change,
+        ctx.muted("Before, it was {was}.", was=was) if was != call.starts_at else None,
         None if call.link else ctx.muted("It has no link yet."),
         *cards.list_buttons(call, ctx.now, ctx.speech)[:1],
         *list_changes(ctx, call),
@@ -298,16 +302,14 @@ def move_call(ctx: Context) -> Reply:
     if ctx.words.keys() == {"call"}:
         return Reply(open_form(ctx, ctx.words))
     call = _change_call(ctx, before, _read_change(ctx, before))
-    if call.starts_at == before.starts_at:
-        return _show_planned(ctx, call)
-    if ctx.tx.deliveries.planned:
+    if call.starts_at != before.starts_at and ctx.tx.deliveries.planned:
         ctx.confirm(
             ctx.speech.words("Move the call?"),
             cards.describe_with_link(call, ctx.speech),
             ctx.muted("So far it is planned for {at}.", at=before.starts_at),
             yes=ctx.speech.words("Move the call"),
         )
-    return _show_planned(ctx, call, ctx.muted("Before, it was {was}.", was=before.starts_at))
+    return _show_planned(ctx, call, before)
 
 
 def _read_change(ctx: Context, before: Call) -> Call:

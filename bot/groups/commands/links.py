@@ -57,7 +57,13 @@ def show_or_add_links(ctx: Context) -> Reply:
     if is_old_form:
         _replace_links(ctx, group, _read_links(words))
     elif words:
-        _store_links(ctx, group, [*ctx.tx.groups.links(group.id), *_read_links(words)])
+        added = _read_links(words)
+        _store_links(ctx, group, [*ctx.tx.groups.links(group.id), *added])
+        ctx.propose(
+            ctx.speech.words("Add to the links of {group}?", group=group),
+            *(ctx.speech.paragraph(Link(link.title, link.url)) for link in added),
+            yes=ctx.speech.words("Add the links"),
+        )
     return _show_links(ctx, group)
 
 
