@@ -94,6 +94,10 @@ class _Replies(Replies):
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
         """Does nothing, because the stage shows public answers to everybody."""
 
+    async def post_lasting(self, reply: Reply, request: Request) -> bool:  # noqa: ARG002
+        """Posts nothing, because the stage keeps one private answer for each person."""
+        return False
+
     async def add_invite_hint(self, reply: Reply, request: Request) -> Reply:  # noqa: ARG002
         return reply
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from bot.requests import Request
 
@@ -45,6 +45,8 @@ class Submission:
     """the id of the modal with the form"""
     step: str = ""
     """the response_url of the step that has opened the modal"""
+    blocks: Mapping[str, str] = field(default_factory=dict)
+    """the id of each input's block, by the input's name"""
 
 
 @dataclass(frozen=True, slots=True)

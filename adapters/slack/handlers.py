@@ -86,10 +86,15 @@ class Handlers:
         self._show_reply(workspace, press, reply)
 
     def _show_reply(self, workspace: Workspace, press: Press, reply: Reply) -> None:
+        self._close_proposal(workspace, press.request, reply)
         urgent = isinstance(reply.view, Form) or bool(press.view)
         (self._modals if urgent else self._receipts).run(workspace.replies.answer_press(press, reply))
         if press.home and isinstance(reply.view, Card):
             self._receipts.run(self._update_home(workspace, press.request))
+
+    def _close_proposal(self, workspace: Workspace, request: Request, reply: Reply) -> None:
+        if message := workspace.replies.proposals.take(request.identity, reply):
+            self._posts.run(workspace.replies.close_proposal(message, reply, request))
 
     async def answer_command(self, workspace: Workspace, command: Command) -> Json | None:
         """Returns the message for the acknowledgement, unless the answer takes another way."""
@@ -124,7 +129,7 @@ class Handlers:
             return request, answer_busy(request, workspace.replies.get_speech(request))
 
     async def answer_submission(self, workspace: Workspace, submission: Submission) -> Json:
-        """Returns the acknowledgement. A refusal appears on top of the form, which keeps its input."""
+        """Returns the acknowledgement. A refusal appears at its input, or above the form's inputs."""
         if submission.lacking:
             return {"response_action": "errors", "errors": submission.lacking}
         asking = asyncio.create_task(self._ask(workspace, submission.request))
@@ -134,6 +139,8 @@ class Handlers:
             view = workspace.replies.render_modal(note.view, submission.request)
             return {"response_action": "update", "view": view}
         request, reply = asking.result()
+        if reply.error and (block := submission.blocks.get(reply.about)):
+            return {"response_action": "errors", "errors": {block: reply.error}}
         settling = asyncio.create_task(workspace.replies.settle_step(submission.step, reply, request))
         if await is_late(settling, LONGEST_NOTE):
             self._late.run(_finish_task(settling))
@@ -238,7 +245,9 @@ class Handlers:
         if not request.origin:  # we only get messages from our own direct messages
             await workspace.channels.identify(request)
         request = replace(workspace.channels.correct(request), hints=await hints)
-        return request, await workspace.replies.add_invite_hint(await self._dispatch(request), request)
+        reply = await self._dispatch(request)
+        self._close_proposal(workspace, request, reply)
+        return request, await workspace.replies.add_invite_hint(reply, request)
 
     async def _update_home(self, workspace: Workspace, pressed: Request) -> None:
         """Updates the Home tab after somebody has pressed a button on it."""

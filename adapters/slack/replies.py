@@ -11,6 +11,7 @@ from aiohttp import BytesPayload, ClientError, ClientSession
 from yarl import URL
 
 from adapters.chat.background import send_patiently
+from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
 from adapters.slack.api import call_slack, make_client
@@ -51,6 +52,7 @@ class Replies:
         self._speeches = speeches
         self._api_origin = URL(connection.api_url).origin()
         self.openers = Openers()
+        self.proposals = OpenProposals()
         self._spoken = BoundedDict[str, Language](MOST_SPOKEN)
         self._answers = BoundedDict[str, str](MOST_SPOKEN)
 
@@ -95,8 +97,31 @@ class Replies:
         else:
             is_own_ballot = press.ephemeral and not (reply.keeps or reply.public)
             replaces = reply.replaces or reply.settles or is_own_ballot
+            if reply.lasts and (press.ephemeral or not replaces) and await self.post_lasting(reply, request):
+                if replaces:
+                    await self.respond(press.response_url, {"delete_original": True})
+                return
             content = {**self.render_message(reply, request), "replace_original": replaces}
             await self.respond(press.response_url, content)
+
+    async def post_lasting(self, reply: Reply, request: Request) -> bool:
+        """Posts an answer in the private conversation; returns False if Slack does not allow that.
+
+        A response_url could also show it to the other person in a direct message between two people.
+        """
+        try:
+            await self.post(reply, request)
+        except Undelivered as error:
+            log.info("an answer to a press does not last: %s", error)
+            return False
+        return True
+
+    async def close_proposal(self, message: str, reply: Reply, request: Request) -> None:
+        """Edits the message with a proposal that typed words have answered."""
+        content = render_message(build_closed_card(reply), self._make_place(request))
+        channel = request.conversation.id
+        with suppress(Undelivered):
+            await call_slack(self._client.chat_update(channel=channel, ts=message, **content))
 
     async def settle_step(self, step: str, reply: Reply, request: Request) -> None:
         """Shows the answer of a modal in the place of the message that has opened it."""
@@ -153,6 +178,7 @@ class Replies:
                 await call_slack(
                     self._client.chat_update(channel=request.conversation.id, ts=answer, **content)
                 )
+                self.proposals.note(request.identity, reply, answer)
                 return
         await self.post(reply, request, thread)
 
@@ -161,6 +187,8 @@ class Replies:
         message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
         message |= {"unfurl_links": False, "unfurl_media": False}
         posted = await send_patiently(lambda: call_slack(self._client.chat_postMessage(**message)))
+        if request.conversation.personal:
+            self.proposals.note(request.identity, reply, posted["ts"])
         if request.origin:
             self._answers[request.origin] = posted["ts"]
 

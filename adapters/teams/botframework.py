@@ -147,4 +147,5 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
             turn.turn_state[TARGET] = target
             activity = Activity(type=ActivityTypes.message, summary=message["summary"])
             activity.attachments = message["attachments"]
-            await turn.send_activity(activity)
+            sent = await turn.send_activity(activity)
+            replies.note_proposal(arrival, reply, sent.id)

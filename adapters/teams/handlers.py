@@ -99,6 +99,7 @@ class Handlers:
         form = as_text(value_at(data, ONCE)) if is_form else ""
         request = arrival.request(command, args, clicked_at=clicked_at, form=form)
         reply = await self._dispatch(replace(request, from_step=STEP in as_object(data)))
+        self.replies.close_proposal(arrival, reply)
         if not reply.refused:
             return reply
         return quote_written(reply, list_written(data), self.get_speech(arrival))  # it may hide the form
@@ -121,6 +122,7 @@ class Handlers:
         except NotForUs:
             return None
         self._heard[arrival.id] = digest
+        self.replies.close_proposal(arrival, reply)
         return reply
 
     async def _make_request(self, arrival: Arrival, digest: str, *, overheard: bool) -> Request:

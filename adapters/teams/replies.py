@@ -11,6 +11,7 @@ from functools import partial
 from typing import Any
 
 from adapters.chat.background import TEMPORARY_ERRORS, Errands, send_patiently
+from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.teams.button_data import THIS_MESSAGE
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import Arrival
@@ -41,6 +42,7 @@ class Replies:
         self._messengers = messengers
         self._speeches = speeches
         self._answer_ids = BoundedDict[str, str](MOST)
+        self.proposals = OpenProposals()
         self._late = Errands(at_once=MOST, most=MOST)
         self._receipts = Errands(RECEIPTS_AT_ONCE, most=MOST)
 
@@ -71,6 +73,7 @@ class Replies:
             return []
         message = self._write(arrival, reply.view)
         if reply.replaces and await self._replace_answer(arrival, message):
+            self.note_proposal(arrival, reply, self._answer_ids.get(arrival.id, ""))
             return []
         if (reply.public and not reply.replaces) or arrival.conversation.personal:
             return [(arrival.thread, message)]
@@ -98,7 +101,17 @@ class Replies:
     async def say(self, arrival: Arrival, reply: Reply) -> None:
         """Sends a reply, however long the platform takes to accept it."""
         for target, message in await send_patiently(partial(self.address_reply, arrival, reply)):
-            await self.deliver(arrival, target, message)
+            self.note_proposal(arrival, reply, await self.deliver(arrival, target, message))
+
+    def note_proposal(self, arrival: Arrival, reply: Reply, message_id: str) -> None:
+        """Remembers the message of a reply that typed words may answer."""
+        if arrival.conversation.personal:
+            self.proposals.note(arrival.identity, reply, message_id)
+
+    def close_proposal(self, arrival: Arrival, reply: Reply) -> None:
+        """Edits the message with a proposal, if typed words have answered it."""
+        if message_id := self.proposals.take(arrival.identity, reply):
+            self.run_later(self.settle(arrival, message_id, Reply(build_closed_card(reply), settles=True)))
 
     async def show_apart(self, arrival: Arrival, reply: Reply) -> bool:
         """Sends the answer to a press as a message of its own; returns False if Teams does not allow that."""
@@ -107,7 +120,7 @@ class Replies:
         message = self._write(arrival, reply.view)
         try:
             if reply.public or arrival.conversation.personal:
-                await self.deliver(arrival, arrival.thread, message)
+                self.note_proposal(arrival, reply, await self.deliver(arrival, arrival.thread, message))
             elif not await self.get_messenger(arrival).whisper(arrival.thread, arrival.sender, message):
                 await self.deliver(arrival, *await self._write_privately(arrival, reply.view))
         except Undelivered as error:

@@ -5,22 +5,22 @@ from __future__ import annotations
 import re
 from urllib.parse import urlsplit
 
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Phrase, Refusal, phrase
 
 LONGEST_LINK = 2000
 """In code points."""
 _NOT_IN_A_LINK = re.compile(r"""[\s<>"'`\\^{}|]""")
 
 
-def check_link(text: str) -> str:
+def check_link(text: str, remedy: Phrase | None = None) -> str:
     """The link as it will be stored, or "". Refuses anything except a public web address."""
     scheme, mark, rest = text.strip().partition("://")
     link = f"{scheme.casefold()}{mark}{rest}"  # phones write the first letter as a capital
     if link and not is_public(link):
         raise Refusal(
             "“{link}” is not a link that members could open.",
-            link=link[:80],
-            remedy="Write the whole address, as a browser shows it. Put a long title in quotation marks.",
+            link=text.strip()[:80],
+            remedy=remedy or phrase("Write the whole address, as a browser shows it."),
         )
     return link
 

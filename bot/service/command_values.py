@@ -10,18 +10,19 @@ from bot.commands.context import Context
 from bot.commands.forms import open_form, read_saved
 from bot.commands.params import list_own_groups
 from bot.commands.parsing import place_words
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import EDIT, ONCE, SURE
 from bot.commands.rich_text import shape_values
 from bot.commands.seen_values import SEEN
 from bot.commands.unused_words import Watched, split_leftovers
 from bot.commands.values import measure_names, resolve_values
 from bot.domain.policy import can_be_allowed
 from bot.domain.prose import LONGEST_SHAPE
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import stamps
 from bot.requests import Reply
+from bot.service.refusals import list_offers
 from bot.service.saved_forms import merge_with_saved
-from bot.views import Element, Form, Style
+from bot.views import Element, Form, Style, join_sentences
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.questions import say_question
 from bot.votes.lookup import may_see
@@ -110,6 +111,54 @@ def _open_form(ctx: Context, raw: Mapping[str, str], intro: tuple[Element, ...])
     emptied = {name: "" for name, text in ctx.request.args.fields.items() if not text}
     form = open_form(ctx, {**emptied, **raw} if SEEN in ctx.request.args.fields else raw)
     return replace(form, intro=(*intro, *form.intro))
+
+
+def show_refused_form(ctx: Context, refusal: Refusal) -> Reply | None:
+    """The submitted form again, with the reason and everything that was typed; None if it is of no use.
+
+    A page shows its own form again, which may differ from the command's.
+    """
+    is_submitted = bool(ctx.request.form and ctx.request.args.fields)
+    is_ballot = ctx.command.casts or ctx.command.is_part_of_ballot
+    if not (is_submitted and ctx.in_chat) or is_ballot or isinstance(refusal, NotAllowed):
+        return None
+    form = _rebuild_form(ctx)
+    if form is None:
+        return None
+    speech = ctx.speech
+    remedy = speech.phrase(refusal.remedy) if refusal.remedy else ()
+    reason = join_sentences(speech.phrase(refusal.phrase), remedy)
+    offers = tuple(button for button in list_offers(refusal, speech) if button.command != form.command)
+    form = replace(
+        form,
+        intro=(speech.paragraph(*reason, style=Style.NOTICE), *form.intro),
+        folded=tuple(name for name in form.folded if name != refusal.about),
+        others=(*form.others, *offers),
+    )
+    words = [span for span in reason if isinstance(span, str)]
+    error = "".join(words) if len(words) == len(reason) and not offers else ""
+    return Reply(form, refused=True, about=refusal.about, error=error)
+
+
+def _rebuild_form(ctx: Context) -> Form | None:
+    """The command's form with the submitted values; None if another form was sent, or its thing is gone."""
+    # A yes was given to these values, and not to the corrected ones.
+    sent = {name: text for name, text in ctx.request.args.fields.items() if name not in (SURE, ONCE)}
+    if EDIT in sent:
+        return None
+    ctx.words = sent
+    try:
+        _refuse_form(ctx)
+        form = _open_form(ctx, sent, ())
+    except Refusal:
+        return None
+    known = {field.name for field in form.inputs} | dict(form.args).keys()
+    hidden = {name: text for name, text in sent.items() if name not in known and text}
+    params = {param.name for param in ctx.command.params}
+    hides_input = any(name in params or len(text.split()) > 1 for name, text in hidden.items())
+    if hides_input or form.command != ctx.command.name or not form.inputs:
+        return None
+    return replace(form, args=(*form.args, *hidden.items()))
 
 
 def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> Reply:

@@ -17,7 +17,7 @@ from bot.facts.questions import Question, find_question
 from bot.home.commands.start import add_introduction
 from bot.requests import Reply, decode_reply, encode_reply
 from bot.service.asking import ask_first, find_proposal
-from bot.service.command_values import ask_about_unused, fill_values
+from bot.service.command_values import ask_about_unused, fill_values, show_refused_form
 from bot.service.last_questions import is_private_message
 from bot.service.refusals import answer_refusal
 
@@ -44,7 +44,8 @@ def catch_refusals(ctx: Context) -> Iterator[None]:
     try:
         yield
     except Refusal as refusal:
-        raise Unchanged(add_introduction(ctx, answer_refusal(refusal, ctx.speech))) from None
+        reply = show_refused_form(ctx, refusal) or add_introduction(ctx, answer_refusal(refusal, ctx.speech))
+        raise Unchanged(reply) from None
     except MustAsk as question:
         raise Unchanged(note_files(ctx, ask_first(ctx, question.proposal))) from None
 

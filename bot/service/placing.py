@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from bot.commands.command import Command
 from bot.commands.proposals import EDIT, SURE
-from bot.requests import TYPED, Args, Reply, Request
+from bot.requests import IN_PLACE, TYPED, Args, Reply, Request
 from bot.views import Actions, Card, Form, Style
 
 
@@ -18,6 +18,8 @@ def place_reply(reply: Reply, request: Request, command: Command | None, line: s
     """The reply with its place. `line` is what was typed, if the request began as words."""
     is_ballot = command is not None and (command.casts or command.is_part_of_ballot)
     is_typed = bool(line) and request.clicked_at is None
+    if is_typed and request.from_step and (reply.replaces or _ends_step(reply, request, command)):
+        reply = replace(reply, closes=(request.command, *request.args.to_button()))
     if line:
         reply = _adapt_to_typing(reply, request, line)
     if request.unasked or (is_ballot and not is_typed):
@@ -26,9 +28,15 @@ def place_reply(reply: Reply, request: Request, command: Command | None, line: s
         reply = replace(reply, view=replace(reply.view, is_step=True))
     if is_typed or (reply.public and reply.replaces):
         return reply
-    if reply.replaces or _settles(reply, request, command):
-        return replace(reply, settles=True)
-    return replace(reply, keeps=True)
+    settles = reply.replaces or _settles(reply, request, command)
+    return replace(reply, settles=settles, keeps=not settles, lasts=_lasts(reply, request, command))
+
+
+def _lasts(reply: Reply, request: Request, command: Command | None) -> bool:
+    """Whether it is a proposal in a private conversation, or says there what has changed."""
+    if not request.conversation.personal or reply.refused or isinstance(reply.view, Form):
+        return False
+    return reply.is_question or not (command is None or command.reads or command.only_shows)
 
 
 def _is_step(reply: Reply, card: Card, command: Command | None) -> bool:
@@ -54,15 +62,24 @@ def _is_preview(card: Card) -> bool:
 
 def _settles(reply: Reply, request: Request, command: Command | None) -> bool:
     """Whether the answer ends the step that the request comes from, or is its next version."""
-    is_yes = SURE in request.args.by_name and EDIT not in request.args.by_name
-    is_submitted = request.clicked_at is None
-    if not (request.from_step or is_yes) or reply.public:
+    if IN_PLACE in request.args.by_name and not reply.refused:
+        return True
+    if not (request.from_step or _is_yes(request)) or reply.public:
         return False
-    if isinstance(reply.view, Form):
-        return is_submitted
-    if reply.refused:
+    if request.clicked_at is None:  # a submitted form
+        return isinstance(reply.view, Form) or not reply.refused
+    return _ends_step(reply, request, command)
+
+
+def _is_yes(request: Request) -> bool:
+    return SURE in request.args.by_name and EDIT not in request.args.by_name
+
+
+def _ends_step(reply: Reply, request: Request, command: Command | None) -> bool:
+    """Whether the answer to one of a step's buttons leaves no use for the others."""
+    if isinstance(reply.view, Form) or reply.refused:
         return False
-    if is_submitted or is_yes:
+    if _is_yes(request):
         return True
     if reply.is_question or command is None or command.reads:
         return False

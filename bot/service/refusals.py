@@ -26,13 +26,16 @@ def answer_refusal(refusal: Refusal, speech: Speech) -> Reply:
     body: list[Text | Actions] = [speech.paragraph(*more, style=Style.NOTICE)] if more else []
     if refusal.remedy:
         body.append(speech.paragraph(*speech.phrase(refusal.remedy)))
-    buttons = tuple(
+    if buttons := list_offers(refusal, speech):
+        body.append(Actions(buttons))
+    return Reply(speech.card(title, *body), refused=True, about=refusal.about)
+
+
+def list_offers(refusal: Refusal, speech: Speech) -> tuple[Button, ...]:
+    return tuple(
         Button("".join(str(span) for span in speech.phrase(label)), command, args)
         for label, command, args in refusal.buttons
     )
-    if buttons:
-        body.append(Actions(buttons))
-    return Reply(speech.card(title, *body), refused=True, about=refusal.about)
 
 
 def answer_unknown(request: Request, similar: Iterable[Command], speech: Speech) -> Reply:

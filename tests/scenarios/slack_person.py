@@ -47,18 +47,28 @@ class SlackPerson:
         """The answer arrives through the response_url, in the modal or as a new modal."""
         shown, seen = self.sees(button, containing), len(self.private())
         before = self.slack.text_of(shown)
+        answered = len(self._list_lasting_answers())
         self.pressed = self._sent(
             lambda: self.client.press(self.user, shown, button, action_ts=action_ts, **how)
         )
         until(
             lambda: (
-                self.private()[seen:] or ((now := self.slack.text_of(shown)) != before and not is_note(now))
+                self.private()[seen:]
+                or self._list_lasting_answers()[answered:]
+                or ((now := self.slack.text_of(shown)) != before and not is_note(now))
             )
         )
+        if lasting := self._list_lasting_answers()[answered:]:
+            self.front = lasting[-1]
+            return tidy(self.slack.text_of(self.front))
         if self.private()[seen:]:
             return self._next(seen)
         self.front = shown if shown in self.direct() and isinstance(shown, Message) else None
         return tidy(self.slack.text_of(shown))
+
+    def _list_lasting_answers(self) -> list[Message]:
+        """Messages that the bot sends by itself have metadata, and answers have none."""
+        return [message for message in self.direct() if not message.content.get("metadata")]
 
     def fills(self, **fields: str) -> str:
         """Submits the open modal."""
@@ -85,7 +95,10 @@ class SlackPerson:
 
     def _submitted(self, values: dict[str, Any], **how: Unpack[How]) -> str:
         seen = len(self.private())
-        self._sent(lambda: self.client.submit(self.user, values=dict(values), **how))
+        answer = self._sent(lambda: self.client.submit(self.user, values=dict(values), **how))
+        if answer.body.strip() and (errors := answer.json.get("errors")):
+            form = self.slack.text_of(self.slack.modals(self.team, self.user)[-1])
+            return tidy(" ".join((form, *errors.values())))
         return self._next(seen)
 
     def offered(self) -> list[str]:

@@ -91,3 +91,73 @@ def test_a_list_keeps_its_other_buttons_after_one_is_pressed(stage: Town, platfo
 
     assert "Welcome to" in member.presses(first)
     assert "Welcome to" in member.presses(second)
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+def test_a_typed_answer_closes_its_proposal_and_no_other(stage: Town, platform: str) -> None:
+    member = stage.delegate(platform)
+    member.says("join procurement")
+    member.writes("update Procurement of tents has started in Goma")
+
+    for word in ("no", "yes"):
+        member.writes("update Procurement of blankets has started in Goma")
+        answer = member.writes(word)
+
+        until(lambda: list_lasting_buttons(member).count("Post it") == 1)
+        assert member.reads()[-1] == answer
+    assert "Posted to Procurement" in answer
+    assert list_lasting_buttons(member).count("Withdraw") == 1
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+def test_a_withdrawn_update_is_no_longer_shown_as_posted(stage: Town, platform: str) -> None:
+    member = stage.delegate(platform)
+    member.says("join procurement")
+    member.writes("update procurement: The blankets have arrived")
+    member.presses("Withdraw")
+    assert "blankets" in member.presses("Keep it")
+
+    member.presses("Withdraw")
+    member.presses("Yes, withdraw it")
+
+    assert "Withdraw" not in list_lasting_buttons(member)
+    assert not any("blankets" in text for text in member.reads())
+
+
+def plan_call(stage: Town, platform: str) -> Person:
+    """Returns the lead who has planned it."""
+    lead = stage.delegate(platform)
+    lead.says("join training")
+    stage.makes_lead(lead, "training")
+    lead.says(f"call training {(stage.now + timedelta(days=9)).date()} 13:00 {LINK}")
+    return lead
+
+
+def test_in_slack_what_a_press_has_changed_is_still_there_after_a_reload(stage: Town) -> None:
+    plan_call(stage, "slack")
+    member = stage.delegate("slack")
+    member.says("join training")
+    member.writes("when is the next call")
+    member.presses("I can’t come")
+    assert "I can come after all" in list_lasting_buttons(member)
+
+    member.says("preview-update training The blankets have arrived")
+    member.presses("Post it")
+    assert "Withdraw" in list_lasting_buttons(member)
+
+
+@pytest.mark.parametrize("platform", PLATFORMS)
+def test_a_refused_form_comes_back_with_everything_that_was_typed(stage: Town, platform: str) -> None:
+    lead = plan_call(stage, platform)
+    lead.presses("Change the call")
+
+    refused = lead.fills(link="zoom, ask Ana", topic="Course dates")
+
+    assert "“zoom, ask Ana” is not a link" in refused
+    assert "quotation marks" not in refused
+    if platform == "slack":
+        (modal,) = stage.slack.modals(lead.team, lead.user)
+        assert [*modal.errors] == ["link"]
+    saved = lead.fills(link=LINK)
+    assert "Changed: Training call" in saved
+    assert "Course dates" in saved

@@ -24,7 +24,7 @@ from bot.facts.reports import list_groups_without_news
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
 from bot.groups.unposted import ANSWERED_WITHIN, ask_again_tomorrow, list_awaiting_news
-from bot.requests import Args, Reply
+from bot.requests import IN_PLACE, Args, Reply
 from bot.views import Button, Form, Style
 from bot.votes.cards import endorsements
 
@@ -157,6 +157,9 @@ def _post(ctx: Context, group: Group, words: str, objective: str, draft: UpdateD
 
 
 def show_posted(ctx: Context, update: Update, offer: Button | None = None) -> Reply:
+    if update.withdrawn_at is not None:
+        title = ctx.speech.words("No longer posted")
+        return ctx.show(title, *cards.render_content(ctx.tx, update, ctx.speech))
     group = ctx.tx.groups.get(update.group_id)
     meeting = ctx.tx.meetings.get(update.meeting_id) if update.is_report and update.meeting_id else None
     return ctx.show(
@@ -173,13 +176,18 @@ def show_posted(ctx: Context, update: Update, offer: Button | None = None) -> Re
     )
 
 
-def offer_changes(ctx: Context, update: Update) -> tuple[Button, ...]:
-    """The buttons for the author, or for those who run the group."""
+def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> tuple[Button, ...]:
+    """The buttons for the author, or for those who run the group.
+
+    Unless the update is one of a list, *Withdraw* replaces its message, so that the text goes from there too.
+    """
     number = str(update.id)
     if update.withdrawn_at is not None:
         return ()
     if ctx.is_allowed(Action.EDIT_UPDATE, Target(member_id=update.member_id)):
-        return (ctx.button("Edit", "edit", number), ctx.button("Withdraw", "withdraw", number))
+        in_place = Args.from_names({"update": number, IN_PLACE: "yes"}).to_button()
+        args = in_place if ctx.in_chat and not is_listed else (number,)
+        return (ctx.button("Edit", "edit", number), ctx.button("Withdraw", "withdraw", *args))
     if ctx.may_run(update.group_id):
         return (ctx.button("Hide", "hide update", number),)
     return ()
