@@ -21,7 +21,7 @@ from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import stamps
 from bot.requests import Reply
 from bot.service.refusals import list_offers
-from bot.service.saved_forms import merge_with_saved
+from bot.service.saved_forms import find_conflict, is_untouched, merge_with_saved, note_seen
 from bot.views import Element, Form, Style, join_sentences
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.questions import say_question
@@ -35,21 +35,25 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     """Fills the context's values. Returns a form if it is asked for, a value is missing or words are left."""
     raw, left = _place_words(ctx, keywords)
     args = ctx.request.args
-    if SEEN in args.fields and EDIT not in args.fields and (saved := _read_saved(ctx, raw)):
-        merged = merge_with_saved(ctx, saved)
-        if isinstance(merged, Reply):
-            return merged
-        ctx.request = replace(ctx.request, args=replace(args, fields=merged))
+    saved = _read_saved(ctx, raw) if SEEN in args.by_name and EDIT not in args.by_name else None
+    if saved and (conflict := find_conflict(ctx, saved)):
+        return conflict
+    if saved and args.fields:
+        if is_untouched(ctx, saved):
+            return ctx.show(ctx.speech.words("Nothing changed"))
+        ctx.request = replace(ctx.request, args=replace(args, fields=merge_with_saved(ctx, saved)))
         raw, left = _place_words(ctx, keywords)
     try:
-        ctx.words = raw = shape_values(ctx, raw)
+        raw = shape_values(ctx, raw)
     except Refusal as refusal:
         return _ask_to_shorten(ctx, raw, refusal)
+    ctx.words = raw
     is_complete = all(raw.get(param.name, "").strip() for param in ctx.command.required)
     if not is_complete or left or EDIT in args.by_name:
         _refuse_form(ctx)
         return _show_form(ctx, raw, left)
     ctx.values = resolve_values(ctx, raw)
+    note_seen(ctx)
     if args.line and not ctx.command.casts:
         used: set[str] = set()
         ctx.values = Watched(ctx.values, used)

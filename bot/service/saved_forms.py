@@ -1,14 +1,16 @@
-"""Checks a submitted form against what is stored, before its handler runs."""
+"""Checks a submitted form or an accepted proposal against what is stored, before its handler runs."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 
 from bot.commands.command import Saved
 from bot.commands.context import Context
-from bot.commands.forms import describe_values, open_form
+from bot.commands.forms import describe_values, open_form, read_saved
 from bot.commands.seen_values import SEEN, Comparison, compare_with_seen, write_seen
+from bot.domain.refusal import Refusal
 from bot.requests import Args, Reply
 from bot.views import Style, Text
 
@@ -16,20 +18,36 @@ LONGEST_VERSION = 1500
 """Characters of the other person's text that the form shows."""
 
 
-def merge_with_saved(ctx: Context, saved: Saved) -> Reply | dict[str, str]:
-    """The form's fields, with today's value for each that was not touched.
+def note_seen(ctx: Context) -> None:
+    """Notes what is stored before a handler runs, so that its question overwrites no later change."""
+    if SEEN in ctx.request.args.by_name or ctx.request.args.fields:
+        return
+    with suppress(Refusal):  # the handler refuses in its own words
+        if saved := read_saved(replace(ctx, asked=set())):
+            ctx.exact[SEEN] = write_seen(saved.values)
 
-    It is an answer instead if there is nothing to save, or if somebody else has changed a touched value.
-    """
-    fields = ctx.request.args.fields
-    compared = compare_with_seen(fields, saved.values)
-    merged = {**fields, **{name: text for name, text in saved.values.items() if name not in compared.touched}}
+
+def find_conflict(ctx: Context, saved: Saved) -> Reply | None:
+    """Both versions, if somebody else has changed a value that a form or a proposal changes too."""
+    compared = compare_with_seen(ctx.request.args.by_name, saved.values)
     if compared.touched & compared.overtaken or (saved.is_draft and compared.overtaken):
-        return _show_both_versions(ctx, saved, merged, compared)
-    unstored = [p for p in ctx.command.params if not p.key and p.name not in saved.values]
-    if not (compared.touched or saved.is_draft or any(fields.get(param.name) for param in unstored)):
-        return ctx.show(ctx.speech.words("Nothing changed"))
-    return merged
+        return _show_both_versions(ctx, saved, merge_with_saved(ctx, saved), compared)
+    return None
+
+
+def is_untouched(ctx: Context, saved: Saved) -> bool:
+    """Whether a submitted form has nothing to save."""
+    fields = ctx.request.args.fields
+    unstored = [param for param in ctx.command.params if not param.key and param.name not in saved.values]
+    has_more = any(fields.get(param.name) for param in unstored)
+    return not (compare_with_seen(fields, saved.values).touched or saved.is_draft or has_more)
+
+
+def merge_with_saved(ctx: Context, saved: Saved) -> dict[str, str]:
+    """The request's values, with today's value for each that was not touched."""
+    sent = ctx.request.args.by_name
+    touched = compare_with_seen(sent, saved.values).touched
+    return {**sent, **{name: text for name, text in saved.values.items() if name not in touched}}
 
 
 def _show_both_versions(ctx: Context, saved: Saved, mine: Mapping[str, str], compared: Comparison) -> Reply:

@@ -16,7 +16,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import Args, ConversationKey, Reply, Request, split_command
 from bot.views import Form
 from tests.rigs.digest import digests
-from tests.rigs.office import REGISTRY, Office, as_form, read_untouched
+from tests.rigs.office import REGISTRY, Office, as_card, as_form, read_untouched
 
 OF_ANY_ANSWER = {"requests", "conversations", "identities", "questions", "sqlite_sequence"}
 LINK = "https://meet.example.org/a"
@@ -108,13 +108,13 @@ class Writer:
         self.office = office
         self._sent = 0
 
-    def sends(self, command: str, args: Args, *, is_link: bool = False) -> Reply:
+    def sends(self, command: str, args: Args, *, is_link: bool = False, is_guess: bool = False) -> Reply:
         self._sent += 1
         key = IdentityKey(Platform.WEB, "web", "Ana")
         is_private = command != "follow"
         here = ConversationKey(Platform.WEB, "web", "Ana" if is_private else "channel", personal=is_private)
         request = Request(f"form {self._sent}", key, here, command, args, is_addressed=True, is_link=is_link)
-        return self.office.replies(request)
+        return self.office.replies(replace(request, is_guess=is_guess))
 
     def agrees(self, reply: Reply) -> Reply:
         return self.office.agrees("Ana", reply)
@@ -192,3 +192,26 @@ def test_a_form_that_is_saved_after_another_overwrites_nothing(ana: Writer, name
     assert read_untouched(both)[case.input] == case.mine
     assert not ana.saves(both).refused
     assert ana.read_state() != theirs
+
+
+NEVER_PROPOSED = {"change-session", "correct-parts", "edit links", "follow", "mail", "seat", "send-report"}
+"""A guess only opens their form, or they need a channel or a code."""
+
+
+@pytest.mark.parametrize("name", [name for name in CASES if name not in NEVER_PROPOSED])
+@pytest.mark.slow
+def test_a_proposal_that_is_accepted_after_another_change_overwrites_nothing(ana: Writer, name: str) -> None:
+    case = CASES[name]
+    proposal = ana.sends(
+        name, Args.from_names({**case.keys, **case.also, case.input: case.mine}), is_guess=True
+    )
+    proposed = Args.from_button(*as_card(proposal.view).buttons[0].args).by_name
+    keys = {key: proposed[key] for key in case.keys}  # a typed place on the agenda has become an id
+    form = as_form(ana.sends(name, Args.from_names({**keys, EDIT: "yes"})).view)
+    assert not ana.saves(form, **case.also, **{case.input: case.theirs}).refused
+    theirs = ana.read_state()
+
+    both = as_form(ana.agrees(proposal).view)
+
+    assert ana.read_state() == theirs
+    assert read_untouched(both)[case.input] == case.mine

@@ -318,6 +318,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "link-changed": World.link,
     "call": lambda w: w.call(w.meeting.starts_at),
     "call-missed": lambda w: (w.call(w.meeting.starts_at), str(w.ben.id)),
+    "call-rejoined": lambda w: (w.call(w.meeting.starts_at), str(w.ben.id)),
     "call-news": lambda w: w.call(w.meeting.starts_at),
     "call-over": lambda w: w.call(w.tx.now - DAY),
     "news": World.post_last_week,

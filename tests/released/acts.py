@@ -112,8 +112,9 @@ def _submits(person: SlackPerson, form: Json) -> str:
 def answered(person: Person) -> Json:
     """The last answer to a press as the client received it. For a page, its title and forms."""
     match person:
-        case SlackPerson(slack=slack, team=team, user=user):
-            return dict((slack.modals(team, user) or person.private())[-1].content)
+        case SlackPerson(slack=slack, team=team, user=user, front=front):
+            lasting = [front] if front else []
+            return dict((slack.modals(team, user) or lasting or person.private())[-1].content)
         case TeamsPerson(answered=answer, apart=apart, user=user):
             card = _read_card(apart.seen_by(user)) if apart else answer and answer.card
             return card or {"body": []}

@@ -72,7 +72,7 @@ def test_a_posted_preview_says_so_after_a_reload(stage: Town, platform: str, is_
     member = stage.delegate(platform)
     member.says("join procurement")
     member.writes("update Procurement of blankets has started in Goma")
-    assert "Post it" in list_lasting_buttons(member)
+    until(lambda: "Post it" in list_lasting_buttons(member))
 
     if is_edited:
         member.presses("Edit", "blankets")

@@ -12,7 +12,7 @@ import pytest
 
 from bot.requests import Args, Reply, encode_reply
 from bot.views import Card, Element, Form, Text, plain
-from tests.rigs.office import REGISTRY
+from tests.rigs.office import REGISTRY, read_untouched
 from tests.typed.stage import Stage
 
 LINES = sorted(Path(__file__).parent.glob("lines*.txt"))
@@ -59,19 +59,19 @@ class Judge:
         answer = self._types(line.who, line.typed, is_addressed=is_addressed)
         if line.command:
             meant = self._agree(line.who, self._types(line.who, line.command, is_addressed=True).reply)
-            is_done = _told(answer.reply) == meant
+            is_done = _told(answer.reply) >= meant
             pressed = self._press_buttons(line.who, answer.reply, None if line.is_offered else 1)
-            understood = is_done or (not answer.changed and meant in pressed)
+            understood = is_done or (not answer.changed and any(told >= meant for told in pressed))
         else:
             text = answer.text.casefold()
             understood = not answer.changed and all(name.casefold() in text for name in line.names)
         return "understood" if understood else "misread" if answer.changed else "asked"
 
-    def _agree(self, who: str, reply: Reply) -> str:
+    def _agree(self, who: str, reply: Reply) -> set[str]:
         """What a command does once its question, if it has one, is answered."""
         return _told(self._stage.office.agrees(who, reply))
 
-    def _press_buttons(self, who: str, reply: Reply, most: int | None) -> Iterator[str]:
+    def _press_buttons(self, who: str, reply: Reply, most: int | None) -> Iterator[set[str]]:
         """The answers to the first buttons of an answer, and to the one that leaves out a group's name."""
         yield self._agree(who, reply)
         buttons = reply.view.buttons if isinstance(reply.view, Card) else []
@@ -87,16 +87,19 @@ def find_judge(stage: Stage) -> Judge:
     return Judge(stage)
 
 
-def _told(reply: Reply) -> str:
-    """An answer without repeated input, a ballot's receipt and other guesses. Of a form only its command."""
+def _told(reply: Reply) -> set[str]:
+    """An answer without repeated input, a ballot's receipt and other guesses.
+
+    For a form it is the command and each filled input, because a sentence may fill more than its command.
+    """
     view = reply.view
     if isinstance(view, Form):
-        return f"the form {view.command}"
-    if view.title == "What is kept about you":  # it counts the previews of earlier lines
-        return view.title
+        return {view.command, *(f"{name}={text}" for name, text in read_untouched(view).items() if text)}
     end = next((at for at, part in enumerate(view.body) if _offers_others(part)), None)
     text = encode_reply(Reply(replace(view, body=view.body[:end])))
-    return re.sub(r"“[^”]*”|\?q=[^\"]*|\b\w{4}-\w{4}-\w{4}\b", "“”", text)
+    if view.title == "What is kept about you":  # it counts the previews of earlier lines
+        text = re.sub(r"\d+", "0", text)
+    return {re.sub(r"“[^”]*”|\?q=[^\"]*|\b\w{4}-\w{4}-\w{4}\b", "“”", text)}
 
 
 def _offers_others(part: Element) -> bool:

@@ -18,7 +18,7 @@ from bot.groups.cards.reports import name_period, offer_nothing
 from bot.groups.cards.updates import render_notice
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Card, Style, Text, TextAnswer, plain
+from bot.views import Asks, Button, Card, Style, Text, TextAnswer, plain
 from bot.votes.cards import endorsements
 
 
@@ -87,12 +87,13 @@ def _explain_escalation(
 def offer_as_report(draft: UpdateDraft, group: Group, speech: Speech, *, can_post: bool) -> Card:
     """Shows what a lead has answered to the request for the report."""
     number = str(draft.id)
-    return speech.card(
+    card = speech.card(
         speech.words("Use this for {group}’s report?", group=group),
         speech.prose(draft.text),
         speech.button("Finish the report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
         speech.button("Post as update", "post-update", number, group.slug) if can_post else None,
     )
+    return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))))
 
 
 def render_report_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, url: str) -> Card:

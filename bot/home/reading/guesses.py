@@ -49,13 +49,17 @@ class Guess:
     """Nothing is calculated before it is needed, because most lines are commands."""
 
     def __init__(self, line: Line, typed: str) -> None:
-        self._line, self._ctx, self._typed = line, line.ctx, typed
+        self._line = line
+        self._ctx = line.ctx
+        self._typed = typed
 
     @cached_property
     def _particulars(self) -> Particulars:
         """Of the first words only, if they clearly introduce a text: “please post: …”, “tell them that …”."""
-        whole, opening = (Particulars(self._line, self._typed, tells=tells) for tells in (False, True))
-        (plain, least), (telling, chance) = whole.ranked[0], opening.ranked[0]
+        whole = Particulars(self._line, self._typed, tells=False)
+        opening = Particulars(self._line, self._typed, tells=True)
+        plain, least = whole.ranked[0]
+        telling, chance = opening.ranked[0]
         is_told = telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", "tell") else least)
         is_heading = (
             telling == "tell" and opening.opening < _SHORTEST_REQUEST and not self._is_to_own_group(opening)
@@ -63,9 +67,9 @@ class Guess:
         return opening if is_told and not is_heading else whole
 
     def _is_to_own_group(self, particulars: Particulars) -> bool:
-        """Whether the line begins with one of the writer's groups alone: “Training: We met”."""
-        is_alone = any(group.places == range(particulars.opening) for group in self._line.groups)
-        return is_alone and "own" in particulars.values
+        """Whether the opening ends with one of the writer's groups: “Training: …”, “report to Training: …”."""
+        is_last = any(group.places.stop == particulars.opening for group in self._line.groups)
+        return is_last and "own" in particulars.values
 
     @cached_property
     def _chances(self) -> dict[str, float]:
@@ -85,7 +89,8 @@ class Guess:
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
         """Whether the line is an ordinary sentence that asks for more than its first word does."""
-        words, is_word = self._particulars.sentence.split(), self._line.vocabulary.is_word
+        words = self._particulars.sentence.split()
+        is_word = self._line.vocabulary.is_word
         odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
         is_capital = "".join(self._line.text.split()[1:2]).istitle()
         # “contact Who can help me?”
@@ -117,7 +122,9 @@ class Guess:
 
     def find_unknown_name(self) -> Reading | None:
         """The command with a group or a language that does not exist, so that its refusal can say so."""
-        line, known, name = self._line, self._line.vocabulary, self.sure
+        line = self._line
+        known = line.vocabulary
+        name = self.sure
         param = {"join": "group", "language": "language"}.get(name)
         before_kind = {at - 1 for at, word in enumerate(line.texts) if word in known.words("group")}
         unknown = (at for at, word in enumerate(line.texts) if word.isalpha() and not known.is_known(word))
@@ -199,9 +206,8 @@ class Guess:
 
     def offer_commands(self) -> tuple[Button, ...]:
         """The buttons for what a text may ask for instead."""
-        return self._build_buttons(self._choose_offers(self.sure) if self.asks_for_command else ())[
-            :_MOST_OTHERS
-        ]
+        offers = self._choose_offers(self.sure) if self.asks_for_command else ()
+        return self._build_buttons(offers)[:_MOST_OTHERS]
 
     def offer_as_news(self) -> tuple[Button, ...]:
         """The button that proposes the whole line as an update, if the reader is in a group."""
@@ -230,7 +236,8 @@ class Guess:
 
     def _choose_offers(self, intention: str) -> list[Offer]:
         """The first that the reader may use and that the sentence has the values for, and its companions."""
-        values, line = self._particulars.values, self._line
+        values = self._particulars.values
+        line = self._line
         needed = {"person"} if "somebody" in values and not line.has("personal") else set()  # “Ana is away”
         needed |= {"organisation"} if len(line.organisations) > len(line.own) else set()
         is_hedged = None in line.vocabulary.blank_phrases("hedging", line.texts)

@@ -155,6 +155,5 @@ class Particulars:
                 if day and name not in self.values:
                     self.values[name], self.labels[name] = day.typed, day.write(known)
             self._take("date", places[line.texts[places[0]] in _AFTER :], last.typed, last.write(known))
-            self.values["new date"] = line.between(
-                places
-            )  # the last one, in words that count from the old one
+            # In words, because it may count from the date that it replaces.
+            self.values["new date"] = line.between(places)
