@@ -67,7 +67,7 @@ class Guess:
         return opening if is_told and not is_heading else whole
 
     def _is_to_own_group(self, particulars: Particulars) -> bool:
-        """Whether the opening ends with one of the writer's groups: “Training: …”, “report to Training: …”."""
+        """Whether the opening ends with one of the writer's groups: “report to Training: …”."""
         is_last = any(group.places.stop == particulars.opening for group in self._line.groups)
         return is_last and "own" in particulars.values
 
