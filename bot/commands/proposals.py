@@ -15,6 +15,9 @@ PROPOSED = "proposed"
 ONCE = "asked-in"
 """The value that identifies a question, so that a second press on its button does nothing more."""
 LONGEST_ONCE = 8
+SHOWN = "shown"
+"""The value with a digest of a question, so that its button does only what it has said."""
+AGREEMENT = (SURE, ONCE, SHOWN)
 EDIT = "open-form"
 """The value with which a button asks for the command's form, with the other values filled in."""
 

@@ -1,7 +1,7 @@
 """Decides whether Plenary asks before it acts, and builds that question.
 
 It asks if a handler calls `Context.confirm`, if it has guessed a command that changes something, and if many
-people would get a message.
+people would get a message. It asks once more if the question is no longer true when its button is pressed.
 """
 
 from __future__ import annotations
@@ -12,7 +12,17 @@ from dataclasses import replace
 from bot.commands.command import Takes
 from bot.commands.context import Context, Value
 from bot.commands.forms import describe_values, name_act, name_form
-from bot.commands.proposals import CONFIRMED, EDIT, LONGEST_ONCE, ONCE, PROPOSED, SURE, Proposal
+from bot.commands.proposals import (
+    AGREEMENT,
+    CONFIRMED,
+    EDIT,
+    LONGEST_ONCE,
+    ONCE,
+    PROPOSED,
+    SHOWN,
+    SURE,
+    Proposal,
+)
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
@@ -22,7 +32,7 @@ from bot.facts.prompts import REWRITTEN
 from bot.phrases import Speeches
 from bot.prompts.previews import name_readers, preview_messages
 from bot.requests import Args, Reply
-from bot.views import Actions, Button, Element, Form, Paragraph, Style
+from bot.views import Actions, Button, Element, Form, Paragraph, Style, Text
 
 MANY = 5
 """From this many people on, a command that sends them a message asks first."""
@@ -32,13 +42,30 @@ LONGEST_CARRIED = 500
 
 def find_proposal(ctx: Context, *, has_changed: bool) -> Proposal | None:
     """What to ask instead of keeping what a handler has done; None if it can stay."""
-    if not has_changed or ctx.is_sure or ctx.is_agreed or SURE in ctx.request.args.by_name:
+    if not has_changed or ctx.is_agreed:
         return None
+    if ctx.is_sure or SURE in ctx.request.args.by_name:
+        return _find_changed_question(ctx)
     proposal = ctx.proposals[-1] if ctx.proposals else None
     is_guess = ctx.request.is_guess and not ctx.command.only_shows
     if is_guess or (not ctx.command.never_asks and _count_readers(ctx, proposal) >= MANY):
         return proposal or _propose_values(ctx)
     return None
+
+
+def _find_changed_question(ctx: Context) -> Proposal | None:
+    """The question as it is now, if the reader has agreed to one that said something else."""
+    shown = ctx.request.args.by_name.get(SHOWN)
+    if not (shown and ctx.proposals) or shown in map(_digest, ctx.proposals):
+        return None
+    proposal = max(reversed(ctx.proposals), key=lambda one: one.is_warning)
+    notice = ctx.speech.text("Something has changed since I asked.", Style.NOTICE)
+    return replace(proposal, body=(notice, *proposal.body))
+
+
+def _digest(proposal: Proposal) -> str:
+    facts = [part for part in proposal.body if isinstance(part, Text)]
+    return hash_text(repr((proposal.title, facts)))[:LONGEST_ONCE]
 
 
 def _list_messages(ctx: Context) -> list[Prompt]:
@@ -71,6 +98,8 @@ def ask_first(ctx: Context, proposal: Proposal) -> Reply:
     body = (*texts, *_describe_readers(ctx, proposal))
     if proposal.inputs or sum(map(len, values.values())) > LONGEST_ARGUMENT:
         return Reply(_build_question_form(ctx, proposal, {**values, **agreed}, body), is_question=True)
+    if proposal in ctx.proposals or (proposal.is_warning and SHOWN not in ctx.request.args.by_name):
+        agreed[SHOWN] = _digest(proposal)
     style = Style.DANGER if proposal.erases else Style.PRIMARY
     yes = Button(proposal.yes, ctx.command.name, _pack(ctx, {**values, **agreed}).to_button(), style)
     edit = _offer_form(ctx, values) if _can_edit(ctx, proposal) else None
@@ -104,7 +133,7 @@ def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
 
 def _write_values(ctx: Context) -> dict[str, str]:
     """Everything that the request has said, in words that mean the same when the button is pressed."""
-    sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in (SURE, ONCE)}
+    sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in AGREEMENT}
     return {**sent, **{name: _write_value(value) for name, value in ctx.values.items()}, **ctx.exact}
 
 

@@ -10,7 +10,7 @@ from bot.commands.context import Context
 from bot.commands.forms import open_form, read_saved
 from bot.commands.params import list_own_groups
 from bot.commands.parsing import place_words
-from bot.commands.proposals import EDIT, ONCE, SURE
+from bot.commands.proposals import AGREEMENT, EDIT
 from bot.commands.rich_text import shape_values
 from bot.commands.seen_values import SEEN
 from bot.commands.unused_words import Watched, split_leftovers
@@ -147,7 +147,7 @@ def show_refused_form(ctx: Context, refusal: Refusal) -> Reply | None:
 def _rebuild_form(ctx: Context) -> Form | None:
     """The command's form with the submitted values; None if another form was sent, or its thing is gone."""
     # A yes was given to these values, and not to the corrected ones.
-    sent = {name: text for name, text in ctx.request.args.fields.items() if name not in (SURE, ONCE)}
+    sent = {name: text for name, text in ctx.request.args.fields.items() if name not in AGREEMENT}
     if EDIT in sent:
         return None
     ctx.words = sent

@@ -38,7 +38,8 @@ def read_courtesy(line: Line) -> Understood | None:
         return None
     if known.is_phrase("declining", line.texts) and ctx.question.no:
         return answer_proposal(ctx.question.no)
-    if known.is_phrase("agreeing", words) and (ctx.question.proposed or ctx.question.no):
+    agrees = known.is_phrase("agreeing", words) and not line.text.endswith("?")
+    if agrees and (ctx.question.proposed or ctx.question.no):
         return _read_yes_or_no(line, "yes")
     if not words and ctx.question.takes_yes and (word := _find_yes_or_no(line)):  # a thumb
         return _read_yes_or_no(line, word)
@@ -77,6 +78,8 @@ def read_short_answer(line: Line) -> Understood | None:
     word = _find_yes_or_no(line)
     if word and ctx.question.no and not ctx.question.vote:
         return _read_yes_or_no(line, word)
+    if word == "no" and (nothing := _find_no_news(line)):
+        return read_as_press(nothing)
     if word:
         return _ask_which_question(line)
     return _read_label(line) or read_asked_ballot(line)
@@ -174,6 +177,12 @@ def _find_labelled(line: Line, question: Question) -> list[Button]:
     if not named and question.text and line.vocabulary.is_phrase("nothing", words):
         return [button for button in question.buttons if _says_nothing(button, line)]
     return named
+
+
+def _find_no_news(line: Line) -> Button | None:
+    """The button *No news*, if the last question asks for news."""
+    question = line.ctx.question
+    return next((b for b in question.buttons if question.text and _says_nothing(b, line)), None)
 
 
 def _says_nothing(button: Button, line: Line) -> bool:

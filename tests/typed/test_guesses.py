@@ -297,3 +297,18 @@ def test_the_form_to_sign_up_begins_with_the_next_meeting_and_has_no_session(pre
 
     assert [one.name for one in form.inputs] == ["how", "person"]
     assert dict(form.args)["meeting"] == "1"
+
+
+@pytest.mark.parametrize(
+    ("line", "name", "value"),
+    [
+        ("Ana Reyes will draft the budget by 18 Sept", "person", "#4"),
+        ("Links: https://drive.example.org/a", "links", "https://drive.example.org/a"),
+    ],
+)
+def test_a_form_that_follows_a_sentence_has_its_person_and_link(
+    prepared: Office, line: str, name: str, value: str
+) -> None:
+    first = prepared.chats("secretary", line).buttons[0]
+
+    assert read_untouched(as_form(prepared.chats_form("secretary", first)))[name] == value

@@ -10,7 +10,7 @@ import pytest
 
 from bot.domain.people.people import Platform
 from bot.ports.messenger import BY_MAIL
-from bot.requests import Args, split_command
+from bot.requests import Args, encode_reply, split_command
 from bot.views import Card
 from tests.prompts.prompted import Coming, Prompted
 from tests.rigs.office import Office, find_group
@@ -226,3 +226,45 @@ def test_a_statement_answers_the_form_for_an_update(prepared: Office) -> None:
     assert "Post this to Procurement?" in prepared.says("delegate", "We talked with Mekong Bridge.")
     prepared.says("delegate", "yes")
     assert "We talked with" in prepared.says("delegate", "updates procurement")
+
+
+def test_a_doubtful_ok_accepts_nothing(prepared: Office) -> None:
+    says(prepared, f"update {NEWS}", "ok?")
+
+    assert list_posted(prepared) == []
+
+
+def test_no_after_a_request_for_news_is_no_vote(chatting: Prompted) -> None:
+    ask_to_vote(chatting)
+    ask_for_news(chatting)
+
+    assert chatting.chats("mia", "no").buttons[0].command == "no-news"
+
+
+@pytest.mark.parametrize(
+    ("who", "line", "meanwhile", "new"),
+    [
+        ("lead", "cancel call 1", "move call 1 2026-09-17 14:00", "2026-09-17"),
+        ("secretary", "move the meeting to 28 October", "meeting 1 date 2026-11-04", "2026-11-04"),
+        ("lead", "set up a call on 18 Sept 10:00", "call training 2026-09-18 10:00-12:00", "It would"),
+    ],
+)
+def test_a_question_that_is_no_longer_true_is_asked_again(
+    prepared: Office, who: str, line: str, meanwhile: str, new: str
+) -> None:
+    prepared.does("lead", "call training 2026-09-10 14:00 https://meet.example.org/a")
+    question = prepared.asks(who, *split_command(line), is_addressed=False)
+    assert question.is_question
+    prepared.does("secretary", meanwhile)
+
+    again = prepared.agrees(who, question)
+
+    assert again.is_question
+    assert new in encode_reply(again)
+    assert not prepared.agrees(who, again).is_question
+
+
+def test_cancelling_a_planned_absence_names_its_days(prepared: Office) -> None:
+    prepared.says("delegate", "away from 2026-09-21 until 2026-09-25")
+
+    assert "2026-09-21" in prepared.says("delegate", "back")

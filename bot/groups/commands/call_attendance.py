@@ -20,7 +20,7 @@ from bot.groups.calls import CALL_MISSED, CALL_REJOINED
 from bot.groups.cards import calls as cards
 from bot.groups.commands.calls import CALL, describe_calls, find_call, find_coming_call, list_changes
 from bot.groups.forms import list_run_groups
-from bot.requests import Reply
+from bot.requests import IN_PLACE, Args, Reply
 from bot.views import Actions, Button, Element, Style
 
 router = Router()
@@ -152,7 +152,7 @@ def excuse_from_call(ctx: Context) -> Reply:
         ctx.speech.words("You are not coming to the {group} call", group=group),
         facts,
         ctx.muted("I will tell {names}.", names=names),
-        _offer_coming(ctx, call),
+        _put_in_place(_offer_coming(ctx, call)),
     )
 
 
@@ -176,8 +176,13 @@ def take_back_excuse(ctx: Context) -> Reply:
     return ctx.show(
         ctx.speech.words("You are coming to the {group} call", group=group),
         cards.describe_call(call, ctx.speech),
-        *_list_buttons(ctx, call),
+        *(_put_in_place(b) if b.command == "miss call" else b for b in _list_buttons(ctx, call)),
     )
+
+
+def _put_in_place(button: Button) -> Button:
+    """Lets the button's answer replace its message, which would otherwise say the opposite."""
+    return replace(button, args=Args.from_names({"call": button.args[0], IN_PLACE: "yes"}).to_button())
 
 
 def _require_membership(ctx: Context, group: Group) -> None:

@@ -189,7 +189,7 @@ def _complete_call(ctx: Context, before: Call, wanted: Call) -> Call:
     """Changes a call that is planned again. It asks first, unless a typed line only fills a gap."""
     call = _change_call(ctx, before, wanted)
     overwrites = before.link not in ("", call.link) or before.topic not in ("", call.topic)
-    if overwrites or (call != before and ctx.request.args.fields):
+    if overwrites or call.ends_at < before.ends_at or (call != before and ctx.request.args.fields):
         ctx.confirm(
             ctx.speech.words("Change the call?"),
             ctx.speech.text(

@@ -301,6 +301,7 @@ def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer,
 _KEPT: Mapping[str, tuple[Takes, ...]] = {
     "group": (Takes.GROUP,),
     "person": (Takes.PERSON,),
+    "colleague": (Takes.PERSON,),
     "organisation": (Takes.ORGANISATION,),
     "date": (Takes.PERIOD, Takes.MOMENT, Takes.WHEN),
     "link": (),
@@ -324,7 +325,11 @@ def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> d
         return {}
     found = {}
     for kind in _KEPT.keys() & values.keys():
-        fitting = (param for param in command.params if param.name == kind or param.takes in _KEPT[kind])
+        fitting = (
+            param
+            for param in command.params
+            if param.name in (kind, f"{kind}s") or param.takes in _KEPT[kind]
+        )
         if param := next(fitting, None):
             found[kind] = param
     return found

@@ -21,7 +21,9 @@ _AFTER = {"after", "apres", "despues"}
 _SOON = timedelta(weeks=2)
 """An apology that names nothing may be for a call within this time."""
 _LINK = re.compile(r"https?://\S+")
-_LATEST_UPDATES, _LONGEST_OPENING = 50, 9
+_LATEST_UPDATES = 50
+_LONGEST_OPENING = 9
+_LONGEST_SEARCHED = 30
 
 
 class Particulars:
@@ -51,6 +53,7 @@ class Particulars:
         for number in line.numbers:
             self._take("number", number.places, number.value)
         self.is_ambiguous |= self.values.keys() >= {"number", "date"}  # “off tomorrow, back on 21”
+        self._find_colleague()
         for at, word in enumerate(line.texts):  # a long first word is more often a verb than a name
             if line.between([at]).istitle() and (at or len(word) < 7) and not line.vocabulary.is_word(word):
                 self._take("name" if at else "somebody", [at], word)
@@ -66,6 +69,17 @@ class Particulars:
             self.is_ambiguous |= is_second and name in ("group", "language", "place", "person")
             self.labels.setdefault(name, label or value)
             self._words[places[0] : places[-1] + 1] = [f"{{{name}}}", *[""] * (len(places) - 1)]
+
+    def _find_colleague(self) -> None:
+        """Notes a member whose full name is in the sentence, without a mention."""
+        line = self._line
+        free = [at for at, word in enumerate(line.texts[:_LONGEST_SEARCHED]) if self._words[at] == word]
+        pairs = (line.between([at, at + 1]) for at in free if at + 1 in free)
+        named = {
+            person.id for pair in pairs if pair.istitle() for person in line.ctx.tx.people.find_by_name(pair)
+        }
+        if len(named) == 1 and "person" not in self.values:
+            self.values["colleague"] = f"#{named.pop()}"
 
     def _add_context(self) -> None:
         ctx, values = self._line.ctx, self.values

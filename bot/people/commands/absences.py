@@ -162,16 +162,22 @@ def end_absence(ctx: Context) -> Reply:
     if ctx.member.find_absence_end(ctx.now):
         ctx.propose(ctx.speech.words("Are you back?"), yes=ctx.speech.words("I am back"))
         _change(ctx, None)
-    else:
-        ctx.propose(
-            ctx.speech.words("Cancel your planned absence?"), yes=ctx.speech.words("I will not be away")
-        )
-        ctx.tx.absences.drop_planned(ctx.member.id)
+    elif planned := _find_plan(ctx):
+        return _drop_plan(ctx, planned)
     return ctx.done(
         "Welcome back",
         ctx.speech.text("Reminders come to you again, and your votes count as before."),
         ctx.button("See votes", "votes"),
     )
+
+
+def _drop_plan(ctx: Context, planned: Absence) -> Reply:
+    days = ctx.speech.text("From {since} until {until}.", since=planned.since, until=planned.until)
+    ctx.propose(
+        ctx.speech.words("Cancel your planned absence?"), days, yes=ctx.speech.words("I will not be away")
+    )
+    ctx.tx.absences.drop_planned(ctx.member.id)
+    return ctx.show(ctx.speech.words("Your planned absence is cancelled"), days, _offer_form(ctx))
 
 
 def _change(ctx: Context, until: datetime | None) -> None:
