@@ -32,7 +32,7 @@ from bot.facts.prompts import REWRITTEN
 from bot.phrases import Speeches
 from bot.prompts.previews import name_readers, preview_messages
 from bot.requests import Args, Reply
-from bot.views import Actions, Button, Element, Form, Paragraph, Style, Text
+from bot.views import Actions, Button, Element, Form, Moment, Paragraph, Style, Text
 
 MANY = 5
 """From this many people on, a command that sends them a message asks first."""
@@ -64,7 +64,9 @@ def _find_changed_question(ctx: Context) -> Proposal | None:
 
 
 def _digest(proposal: Proposal) -> str:
-    facts = [part for part in proposal.body if isinstance(part, Text)]
+    """Of an instant only the day counts, because a question may say “until” for a period from now."""
+    spans = (span for part in proposal.body if isinstance(part, Text) for span in part.spans)
+    facts = [span.at.date() if isinstance(span, Moment) else span for span in spans]
     return hash_text(repr((proposal.title, facts)))[:LONGEST_ONCE]
 
 

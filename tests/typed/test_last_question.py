@@ -268,3 +268,11 @@ def test_cancelling_a_planned_absence_names_its_days(prepared: Office) -> None:
     prepared.says("delegate", "away from 2026-09-21 until 2026-09-25")
 
     assert "2026-09-21" in prepared.says("delegate", "back")
+
+
+def test_a_question_about_a_period_from_now_stays_true_while_the_reader_thinks(prepared: Office) -> None:
+    question = prepared.asks("delegate", *split_command("I am off for 3 days"), is_addressed=False)
+    assert question.is_question
+    prepared.now += timedelta(minutes=3)
+
+    assert not prepared.agrees("delegate", question).is_question
