@@ -14,7 +14,7 @@ from functools import lru_cache
 from typing import Protocol
 
 from bot import views
-from bot.domain.community import choose_name
+from bot.domain.community import Community, choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
@@ -62,6 +62,12 @@ class Speech:
     weekday: Callable[[date], str] = date.isoformat
     """writes a near date with its day of the week: “Tue, 6 Oct”"""
     read_markdown: Callable[[str], Lines] = read_plain
+    for_people: Speech | None = None
+    """the same language for a community of people, in which no sentence speaks of organisations"""
+
+    def fit(self, community: Community) -> Speech:
+        """This language with the sentences for the community's kind of members."""
+        return self.for_people if self.for_people and community.is_of_people else self
 
     def words(self, message: str, **values: str | int | Group | Meeting) -> str:
         """A label or title, as plain text."""
@@ -232,6 +238,10 @@ def _alternatives(words: str) -> tuple[str, ...]:
 
 Speeches = Callable[[views.Language], Speech]
 """Returns the speech of a language, or of the most similar one that has a catalogue."""
+
+
+def fit_speeches(speeches: Speeches, community: Community) -> Speeches:
+    return lambda language: speeches(language).fit(community)
 
 
 def marked(message: str) -> str:

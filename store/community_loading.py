@@ -32,6 +32,7 @@ from store.statements.sql import Sql
 from store.vote_rules import store_chosen_closes
 
 OVER = (GroupState.CLOSED, GroupState.COMPLETED)
+_IS_ORGANISATION = organisations.c.person_id.is_(None)
 _MADE_BY_PEOPLE: dict[str, ColumnElement[bool]] = {
     "mandates": mandates.c.version > 1,
     "group_steps": group_steps.c.member_id.is_not(None),
@@ -43,6 +44,7 @@ _MADE_BY_PEOPLE: dict[str, ColumnElement[bool]] = {
 
 def plan_successions(sql: Sql, before: Community | None, file: Community) -> tuple[Succession, Succession]:
     """What a file changes in groups and seats. Raises FileRefused if it cannot be loaded."""
+    _check_same_members(sql, before, file)
     groups_, seats_ = _compare_community(sql, before, file)
     _check_nothing_missing(sql, groups_, seats_, file)
     _check_names_free(_unlisted_groups(sql), file.groups)
@@ -82,6 +84,12 @@ def _compare_community(sql: Sql, before: Community | None, file: Community) -> t
     return compare_entries(own, file.groups), compare_entries(taken, file.seats)
 
 
+def _check_same_members(sql: Sql, before: Community | None, file: Community) -> None:
+    if before and before.members is not file.members and sql.execute(select(votes.c.id).limit(1)).first():
+        problem = f"This community has votes, so its members stay {before.members}."
+        raise FileRefused([f"{problem} Write `members: {before.members}`."])
+
+
 def _check_nothing_missing(sql: Sql, groups_: Succession, seats_: Succession, file: Community) -> None:
     """Raises FileRefused if the file lacks something in use, and lists everything that is missing."""
     problems = [
@@ -93,8 +101,8 @@ def _check_nothing_missing(sql: Sql, groups_: Succession, seats_: Succession, fi
         f"The file leaves out the seat “{slug}”, which somebody holds or has held. Keep its line."
         for slug in seats_.missing
     ]
-    kinds = {kind.slug for kind in file.kinds}
-    in_use = sql.execute(select(organisations.c.kind).distinct()).scalars()
+    kinds = set() if file.is_of_people else {kind.slug for kind in file.kinds}
+    in_use = sql.execute(select(organisations.c.kind).distinct().where(_IS_ORGANISATION)).scalars()
     problems += [
         f"The file leaves out the class “{kind}”, to which organisations belong. Keep its line."
         for kind in sorted({*in_use} - kinds)

@@ -23,15 +23,17 @@ from sqlalchemy import (
     update,
 )
 
+from bot.domain.people.delegations import organisation_unit, represent_self
 from bot.domain.spelling import fold_text
 from bot.domain.votes.rule import Rule, read_rule
 from bot.ports.people import Erasure, Mention
+from store.people import name_own_membership
 from store.quick_polls import drop_counts
 from store.schema import metadata
 from store.schema.inventory import HOLDINGS, member_columns
-from store.schema.people import codes, conversations, erasures, identities, mailboxes, members
+from store.schema.people import codes, conversations, erasures, identities, mailboxes, members, organisations
 from store.schema.record import events, quotes, requests
-from store.schema.votes import votes
+from store.schema.votes import rolls, votes
 from store.statements.queries import read_row
 from store.statements.sql import Sql
 from store.statements.subject import Subject
@@ -117,6 +119,7 @@ class Erasures(Subject):
                 theirs = update(table).where(table.c.member_id == member_id)
                 self._sql.execute(theirs.values(dict.fromkeys(own, "")))
         _clear_names(self._sql, member_id, label)
+        _clear_rolls(self._sql, member_id, label)
         self._sql.execute(
             update(erasures).where(erasures.c.member_id == member_id).values(done_at=self._sql.now)
         )
@@ -182,6 +185,14 @@ def _clear_names(sql: Sql, member_id: int, label: str) -> None:
         .where(identities.c.member_id == member_id)
         .values(external=NOBODYS + identities.c.id.cast(Text), **unknown)
     )
+
+
+def _clear_rolls(sql: Sql, member_id: int, label: str) -> None:
+    """Takes the name off every list of voters on which the member stands for themselves."""
+    name_own_membership(sql, member_id, label)
+    own = sql.execute(select(organisations.c.id).where(organisations.c.person_id == member_id)).scalars()
+    units = [represent_self(member_id).unit, *map(organisation_unit, own)]
+    sql.execute(update(rolls).where(rolls.c.unit.in_(units)).values(name=label))
 
 
 def _list_names(sql: Sql, member_id: int) -> tuple[str, ...]:

@@ -71,6 +71,11 @@ class Memberships(Subject):
         )
         return _read_membership(row)
 
+    def transfer(self, member_id: int, organisation_id: int) -> None:
+        """Lets a member keep their groups and roles for another member of the community."""
+        held = update(memberships).filter_by(member_id=member_id, until=None)
+        self._sql.execute(held.values(organisation_id=organisation_id))
+
     def leave(self, group_id: int, member_id: int) -> None:
         """Ends a member's memberships in a group, in all roles."""
         held = update(memberships).filter_by(group_id=group_id, member_id=member_id, until=None)

@@ -10,12 +10,21 @@ from bot.domain.elections.candidates import Consent
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, merge_profiles
 from bot.domain.spelling import fold_text
-from store.people import People
+from store.people import People, name_own_membership
 from store.quick_polls import drop_counts
 from store.schema.elections import candidates
 from store.schema.groups import memberships
 from store.schema.inventory import all_member_columns
-from store.schema.people import claims, community_roles, delegations, feeds, identities, mailboxes, members
+from store.schema.people import (
+    claims,
+    community_roles,
+    delegations,
+    feeds,
+    identities,
+    mailboxes,
+    members,
+    organisations,
+)
 from store.schema.votes import quick_answers
 from store.statements.sql import Sql
 
@@ -31,6 +40,8 @@ def merge_members(sql: Sql, gone: int, kept: int) -> None:
     _end_lower_rank(sql, kept)
     _inherit(sql, was, becomes, listed=listed)
     sql.execute(delete(members).where(members.c.id == gone))
+    sql.execute(update(organisations).where(organisations.c.person_id == gone).values(person_id=kept))
+    name_own_membership(sql, kept, People(sql).member(kept).name)
 
 
 def _drop_doubles(sql: Sql, gone: int, kept: int) -> None:

@@ -22,6 +22,11 @@ class SignUps(Subject):
         registration = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.upsert(registrations, ["meeting_id", "organisation_id"], **asdict(registration))
 
+    def drop(self, meeting_id: int, organisation_id: int) -> None:
+        """Deletes a registration, and the answers that belong to it."""
+        for table in (registrations, sign_ups):
+            self._sql.execute(delete(table).filter_by(meeting_id=meeting_id, organisation_id=organisation_id))
+
     def registrations(self, meeting_id: int) -> Sequence[Registration]:
         """The latest registration of each organisation."""
         query = select(registrations).where(registrations.c.meeting_id == meeting_id)

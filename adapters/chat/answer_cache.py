@@ -48,4 +48,4 @@ class Profiles(AnswerCache[Hints]):
     """Hints about people by user id, fetched again after a day."""
 
     def __init__(self, now: Callable[[], datetime]) -> None:
-        super().__init__(now, Hints(), timedelta(days=1))
+        super().__init__(now, Hints(may_be_guest=True), timedelta(days=1))

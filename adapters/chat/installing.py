@@ -117,7 +117,7 @@ class Installing:
             workspaces.record_installation(tx, here)
             tenant = tx.tenants.get(*connection)
             admitted = tenant is not None and tenant.admitted_at is not None
-            speech = self.speeches(tx.community.languages[0])
+            speech = self.speeches(tx.community.languages[0]).fit(tx.community)
             return here, render_greeting(tx, grant.name, admitted=admitted, speech=speech)
 
         installation, greeting = await self.store.run(note)

@@ -25,6 +25,7 @@ from bot.domain.community import (
     Deliverable,
     GroupEntry,
     GroupKind,
+    Members,
     Names,
     Objective,
     OrganisationKind,
@@ -41,6 +42,7 @@ from bot.prompts.kinds import REMINDERS
 
 _CHALLENGE = timedelta(days=5)
 _SHORTEST = timedelta(hours=48)
+_JOINED_FOR = {Members.ORGANISATIONS: timedelta(days=14), Members.PEOPLE: timedelta(0)}
 _TERM = timedelta(days=2 * 365)
 
 
@@ -69,6 +71,7 @@ def build_community(shape: CommunityShape) -> Community:
         standing=StandingRule(**dict(shape.standing)),
         record=RecordRule(_build_names(shape.record.name), shape.record.series) if shape.record else None,
         keep={kept: getattr(shape.keep, kept.value) for kept in PERIODS},
+        members=shape.members,
     )
 
 
@@ -165,11 +168,12 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         early_close=entry.early_close,
         recorded=entry.recorded,
         endorses=entry.endorses,
-        joined_for=entry.joined_for,
+        joined_for=entry.joined_for if entry.joined_for is not None else _JOINED_FOR[shape.members],
         seats=entry.seats,
         straw=entry.straw,
         recusal=entry.recusal,
         election=ElectionRules(**dict(entry.election)) if entry.election else None,
+        people=shape.members is Members.PEOPLE and entry.body is not Body.SEATS,
     )
 
 

@@ -75,7 +75,7 @@ class ProfileShape(Entry):
     early_close: bool = False
     recorded: bool = False
     endorses: bool = False
-    joined_for: Duration = timedelta(days=14)
+    joined_for: Duration | None = None
     seats: int = Field(default=1, ge=1, le=99)
     straw: bool = False
     recusal: bool = True

@@ -12,7 +12,7 @@ from adapters.community import values
 from adapters.community.profile_schema import ProfileShape
 from adapters.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
 from adapters.file_problems import suggest_word
-from bot.domain.community import GroupKind, Milestone, PhasePlan
+from bot.domain.community import GroupKind, Members, Milestone, PhasePlan
 from bot.domain.people.retention import LEAST, PERIODS, Kept
 from bot.domain.spelling import quote_text
 from bot.prompts.kinds import REMINDERS
@@ -248,6 +248,7 @@ class CommunityShape(Entry):
     name: Name
     languages: _Languages = ("en",)
     zone: _Zone = "UTC"
+    members: Members = Members.ORGANISATIONS
     operator: Name | None = None
     strategy: Name | None = None
     organisations: dict[Slug, OrganisationsShape] = Field(default={})

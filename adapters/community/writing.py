@@ -40,15 +40,10 @@ def write_community(community: Community) -> str:
         "name": _write_text(community.names),
         "languages": community.languages,
         "zone": community.zone,
+        "members": community.members,
         "operator": _write_text(community.operator),
         "strategy": _write_text(community.pillar) if community.pillar else None,
-        "organisations": {
-            kind.slug: {
-                "name": _write_text(kind.names),
-                "votes": kind.votes if kind.votes_in_groups else "nowhere",
-            }
-            for kind in community.kinds
-        },
+        "organisations": None if community.is_of_people else _write_classes(community),
         "groups": {group.slug: _write_group(group) for group in community.groups},
         "seats": {seat.slug: _write_seat(seat) for seat in community.seats},
         "profiles": {profile.slug: _write_profile(profile) for profile in community.profiles},
@@ -56,7 +51,7 @@ def write_community(community: Community) -> str:
         "record": {"name": _write_text(record.names), "series": record.series} if record else None,
         "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
         | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
-        "standing": asdict(community.standing),
+        "standing": None if community.is_of_people else asdict(community.standing),
         "keep": {kept.value: period for kept, period in community.keep.items()},
     }
     return yaml.dump(_simplify_values(tree), Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=100)
@@ -81,6 +76,16 @@ def _simplify_values(value: Any) -> Any:  # noqa: ANN401 - a tree of values
 
 def _write_text(names: Names) -> str | dict[str, str]:
     return names[0][1] if len(names) == 1 else dict(names)
+
+
+def _write_classes(community: Community) -> dict[str, Any]:
+    return {
+        kind.slug: {
+            "name": _write_text(kind.names),
+            "votes": kind.votes if kind.votes_in_groups else "nowhere",
+        }
+        for kind in community.kinds
+    }
 
 
 def _write_group(group: GroupEntry) -> dict[str, Any]:

@@ -20,6 +20,7 @@ MOST_EXCHANGED = 400
 """Number of people whose new ids Slack returns in one call."""
 MOST_NAMED = 10
 """Number of people whose names are looked up for one message."""
+_GUEST_FLAGS = ("is_restricted", "is_ultra_restricted", "is_stranger")
 
 
 class People:
@@ -85,6 +86,7 @@ class People:
             zone=optional_text_at(person, "tz"),
             mail=optional_text_at(person, "profile", "email") if confirmed else "",
             workspace=await self._fetch_workspace_name(),
+            may_be_guest=any(value_at(person, flag) is True for flag in _GUEST_FLAGS),
         )
 
     async def _fetch_workspace_name(self) -> str:

@@ -159,13 +159,19 @@ class Handlers:
         """Adds the mail address from the tenant's list of members. We do not trust it for guests."""
         user = arrival.identity.user
         if arrival.identity.tenant != arrival.thread.tenant:
-            return arrival.hints
+            return replace(arrival.hints, may_be_guest=True)
         profile = await self._profiles.get(
             f"{arrival.identity.tenant}/{user}",
             lambda: self.replies.get_messenger(arrival).people.fetch_profile(arrival.thread, user),
         )
         name = arrival.hints.name or profile.name
-        return replace(arrival.hints, name=name, mail=profile.mail, workspace=profile.workspace)
+        return replace(
+            arrival.hints,
+            name=name,
+            mail=profile.mail,
+            workspace=profile.workspace,
+            may_be_guest=profile.may_be_guest,
+        )
 
     async def answer_installation(self, arrival: Arrival) -> Reply | None:
         """Returns the welcome message; None if it was already sent, because several events ask for it."""

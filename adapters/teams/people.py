@@ -37,8 +37,12 @@ def _read_entra_id(member: Mapping[str, Any]) -> str:
 
 def _read_member(member: Mapping[str, Any], here: str) -> Member:
     """A member of a conversation in the tenant `here`. Guests have an account of this tenant."""
-    home, is_guest = as_text(member.get("tenantId")), "#EXT#" in as_text(member.get("userPrincipalName"))
-    return Member(as_text(member.get("id"), LONGEST_ID), here if is_guest else home)
+    home = here if _is_guest(member) else as_text(member.get("tenantId"))
+    return Member(as_text(member.get("id"), LONGEST_ID), home)
+
+
+def _is_guest(member: Mapping[str, Any]) -> bool:
+    return "#EXT#" in as_text(member.get("userPrincipalName"))
 
 
 def _read_domain(member: Mapping[str, Any]) -> str:
@@ -70,7 +74,9 @@ class People:
         # Only a guest's own tenant could confirm their address.
         is_own = member.get("tenantId") in (None, near.tenant)
         mail = as_text(member.get("email")) if is_own else ""
-        return Hints(name=as_text(member.get("name")), mail=mail, workspace=_read_domain(member))
+        is_outsider = not is_own or _is_guest(member) or member.get("userRole") in ("guest", "anonymous")
+        name = as_text(member.get("name"))
+        return Hints(name=name, mail=mail, workspace=_read_domain(member), may_be_guest=is_outsider)
 
     async def find_home(self, near: Reference, user: str) -> str:
         """The tenant of a member's account, which differs in shared channels; empty if it is unknown."""

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import tomllib
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cache, partial
 from gettext import c2py
 from importlib.resources import files
 from importlib.resources.abc import Traversable
+from itertools import chain
 
 from babel.messages.catalog import Catalog
 from babel.messages.pofile import read_po
@@ -38,10 +40,12 @@ def load_speeches() -> Speeches:
     """
     files = _find_files()
     own = {language: _read_vocabulary(language) for language in files}
-    shipped = {
-        language: Speech(
+    shipped = {}
+    for language, file in files.items():
+        catalogue = _read_catalogue(file)
+        speech = Speech(
             language,
-            _read_catalogue(file),
+            Texts(catalogue),
             join_vocabularies(own[language], *(own[other] for other in own if other != language)),
             partial(format_day, language=language),
             partial(times.format_month, language=language),
@@ -50,14 +54,14 @@ def load_speeches() -> Speeches:
             partial(times.format_near_day, language=language),
             read_markdown,
         )
-        for language, file in files.items()
-    }
+        for_people = replace(speech, catalogue=Texts(catalogue, *_read_people_wording(language)))
+        shipped[language] = replace(speech, for_people=for_people)
 
-    def speech(language: Language) -> Speech:
+    def find_speech(language: Language) -> Speech:
         primary = language.replace("_", "-").partition("-")[0].casefold()
         return shipped.get(language) or shipped.get(primary) or shipped[SOURCE]
 
-    return speech
+    return find_speech
 
 
 def _find_files() -> dict[Language, Traversable]:
@@ -73,9 +77,15 @@ def _read_vocabulary(language: Language) -> Vocabulary:
     return read_vocabulary(words, examples)
 
 
-def _read_catalogue(file: Traversable) -> Texts:
+def _read_catalogue(file: Traversable) -> Catalog:
     with file.open("rb") as source:
-        return Texts(read_po(source))
+        return read_po(source)
+
+
+def _read_people_wording(language: Language) -> list[Catalog]:
+    """The sentences that a community of people reads instead of those about organisations."""
+    file = files("bot") / "locales" / "people" / f"{language}.po"
+    return [_read_catalogue(file)] if file.is_file() else []
 
 
 class Texts:
@@ -84,21 +94,22 @@ class Texts:
     The standard library only reads compiled catalogues, and compiling takes as long as reading the source.
     """
 
-    def __init__(self, catalog: Catalog) -> None:
+    def __init__(self, catalog: Catalog, *overriding: Catalog) -> None:
         self._form = c2py(catalog.plural_expr)
         self._texts: dict[tuple[str | None, str], str] = {}
+        self._singulars: dict[str, str] = {}
         self._plurals: dict[str, Sequence[str]] = {}
-        for message in catalog:
+        for message in chain(catalog, *overriding):
             if message.fuzzy or not message.string or not all(message.string):
                 continue
             if isinstance(message.id, str):
                 self._texts[message.context, message.id] = str(message.string)
             else:
                 self._plurals[message.id[0]] = message.string
-                self._texts.setdefault((None, message.id[0]), message.string[self._form(1)])
+                self._singulars[message.id[0]] = message.string[self._form(1)]
 
     def gettext(self, message: str) -> str:
-        return self._texts.get((None, message), message)
+        return self._texts.get((None, message)) or self._singulars.get(message, message)
 
     def ngettext(self, one: str, many: str, count: int) -> str:
         if texts := self._plurals.get(one):

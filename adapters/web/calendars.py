@@ -66,7 +66,7 @@ def routes(site: Site) -> list[Route]:
 
 def _build_public(tx: Transaction, site: Site, visit: Visit) -> Feed:
     """Uses the community's first language, so that everybody gets the same file."""
-    speech = site.speeches(tx.community.languages[0])
+    speech = site.speeches(tx.community.languages[0]).fit(tx.community)
     return choose_name(tx.community.names, speech.language), calendar_feeds.list_public(tx, speech, visit.url)
 
 
@@ -77,7 +77,7 @@ def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
         return None
     member = tx.people.member(member_id)
     sees = any(_sees(tx, member, identity.key) for identity in tx.accounts.of_member(member.id))
-    speech = site.speeches(member.language)
+    speech = site.speeches(member.language).fit(tx.community)
     name = choose_name(tx.community.names, speech.language)
     return f"{name}, {member.name}", calendar_feeds.list_own(tx, member, speech, site.url, sees=sees)
 

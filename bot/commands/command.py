@@ -18,6 +18,7 @@ from bot.views import Form
 
 if TYPE_CHECKING:
     from bot.commands.context import Context
+    from bot.ports import Transaction
 
 Handler = Callable[["Context"], Reply]
 Options = Callable[["Context"], Sequence[tuple[str, str]]]
@@ -123,6 +124,8 @@ class Command:
     If it returns a true value, the handler may write; otherwise the handler runs on the snapshot"""
     hidden: bool = False
     """whether the help and the suggestions for a mistyped command leave it out"""
+    is_offered: Callable[[Transaction], bool] = lambda _tx: True
+    """whether this community has a use for it. Otherwise it is refused, and no help or guess leads to it"""
     never_asks: bool = False
     """whether it acts at once however many people get a message, as an update or a ballot does"""
     only_shows: bool = False
@@ -194,6 +197,7 @@ class CommandFields(TypedDict, total=False):
     effect: Effect
     writes_if: Writes | None
     hidden: bool
+    is_offered: Callable[[Transaction], bool]
     never_asks: bool
     only_shows: bool
     is_part_of_ballot: bool

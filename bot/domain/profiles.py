@@ -202,6 +202,8 @@ class Profile:
     recusal: bool = True
     election: ElectionRules | None = None
     """for elections of seats"""
+    people: bool = False
+    """whether the members who vote are people, and not organisations"""
 
     def is_called(self, words: str) -> bool:
         return fold_text(words) in map(fold_text, (self.slug, *dict(self.names).values()))

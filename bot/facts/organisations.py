@@ -15,6 +15,10 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 
 
+def has_organisations(tx: Transaction) -> bool:
+    return not tx.community.is_of_people
+
+
 def name_voting_rights(tx: Transaction, organisation: Organisation | OrganisationRow, speech: Speech) -> str:
     """Where an organisation votes."""
     if organisation.votes:

@@ -80,6 +80,11 @@ def list_accounts_in(tx: Transaction, accounts: Iterable[Identity], organisation
     return [account for account in accounts if find_account_owner(tx, account) == organisation_id]
 
 
+def is_admitted_alone(tx: Transaction, member: Member) -> bool:
+    """Whether somebody may take part although their workspace is not admitted: a confirmed person may."""
+    return member.organisation_id is not None and tx.community.is_of_people
+
+
 def find_tenant(tx: Transaction, key: IdentityKey) -> Tenant | None:
     return None if key.platform is Platform.WEB else tx.tenants.get(key.platform, key.tenant)
 

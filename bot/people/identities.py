@@ -7,7 +7,8 @@ from dataclasses import replace
 from bot.domain import zones
 from bot.domain.people.people import Likeness, Platform, compare_members, find_profile_changes
 from bot.domain.refusal import Refusal
-from bot.facts.people import find_account_owner
+from bot.facts.people import find_account_owner, is_admitted_alone
+from bot.people.enrolment import enrol, may_enrol_at_once
 from bot.people.merging import ask_whether_same, join_members
 from bot.people.prompts import SAME_PERSON
 from bot.people.workspaces import ask_to_admit
@@ -42,10 +43,20 @@ def identify_sender(tx: Transaction, request: Request, speeches: Speeches) -> Kn
     if not known.admitted:
         if request.hints.workspace:
             _name_tenant(tx, request)
-        return known
-    if not request.hints.mail:
-        return known
-    return _recognise(tx, known, request)
+        return replace(known, admitted=is_admitted_alone(tx, known.member))
+    if request.hints.mail:
+        known = _recognise(tx, known, request)
+    return _enrol_sender(tx, known, request)
+
+
+def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
+    """In a community of people, the secretariat and everybody who belongs to a workspace are members."""
+    belongs = request.identity.platform is not Platform.WEB and not request.hints.may_be_guest
+    if not ((belongs or sender.member.community_roles) and may_enrol_at_once(tx, sender.member)):
+        return sender
+    if tx.is_snapshot:
+        raise NotIntroduced
+    return replace(sender, member=enrol(tx, sender.member))
 
 
 def _name_tenant(tx: Transaction, request: Request) -> None:

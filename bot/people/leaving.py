@@ -48,6 +48,8 @@ def leave_organisation(
     leave_elections(tx, person.id, speeches)
     tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
     tx.delegations.end_all(person.id)
+    if organisation.is_person:
+        _unlist(tx, organisation, person.id)
     groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.memberships.of_member(person.id)}
     was_in_charge = any(m.role in IN_CHARGE for m in tx.memberships.of_member(person.id))
     for group in groups.values():
@@ -80,11 +82,7 @@ def refuse_ending(tx: Transaction, organisation: Organisation) -> None:
 
 def end_organisation(tx: Transaction, organisation: Organisation, speeches: Speeches, by: int) -> None:
     """Takes an organisation off the list. Its people leave it, and its invitations no longer work."""
-    tx.organisations.unlist(organisation.id, Unlisted.ENDED)
-    tx.codes.revoke("invitation", lambda payload: payload.get("organisation") == organisation.id)
-    for meeting in tx.meetings.upcoming():
-        if meeting.starts_at > tx.now and tx.sign_ups.registration(meeting.id, organisation.id):
-            tx.sign_ups.register(meeting.id, organisation.id, Attendance.NO, by)
+    _unlist(tx, organisation, by)
     for claim in tx.claims.list_open(organisation.id):
         end_claim(tx, claim)
         tell(tx, join_key("refused", claim.id), REFUSED_CLAIM, claim.id, [claim.member_id])
@@ -93,6 +91,14 @@ def end_organisation(tx: Transaction, organisation: Organisation, speeches: Spee
     tx.log.append(
         "organisation-ended", Key.ORGANISATION.of(organisation.id), {"organisation": organisation.id}, by
     )
+
+
+def _unlist(tx: Transaction, organisation: Organisation, by: int) -> None:
+    tx.organisations.unlist(organisation.id, Unlisted.ENDED)
+    tx.codes.revoke("invitation", lambda payload: payload.get("organisation") == organisation.id)
+    for meeting in tx.meetings.upcoming():
+        if meeting.starts_at > tx.now and tx.sign_ups.registration(meeting.id, organisation.id):
+            tx.sign_ups.register(meeting.id, organisation.id, Attendance.NO, by)
 
 
 def _list_readers(tx: Transaction, person: Member, organisation: Organisation) -> set[int]:

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 
 from bot.domain.keys import Key, join_key
-from bot.domain.people.delegations import represent_self
+from bot.domain.people.delegations import organisation_unit, represent_self
 from bot.domain.people.people import IdentityKey, Member, Platform, are_namesakes, have_two_organisations
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.votes import LIVE_STATES, Vote
@@ -14,6 +14,7 @@ from bot.facts.people import find_claim
 from bot.facts.prompts import list_secretary_ids, renew_requests, tell
 from bot.people.claims import end_waiting
 from bot.people.delegates import start_mandates
+from bot.people.enrolment import give_up_own
 from bot.people.prompts import CLAIM, SAME_PERSON
 from bot.ports import Transaction
 
@@ -24,7 +25,10 @@ _EVERY = 1_000
 def _find_personal_vote(tx: Transaction, member: Member) -> Vote | None:
     """An open vote in which people vote for themselves and this member is on the roll."""
     live = tx.votes.list_in_state(states=LIVE_STATES, limit=_EVERY)
-    return next((vote for vote in live if represent_self(member.id).unit in vote.rule.units), None)
+    units = {represent_self(member.id).unit}
+    if tx.community.is_of_people and member.organisation_id is not None:
+        units.add(organisation_unit(member.organisation_id))
+    return next((vote for vote in live if not units.isdisjoint(vote.rule.units)), None)
 
 
 def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member:
@@ -32,7 +36,7 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
 
     Refuses if both can vote for themselves in an open vote, because nobody may vote twice.
     """
-    if have_two_organisations(gone, kept):
+    if have_two_organisations(gone, kept) and not tx.community.is_of_people:
         raise Refusal(
             "{one} and {other} are confirmed for two organisations.",
             one=gone.name,
@@ -50,6 +54,8 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
     claims = [claim for member in (gone, kept) if (claim := find_claim(tx, member))]
     for member in (gone, kept):
         renew_requests(tx, SAME_PERSON, member.id)
+    if tx.community.is_of_people:
+        give_up_own(tx, gone, kept)
     tx.merge_members(gone.id, kept.id)
     tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)
     start_mandates(tx, kept.id)

@@ -33,6 +33,8 @@ LONGEST_QUOTE = 90
 
 def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     """Fills the context's values. Returns a form if it is asked for, a value is missing or words are left."""
+    if not ctx.command.is_offered(ctx.tx):
+        raise Refusal("This community does not use that.").offer("Help", "help")
     raw, left = _place_words(ctx, keywords)
     args = ctx.request.args
     saved = _read_saved(ctx, raw) if SEEN in args.by_name and EDIT not in args.by_name else None

@@ -22,7 +22,7 @@ from bot.commands.registry import Registry
 from bot.domain.refusal import Refusal
 from bot.home.commands.start import add_introduction
 from bot.people.identities import identify_sender
-from bot.phrases import Speech, Speeches
+from bot.phrases import Speech, Speeches, fit_speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction, WouldWrite
 from bot.ports.people import KnownPerson, NotIntroduced
 from bot.ports.votes import Seals
@@ -270,10 +270,12 @@ class Dispatcher:
     def _build_context(self, tx: Transaction, request: Request, command: Command | None = None) -> Context:
         is_passive = request.unasked or request.is_link
         sender = _find_speaker(tx, request) if is_passive else identify_sender(tx, request, self.speeches)
-        member, commands = sender.member, self.registry.commands
+        member = sender.member
+        commands = self.registry.commands
+        speeches = fit_speeches(self.speeches, tx.community)
         return Context(
             tx, self.seals, AFTER_VOTE, request, command or commands["home"], sender.identity, member,
-            Asker(tx, member, admitted=sender.admitted), self.speeches(member.language), self.speeches,
+            Asker(tx, member, admitted=sender.admitted), speeches(member.language), speeches,
             commands, self.url, self.mails, self.caller,
         )  # fmt: skip
 

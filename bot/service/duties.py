@@ -17,7 +17,7 @@ from bot.groups.lifecycle import GROUP_TIMERS
 from bot.meetings.agenda import plan_agenda
 from bot.meetings.calendar import MEETING_TIMERS
 from bot.people.timers import PEOPLE_TIMERS
-from bot.phrases import Speeches
+from bot.phrases import Speeches, fit_speeches
 from bot.ports import Store, Transaction
 from bot.ports.timers import Occurrences, Timer, TimerKind
 from bot.ports.votes import Seals
@@ -125,7 +125,13 @@ class Duties:
         for timer in tx.timers.claim_due(1):
             tried.append(timer)
             due = DueTimer(
-                tx, timer.subject_id, timer.due_at, self.seals, AFTER_VOTE, self.speeches, self.occurrences
+                tx,
+                timer.subject_id,
+                timer.due_at,
+                self.seals,
+                AFTER_VOTE,
+                fit_speeches(self.speeches, tx.community),
+                self.occurrences,
             )
             try:
                 STEPS[timer.kind](due)

@@ -26,7 +26,7 @@ T = TypeVar("T")
 def render_notice(tx: Transaction, key: str, languages: Sequence[str], speeches: Speeches, url: str) -> Card:
     """The card of `key` in one or two languages. Raises a refusal if it no longer exists."""
     spoken = tuple(dict.fromkeys(languages))[:2] or tx.community.languages[:1]
-    cards = [_render_card(tx, key, speeches(language), url) for language in spoken]
+    cards = [_render_card(tx, key, speeches(language).fit(tx.community), url) for language in spoken]
     return join_languages(cards[0], cards[1]) if len(cards) == 2 else cards[0]
 
 

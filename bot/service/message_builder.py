@@ -115,7 +115,7 @@ class MessageBuilder:
             asking = asking[: reminder_cards.MOST_PARTS]
             sent = sent[: reminder_cards.MOST_PARTS]
             writes = (*writes, _give_back(rest))
-        speech = self.speeches(member.language)
+        speech = self.speeches(member.language).fit(tx.community)
         cards = [(delivery.prompt, card) for delivery, card in asking]
         if address.connection == BY_MAIL:
             cards = [
@@ -131,7 +131,7 @@ class MessageBuilder:
         self, tx: Transaction, address: Address, sent: Sequence[Delivery], member: Member
     ) -> Address:
         prompts = [delivery.prompt for delivery in sent]
-        speech = self.speeches(member.language)
+        speech = self.speeches(member.language).fit(tx.community)
         return replace(address, envelope=build_envelope(tx, prompts, member, speech, self.url))
 
     def _sort_questions(
@@ -141,7 +141,9 @@ class MessageBuilder:
         asking: list[tuple[Delivery, Card]] = []
         writes: list[Write] = []
         for delivery in claimed:
-            card = kinds.render_prompt(tx, delivery.prompt, member, self.speeches(member.language), self.url)
+            card = kinds.render_prompt(
+                tx, delivery.prompt, member, self.speeches(member.language).fit(tx.community), self.url
+            )
             if card is None or (member.wants_fewer and kinds.KINDS[delivery.prompt.kind].optional):
                 writes.append(_settle(delivery, tx.now))
             elif at := _find_later_time(delivery, member, tx.now):
@@ -162,7 +164,9 @@ class MessageBuilder:
         address = find_private_address(tx, member, first=message.connection)
         if address is None or address.connection != message.connection:
             return PreparedMessage(writes=(_skip(claimed, "its reader is not there any more"),))
-        card = _rewrite_message(tx, message, member, self.speeches(member.language), self.url)
+        card = _rewrite_message(
+            tx, message, member, self.speeches(member.language).fit(tx.community), self.url
+        )
         parcel = _build_parcel(claimed, address, card, member.id)
         missing = _skip(claimed, "the message was deleted")
         return PreparedMessage(replace(parcel, reference=message.reference, missing=missing))
@@ -177,7 +181,7 @@ class MessageBuilder:
         mail = None
         if member and self._mails:
             mail = code_mails.write_code_mail(
-                tx, delivery.prompt, member, self.speeches(member.language), self.url
+                tx, delivery.prompt, member, self.speeches(member.language).fit(tx.community), self.url
             )
         if member is None or mail is None:
             return PreparedMessage(writes=(_skip(message, "nothing left to ask"),))

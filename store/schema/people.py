@@ -32,13 +32,16 @@ organisations = table(
     Column("unlisted", Choice(Unlisted)),
     Column("former_names", Text),
     Column("class_word", Text),
+    Column("person_id", Id, index=True),
     UniqueConstraint("folded"),
     CheckConstraint("votes IN (0, 1)", name="votes"),
     numbered=True,
 )
 """`unlisted` is NULL for members of the community. `former_names` has one name per line.
 
-`class_word` is what its list said instead of a class, if the secretariat had to choose one for that."""
+`class_word` is what its list said instead of a class, if the secretariat had to choose one for that.
+
+`person_id` is the member whose own membership it is. It is no foreign key, because `members` refers back."""
 
 members = table(
     "members",

@@ -55,7 +55,7 @@ class Reader:
 
     def translate(self, say: Callable[[Speech], str]) -> dict[str, str]:
         """Our own words in every language of the community."""
-        return {code: say(self.speeches(code)) for code in self.tx.community.languages}
+        return {code: say(self.speeches(code).fit(self.tx.community)) for code in self.tx.community.languages}
 
     def texts(self, names: Names) -> dict[str, str]:
         """A member's text in every language of the community. Missing translations keep the original."""

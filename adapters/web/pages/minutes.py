@@ -234,7 +234,7 @@ def _find_file(tx: Transaction, wanted: MinutesPage, name: str, site: Site) -> D
     for edition in wanted.editions:
         for language in tx.community.languages:
             if name in (f"{edition}.{language}.{ending}" for ending in MEDIA):
-                return _build_document(tx, wanted, edition, site.speeches(language))
+                return _build_document(tx, wanted, edition, site.speeches(language).fit(tx.community))
     return None
 
 

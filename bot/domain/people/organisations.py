@@ -22,7 +22,7 @@ class Unlisted(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Organisation:
-    """An organisation. `votes` says whether it votes in the plenary."""
+    """A member of the community: an organisation, or one person. `votes` is for the plenary."""
 
     id: int
     name: str
@@ -32,6 +32,12 @@ class Organisation:
     constituency: str = ""
     unlisted: Unlisted | None = None
     former_names: tuple[str, ...] = ()
+    person_id: int | None = None
+    """the person whose own membership it is, in a community of people. It has their name"""
+
+    @property
+    def is_person(self) -> bool:
+        return self.person_id is not None
 
 
 @dataclass(frozen=True, slots=True)

@@ -64,6 +64,8 @@ class Rule:
     cap: int = 0
     """maximum number of elected seats per organisation; 0 means no limit"""
     veils: tuple[Veil, ...] = ()
+    people: bool = False
+    """whether the members on its roll are people, and not organisations"""
 
     @property
     def last_day(self) -> date | None:
@@ -119,7 +121,7 @@ class Rule:
     @property
     def personal(self) -> bool:
         """Whether people vote for themselves, not for an organisation or a seat."""
-        return self.body == Body.PERSONS
+        return self.people or self.body == Body.PERSONS
 
     def searchable_text(self, *, people: bool) -> str:
         """Question and options in all languages, for searching; names of people only with `people`."""
@@ -163,6 +165,7 @@ def draft_rule(profile: Profile, question: Names, options: tuple[Option, ...], s
         early_close=profile.early_close,
         recorded=profile.recorded,
         recusal=profile.recusal,
+        people=profile.people,
     )
 
 

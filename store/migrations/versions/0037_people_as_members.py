@@ -1,0 +1,16 @@
+"""Lets a person be a member of the community in their own right."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0037"
+down_revision = "0036"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    op.add_column("organisations", sa.Column("person_id", big))
+    op.create_index("ix_organisations_person_id", "organisations", ["person_id"])
