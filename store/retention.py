@@ -10,9 +10,9 @@ from sqlalchemy import ColumnElement, Table, delete, exists, func, select, tuple
 
 from bot.domain.expecting import expect
 from bot.domain.people.retention import Kept, Periods
-from store.people import has_office
+from store.people import has_office, has_seat
 from store.requests import KEEP_ANSWERS
-from store.schema.groups import absences, report_drafts, seats, update_drafts, update_versions
+from store.schema.groups import absences, report_drafts, update_drafts, update_versions
 from store.schema.inventory import HOLDINGS
 from store.schema.meetings import minute_versions
 from store.schema.outgoing import deliveries, enquiries, questions, timers
@@ -27,8 +27,8 @@ class Retention(Subject):
     def list_inactive(self, since: datetime) -> Sequence[int]:
         """Members who have written nothing since then and represent nobody."""
         used = exists().where(identities.c.member_id == members.c.id, identities.c.last_used_at >= since)
-        has_seat = exists().where((seats.c.holder_id == members.c.id) | (seats.c.stand_in_id == members.c.id))
-        inactive = select(members.c.id).where(members.c.added_at < since, ~used, ~has_office(), ~has_seat)
+        is_needed = has_office(counts_own_vote=False) | has_seat()
+        inactive = select(members.c.id).where(members.c.added_at < since, ~used, ~is_needed)
         return self._sql.execute(inactive.order_by(members.c.id)).scalars().all()
 
     def count_expired(self, periods: Periods, at: datetime) -> Mapping[Kept, int]:

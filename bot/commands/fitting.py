@@ -92,6 +92,7 @@ class Fitter:
         command, args = self.registry.resolve(*split_command(text))
         if command is None:
             return None
+        command = self.ctx.commands[command.name]
         values, left = place_words(command, args, self.registry.keywords, self.names)
         given = tuple(param for param in command.params if param.name in values)
         wrong = tuple(param for param in given if not self.accepts(command, param, values[param.name]))

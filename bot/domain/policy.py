@@ -16,6 +16,8 @@ class Who(StrEnum):
     ADMITTED = "admitted"
     """anybody from an admitted tenant or signed in on the web"""
     CONFIRMED = "confirmed"
+    SEATED = "seated"
+    """holder or stand-in of a seat, who needs no organisation"""
     VOTER = "voter"
     """delegate or alternate of the unit, or holder or stand-in of the seat"""
     ON_ROLL = "on-roll"
@@ -103,8 +105,8 @@ _TABLE: Mapping[Action, tuple[Who, ...]] = MappingProxyType(
         Action.BASICS: (Who.ADMITTED,),
         # Community roles see what confirmed people see, because the first secretary is named in the settings
         # before any organisation exists that could confirm them.
-        Action.SEE: (Who.CONFIRMED, Who.SECRETARY, Who.CHAIR),
-        Action.OWN_SETTINGS: (Who.CONFIRMED, Who.SECRETARY, Who.CHAIR),
+        Action.SEE: (Who.CONFIRMED, Who.SEATED, Who.SECRETARY, Who.CHAIR),
+        Action.OWN_SETTINGS: (Who.CONFIRMED, Who.SEATED, Who.SECRETARY, Who.CHAIR),
         Action.TAKE_PART: (Who.CONFIRMED,),
         Action.EDIT_UPDATE: (Who.AUTHOR,),
         Action.REPORT: (Who.LEAD, Who.FOCAL_POINT, Who.SECRETARY),
@@ -155,6 +157,8 @@ class Actor(Protocol):
     def organisation_id(self) -> int | None:
         """None until it is confirmed."""
 
+    @property
+    def has_only_seat(self) -> bool: ...
     @property
     def leads(self) -> frozenset[int]:
         """Groups that this person leads or co-leads."""
@@ -212,7 +216,7 @@ def depends_on_people(action: Action) -> bool:
 def can_be_allowed(actor: Actor, action: Action) -> bool:
     """Whether `actor` may do `action` in some case. False if they lack the office that it needs."""
     offices = {Who.LEAD: actor.leads, Who.FOCAL_POINT: actor.focal_of, Who.BODY_CHAIR: actor.chairs}
-    personal = _PERSONAL if actor.organisation_id is not None else _PERSONAL - _FOR_A_UNIT
+    personal = _PERSONAL if _can_vote(actor) else _PERSONAL - _FOR_A_UNIT
     return any(
         bool(offices[who]) if who in offices else who in personal or _applies(who, actor, ANYTHING)
         for who in _TABLE[action]
@@ -223,8 +227,12 @@ def _applies(who: Who, actor: Actor, target: Target) -> bool:
     return who is Who.EVERYONE or (actor.admitted and _RELATIONS[who](actor, target))
 
 
+def _can_vote(actor: Actor) -> bool:
+    return actor.organisation_id is not None or actor.has_only_seat
+
+
 def _is_voter(actor: Actor, target: Target) -> bool:
-    return actor.organisation_id is not None and actor.member_id in target.voters
+    return _can_vote(actor) and actor.member_id in target.voters
 
 
 def _is_same_person(actor: Actor, target: Target) -> bool:
@@ -246,6 +254,7 @@ _RELATIONS: Mapping[Who, Callable[[Actor, Target], bool]] = MappingProxyType(
     {
         Who.ADMITTED: lambda actor, _: actor.admitted,
         Who.CONFIRMED: lambda actor, _: actor.organisation_id is not None,
+        Who.SEATED: lambda actor, _: actor.has_only_seat,
         Who.VOTER: _is_voter,
         Who.ON_ROLL: _is_voter,
         Who.CONCERNED: _is_voter,
@@ -256,9 +265,7 @@ _RELATIONS: Mapping[Who, Callable[[Actor, Target], bool]] = MappingProxyType(
         Who.ANY_DELEGATE: lambda actor, _: bool(actor.delegate_of),
         Who.ANY_LEAD: lambda actor, _: bool(actor.leads),
         Who.SELF: _is_same_person,
-        Who.AUTHOR: lambda actor, target: (
-            actor.organisation_id is not None and _is_same_person(actor, target)
-        ),
+        Who.AUTHOR: lambda actor, target: _can_vote(actor) and _is_same_person(actor, target),
         Who.OWNER: _is_same_person,
         Who.RELATED: lambda actor, target: actor.organisation_id in target.unit,
         Who.OWN_DELEGATE: lambda actor, target: target.organisation_id in actor.delegate_of,

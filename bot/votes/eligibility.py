@@ -50,6 +50,10 @@ def ask_for_organisation(ctx: Context) -> Reply:
             "Your vote did not count: your organisation is not confirmed yet.",
             remedy="You can do this once that is done. I will tell you.",
         ).offer("Write to the secretariat", "contact")
+    if ctx.tx.community.is_of_people:
+        raise Refusal("Your vote did not count: you are not a member yet.").offer(
+            "Ask to join", "organisation"
+        )
     intro = (
         ctx.speech.text(
             "Your vote did not count: I do not know yet who you work for. Choose your organisation first."
@@ -59,6 +63,8 @@ def ask_for_organisation(ctx: Context) -> Reply:
 
 
 def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
+    if ctx.member.has_only_seat:
+        return _build_roll_refusal(vote)
     if ctx.member.organisation_id is None:
         return build_unconfirmed_refusal(ctx.tx, ctx.member.id)
     own = ctx.own_organisation()

@@ -25,14 +25,15 @@ class Actor:
     delegate_of: frozenset[int] = frozenset()
     chairs: frozenset[int] = frozenset()
     community_roles: frozenset[str] = frozenset()
+    has_only_seat: bool = False
 
 
 # In the words of the documentation, with one line per action.
 TABLE = {
     "help": "everyone",
     "basics": "admitted",
-    "see": "confirmed secretary chair",
-    "own-settings": "confirmed secretary chair",
+    "see": "confirmed seated secretary chair",
+    "own-settings": "confirmed seated secretary chair",
     "take-part": "confirmed",
     "edit-update": "author",
     "report": "lead focal-point secretary",
@@ -78,6 +79,7 @@ ACTORS = st.builds(
     st.frozensets(st.integers(10, 12)),
     GROUPS,
     st.frozensets(st.sampled_from(["secretary", "chair", "treasurer"])),
+    st.booleans(),
 )
 TARGETS = st.builds(
     Target,
@@ -91,17 +93,19 @@ TARGETS = st.builds(
 
 
 def applies(word: str, actor: Actor, target: Target) -> bool:
-    acts = actor.organisation_id is not None and actor.member_id in target.voters
+    can_vote = actor.organisation_id is not None or actor.has_only_seat
+    acts = can_vote and actor.member_id in target.voters
     itself = actor.member_id is not None and actor.member_id == target.member_id
     return {
         "admitted": True,
         "confirmed": actor.organisation_id is not None,
+        "seated": actor.has_only_seat,
         "voter": acts,
         "on-roll": acts,
         "concerned": acts,
         "unit-delegate": acts,
         "objector": itself,
-        "author": itself and actor.organisation_id is not None,
+        "author": itself and can_vote,
         "owner": itself,
         "lead": target.group_id in actor.leads,
         "any-lead": len(actor.leads) > 0,

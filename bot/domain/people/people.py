@@ -50,11 +50,13 @@ class Member:
     """which of name, mail, language and zone were set here, so that platforms do not change them"""
     wants_fewer: bool = False
     """whether they have asked for fewer messages: no news that needs nothing from them"""
+    has_only_seat: bool = False
+    """whether they hold a seat, or stand in for one, without being confirmed for an organisation"""
 
     @property
     def is_in_community(self) -> bool:
-        """Whether they are confirmed for an organisation, or hold an office of the community."""
-        return self.organisation_id is not None or bool(self.community_roles)
+        """Whether they are confirmed for an organisation, or hold an office or a seat of the community."""
+        return self.organisation_id is not None or bool(self.community_roles) or self.has_only_seat
 
     def find_absence_end(self, now: datetime) -> datetime | None:
         """The end of their absence; None if they are not away. Until then their alternates vote."""
