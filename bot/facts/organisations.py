@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from bot.domain.community import OrganisationRow, choose_name
-from bot.domain.people.delegations import Vacancy, find_vacancy
+from bot.domain.people.delegations import Delegation, Vacancy, find_vacancy
 from bot.domain.people.organisations import Organisation, find_subtree
 from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text
@@ -17,6 +17,11 @@ from bot.ports import Transaction
 
 def has_organisations(tx: Transaction) -> bool:
     return not tx.community.is_of_people
+
+
+def list_mandates_held(tx: Transaction, member_id: int) -> Sequence[Delegation]:
+    """The mandates that a member has for an organisation. Voting for oneself is none."""
+    return tx.delegations.of_member(member_id) if has_organisations(tx) else ()
 
 
 def name_voting_rights(tx: Transaction, organisation: Organisation | OrganisationRow, speech: Speech) -> str:

@@ -29,9 +29,11 @@ def enrol(tx: Transaction, member: Member) -> Member:
 
 
 def may_enrol_at_once(tx: Transaction, member: Member) -> bool:
-    """Whether a person needs no confirmation, because they have never left and do not wait for one."""
-    is_new = member.organisation_id is None and tx.community.is_of_people
-    return is_new and tx.organisations.find_own(member.id) is None
+    """Whether somebody of an admitted workspace needs no confirmation, because they have never left."""
+    if member.organisation_id is not None or not tx.community.is_of_people:
+        return False
+    own = tx.organisations.find_own(member.id)
+    return own is None or own.unlisted is not Unlisted.ENDED
 
 
 def find_or_add_own(tx: Transaction, member: Member, unlisted: Unlisted | None) -> Organisation:

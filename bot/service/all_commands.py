@@ -61,6 +61,7 @@ from bot.people.commands import (
     offices,
     organisation_import,
     own_data,
+    persons,
     workspaces,
 )
 from bot.phrases import Speech
@@ -101,5 +102,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         meeting_changes, session_changes, sites,
         backgrounds, calls, enquiries, new_update, reports, call_attendance, reviews,
+        persons,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

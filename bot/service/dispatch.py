@@ -271,13 +271,24 @@ class Dispatcher:
         is_passive = request.unasked or request.is_link
         sender = _find_speaker(tx, request) if is_passive else identify_sender(tx, request, self.speeches)
         member = sender.member
-        commands = self.registry.commands
+        commands = self.registry.fit(tx.community)
         speeches = fit_speeches(self.speeches, tx.community)
         return Context(
-            tx, self.seals, AFTER_VOTE, request, command or commands["home"], sender.identity, member,
-            Asker(tx, member, admitted=sender.admitted), speeches(member.language), speeches,
-            commands, self.url, self.mails, self.caller,
-        )  # fmt: skip
+            tx=tx,
+            seals=self.seals,
+            after=AFTER_VOTE,
+            request=request,
+            command=commands[command.name if command else "home"],
+            identity=sender.identity,
+            member=member,
+            actor=Asker(tx, member, admitted=sender.admitted),
+            speech=speeches(member.language),
+            speeches=speeches,
+            commands=commands,
+            url=self.url,
+            mails=self.mails,
+            caller=self.caller,
+        )
 
     def _guess_speech(self, request: Request) -> Speech:
         """The language to use without asking the store."""

@@ -405,6 +405,9 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             "own": Row((f"#{world.claimants['own']}",), frozenset({"delegate", "secretary"})),
             "other": Row((f"#{world.claimants['other']}",), frozenset({"other-delegate", "secretary"})),
         },
+        "confirm all": {
+            "own": Row((), frozenset({"delegate", "other-delegate", "child-delegate", "secretary"}))
+        },
         "refuse": {
             "own": Row((f"#{world.claimants['own']}",), frozenset({"delegate", "secretary"})),
             "other": Row((f"#{world.claimants['other']}",), frozenset({"other-delegate", "secretary"})),

@@ -39,6 +39,11 @@ class Organisation:
     def is_person(self) -> bool:
         return self.person_id is not None
 
+    @property
+    def needs_adding(self) -> bool:
+        """Whether the secretariat must give it a class and put it on the list before anybody is confirmed."""
+        return self.unlisted is not None and not self.is_person
+
 
 @dataclass(frozen=True, slots=True)
 class Claim:

@@ -12,6 +12,7 @@ from bot.domain.people.mail import InvitationProgress
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import to_type
+from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -38,7 +39,7 @@ def render_invitation(
 ) -> Card:
     """Says who invites whom and what for, so that it does not look like phishing."""
     community = choose_name(tx.community.names, speech.language)
-    is_delegate = any(held.is_plenary_delegate for held in tx.delegations.of_member(member.id))
+    is_delegate = any(held.is_plenary_delegate for held in list_mandates_held(tx, member.id))
     # A first secretary may have no name but their address.
     person = inviter.name if inviter and "@" not in inviter.name else ""
     case = bool(person), is_delegate

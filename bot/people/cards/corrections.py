@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.facts.organisations import has_organisations, list_mandates_held
 from bot.facts.people import describe_member, find_account_owner, name_own_organisation
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -35,11 +36,14 @@ def render_entry(tx: Transaction, member: Member, speech: Speech) -> Fields:
     accounts = sorted({i.key.platform.value.title() for i in tx.accounts.of_member(member.id)})
     mandates = (
         f"{speech.name('rank', d.rank.value)}: {tx.organisations.get(d.organisation_id).name}"
-        for d in tx.delegations.of_member(member.id)
+        for d in list_mandates_held(tx, member.id)
     )
     pairs = (
         (speech.words("Name"), member.name),
-        (speech.words("Organisation"), name_own_organisation(tx, member, speech)),
+        (
+            speech.words("Organisation"),
+            name_own_organisation(tx, member, speech) if has_organisations(tx) else "",
+        ),
         (speech.words("Mail address"), member.mail),
         (speech.words("Time zone"), member.zone),
         (speech.words("Mandates"), ", ".join(dict.fromkeys(mandates))),

@@ -8,10 +8,10 @@ from bot.domain.groups.groups import Group, Role
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.directory import Entry
-from bot.facts.organisations import describe_class
+from bot.facts.organisations import describe_class, list_mandates_held
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Button, Element, Strong, Style, Text
+from bot.views import Button, Element, Strong, Style, Text, join_sentences
 
 MOST_PEOPLE = 40
 """How many people of an organisation a message shows."""
@@ -43,7 +43,7 @@ def describe_person(tx: Transaction, member: Member, speech: Speech, *, with_add
     for membership in tx.memberships.of_member(member.id):
         special = [speech.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
         roles.setdefault(tx.groups.get(membership.group_id), []).extend(special)
-    mandates = (held for held in tx.delegations.of_member(member.id) if held.group_id is None)
+    mandates = (held for held in list_mandates_held(tx, member.id) if held.group_id is None)
     facts = (
         *dict.fromkeys(speech.name("rank", held.rank.value) for held in mandates),
         *(speech.name("office", office) for office in sorted(member.community_roles)),
@@ -100,10 +100,16 @@ def build_upkeep_buttons(organisation: Organisation, speech: Speech) -> tuple[Bu
     )
 
 
-def render_added(tx: Transaction, organisation: Organisation, speech: Speech) -> tuple[Text, Button]:
-    """Where a new organisation votes, and the next step."""
-    kind = describe_class(tx, organisation, speech)
-    return (
-        speech.text("{organisation} is on the list: {kind}.", organisation=organisation.name, kind=kind),
-        speech.button("Name a delegate", "delegate", organisation.name),
+def render_added(
+    tx: Transaction, added: Organisation, delegate: Member, speech: Speech
+) -> tuple[Text, Button]:
+    """Where a new organisation votes, and who votes for it."""
+    listed = speech.say(
+        "{organisation} is on the list: {kind}.",
+        organisation=added.name,
+        kind=describe_class(tx, added, speech),
+    )
+    named = speech.say("{person} is its delegate.", person=delegate.name)
+    return speech.paragraph(*join_sentences(listed, named)), speech.button(
+        "Name a delegate", "delegate", added.name
     )

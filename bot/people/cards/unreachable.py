@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from bot.domain.people.people import Member, Unreachable
+from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -70,8 +71,10 @@ def _suggest_remedy(tx: Transaction, member: Member, why: Unreachable, speech: S
     """A button that helps. Somebody with a closed account has probably left; others get a new code."""
     if member.organisation_id is None:
         return None
+    if tx.community.is_of_people:
+        return speech.button("Invite {name}", "invite", f"#{member.id}", name=member.name)
     organisation = tx.organisations.get(member.organisation_id).name
-    if why is Unreachable.CLOSED and tx.delegations.of_member(member.id):
+    if why is Unreachable.CLOSED and list_mandates_held(tx, member.id):
         return speech.button("Replace {name}", "delegate", organisation, name=member.name)
     return speech.button("Invite {name}", "invite", organisation, f"#{member.id}", name=member.name)
 

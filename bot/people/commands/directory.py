@@ -18,7 +18,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.facts.directory import Entry, list_entries, search_entries
-from bot.facts.organisations import describe_class, list_votes_open_to
+from bot.facts.organisations import describe_class, has_organisations, list_votes_open_to
 from bot.facts.votes import find_voting_unit
 from bot.people.cards import directory as cards
 from bot.people.leaving import end_organisation, refuse_ending
@@ -105,6 +105,7 @@ def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Add an organisation",
     submit="Add it to the list",
     form=_build_adding_form,
+    is_offered=has_organisations,
 )
 def add_organisation(ctx: Context) -> Reply:
     """Adds an organisation, or lists one again whose membership had ended."""
@@ -156,6 +157,7 @@ def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the changes",
     stored=_read_organisation,
     form=_build_renaming_form,
+    is_offered=has_organisations,
 )
 def rename(ctx: Context) -> Reply:
     """Votes that have opened keep the old name, because their rolls contain it."""
@@ -190,6 +192,7 @@ def rename(ctx: Context) -> Reply:
     params=(ORGANISATION, I_AM_SURE),
     title="End a membership",
     submit="End membership",
+    is_offered=has_organisations,
 )
 def end_membership(ctx: Context) -> Reply:
     """Shows what ends, and ends it after a confirmation."""

@@ -52,10 +52,24 @@ def invite(ctx: Context) -> Reply:
         ctx.speech.paragraph(" · ".join(filter(None, (organisation.name, mail)))),
         yes=ctx.speech.words("Invite"),
     )
-    ctx.secret = True
     ctx.tx.organisations.lock(organisation.id)  # people press twice
-    code, known = make_code(), _find_known(ctx, organisation, name, mail)
+    known = _find_known(ctx, organisation, name, mail)
     listed = known or (_add_to_register(ctx, organisation, name, mail) if mail else None)
+    return issue_invitation(ctx, organisation, listed, (name, mail), is_known=known is not None)
+
+
+def issue_invitation(
+    ctx: Context,
+    organisation: Organisation,
+    listed: Member | None,
+    invited: tuple[str, str],
+    *,
+    is_known: bool,
+) -> Reply:
+    """Issues the code for a name and an address, and mails it if that is possible."""
+    name, mail = invited
+    ctx.secret = True
+    code = make_code()
     payload = {
         "organisation": organisation.id,
         "name": name,
@@ -74,7 +88,9 @@ def invite(ctx: Context) -> Reply:
             "They send it to me in Slack or Teams, or enter it in a browser at {url}.",
             url=ctx.page("/sign-in"),
         ),
-        ctx.muted("{name} is already on the list and keeps every role.", name=known.name) if known else None,
+        ctx.muted("{name} is already on the list and keeps every role.", name=listed.name)
+        if listed and is_known
+        else None,
         ctx.muted(
             "It works once, within 7 days, and adds them to {organisation}.", organisation=organisation.name
         ),
@@ -107,6 +123,10 @@ def _read_name(ctx: Context, organisation: Organisation) -> tuple[str, str]:
     for member in ctx.tx.people.list_confirmed(organisation.id):
         if words == f"#{member.id}":
             return member.name, member.mail
+    return read_name_and_address(ctx, words)
+
+
+def read_name_and_address(ctx: Context, words: str) -> tuple[str, str]:
     name, mail = split_address(words)
     if "@" in name:
         check_address(name)
