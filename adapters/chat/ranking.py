@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.phrases import Speech
-from bot.views import NO_OPINION, Actions, Card, Form, Ranking, Several, Style, Typed, ranking_field
+from bot.views import NO_OPINION, Card, Form, Ranking, Several, Style, Typed, ranking_field
 
 NO_PLACE = "-"
 """The list's value for “no place”, because no platform accepts an empty value."""
@@ -57,19 +57,15 @@ def refer_elsewhere(form: Form, speech: Speech, platform: str) -> Card:
     """Says where to fill in a form that is too long for the platform."""
     typed = " ".join((speech.name("verb", form.command), *(value for _, value in form.args)))
     command = form.instead or typed
-    return Card(
+    too_long = speech.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
+    to_type = Typed(command[:LONGEST_COMMAND])
+    if not form.has_pages:
+        return speech.card(
+            form.title, too_long, speech.text("Type {command} and your answer.", command=to_type)
+        )
+    return speech.card(
         form.title,
-        (
-            speech.text(
-                "This form is too long for {platform}.",
-                Style.NOTICE,
-                platform=platform,
-            ),
-            speech.text(
-                "Type {command} and your answer, or use the web.",
-                command=Typed(command[:LONGEST_COMMAND]),
-            ),
-            Actions((speech.button("Open on the web", "web", style=Style.PRIMARY),)),
-        ),
-        form.language,
+        too_long,
+        speech.text("Type {command} and your answer, or use the web.", command=to_type),
+        speech.button("Open on the web", "web", style=Style.PRIMARY),
     )

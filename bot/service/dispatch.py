@@ -1,6 +1,6 @@
 """Answers every request: from a button, a form or a typed line, on any platform.
 
-`Dispatcher.__call__` shows the steps, and the methods below it follow in that order. `handling.py` runs the
+`Dispatcher._reply` shows the steps, and the methods below it follow in that order. `handling.py` runs the
 command itself.
 """
 
@@ -19,6 +19,7 @@ from bot.commands.access import Asker, find_actor
 from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.commands.registry import Registry
+from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
 from bot.home.commands.start import add_introduction
 from bot.people.identities import identify_sender
@@ -36,6 +37,8 @@ from bot.service.chat_messages import read_edit, read_overheard
 from bot.service.command_values import fill_values
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
+from bot.service.long_cards import show_in_parts
+from bot.service.page_links import PAGE_COMMANDS, find_in_chat, remove_page_links
 from bot.service.placing import place_reply
 from bot.service.refusals import (
     answer_failure,
@@ -77,6 +80,8 @@ class Dispatcher:
     """whether people who have only a browser can get mail"""
     caller: Caller | None = None
     """sends news to webhooks"""
+    without_pages: frozenset[Platform] = frozenset()
+    """the platforms whose people cannot reach the pages at `url`"""
 
     @cached_property
     def _questions(self) -> LastQuestions:
@@ -84,7 +89,14 @@ class Dispatcher:
 
     async def __call__(self, request: Request) -> Reply:
         """The answer; raises `Overloaded`, and `NotForUs` if nobody asked. A refusal changes nothing."""
-        request = _unpack_typed_line(request)
+        reply = await self._reply(_unpack_typed_line(request))
+        if self._has_pages(request):
+            return reply
+        return replace(
+            reply, view=remove_page_links(reply.view, self.url, self.speeches(reply.view.language))
+        )
+
+    async def _reply(self, request: Request) -> Reply:
         line = request.args.line
         command = None
         try:
@@ -177,11 +189,20 @@ class Dispatcher:
     def _choose_command(self, request: Request) -> tuple[Request, Command | None]:
         """Returns the request with the arguments for its command, and the command if we know it."""
         command, args = self.registry.choose(request.command or "home", request.args)
+        is_for_page = command is not None and command.name == "web" and not self._has_pages(request)
+        if is_for_page and (instead := find_in_chat(" ".join(args.tokens))):  # the button of an older message
+            command = self.registry.commands[instead.command]
+            return replace(request, command=command.name, args=Args.from_button(*instead.args)), command
         return request if args is request.args else replace(request, args=args), command
 
     # Step 2: the answer, from a snapshot if the command only reads, otherwise in a transaction
 
     async def _answer(self, request: Request, command: Command | None) -> Reply:
+        if command and command.name in PAGE_COMMANDS and not self._has_pages(request):
+            refusal = Refusal("This needs a public address, and I have none.")
+            return await self._read_or_introduce(
+                lambda tx: answer_refusal(refusal, self._build_context(tx, request).speech)
+            )
         try:
             if command and not (command.reads or command.writes_if):
                 return await self._answer_in_transaction(request, command)
@@ -201,7 +222,10 @@ class Dispatcher:
             ctx = self._build_context(tx, request, command)
             if command is None:
                 return answer_unknown(request, self.registry.find_nearest(request.command), ctx.speech)
-            return run_reading(ctx, self.registry.keywords)
+            reply = run_reading(ctx, self.registry.keywords)
+            if isinstance(reply, Reply) and command.reads and ctx.in_chat and not ctx.has_pages:
+                return show_in_parts(ctx, reply)
+            return reply
 
         try:
             return await self._read(work)
@@ -288,7 +312,11 @@ class Dispatcher:
             url=self.url,
             mails=self.mails,
             caller=self.caller,
+            has_pages=self._has_pages(request),
         )
+
+    def _has_pages(self, request: Request) -> bool:
+        return request.identity.platform not in self.without_pages
 
     def _guess_speech(self, request: Request) -> Speech:
         """The language to use without asking the store."""

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 
 from bot.commands.due_timers import DueTimer, Steps
 from bot.domain.keys import Key, split_key
+from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import COUNTED_STATES, VoteState
@@ -64,6 +65,8 @@ class Duties:
     changed: Callable[[], None]
     """called when pages have something new to show"""
     calling: WebhookCaller | None = None
+    without_pages: frozenset[Platform] = frozenset()
+    """the platforms whose people cannot reach the pages at `url`"""
     patient: PatientStore = field(init=False)
     deliverer: Deliverer = field(init=False)
     couriers: Couriers = field(init=False)
@@ -71,7 +74,7 @@ class Duties:
 
     def __post_init__(self) -> None:
         self.patient = PatientStore(self.store)
-        builder = MessageBuilder(self.speeches, self.url, self.sender.messengers)
+        builder = MessageBuilder(self.speeches, self.url, self.sender.messengers, self.without_pages)
         self.deliverer = Deliverer(self.store, self.patient, self.sender, builder)
         self.couriers = Couriers(self.deliverer, self.sender.messengers)
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from bot.domain.keys import Key, join_key, split_key
-from bot.domain.people.people import Member
+from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.addresses import build_mail_address, find_private_address
@@ -26,6 +26,7 @@ from bot.prompts.mail_envelopes import build_envelope
 from bot.prompts.planning import find_delivery_time
 from bot.sending import Parcel
 from bot.service import live_cards
+from bot.service.page_links import remove_from_card
 from bot.views import Card
 
 BETWEEN_EDITS = timedelta(seconds=1)
@@ -53,6 +54,8 @@ class MessageBuilder:
     speeches: Speeches
     url: str
     connections: Collection[Connection]
+    without_pages: frozenset[Platform] = frozenset()
+    """the platforms whose people cannot reach the pages at `url`"""
 
     def find_connection(self, tx: Transaction, prompt: Prompt) -> Connection:
         """The connection for a prompt. The first one also settles prompts that cannot be sent."""
@@ -80,7 +83,7 @@ class MessageBuilder:
             elif split_key(slot.key)[0] != Key.RESULT:
                 raise Refusal("The message that this answers cannot be shown.")
         return Parcel(
-            address, card, join_key("slot", slot.id), slot.attempts,
+            address, self._fit_card(card, address), join_key("slot", slot.id), slot.attempts,
             sent=lambda tx, ref: tx.slots.mark_sent(slot, ref, tx.now + BETWEEN_EDITS),
             again=lambda tx, at, tried: tx.slots.retry(slot, at, tried=tried),
             park=lambda tx, refused: tx.slots.park(slot, str(refused), alone=isinstance(refused, Spoilt)),
@@ -123,9 +126,14 @@ class MessageBuilder:
                 for prompt, card in cards
             ]
             address = self._add_envelope(tx, address, sent, member)
-        return PreparedMessage(
-            _build_parcel(sent, address, kinds.join_cards(cards, speech), member.id), writes
-        )
+        card = self._fit_card(kinds.join_cards(cards, speech), address)
+        return PreparedMessage(_build_parcel(sent, address, card, member.id), writes)
+
+    def _fit_card(self, card: Card, address: Address) -> Card:
+        """The card without links that its readers could not open."""
+        if address.connection[0] not in self.without_pages:
+            return card
+        return remove_from_card(card, self.url, self.speeches(card.language))
 
     def _add_envelope(
         self, tx: Transaction, address: Address, sent: Sequence[Delivery], member: Member
@@ -167,7 +175,7 @@ class MessageBuilder:
         card = _rewrite_message(
             tx, message, member, self.speeches(member.language).fit(tx.community), self.url
         )
-        parcel = _build_parcel(claimed, address, card, member.id)
+        parcel = _build_parcel(claimed, address, self._fit_card(card, address), member.id)
         missing = _skip(claimed, "the message was deleted")
         return PreparedMessage(replace(parcel, reference=message.reference, missing=missing))
 

@@ -8,8 +8,9 @@ from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.policy import Action
+from bot.meetings.cards.briefing import render_document
 from bot.meetings.cards.briefing_message import render_briefing, render_digest
-from bot.meetings.meeting_choice import ANY_MEETING, find_meeting_or_next
+from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, find_meeting_or_next
 from bot.requests import Reply
 from bot.views import Actions
 
@@ -40,10 +41,26 @@ def briefing(ctx: Context) -> Reply:
     meeting = find_meeting_or_next(ctx)
     summary, number = render_briefing(ctx.tx, meeting, ctx.speech, ctx.url), str(meeting.id)
     can_add = ctx.is_allowed(Action.ADMINISTER) and meeting.is_ahead(ctx.now)
+    can_send = can_add and ctx.now < meeting.starts_at and not ctx.has_pages  # the page has this button
     return ctx.show(
         summary.title,
         *(part for part in summary.body if not isinstance(part, Actions)),
         *summary.buttons,
         ctx.button("Reports", "digest", number),
         ctx.button("Add a few words", "background", "meeting", number, form=True) if can_add else None,
+        ctx.button("Send the briefing", "brief", number) if can_send else None,
     )
+
+
+@router.command(
+    "read-briefing",
+    Action.SEE,
+    effect=Effect.READS,
+    hidden=True,
+    summary="Read the briefing",
+    example="read-briefing 1",
+    params=(ANY_MEETING,),
+)
+def read_briefing(ctx: Context) -> Reply:
+    """The whole briefing, for people who cannot reach its page."""
+    return Reply(render_document(ctx.tx, find_meeting(ctx), ctx.member.zone, ctx.speech, ctx.url))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
@@ -13,7 +13,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep
+from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep
 from bot.domain.policy import Action
 from bot.domain.profiles import Body, Kind, Profile
 from bot.domain.refusal import Refusal
@@ -27,11 +27,12 @@ from bot.facts.prompts import replan_prompts
 from bot.meetings.audience import show_to_community
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards.minutes_steps import build_step_buttons
+from bot.meetings.cards.minutes_versions import draft_content, read_content
 from bot.meetings.meeting_choice import find_meeting
 from bot.meetings.minutes import draft_minutes
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Text
+from bot.views import Actions, Text
 from bot.votes.opening import open_vote
 
 router = Router()
@@ -71,9 +72,41 @@ def handle_minutes(ctx: Context) -> Reply:
 
 def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
     card = cards.render_summary(ctx.tx, minutes, ctx.speech, ctx.url)
-    private = ctx.muted("Names are in the members’ edition only: sign in to read it.")
+    private = (
+        ctx.muted("Names are in the members’ edition only: sign in to read it.") if ctx.has_pages else None
+    )
     buttons = build_step_buttons(ctx.tx, minutes, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
     return ctx.show(card.title, *before, *card.body, private, *buttons, ctx.button("Private link", "web"))
+
+
+@router.command(
+    "read-minutes",
+    Action.SEE,
+    effect=Effect.READS,
+    hidden=True,
+    summary="Read the minutes",
+    example="read-minutes 1",
+    params=(MEETING,),
+)
+def read_minutes(ctx: Context) -> Reply:
+    """The members' edition, for people who cannot reach its page. A draft follows the facts."""
+    minutes = find_minutes(ctx)
+    version = None if read_minutes_state(ctx.tx, minutes) is MinutesState.DRAFT else minutes.latest
+    content = (
+        read_content(version.content)
+        if version
+        else draft_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), minutes, (ctx.speech,))
+    )
+    card = cards.render_edition(ctx.tx, minutes, content, version, Edition.MEMBERS, ctx.speech)
+    if not ctx.is_allowed(Action.ADMINISTER):
+        return Reply(card)
+    additions = (
+        ctx.button("Note a discussion", "discussion", form=True),
+        ctx.button("Record a decision", "decide", str(minutes.meeting_id)),
+        ctx.button("Give an action", "action", form=True),
+    )
+    steps = build_step_buttons(ctx.tx, minutes, ctx.speech)
+    return ctx.show(card.title, *card.body, None if version else Actions(additions), *steps)
 
 
 def _find_latest(ctx: Context) -> Minutes:
@@ -206,7 +239,8 @@ def _circulate(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.speech.words("Send the minutes of {meeting} round?", meeting=meeting),
         ctx.speech.text(
-            "I tell all voters. The minutes are agreed {at} unless somebody objects.", at=opened.closes_at
+            "I tell all voters. The minutes are agreed in {length} unless somebody objects.",
+            length=profile.window,
         ),
         yes=ctx.speech.words("Send them round"),
     )
