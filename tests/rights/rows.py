@@ -335,6 +335,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             for command, text in (("redraft", ("Shall we now?",)), ("discard", ()))
         },
         "briefing": {"-": Row((), SEEING)},
+        "read-briefing": {"-": Row((str(world.meeting),), SEEING)},
+        "read-minutes": {"-": Row((str(world.meeting),), SEEING)},
         "background": {
             "meeting": Row(("meeting", str(world.meeting), "Welcome."), frozenset({"secretary"})),
             "item": Row(("item", str(world.items["Fleet"]), "Costs differ."), leads["training"] | {"person"}),
