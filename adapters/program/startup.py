@@ -18,6 +18,7 @@ from adapters.program.connections import Platforms, open_platforms
 from adapters.program.database import NotRestored, open_checked_store
 from adapters.program.logs import configure_logging
 from adapters.program.maintenance import Maintenance
+from adapters.program.public_address import list_platforms_without_pages
 from adapters.program.readiness import Readiness
 from adapters.program.scheduler import Scheduler
 from adapters.program.server import Front, count_inherited, require_free, run
@@ -111,7 +112,7 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
         dispatch = metrics.measure_dispatch(
             Dispatcher(
                 store, seals, all_commands(map(speeches, languages())), speeches, url, rounds.wake,
-                settings.mails, webhooks.caller,
+                settings.mails, webhooks.caller, list_platforms_without_pages(settings, url),
             )
         )  # fmt: skip
 
@@ -124,7 +125,10 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
 
         messengers = stage.messengers if stage else metrics.count_messages(platforms.messengers)
         sender = Sender(patient, messengers, stage.seconds if stage else time.monotonic)
-        duties = Duties(store, seals, sender, speeches, list_occurrences, url, web.changed, webhooks)
+        duties = Duties(
+            store, seals, sender, speeches, list_occurrences, url, web.changed, webhooks,
+            list_platforms_without_pages(settings, url),
+        )  # fmt: skip
         store.listen(web.changed)
         _repeat_background_work(scheduler, store, platforms, speeches, url)
         if stage:
@@ -176,8 +180,9 @@ async def tick(settings: Settings, clock: Clock) -> None:
             store, Webhooks(settings.webhook_hosts, Vault(settings.secret_keys)), settings.url
         )
         duties = Duties(
-            store, seals, sender, speeches, list_occurrences, settings.url, lambda: None, webhooks
-        )
+            store, seals, sender, speeches, list_occurrences, settings.url, lambda: None, webhooks,
+            list_platforms_without_pages(settings, settings.url),
+        )  # fmt: skip
         await duties.deliverer.begin()
         await erase_due_people(store, speeches, settings.url)
         await duties.tick()

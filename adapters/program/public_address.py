@@ -1,0 +1,31 @@
+"""Decides whether people in a chat can reach Plenary's pages."""
+
+from __future__ import annotations
+
+from ipaddress import ip_address
+from urllib.parse import urlsplit
+
+from adapters.program.settings import Settings
+from adapters.slack.platform import SLACK
+from bot.domain.people.people import Platform
+
+
+def list_platforms_without_pages(settings: Settings, url: str) -> frozenset[Platform]:
+    """Slack, if Plenary opens the connection itself and `url` only works on this machine.
+
+    Without Socket Mode, Slack has a way to this machine, so the pages may have one too.
+    """
+    has_socket = any(workspace.app_token.get_secret_value() for workspace in settings.connections(SLACK))
+    return frozenset({Platform.SLACK} if has_socket and is_local(url) else ())
+
+
+def is_local(url: str) -> bool:
+    """Whether the address is missing, or names whichever machine opens it."""
+    try:
+        host = urlsplit(url).hostname
+        if not host or host.rpartition(".")[2] == "localhost":
+            return True
+        address = ip_address(host)
+    except ValueError:  # a name
+        return False
+    return address.is_loopback or address.is_unspecified
