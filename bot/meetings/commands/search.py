@@ -82,6 +82,6 @@ def _drop_terms(ctx: Context, wanted: Wanted) -> Wanted | None:
 def _render_hit(ctx: Context, hit: Hit) -> tuple[Element, ...]:
     at = ctx.speech.say("{at}", at=hit.at)
     return (
-        ctx.speech.paragraph(Link(plain(hit.says), f"{ctx.url}{hit.path}")),
+        ctx.speech.paragraph(Link(plain(hit.says), f"{ctx.url}{hit.path}", is_quote=True)),
         ctx.speech.paragraph(f"{hit.name}, {hit.whose}, ", *at, ". ", *hit.stands, style=Style.MUTED),
     )
