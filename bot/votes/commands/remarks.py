@@ -126,7 +126,9 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
 )
 def comments(ctx: Context) -> Reply:
     vote = find_visible_vote(ctx)
-    discussion = cards.render_discussion(ctx.tx, vote, ctx.speech, ctx.actor, LATEST)
+    discussion = cards.render_discussion(
+        ctx.tx, vote, ctx.speech, ctx.actor, LATEST if ctx.has_pages else None
+    )
     none = ctx.speech.text("Nobody has said anything yet.")
     everything = ctx.muted("All of it: {url}", url=ctx.page(f"/votes/{vote.id}"))
     body = (
