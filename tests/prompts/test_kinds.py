@@ -36,11 +36,13 @@ from bot.groups.prompts import NEWS_ASKED
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from bot.prompts.kinds import KINDS, QUESTIONS, WITH_SECRET, render_afterwards, render_prompt
+from bot.service.page_links import remove_from_card
 from bot.views import Card
 from store.schema.groups import updates
 from store.schema.outgoing import deliveries
 from store.schema.record import epochs
 from tests.rigs.office import WORDS, Office, find_group
+from tests.rigs.page_links import URL, list_faults
 from tests.rigs.server import ROOT
 from tests.store.scene import OPTIONS
 
@@ -395,6 +397,8 @@ def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, nam
         idle_office.do(happens)
 
     assert [one and one.language for one in shown.value.cards] == [*languages()]
+    for card in filter(None, shown.value.cards):
+        assert list_faults(remove_from_card(card, URL, WORDS(card.language)), card.body) == []
 
 
 def test_every_request_can_say_what_became_of_it() -> None:
