@@ -18,7 +18,7 @@ from adapters.program.connections import Platforms, open_platforms
 from adapters.program.database import NotRestored, open_checked_store
 from adapters.program.logs import configure_logging
 from adapters.program.maintenance import Maintenance
-from adapters.program.public_address import list_platforms_without_pages
+from adapters.program.page_readers import list_platforms_without_pages
 from adapters.program.readiness import Readiness
 from adapters.program.scheduler import Scheduler
 from adapters.program.server import Front, count_inherited, require_free, run

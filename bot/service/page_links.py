@@ -1,6 +1,6 @@
 """Takes the links to Plenary's pages out of cards and forms, for readers who cannot reach those pages.
 
-`adapters/program/public_address.py` decides who these readers are. Members' own links stay.
+`adapters/program/page_readers.py` decides who these readers are. Members' own links stay.
 """
 
 from __future__ import annotations
