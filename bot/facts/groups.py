@@ -22,6 +22,14 @@ from bot.facts.prompts import list_secretary_ids
 from bot.ports import Transaction
 
 
+def uses_mandates(tx: Transaction) -> bool:
+    """Whether members read about mandates and endorsement.
+
+    A community of people does so from its first mandate in force, or its first vote about an endorsement.
+    """
+    return not tx.community.is_of_people or bool(tx.mandates.all_current() or tx.votes.subjects())
+
+
 def list_reporting_groups(tx: Transaction) -> list[Group]:
     """The groups that have to write an update for every meeting."""
     return [g for g in tx.groups.all() if g.kind is GroupKind.WORKING and g.state not in ENDED_STATES]
