@@ -81,7 +81,9 @@ def _build_names(texts: dict[str, str] | None) -> Names:
 
 def _build_group(slug: str, group: GroupShape) -> GroupEntry:
     charter = _build_charter(group.mandate) if group.mandate else None
-    return GroupEntry(slug, group.kind, _build_names(group.name), group.aliases, charter, group.contact)
+    names = _build_names(group.name)
+    purpose = _build_names(group.purpose)
+    return GroupEntry(slug, group.kind, names, group.aliases, charter, group.contact, purpose)
 
 
 def _build_charter(mandate: MandateShape) -> Charter:

@@ -71,6 +71,7 @@ class MandateShape(Entry):
 class GroupShape(Entry):
     kind: GroupKind = GroupKind.WORKING
     name: Name
+    purpose: Text | None = None
     aliases: tuple[Line, ...] = ()
     contact: Line = ""
     mandate: MandateShape | None = None

@@ -92,6 +92,7 @@ def _write_group(group: GroupEntry) -> dict[str, Any]:
     return {
         "kind": group.kind,
         "name": _write_text(group.names),
+        "purpose": _write_text(group.purpose) if group.purpose else None,
         "aliases": group.aliases,
         "contact": group.contact or None,
         "mandate": _write_mandate(group.charter) if group.charter else None,

@@ -59,6 +59,10 @@ groups:
   global-meeting:
     kind: plenary                     # the body of all organisations that vote
     name: {en: the global meeting, fr: la réunion mondiale, es: la reunión mundial}
+    purpose:
+      en: Decide together, twice a year
+      fr: Décider ensemble, deux fois par an
+      es: Decidir en común, dos veces al año
     aliases:
       - global meeting
       - GLM
@@ -87,11 +91,19 @@ groups:
   sag:
     kind: advisory
     name: {en: Strategic Advisory Group, fr: Groupe consultatif stratégique, es: Grupo Consultivo Estratégico}
+    purpose:
+      en: Guide the cluster between meetings
+      fr: Orienter le cluster entre les réunions
+      es: Orientar al clúster entre reuniones
     # "point focal du GCS" is the SAG's focal point.
     aliases: [GCS, advisory group, groupe consultatif, GCE, grupo consultivo]
 
   partnerships:
     name: {en: Partnerships, fr: Partenariats, es: Alianzas}
+    purpose:
+      en: Widen the network of partners
+      fr: Élargir le réseau de partenaires
+      es: Ampliar la red de socios
     aliases:
       - partnership
       - partenariat
@@ -139,6 +151,10 @@ groups:
 
   preparedness:
     name: {en: Preparedness, fr: Préparation, es: Preparación}
+    purpose:
+      en: Be ready before an emergency
+      fr: Se préparer avant une urgence
+      es: Prepararse antes de una emergencia
     aliases:
       - Préparation aux situations d’urgence
       - préparation aux urgences
@@ -186,6 +202,10 @@ groups:
 
   procurement:
     name: {en: Procurement, fr: Approvisionnement, es: Compras}
+    purpose:
+      en: Buy more sustainably
+      fr: Acheter de façon plus durable
+      es: Comprar de forma más sostenible
     # The French pages use all three words for this one group.
     aliases:
       - achats
@@ -236,6 +256,10 @@ groups:
 
   service-provision:
     name: {en: Service Provision, fr: Prestation de services, es: Prestación de servicios}
+    purpose:
+      en: Agree on common services
+      fr: Convenir de services communs
+      es: Acordar servicios comunes
     aliases:
       - services
       - services communs
@@ -286,6 +310,10 @@ groups:
 
   training:
     name: {en: Training, fr: Formation, es: Formación}
+    purpose:
+      en: Train together before an emergency
+      fr: Se former ensemble avant une urgence
+      es: Formarse juntos antes de una emergencia
     aliases:
       - trainings
       - formations

@@ -25,7 +25,7 @@ def test_a_chat_shows_each_group_with_its_purpose_and_one_press_joins_it(joinabl
     joinable.says("lead", "update training The pilot in Dakar is finished.")
     listed = joinable.chats("ana", "groups")
 
-    assert "Have organisations train together" in str(listed.body)
+    assert "Train together before an emergency" in str(listed.body)
     assert "global meeting" not in str([button.label for button in listed.buttons])
     welcome = joinable.chats(
         "ana", next(button for button in listed.buttons if button.label == "Join Training")

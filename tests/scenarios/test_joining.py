@@ -15,7 +15,7 @@ def test_joining_takes_one_press_in_the_list_of_groups(stage: Town, platform: st
         member.opens("/groups")
         assert "Welcome to" in member.presses("Join")
     else:
-        assert "Have organisations train together" in member.says("groups")
+        assert "Train together before an emergency" in member.says("groups")
         assert "Welcome to Training" in member.presses("Join Training")
 
 

@@ -55,7 +55,9 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     speech, mandate = visit.speech, tx.mandates.get_current(group.id)
     people = tx.memberships.of_group(group.id)
     purpose = find_purpose(tx, group, speech)
-    objectives = mandate.charter.objectives[1:] if mandate else ()  # the first is the purpose
+    objectives = mandate.charter.objectives if mandate else ()
+    if not group.entry.purpose:
+        objectives = objectives[1:]  # the first is shown as the purpose
     subject = Subject.of_mandate(group, mandate.version) if mandate else None
     page: Content = {
         "slug": group.slug,

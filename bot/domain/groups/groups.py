@@ -88,6 +88,10 @@ class Group:
     def name_in(self, language: str) -> str:
         return choose_name(self.names, language)
 
+    def purpose_in(self, language: str) -> str:
+        """Empty if the group has no purpose of its own."""
+        return choose_name(self.entry.purpose, language) if self.entry.purpose else ""
+
     def title_in(self, language: str) -> str:
         """The name at the beginning of a line: “The global meeting”."""
         name = self.name_in(language)

@@ -13,6 +13,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
 from bot.facts.groups import find_lead, list_held_roles
 from bot.facts.people import list_confirmers, mention
+from bot.groups.cards.overview import render_purpose
 from bot.groups.cards.updates import render_latest_line
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -24,7 +25,9 @@ LONGEST_PURPOSE = 140
 
 
 def find_purpose(tx: Transaction, group: Group, speech: Speech) -> str:
-    """What a group is for: its first objective, which says more than the formal purpose."""
+    """What a group is for. Without a purpose of its own, the first objective of its mandate says it."""
+    if group.entry.purpose:
+        return group.purpose_in(speech.language)
     mandate = tx.mandates.get_current(group.id)
     if mandate is None:
         return ""
@@ -73,7 +76,7 @@ def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech
     return speech.card(
         speech.words("Welcome to {group}", group=group),
         speech.paragraph(*outlook) if outlook else None,
-        *render_latest_line(tx, group, speech),
+        *(render_latest_line(tx, group, speech) or render_purpose(group, speech)),
         Actions((show, speech.button("Write an update", "update", group.slug))),
         speech.paragraph(*_describe_role(tx, group, member, speech), style=Style.MUTED),
     )

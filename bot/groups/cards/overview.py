@@ -28,9 +28,15 @@ def name_kind(group: Group, speech: Speech) -> str:
     return speech.name("group kind", group.kind.value)
 
 
+def render_purpose(group: Group, speech: Speech) -> list[Text]:
+    purpose = group.purpose_in(speech.language)
+    return [speech.paragraph(purpose)] if purpose else []
+
+
 def render_mandate(tx: Transaction, group: Group, speech: Speech, url: str) -> list[Element]:
     kind = (speech.words("Kind"), name_kind(group, speech))
     body: list[Element] = [
+        *render_purpose(group, speech),
         speech.fields((kind, *_list_facts(group, tx.memberships.of_group(group.id), speech))),
         *render_gaps(tx, group, speech),
     ]
@@ -67,7 +73,7 @@ def render_outputs(tx: Transaction, group: Group, speech: Speech, url: str) -> l
 
 
 def render_summary(tx: Transaction, group: Group, speech: Speech, *, names: bool) -> list[Element]:
-    """The first objectives of a group, its size, and with `names` who is in charge."""
+    """The purpose and first objectives of a group, its size, and with `names` who is in charge."""
     memberships, in_force = tx.memberships.of_group(group.id), tx.mandates.get_current(group.id)
     charge = ", ".join(
         f"{tx.people.member(entry.member_id).name} ({tx.organisations.get(entry.organisation_id).name}): "
@@ -77,8 +83,9 @@ def render_summary(tx: Transaction, group: Group, speech: Speech, *, names: bool
     )
     charter = in_force.charter if in_force else None
     goals = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
+    aims = [*render_purpose(group, speech), *(speech.paragraph(*choose_text(t, speech)) for t in goals)]
     return [
-        *(speech.paragraph(*choose_text(texts, speech)) for texts in goals[:MOST_GOALS]),
+        *aims[:MOST_GOALS],
         speech.fields(_list_facts(group, memberships, speech)),
         *([speech.paragraph(charge)] if charge and names else []),
         *(render_lapses(tx, list_last_representatives(tx, group), speech) if names else ()),

@@ -19,7 +19,7 @@ from bot.facts.groups import list_held_roles
 from bot.facts.people import find_claim
 from bot.facts.prompts import tell
 from bot.groups.cards import joining as cards
-from bot.groups.cards.overview import name_kind, render_lapses
+from bot.groups.cards.overview import name_kind, render_lapses, render_purpose
 from bot.groups.joining import join_group, leave_group
 from bot.groups.prompts import NOT_REPRESENTED
 from bot.requests import Reply
@@ -55,6 +55,7 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
         speech.words("State"),
         speech.words("Organisations"),
         speech.words("You are in it"),
+        speech.words("Purpose"),
     )
     rows = (
         (
@@ -63,6 +64,7 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
             speech.name("group state", group.state.value),
             str(len(find_represented(ctx.tx.memberships.of_group(group.id)))),
             speech.words("yes") if group.id in own else "",
+            cards.find_purpose(ctx.tx, group, speech),
         )
         for group in ctx.tx.groups.all()
     )
@@ -101,6 +103,7 @@ def join(ctx: Context) -> Reply:
     role = _read_role(ctx)
     ctx.propose(
         ctx.speech.words("Join {group}?", group=group),
+        *render_purpose(group, ctx.speech),
         ctx.speech.text("Your role: {role}.", role=ctx.speech.name("role", role.value)),
         yes=ctx.speech.words("Join the group"),
     )

@@ -176,6 +176,7 @@ def groups(draw: st.DrawFn, slug: str, languages: list[str]) -> GroupEntry:
         tuple(f"{slug} {alias}" for alias in draw(st.lists(TEXTS, max_size=2))),
         charter if has_charter else None,
         draw(st.just("") | TEXTS),
+        draw(st.just(()) | names(languages)),
     )
 
 
