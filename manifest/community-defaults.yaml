@@ -11,8 +11,8 @@ organisations:
     votes: nowhere
 
 # Of these, a community has those whose body it has: `seats` where a group has seats, `plenary` where the
-# plenary has none (its organisations vote), `group` where another group has none (its units vote); the
-# election of seats only where there are seats.
+# plenary has none (its organisations vote), `group` unless all working groups in the file have seats (its
+# units vote); the election of seats only where there are seats.
 # A profile means, unless it says otherwise: more than half of yes and no, with more than half casting any
 # ballot, in the open, for five days.
 profiles:

@@ -86,11 +86,15 @@ def _pick_languages(languages: Iterable[str], value: Any, spoken: frozenset[str]
 
 def _list_bodies(tree: dict[str, Any]) -> Iterator[str]:
     seated = {str(seat.get("body")) for seat in list_mappings(tree.get("seats")).values()}
-    for slug, group in list_mappings(tree.get("groups")).items():
-        kind = group.get("kind", GroupKind.WORKING)
+    groups = list_mappings(tree.get("groups"))
+    kinds = {slug: group.get("kind", GroupKind.WORKING) for slug, group in groups.items()}
+    for slug, kind in kinds.items():
         if slug in seated:
             yield Body.SEATS
         elif kind == GroupKind.PLENARY:
             yield Body.PLENARY
         elif kind != GroupKind.INFORMATION:
             yield Body.GROUP
+    # A secretary can add a working group at any time. But its profiles would also apply to one with seats.
+    if GroupKind.WORKING not in kinds.values():
+        yield Body.GROUP

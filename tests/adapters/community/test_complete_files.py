@@ -201,6 +201,7 @@ def test_what_a_file_leaves_out_has_a_meaning() -> None:
     assert community.zone == "UTC"
     assert community.operator == community.names
     assert [each.slug for each in community.profiles] == [
+        "group-decision", "group-choice",
         "plenary-motion", "plenary-choice", "show-of-hands", "by-mail", "endorsement", "record-call",
     ]  # fmt: skip
     assert [kind.votes for kind in community.kinds] == [True, False]
@@ -222,6 +223,7 @@ def test_a_file_with_seats_may_leave_their_election_out() -> None:
     )
     assert election.certified
     assert election.election == ElectionRules()
+    assert Body.GROUP not in {each.body for each in read_community(source, "rat.yaml").profiles}
 
 
 def test_defaults_speak_the_file_s_language() -> None:
