@@ -18,6 +18,7 @@ from bot.domain.groups.memberships import (
 )
 from bot.domain.meetings.attendance import list_present
 from bot.domain.people.people import Member
+from bot.facts.organisations import has_organisations
 from bot.facts.prompts import list_secretary_ids
 from bot.ports import Transaction
 
@@ -28,6 +29,12 @@ def uses_mandates(tx: Transaction) -> bool:
     A community of people does so from its first mandate in force, or its first vote about an endorsement.
     """
     return not tx.community.is_of_people or bool(tx.mandates.all_current() or tx.votes.subjects())
+
+
+def name_employer(tx: Transaction, organisation_id: int) -> str:
+    """The name of the organisation for which somebody takes part; empty if they are a member themselves."""
+    organisation = tx.organisations.get(organisation_id)
+    return "" if organisation.is_person else organisation.name
 
 
 def list_reporting_groups(tx: Transaction) -> list[Group]:
@@ -76,6 +83,8 @@ def list_without_channel(tx: Transaction, group_id: int, members: Collection[int
 
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:
     """The last representative of each listed organisation that has none at the moment."""
+    if not has_organisations(tx):
+        return ()
     recently = tx.memberships.list_ended(group.id, tx.now - UNREPRESENTED)
     last = find_last_representatives([*tx.memberships.of_group(group.id), *recently], tx.now)
     return tuple(

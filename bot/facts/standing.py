@@ -31,6 +31,7 @@ from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import COUNTED_STATES, Vote
+from bot.facts.organisations import has_organisations
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Style, Text
@@ -48,6 +49,11 @@ class Period:
     ends_at: datetime
     meeting: Meeting | None = None
     """None if no meeting is planned"""
+
+
+def list_groups_with_standing(tx: Transaction) -> list[Group]:
+    """The groups that count who takes part. Only organisations can lose their vote by silence."""
+    return list(filter(has_standing, tx.groups.all())) if has_organisations(tx) else []
 
 
 def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, Engagement]:
@@ -82,7 +88,7 @@ def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> Eng
 
 
 def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Group, Engagement]:
-    groups = filter(has_standing, tx.groups.all())
+    groups = list_groups_with_standing(tx)
     engagements = ((group, find_engagement(tx, group.id, organisation.id)) for group in groups)
     return {group: engagement for group, engagement in engagements if engagement}
 

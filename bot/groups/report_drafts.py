@@ -61,7 +61,7 @@ def propose_text(tx: Transaction, group: Group, meeting: Meeting, speech: Speech
 
 
 def _write_item(tx: Transaction, update: Update, speech: Speech) -> str:
-    """An update as an item of a list: its first line with its organisation, and the other lines below it."""
+    """An update as an item of a list: its first line with its source, and the other lines below it."""
     lines = speech.prose(update.markdown).lines
     if not lines:
         return ""

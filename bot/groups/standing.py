@@ -11,7 +11,6 @@ from bot.domain.groups.standing import (
     StandingStep,
     becomes_inactive,
     find_lapse_time,
-    has_standing,
     is_warned,
 )
 from bot.domain.keys import Key, join_key
@@ -19,7 +18,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import organisation_unit
 from bot.facts.groups import list_lead_ids, list_representative_ids
 from bot.facts.prompts import tell
-from bot.facts.standing import find_group_engagements, find_standing
+from bot.facts.standing import find_group_engagements, find_standing, list_groups_with_standing
 from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK, TOLD_WITHIN
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -81,7 +80,7 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
 
 def _list_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
     """The engagements of organisations that have a vote to lose."""
-    for group in filter(has_standing, tx.groups.all()):
+    for group in list_groups_with_standing(tx):
         for engagement in find_group_engagements(tx, group.id).values():
             if tx.community.has_group_vote(tx.organisations.get(engagement.organisation_id)):
                 yield group, engagement

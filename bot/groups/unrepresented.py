@@ -17,8 +17,6 @@ from bot.ports.timers import TimerKind
 
 def start_unrepresented_terms(tx: Transaction, group: Group) -> tuple[Membership, ...]:
     """Sets a timer for organisations whose last representative has just left, and returns them."""
-    if tx.community.is_of_people:
-        return ()
     lapsed = tuple(m for m in list_last_representatives(tx, group) if m.until == tx.now)
     for last in lapsed:
         tx.timers.set(

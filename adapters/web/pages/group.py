@@ -24,6 +24,7 @@ from bot.domain.spelling import read_number
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.drafts import Door
 from bot.domain.votes.endorsements import Subject
+from bot.facts.groups import name_employer
 from bot.facts.votes import list_open_votes
 from bot.groups.cards import lifecycle, overview, updates
 from bot.groups.cards.joining import find_purpose
@@ -119,8 +120,9 @@ def _describe_update(tx: Transaction, update: Update, visit: Visit, *, runs: boo
     excerpt = [
         part.cut(lines=LINES, characters=CHARACTERS) if isinstance(part, Prose) else part for part in content
     ]
+    home = update.author_organisation_id
     about = (
-        updates.name_source(tx, update, speech),
+        name_employer(tx, home) if home else updates.name_source(tx, update, speech),
         _format_age(update.posted_at, tx.now, visit),
         speech.words("edited") if update.version > 1 else "",
     )
@@ -165,7 +167,7 @@ def _describe_people(tx: Transaction, people: Sequence[Membership], speech: Spee
             (
                 tx.people.member(held.member_id).name,
                 speech.name("role", held.role.value).capitalize(),
-                tx.organisations.get(held.organisation_id).name,
+                name_employer(tx, held.organisation_id),
             )
             for held in in_charge
         ],

@@ -6,7 +6,7 @@ from starlette.routing import Route
 
 from adapters.web.site import Site
 from adapters.web.visits import Visit
-from bot.domain.groups.standing import has_standing
+from bot.facts.standing import list_groups_with_standing
 from bot.groups.cards import standing
 from bot.ports import Transaction
 from bot.views import Card
@@ -24,7 +24,7 @@ def routes(site: Site) -> list[Route]:
 def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None:
     """A group's chart; None if participation does not matter in this group."""
     group = tx.groups.find_by_slug(slug)
-    if group is None or visit.member is None or not has_standing(group):
+    if group is None or visit.member is None or group not in list_groups_with_standing(tx):
         return None
     title = visit.speech.words("Taking part: {group}", group=group.name_in(visit.speech.language))
     chart = standing.render_group_chart(tx, group, visit.member, visit.speech, brief=False)
@@ -34,7 +34,7 @@ def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None
 def _render_organisation_chart(tx: Transaction, number: int, visit: Visit) -> Card | None:
     """An organisation's chart; None if there is no such organisation."""
     organisation = tx.organisations.find_listed(number)
-    if organisation is None or visit.member is None:
+    if organisation is None or organisation.is_person or visit.member is None:
         return None
     title = visit.speech.words("Taking part: {organisation}", organisation=organisation.name)
     chart = standing.render_organisation_chart(tx, organisation, visit.member, visit.speech, brief=False)

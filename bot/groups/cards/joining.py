@@ -144,6 +144,7 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
         if "secretary" not in confirmer.community_roles
     ]
     delegate = next((confirmer for confirmer in asked if tx.accounts.of_member(confirmer.id)), None)
+    change = speech.button("Change organisation", "organisation", style=Style.MUTED)
     return speech.card(
         title,
         speech.text("I asked {person} {at}.", person=mention(tx, delegate.id), at=claim.made_at)
@@ -151,7 +152,7 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
         else speech.text("I asked the secretariat {at}.", at=claim.made_at),
         None if wished else speech.button("See groups", "groups"),
         speech.button("Write to the secretariat", "contact", form=True),
-        speech.button("Change organisation", "organisation", style=Style.MUTED),
+        None if organisation.is_person else change,
         *more,
     )
 

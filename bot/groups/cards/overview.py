@@ -8,7 +8,8 @@ from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.mandates import sort_deliverables
 from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.votes.endorsements import Subject
-from bot.facts.groups import list_last_representatives
+from bot.facts.groups import list_last_representatives, name_employer
+from bot.facts.organisations import has_organisations
 from bot.groups.cards.lifecycle import render_gaps
 from bot.groups.cards.mandates import build_progress_chart, choose_text, render_objective
 from bot.phrases import Speech
@@ -75,12 +76,7 @@ def render_outputs(tx: Transaction, group: Group, speech: Speech, url: str) -> l
 def render_summary(tx: Transaction, group: Group, speech: Speech, *, names: bool) -> list[Element]:
     """The purpose and first objectives of a group, its size, and with `names` who is in charge."""
     memberships, in_force = tx.memberships.of_group(group.id), tx.mandates.get_current(group.id)
-    charge = ", ".join(
-        f"{tx.people.member(entry.member_id).name} ({tx.organisations.get(entry.organisation_id).name}): "
-        f"{speech.name('role', entry.role.value)}"
-        for entry in memberships
-        if entry.role in IN_CHARGE
-    )
+    charge = ", ".join(_describe_officer(tx, held, speech) for held in memberships if held.role in IN_CHARGE)
     charter = in_force.charter if in_force else None
     goals = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
     aims = [*render_purpose(group, speech), *(speech.paragraph(*choose_text(t, speech)) for t in goals)]
@@ -90,6 +86,13 @@ def render_summary(tx: Transaction, group: Group, speech: Speech, *, names: bool
         *([speech.paragraph(charge)] if charge and names else []),
         *(render_lapses(tx, list_last_representatives(tx, group), speech) if names else ()),
     ]
+
+
+def _describe_officer(tx: Transaction, held: Membership, speech: Speech) -> str:
+    name = tx.people.member(held.member_id).name
+    employer = name_employer(tx, held.organisation_id)
+    role = speech.name("role", held.role.value)
+    return f"{name} ({employer}): {role}" if employer else f"{name}: {role}"
 
 
 def render_people(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
@@ -117,11 +120,12 @@ def render_lapses(tx: Transaction, last: Iterable[Membership], speech: Speech) -
 
 
 def _build_table(tx: Transaction, people: Iterable[Sequence[Membership]], speech: Speech) -> Table:
-    header = (speech.words("Person"), speech.words("Organisation"), speech.words("Role"))
+    employers = (speech.words("Organisation"),) if has_organisations(tx) else ()
+    header = (speech.words("Person"), *employers, speech.words("Role"))
     rows = tuple(
         (
             tx.people.member(roles[0].member_id).name,
-            tx.organisations.get(roles[0].organisation_id).name,
+            *([name_employer(tx, roles[0].organisation_id)] if employers else ()),
             ", ".join(speech.name("role", held.role.value) for held in roles),
         )
         for roles in people

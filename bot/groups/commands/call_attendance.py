@@ -112,11 +112,12 @@ def check_in(ctx: Context) -> Reply:
     _require_membership(ctx, group)
     organisation = ctx.own_organisation()
     ctx.tx.calls.add_presence(call.id, ctx.member.id, organisation.id)
+    counts = ctx.muted("This counts as taking part for {organisation}.", organisation=organisation.name)
     return ctx.show(
         cards.announce_start(ctx.tx, call, ctx.member.zone, ctx.speech),
         ctx.speech.paragraph(call.topic) if call.topic else None,
         ctx.speech.text("You are marked as there."),
-        ctx.muted("This counts as taking part for {organisation}.", organisation=organisation.name),
+        None if organisation.is_person else counts,
         cards.offer_joining(call, ctx.speech),
     )
 

@@ -19,7 +19,7 @@ from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.groups import find_group_life, list_lead_ids, list_outdated_groups
+from bot.facts.groups import find_group_life, list_lead_ids, list_outdated_groups, uses_mandates
 from bot.facts.prompts import replan_prompts
 from bot.groups.cards import lifecycle, mandates
 from bot.groups.decisions import DECISION, read_decision, read_long_text
@@ -274,6 +274,7 @@ _MOVES: Mapping[GroupMove, Callable[[Context, Group, GroupMove], Reply]] = {
     title="Extend the mandates",
     submit="Extend the mandates",
     hidden=True,
+    is_offered=uses_mandates,
 )
 def prolong(ctx: Context) -> Reply:
     """Nobody gets a message, because nothing changes for the members."""

@@ -8,10 +8,10 @@ from bot.commands.params import EVERYTHING, GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, Group, can_be_joined
-from bot.domain.groups.standing import has_standing
 from bot.domain.policy import Action, Target
 from bot.elections.cards import seats
-from bot.facts.groups import list_held_roles
+from bot.facts.groups import list_held_roles, uses_mandates
+from bot.facts.standing import list_groups_with_standing
 from bot.groups.cards import lifecycle, updates
 from bot.groups.cards import overview as cards
 from bot.groups.cards.overview import render_links
@@ -49,10 +49,10 @@ def show_group(ctx: Context) -> Reply:
         buttons.append(ctx.button("Write an update", "update", group.slug))
     if active and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
         buttons.append(ctx.button("Prepare a vote", "motion", group.slug))
-    if group.kind is GroupKind.WORKING:
+    if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
         buttons.append(ctx.button("Mandate", "mandate", group.slug))
     buttons.append(ctx.button("Outputs", "outputs", group.slug))
-    if has_standing(group) and ctx.is_allowed(Action.SEE):
+    if group in list_groups_with_standing(ctx.tx) and ctx.is_allowed(Action.SEE):
         buttons.append(ctx.button("Taking part", "standing", group.slug))
     if IN_CHARGE.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
         buttons.append(ctx.button("Hand-over sheet", "handover", group.slug))
@@ -76,6 +76,9 @@ def _describe_briefly(ctx: Context, group: Group) -> list[Element]:
 
 def _describe(ctx: Context, group: Group) -> list[Element]:
     sees = ctx.is_allowed(Action.SEE)
+    shared = ctx.muted(
+        "Work of groups is shared, not endorsed, unless {body} has voted for it.", body=ctx.tx.groups.plenary
+    )
     return [
         *cards.render_mandate(ctx.tx, group, ctx.speech, ctx.url),
         *lifecycle.render_ending(ctx.tx, group, ctx.speech),
@@ -85,8 +88,5 @@ def _describe(ctx: Context, group: Group) -> list[Element]:
         *(lifecycle.render_steps(ctx.tx, group, ctx.speech) if sees else ()),
         *cards.render_outputs(ctx.tx, group, ctx.speech, ctx.url),
         *updates.render_latest(ctx.tx, group, ctx.speech),
-        ctx.muted(
-            "Work of groups is shared, not endorsed, unless {body} has voted for it.",
-            body=ctx.tx.groups.plenary,
-        ),
+        *([shared] if uses_mandates(ctx.tx) else ()),
     ]
