@@ -22,7 +22,9 @@ _FROM = f"{PICKED}.from"
 _TO = f"{PICKED}.to"
 _SHOWN = f"{PICKED}.shown"
 """Ends the name of the hidden value with which the pickers began."""
+MOST_PICKED = 3
 
+_USER = re.compile(r"<@([\w-]{1,64})>", re.ASCII)
 _DAY = r"(?P<day>\d{4}-\d\d-\d\d)"
 _HOUR = r"(?:[01]\d|2[0-3]):[0-5]\d"
 _MOMENT = re.compile(rf"{_DAY}(?: (?P<start>{_HOUR}))?", re.ASCII)
@@ -81,6 +83,11 @@ def merge_picked(fields: Mapping[str, str]) -> dict[str, str]:
         is_untouched = picked in ("", fields.get(f"{name}{_SHOWN}"))
         merged[name] = words if is_untouched and words.strip() else picked
     return merged
+
+
+def list_picked_users(fields: Mapping[str, str]) -> list[str]:
+    """The ids of the users whom the values of a submitted form name."""
+    return [match[1] for text in fields.values() if (match := _USER.fullmatch(text))][:MOST_PICKED]
 
 
 def _join_parts(fields: Mapping[str, str], name: str) -> str:

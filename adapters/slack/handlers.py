@@ -11,6 +11,7 @@ from datetime import datetime
 
 from adapters.chat.background import Errands, is_late, retry_while_busy
 from adapters.chat.changes import Changes
+from adapters.chat.pickers import list_picked_users
 from adapters.slack.acts import Command, Mention, Press, Submission
 from adapters.slack.events import EVERYTHING
 from adapters.slack.modals import renew_inputs
@@ -244,7 +245,8 @@ class Handlers:
         hints = asyncio.create_task(workspace.people.get_hints(request.identity.user))
         if not request.origin:  # we only get messages from our own direct messages
             await workspace.channels.identify(request)
-        request = replace(workspace.channels.correct(request), hints=await hints)
+        picked = await workspace.people.get_colleagues(list_picked_users(request.args.fields))
+        request = replace(workspace.channels.correct(request), hints=await hints, picked=picked)
         reply = await self._dispatch(request)
         self._close_proposal(workspace, request, reply)
         return request, await workspace.replies.add_invite_hint(reply, request)

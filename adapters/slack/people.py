@@ -20,6 +20,7 @@ MOST_EXCHANGED = 400
 """Number of people whose new ids Slack returns in one call."""
 MOST_NAMED = 10
 """Number of people whose names are looked up for one message."""
+_SLACKBOT = "USLACKBOT"
 _GUEST_FLAGS = ("is_restricted", "is_ultra_restricted", "is_stranger")
 
 
@@ -31,6 +32,7 @@ class People:
         self._client = client
         self._profiles = Profiles(now)
         self._ours = BoundedDict[str, bool](MOST)
+        self._colleagues = BoundedDict[str, bool](MOST)
         self._workspace_name = ""
 
     async def get_hints(self, user: str) -> Hints:
@@ -42,6 +44,11 @@ class People:
         first_users = users[:MOST_NAMED]
         hints = await asyncio.gather(*map(self.get_hints, first_users))
         return {user: hint.name for user, hint in zip(first_users, hints, strict=True) if hint.name}
+
+    async def get_colleagues(self, users: Sequence[str]) -> Mapping[str, Hints]:
+        """The profiles of those users who are people of this workspace, and not apps or former members."""
+        profiles = zip(users, await asyncio.gather(*map(self.get_hints, users)), strict=True)
+        return {user: hints for user, hints in profiles if self._colleagues.get(user)}
 
     async def is_ours(self, user: str) -> bool:
         """Whether somebody from another workspace of the enterprise also belongs to ours.
@@ -78,6 +85,8 @@ class People:
         except SlackClientError as error:
             raise Uncertain(type(error).__name__) from error
         person = answer["user"]
+        is_nobody = user == _SLACKBOT or any(value_at(person, flag) is True for flag in ("is_bot", "deleted"))
+        self._colleagues[user] = value_at(person, "team_id") == self._team and not is_nobody
         # An unconfirmed mail address may belong to somebody else.
         confirmed = value_at(person, "is_email_confirmed") is not False
         return Hints(

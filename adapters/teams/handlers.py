@@ -15,6 +15,7 @@ from adapters.chat.asgi import Answer, Refused
 from adapters.chat.background import is_late, retry_while_busy
 from adapters.chat.changes import Changes
 from adapters.chat.fields import value_at
+from adapters.chat.pickers import list_picked_users
 from adapters.teams import typed_text
 from adapters.teams.button_data import (
     ONCE,
@@ -98,7 +99,8 @@ class Handlers:
         clicked_at = None if is_form else arrival.clicked_at(self._now())
         form = as_text(value_at(data, ONCE)) if is_form else ""
         request = arrival.request(command, args, clicked_at=clicked_at, form=form)
-        reply = await self._dispatch(replace(request, from_step=STEP in as_object(data)))
+        picked = {user: await self._get_profile(arrival, user) for user in list_picked_users(args.fields)}
+        reply = await self._dispatch(replace(request, from_step=STEP in as_object(data), picked=picked))
         self.replies.close_proposal(arrival, reply)
         if not reply.refused:
             return reply
@@ -157,13 +159,9 @@ class Handlers:
 
     async def _complete_hints(self, arrival: Arrival) -> Hints:
         """Adds the mail address from the tenant's list of members. We do not trust it for guests."""
-        user = arrival.identity.user
         if arrival.identity.tenant != arrival.thread.tenant:
             return replace(arrival.hints, may_be_guest=True)
-        profile = await self._profiles.get(
-            f"{arrival.identity.tenant}/{user}",
-            lambda: self.replies.get_messenger(arrival).people.fetch_profile(arrival.thread, user),
-        )
+        profile = await self._get_profile(arrival, arrival.identity.user)
         name = arrival.hints.name or profile.name
         return replace(
             arrival.hints,
@@ -171,6 +169,13 @@ class Handlers:
             mail=profile.mail,
             workspace=profile.workspace,
             may_be_guest=profile.may_be_guest,
+        )
+
+    async def _get_profile(self, arrival: Arrival, user: str) -> Hints:
+        """Teams only tells us about the members of the conversation. Anybody else may be a guest."""
+        return await self._profiles.get(
+            f"{arrival.thread.tenant}/{user}",
+            lambda: self.replies.get_messenger(arrival).people.fetch_profile(arrival.thread, user),
         )
 
     async def answer_installation(self, arrival: Arrival) -> Reply | None:

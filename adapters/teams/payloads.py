@@ -142,8 +142,13 @@ class Arrival:
     ) -> Request:
         return Request(
             f"teams:{self.id}", self.identity, self.conversation, command, args, clicked_at, self.hints,
-            form=form, unasked=self.is_refresh,
+            form=form, unasked=self.is_refresh, channel_name=self.channel_name,
         )  # fmt: skip
+
+    @property
+    def channel_name(self) -> str:
+        """Empty for a chat, and for a team's first channel, which Teams does not name."""
+        return as_text(value_at(self.raw, "conversation", "name")) if self.thread.channel else ""
 
     @property
     def installed_in(self) -> str:
