@@ -15,6 +15,8 @@ T = TypeVar("T")
 PAUSE = timedelta(minutes=1)  # after a failure, so that an outage of a platform does not slow every command
 LONGEST_LOOKUP = 1.5  # seconds; Slack wants our answer within three
 MOST = 10_000
+FIRST_PRESSES = frozenset({"join"})
+"""The commands of buttons with which newcomers begin. We look up their name, and whether they are guests."""
 
 
 class AnswerCache(Generic[T]):

@@ -9,6 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
+from adapters.chat.answer_cache import FIRST_PRESSES
 from adapters.chat.background import Errands, is_late, retry_while_busy
 from adapters.chat.changes import Changes
 from adapters.chat.pickers import list_picked_users
@@ -65,7 +66,7 @@ class Handlers:
         request = workspace.replies.openers.unpack(workspace.channels.correct(press.request))
         if request is not press.request:
             press = replace(press, request=request)
-        asking = asyncio.ensure_future(self._dispatch(request))
+        asking = asyncio.ensure_future(self._dispatch_press(workspace, request))
         if await is_late(asking, WAITS):
             if press.response_url:
                 note = ask_to_wait(workspace.replies.get_speech(request))
@@ -78,10 +79,15 @@ class Handlers:
         else:
             self._show_reply(workspace, press, asking.result())
 
+    async def _dispatch_press(self, workspace: Workspace, request: Request) -> Reply:
+        if request.command in FIRST_PRESSES:
+            request = replace(request, hints=await workspace.people.get_hints(request.identity.user))
+        return await self._dispatch(request)
+
     async def _finish_press(self, workspace: Workspace, press: Press, asking: asyncio.Future[Reply]) -> None:
         """Answers somebody who was asked to wait."""
         try:
-            reply = await retry_while_busy(asking, lambda: self._dispatch(press.request))
+            reply = await retry_while_busy(asking, lambda: self._dispatch_press(workspace, press.request))
         except Overloaded:
             reply = answer_busy(press.request, workspace.replies.get_speech(press.request))
         self._show_reply(workspace, press, reply)

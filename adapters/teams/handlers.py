@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
 from adapters.chat.addressing import drop_slash_command
-from adapters.chat.answer_cache import Profiles
+from adapters.chat.answer_cache import FIRST_PRESSES, Profiles
 from adapters.chat.asgi import Answer, Refused
 from adapters.chat.background import is_late, retry_while_busy
 from adapters.chat.changes import Changes
@@ -99,6 +99,8 @@ class Handlers:
         clicked_at = None if is_form else arrival.clicked_at(self._now())
         form = as_text(value_at(data, ONCE)) if is_form else ""
         request = arrival.request(command, args, clicked_at=clicked_at, form=form)
+        if command in FIRST_PRESSES:
+            request = replace(request, hints=await self._complete_hints(arrival))
         picked = {user: await self._get_profile(arrival, user) for user in list_picked_users(args.fields)}
         reply = await self._dispatch(replace(request, from_step=STEP in as_object(data), picked=picked))
         self.replies.close_proposal(arrival, reply)
