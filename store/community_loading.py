@@ -6,12 +6,21 @@ from collections.abc import Iterable, Sequence
 
 from sqlalchemy import ColumnElement, Table, delete, exists, or_, select, update
 
-from bot.domain.community import Community, FileRefused, GroupEntry, KnownEntry, Succession, compare_entries
+from bot.domain.community import (
+    Community,
+    FileRefused,
+    GroupEntry,
+    GroupKind,
+    KnownEntry,
+    Names,
+    Succession,
+    compare_entries,
+)
 from bot.domain.groups.groups import GroupState
 from bot.domain.meetings.agenda import ItemState
 from bot.domain.spelling import fold_text
 from bot.ports.timers import TimerKind
-from store.groups import ENTRY, entry_to_json, read_entry
+from store.groups import CHANGES, ENTRY, entry_to_json, read_changes, read_entry
 from store.mandates import Mandates
 from store.schema import metadata
 from store.schema.groups import (
@@ -47,12 +56,15 @@ def plan_successions(sql: Sql, before: Community | None, file: Community) -> tup
     _check_same_members(sql, before, file)
     groups_, seats_ = _compare_community(sql, before, file)
     _check_nothing_missing(sql, groups_, seats_, file)
-    _check_names_free(_unlisted_groups(sql), file.groups)
+    _check_names_free([*_unlisted_groups(sql), *_list_renamed(sql, groups_)], file.groups)
     return groups_, seats_
 
 
 def load_groups_and_seats(sql: Sql, before: Community | None, file: Community) -> None:
-    _apply_successions(sql, *plan_successions(sql, before, file), before, file)
+    groups_, seats_ = plan_successions(sql, before, file)
+    if before:
+        _drop_overtaken_changes(sql, groups_, before, file)
+    _apply_successions(sql, groups_, seats_, before, file)
     if before:
         store_chosen_closes(sql, before)
     slugs = set(sql.execute(select(groups.c.slug)).scalars())
@@ -70,8 +82,14 @@ def _compare_community(sql: Sql, before: Community | None, file: Community) -> t
     """Compares the stored groups and seats with a new file; `before` is the current file."""
     names = {entry.slug: tuple(entry.list_names()) for entry in (before.groups if before else ())}
     names |= {entry.slug: tuple(n for _, n in entry.names) for entry in (before.seats if before else ())}
+    given = _read_given_names(sql)
     own = [
-        KnownEntry(row.slug, names[row.slug], used=row.used, over=row.state in OVER)
+        KnownEntry(
+            row.slug,
+            (*names[row.slug], *dict(given.get(row.slug, ())).values()),
+            used=row.used,
+            over=row.state in OVER,
+        )
         for row in sql.execute(select(groups.c.slug, groups.c.state, _is_used(groups).label("used")))
         if row.slug in names
     ]
@@ -82,6 +100,47 @@ def _compare_community(sql: Sql, before: Community | None, file: Community) -> t
         )
     ]
     return compare_entries(own, file.groups), compare_entries(taken, file.seats)
+
+
+def _read_all_changes(sql: Sql) -> dict[str, dict[str, Names]]:
+    changed = select(groups.c.slug, CHANGES).where(CHANGES.is_not(None))
+    return {row.slug: read_changes(row.changes) for row in sql.execute(changed)}
+
+
+def _read_given_names(sql: Sql) -> dict[str, Names]:
+    """The names that a secretary has given to groups, by slug."""
+    return {slug: changes["names"] for slug, changes in _read_all_changes(sql).items() if "names" in changes}
+
+
+def _list_renamed(sql: Sql, groups_: Succession) -> list[GroupEntry]:
+    """The same as entries, with the slugs of the new file."""
+    return [
+        GroupEntry(groups_.renamed.get(slug, slug), GroupKind.WORKING, names, ())
+        for slug, names in _read_given_names(sql).items()
+        if slug not in groups_.dropped
+    ]
+
+
+def _drop_overtaken_changes(sql: Sql, groups_: Succession, before: Community, file: Community) -> None:
+    """The later change counts: what a secretary gave a group holds until the file changes that very key."""
+    for slug, changes in _read_all_changes(sql).items():
+        old = before.group(slug)
+        new = file.group(groups_.renamed.get(slug, slug))
+        if new is None:
+            continue
+        kept = {
+            key: texts
+            for key, texts in changes.items()
+            if not _is_reworded(getattr(old, key) if old else (), getattr(new, key))
+        }
+        if kept != changes:
+            sql.execute(update(groups).where(groups.c.slug == slug).values(changes=kept))
+
+
+def _is_reworded(old: Names, new: Names) -> bool:
+    """Whether a text has changed. Adding or removing one of its languages is no change."""
+    earlier = dict(old)
+    return bool(old) != bool(new) or any(earlier.get(language, text) != text for language, text in new)
 
 
 def _check_same_members(sql: Sql, before: Community | None, file: Community) -> None:
@@ -194,7 +253,7 @@ def _references_to(table: Table) -> list[tuple[Table, ColumnElement[int]]]:
 
 
 def _unlisted_groups(sql: Sql) -> list[GroupEntry]:
-    """Groups that the file does not name: proposed by members, or closed."""
+    """Groups that the file does not name: proposed, created by a secretary, or closed."""
     named = select(groups.c.slug, ENTRY).outerjoin(proposals, proposals.c.group_id == groups.c.id)
     return [read_entry(row.slug, row.entry) for row in sql.execute(named.where(ENTRY.is_not(None)))]
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from bot.domain.groups.groups import ENDED_STATES, JOINABLE, LEADING, Group, Role, can_be_joined
+from bot.domain.groups.groups import ENDED_STATES, IN_CHARGE, JOINABLE, LEADING, Group, Role, can_be_joined
 from bot.domain.groups.memberships import Membership
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
-from bot.facts.prompts import tell
+from bot.domain.refusal import Refusal
+from bot.facts.prompts import replan_prompts, tell
 from bot.groups.lifecycle import activate_if_ready, plan_next_step
-from bot.groups.prompts import JOINED
+from bot.groups.prompts import HANDOVER_GROUP, JOINED
 from bot.groups.unrepresented import start_unrepresented_terms
 from bot.ports import Transaction
 
@@ -19,6 +20,7 @@ def join_group(tx: Transaction, group: Group, member_id: int, organisation_id: i
     details = {"member": member_id, "organisation": organisation_id, "role": role.value}
     tx.log.append("joined", Key.GROUP.of(group.id), details, member_id)
     activate_if_ready(tx, group)
+    tx.slots.touch(Key.GROUP.of(group.id))
 
 
 def grant_wishes(tx: Transaction, member: Member) -> bool:
@@ -32,6 +34,28 @@ def grant_wishes(tx: Transaction, member: Member) -> bool:
             join_group(tx, group, member.id, member.organisation_id, role)
         tell(tx, join_key("joined", group_id, tx.now), JOINED, group_id, [member.id])
     return bool(wishes)
+
+
+def require_confirmed(person: Member) -> int:
+    """The id of the person's organisation. Refuses somebody who is not confirmed."""
+    if person.organisation_id is None:
+        raise Refusal(
+            "{person} is not confirmed for an organisation yet.",
+            person=person.name,
+            remedy="Their organisation’s delegate confirms them, or the secretariat.",
+        )
+    return person.organisation_id
+
+
+def assign_role(tx: Transaction, group: Group, person: Member, role: Role, by: int) -> None:
+    """Gives a confirmed person a role. Those who are in charge get the hand-over sheet."""
+    given = tx.memberships.join(group.id, person.id, require_confirmed(person), role)
+    represent_leads(tx, group)
+    if role in IN_CHARGE:
+        tell(tx, join_key("handover", "membership", given.id), HANDOVER_GROUP, group.id, [person.id])
+    replan_prompts(tx)
+    tx.slots.touch(Key.GROUP.of(group.id))
+    tx.log.append("role-given", Key.GROUP.of(group.id), {"member": person.id, "role": role.value}, by)
 
 
 def represent_leads(tx: Transaction, group: Group) -> None:
@@ -49,4 +73,5 @@ def leave_group(tx: Transaction, group: Group, member_id: int) -> tuple[Membersh
     represent_leads(tx, group)
     lapsed = start_unrepresented_terms(tx, group)
     plan_next_step(tx, group)
+    tx.slots.touch(Key.GROUP.of(group.id))
     return lapsed

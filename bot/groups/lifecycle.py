@@ -32,6 +32,7 @@ def take_step(
         concerned |= {s.member_id for s in tx.groups.steps(group_id)[:1] if s.member_id}
     tell_members(tx, group_id, kind or COME_TO[step.state], concerned - {step.member_id}, about)
     plan_next_step(tx, tx.groups.get(group_id))
+    tx.slots.touch(Key.GROUP.of(group_id))
 
 
 def tell_members(

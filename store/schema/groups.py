@@ -28,9 +28,12 @@ groups = table(
     instant("state_since"),
     instant("founded_at"),
     Column("last_entry", Json),
+    Column("changes", Json),
     UniqueConstraint("slug"),
 )
-"""`last_entry` has the names of a closed group that the community's file no longer contains."""
+"""`last_entry` has the names of a closed group that the community's file no longer contains.
+
+`changes` has the `names` and the `purpose` that a secretary has given it since, as far as there are any."""
 
 proposals = table(
     "proposals",
@@ -38,7 +41,7 @@ proposals = table(
     Column("entry", Json, nullable=False),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
 )
-"""Names of groups that members proposed. All others are in the community's file."""
+"""Names of groups that members proposed or a secretary created. All others are in the community's file."""
 
 group_steps = table(
     "group_steps",

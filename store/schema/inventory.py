@@ -62,7 +62,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "installations": Holding(words="installer", codes="platform tenant app name scopes token"),
     # groups
     "community": Holding(codes="source hash instead_of"),
-    "groups": Holding(words="last_entry", codes="slug state"),
+    "groups": Holding(words="last_entry changes", codes="slug state"),
     "memberships": Holding(Kept.ROLES, codes="role"),
     "wishes": _erased_with_member(Kept.ROLES, codes="role"),
     "group_links": Holding(words="title url"),

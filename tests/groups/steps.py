@@ -36,7 +36,7 @@ def pass_week(timely: Timely) -> list[tuple[str, str]]:
     return news
 
 
-def save_form(office: Office, name: str, form: Form, **changes: str) -> Reply:
+def save_form(office: Office, name: str, form: Form, /, **changes: str) -> Reply:
     """Sends a form as a platform does: with all its values, of which some may be changed."""
     return office.asks(name, form.command, Args.from_form(read_untouched(form) | changes))
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -12,7 +13,7 @@ from bot.domain.groups.groups import Group, GroupState
 from bot.people import founding
 from bot.ports import Transaction
 from tests.groups.steps import founding_again
-from tests.rigs.office import find_group
+from tests.rigs.office import Office, find_group
 from tests.rigs.timely import Timely
 
 FORM = {
@@ -47,7 +48,8 @@ def test_a_delegate_fills_in_a_form_with_a_name_in_each_language(delegates: Time
     for field in ("name", "name-fr", "kind", "purpose", "objectives", "end", "deliverables"):
         assert f'"name":"{field}"' in form
     assert '"value":"Cash and Markets"' in form
-    assert "Only for: the delegate of an organisation" in delegates.reads("clerk", "propose Cash")
+    delegates.member("plain")
+    assert "Only for: the delegate of an organisation" in delegates.reads("plain", "propose Cash")
 
 
 def test_a_proposed_group_is_listed_as_such_and_takes_nobody(delegates: Timely) -> None:
@@ -184,3 +186,13 @@ def test_it_votes_like_any_other(delegates: Timely) -> None:
     delegates.open_motion("a", "“espèces et marchés” “Shall we?”")
     for letter in "ab":
         assert "ou" in delegates.says(letter, "vote 1 yes")
+
+
+def test_a_secretary_who_is_no_delegate_proposes_a_group(tmp_path: Path) -> None:
+    with Office(tmp_path) as office:
+        office.member("clerk", "secretary")
+        fields = {"name": "Drones", "purpose": "Fly", "objectives": "Fly", "end": "2028-12-31"}
+
+        office.fills("clerk", "propose", fields)
+
+        assert "drones" in {group.slug for group in office.do(lambda tx: tx.groups.all())}

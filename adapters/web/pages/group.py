@@ -15,7 +15,7 @@ from adapters.web.pages.report import TONES, describe_progress, find_working_gro
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
-from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, LEADING, Group, can_be_joined
+from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, IN_CHARGE, LEADING, Group, can_be_joined
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
 from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.groups.outputs import Output
@@ -81,6 +81,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "about": [*page["about"], *lifecycle.render_gaps(tx, group, speech)],
         "is_in": bool(roles),
         "runs": runs,
+        "edits": visit.runs and group.state not in ENDED_STATES,
         "limit": LIMIT,
         "channels": len(tx.conversations.followers(group.id)),
         "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],

@@ -158,7 +158,7 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
 
 
 def build_newcomer_buttons(speech: Speech) -> tuple[Button, Button]:
-    """The two ways to be confirmed for an organisation."""
+    """The two ways to be confirmed."""
     return (
         speech.button("My organisation", "organisation", style=Style.PRIMARY),
         speech.button("I have a code", "link", ENTER, form=True),

@@ -82,13 +82,12 @@ def render_decision(at: datetime, decision: str, speech: Speech) -> Text:
 
 def render_ending(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
     """How and why a group has ended or is ending; empty for other groups."""
-    decided = next((step for step in reversed(tx.groups.steps(group.id)) if step.decision), None)
+    decided = next((step for step in tx.groups.steps(group.id) if step.state in ENDED_STATES), None)
     if group.state not in ENDED_STATES or decided is None:
         return []
-    body: list[Element] = [
-        speech.paragraph(*_explain_state(tx, group, speech), style=Style.NOTICE),
-        render_decision(decided.at, decided.decision, speech),
-    ]
+    body: list[Element] = [speech.paragraph(*_explain_state(tx, group, speech), style=Style.NOTICE)]
+    if decided.decision:
+        body.append(render_decision(decided.at, decided.decision, speech))
     if decided.report:
         body += [speech.text("Final report", Style.HEADING), speech.paragraph(decided.report)]
     if decided.reason:

@@ -16,10 +16,12 @@ from bot.domain.people.delegations import organisation_unit
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.groups import list_held_roles
+from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim
 from bot.facts.prompts import tell
 from bot.groups.cards import joining as cards
 from bot.groups.cards.overview import name_kind, render_lapses, render_purpose
+from bot.groups.commands.groups import offer_new_group
 from bot.groups.joining import join_group, leave_group
 from bot.groups.prompts import NOT_REPRESENTED
 from bot.requests import Reply
@@ -41,10 +43,11 @@ def list_groups(ctx: Context) -> Reply:
             *cards.render_choice(ctx.tx, offered, own, ctx.speech),
             *render_endorsed_mandates(ctx.tx, offered, ctx.speech, ctx.url),
             ctx.button("All groups", "groups", "everything", style=Style.MUTED),
+            *offer_new_group(ctx),
         )
     buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in groups)
     endorsed = render_endorsed_mandates(ctx.tx, groups, ctx.speech, ctx.url)
-    return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons))
+    return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons), *offer_new_group(ctx))
 
 
 def _build_table(ctx: Context, own: Collection[int]) -> Table:
@@ -121,6 +124,8 @@ def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
     ctx.tx.join_wishes.keep(ctx.member.id, group.id, role)
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_waiting(ctx.tx, claim, ctx.speech))
+    if not has_organisations(ctx.tx):  # there is nothing to choose, so the secretariat is asked at once
+        return ctx.commands["organisation"].handler(ctx)
     return ctx.show(
         ctx.speech.words("Which organisation do you work for?"),
         ctx.speech.text("Once that is confirmed, you join {group}.", group=group),

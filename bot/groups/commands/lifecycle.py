@@ -1,4 +1,4 @@
-"""Command for the steps in a group's life, each based on a decision."""
+"""Command for the steps in a group's life. A group with a mandate takes each under a decision."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from datetime import date
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, describe_values, open_form
-from bot.commands.params import GROUP, offer_names
+from bot.commands.params import GROUP
 from bot.commands.registry import Router
 from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import ENDINGS, GroupMove, can_take
@@ -38,7 +38,13 @@ REPORT = Param(
 REASON = Param("reason", Takes.TEXT, "Reason", after="because", hint="Why there is no final report")
 UNTIL = Param("until", Takes.MOMENT, "Until the end of", after="until", day=True)
 
-STEP = Param("step", Takes.WORD, "Step", options=offer_names("group step", GroupMove), key=True)
+
+def _list_steps(ctx: Context) -> list[tuple[str, str]]:
+    moves = (move for move in GroupMove if move is not GroupMove.EXTEND or uses_mandates(ctx.tx))
+    return [(move.value, ctx.speech.name("group step", move.value)) for move in moves]
+
+
+STEP = Param("step", Takes.WORD, "Step", options=_list_steps, key=True)
 
 _TITLES = {
     GroupMove.APPROVE: marked("Approve {group}"),
@@ -63,6 +69,20 @@ def _name_step(ctx: Context, group: Group, move: GroupMove) -> tuple[str, str]:
     return ctx.speech.words(_TITLES[move], group=group), ctx.speech.words(_ACTS[move])
 
 
+def _is_formal(ctx: Context, group: Group) -> bool:
+    """Whether its steps need a decision, and its end a report or a reason.
+
+    They do if it has a mandate or asks for one. Otherwise a secretary's word is enough.
+    """
+    if group.state is GroupState.PROPOSED:
+        return uses_mandates(ctx.tx) or ctx.tx.mandates.get_draft(group.id) is not None
+    return ctx.tx.mandates.get_current(group.id) is not None or not ctx.is_allowed(Action.ADMINISTER)
+
+
+def _lacks_decision(ctx: Context, group: Group) -> bool:
+    return not ctx.text("decision") and _is_formal(ctx, group)
+
+
 def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Each step has a form of its own. Without a group or a step, it asks for these first."""
     if "group" not in ctx.values or "step" not in ctx.values:
@@ -81,6 +101,9 @@ def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
     elif move in (GroupMove.COMPLETE, GroupMove.CLOSE):
         params = (DECISION, REPORT if _needs_report(ctx, group, move) or values.get("report") else REASON)
         intro = [_explain_ending(ctx, group)]
+    if not _is_formal(ctx, group):
+        params = tuple(replace(param, optional=True) for param in params)
+        intro = []
     title, act = _name_step(ctx, group, move)
     shown = {**values, "step": move.value}
     return build_group_form(ctx, group, (GROUP, STEP, *params), shown, title=title, submit=act, intro=intro)
@@ -142,7 +165,7 @@ def _refuse_unable(ctx: Context, group: Group, move: GroupMove) -> None:
 
 def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:
     draft = ctx.tx.mandates.get_draft(group.id)
-    if not ctx.text("decision"):
+    if _lacks_decision(ctx, group):
         return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
     if draft:
@@ -182,7 +205,8 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
     """Completes or closes a group, after its last open vote if there is one."""
     report = read_long_text(ctx, "report")
     reason = read_long_text(ctx, "reason")
-    if not ctx.text("decision") or not (report or (reason and not _needs_report(ctx, group, move))):
+    is_explained = report or (reason and not _needs_report(ctx, group, move))
+    if _is_formal(ctx, group) and not (ctx.text("decision") and is_explained):
         return _ask_for_missing(ctx)
     ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
     state = ending if ctx.tx.votes.open_in(group.id) else ENDINGS[ending]
@@ -219,14 +243,14 @@ def _can_rest_freely(ctx: Context, group: Group) -> bool:
 
 
 def _rest(ctx: Context, group: Group, move: GroupMove) -> Reply:
-    if not (ctx.text("decision") or _can_rest_freely(ctx, group)):
+    if _lacks_decision(ctx, group) and not _can_rest_freely(ctx, group):
         return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
     return _take_step(ctx, group, move, GroupStep(GroupState.DORMANT, ctx.now, ctx.member.id, decision))
 
 
 def _revive(ctx: Context, group: Group, move: GroupMove) -> Reply:
-    if not ctx.text("decision"):
+    if _lacks_decision(ctx, group):
         return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
     state = find_group_life(ctx.tx, group).state_when_woken(ctx.now)

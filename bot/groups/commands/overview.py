@@ -15,6 +15,7 @@ from bot.facts.standing import list_groups_with_standing
 from bot.groups.cards import lifecycle, updates
 from bot.groups.cards import overview as cards
 from bot.groups.cards.overview import render_links
+from bot.groups.commands.groups import offer_changes
 from bot.requests import Reply
 from bot.views import Button, Element, Style
 
@@ -60,7 +61,7 @@ def show_group(ctx: Context) -> Reply:
         buttons.append(ctx.button("Edit links", "edit links", group.slug, form=True))
     if mine and group.kind in JOINABLE:
         buttons.append(ctx.button("Leave", "leave", group.slug))
-    return ctx.show(group.title_in(ctx.language), *body, *buttons)
+    return ctx.show(group.title_in(ctx.language), *body, *buttons, *offer_changes(ctx, group))
 
 
 def _describe_briefly(ctx: Context, group: Group) -> list[Element]:

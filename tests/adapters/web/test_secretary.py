@@ -72,3 +72,21 @@ def test_a_session_is_changed_from_the_page_of_its_meeting(site: Website) -> Non
     assert "Change Thursday’s session" in form.text
     (session,) = site.run(lambda tx: tx.sessions.of_meeting(meeting.id))
     assert (session.sitting.title, session.ends_at) == ("Opening", meeting.ends_at)
+
+
+def test_buttons_create_rename_and_close_a_group(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    assert "Create a group" not in site.member(DELEGATE).get("/groups").text
+
+    form = secretary.press(secretary.get("/groups"), "Create a group")
+    fill(secretary, form, name="Drones", purpose="Fly safely", lead=DELEGATE)
+    assert "Drones Fly safely" in secretary.get("/groups").text
+    page = secretary.get("/groups/drones")
+    assert "Mandate" not in page.text
+    assert "Edit the group" not in site.member(DELEGATE).get("/groups/drones").text
+
+    fill(secretary, secretary.press(page, "Edit the group"), name="Aircraft")
+    question = secretary.press(secretary.get("/groups/drones"), "Close the group")
+    secretary.press(question, "Close the group")
+
+    assert "Aircraft Closed" in secretary.get("/groups/drones").text

@@ -1,0 +1,34 @@
+"""The message that tells a channel of a new group."""
+
+from __future__ import annotations
+
+from bot.domain.groups.groups import Group, can_be_joined
+from bot.facts.groups import find_lead, list_member_ids
+from bot.facts.people import mention
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Actions, Card, Style, join_sentences
+
+
+def render_announcement(tx: Transaction, group: Group, speech: Speech) -> Card:
+    """What the group is for, who leads it, and how many have joined. Its button joins it."""
+    if not can_be_joined(group):
+        state = speech.name("group state", group.state.value)
+        title = speech.words("{group}: {state}", group=group, state=state)
+        return speech.card(title, speech.button("Show the group", "show", group.slug))
+    purpose = group.purpose_in(speech.language)
+    ending = "." if purpose[-1:].isalnum() else ""
+    lead = find_lead(tx, group)
+    about = join_sentences(
+        (purpose + ending,) if purpose else (),
+        speech.say("{person} leads it.", person=mention(tx, lead.id)) if lead else (),
+    )
+    joined = len(list_member_ids(tx, group.id))
+    return speech.card(
+        speech.words("{group} is a new working group", group=group),
+        speech.paragraph(*about) if about else None,
+        Actions((speech.button("Join {group}", "join", group.slug, group=group, style=Style.PRIMARY),)),
+        speech.count_text("{count} person has joined", "{count} people have joined", joined, Style.MUTED)
+        if joined
+        else speech.text("Nobody is in it", Style.MUTED),
+    )

@@ -1,0 +1,100 @@
+"""Reads and checks the names and the purpose that people give a group."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from itertools import chain, count
+
+from bot.commands.context import Context
+from bot.domain.community import Names
+from bot.domain.groups.groups import Group
+from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.spelling import fold_text
+from bot.domain.text_limits import check_length
+from bot.phrases import marked
+from bot.ports import Transaction
+from bot.views import Line
+
+LONGEST_NAME = 60
+LONGEST_SLUG = 40
+LONGEST_PURPOSE = 200
+"""In code points."""
+MOST_WORDS = 8
+"""Longer names would not be found when they are typed."""
+_LABELS = {"name": marked("Name ({language})"), "purpose": marked("Purpose ({language})")}
+
+
+def list_fields(ctx: Context, name: str) -> dict[str, str]:
+    """The input of a form for each language of a text: “name”, “name-fr”."""
+    first, *others = ctx.tx.community.languages
+    return {first: name, **{code: f"{name}-{code}" for code in others}}
+
+
+def build_translations(ctx: Context, name: str, values: Mapping[str, str]) -> tuple[Line, ...]:
+    """The inputs for the name or the purpose in all languages but the first."""
+    _, *others = list_fields(ctx, name).items()
+    return tuple(
+        Line(
+            field,
+            ctx.speech.words(_LABELS[name], language=ctx.speech.name("language", code)),
+            values.get(field, ""),
+            optional=True,
+        )
+        for code, field in others
+    )
+
+
+def read_translated(ctx: Context, name: str, values: Mapping[str, str]) -> Names:
+    """A text in each language that was given, in the community's order."""
+    fields = list_fields(ctx, name)
+    texts = ((code, " ".join(values.get(field, "").split())) for code, field in fields.items())
+    return tuple((code, text) for code, text in texts if text)
+
+
+def find_namesake(tx: Transaction, name: str) -> Group | None:
+    """The group that has this name or alias, in any language."""
+    folded = fold_text(name)
+    return next((g for g in tx.groups.all() if folded in map(fold_text, g.entry.list_names())), None)
+
+
+@name_parameter("name")
+def check_names(tx: Transaction, names: Names, own: Group | None = None) -> Names:
+    """Refuses a name that cannot be typed or belongs to another group. `own` may keep those that it has."""
+    if not names:
+        raise Refusal("A group needs a name.")
+    for _, name in (pair for pair in names if own is None or pair not in own.names):
+        _check_name(name)
+        other = find_namesake(tx, name)
+        if other and other != own:
+            raise Refusal(
+                "“{name}” is a name of another group already: {group}.",
+                name=name,
+                group=other,
+                remedy="Give it names of its own in every language.",
+            ).offer("Show the group", "show", other.slug)
+    return names
+
+
+def _check_name(name: str) -> None:
+    if not fold_text(name) or not name.isprintable():
+        raise Refusal("“{name}” cannot be typed as a name.", name=name[:LONGEST_NAME])
+    if len(name) > LONGEST_NAME or len(name.split()) > MOST_WORDS:
+        raise Refusal(
+            "A name has at most {words} words and {limit} characters.", words=MOST_WORDS, limit=LONGEST_NAME
+        )
+
+
+@name_parameter("purpose")
+def check_purpose(purpose: Names) -> Names:
+    for _, text in purpose:
+        check_length(text, LONGEST_PURPOSE, phrase("The text is too long: {length} characters of {limit}."))
+    return purpose
+
+
+def make_slug(tx: Transaction, names: Names) -> str:
+    """A unique short name made from the letters of the name, with a number if necessary."""
+    letters = "-".join(re.findall("[a-z0-9]+", fold_text(names[0][1])))[:LONGEST_SLUG].strip("-0123456789")
+    stem = letters or "group"
+    slugs = chain([stem], (f"{stem}-{number}" for number in count(2)))
+    return next(slug for slug in slugs if find_namesake(tx, slug) is None)

@@ -1,0 +1,13 @@
+"""Keeps the names and the purpose that a secretary has given a group."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0038"
+down_revision = "0037"
+
+
+def upgrade() -> None:
+    op.add_column("groups", sa.Column("changes", sa.Text))
