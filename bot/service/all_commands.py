@@ -10,6 +10,7 @@ from bot.groups.commands import (
     call_attendance,
     calls,
     channels,
+    groups,
     joining,
     lifecycle,
     links,
@@ -103,5 +104,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         meeting_changes, session_changes, sites,
         backgrounds, calls, enquiries, new_update, reports, call_attendance, reviews,
         persons,
+        groups,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)

@@ -64,6 +64,7 @@ CASES = {
     "correct-discussion": change_text("text", ITEM, MEETING_BEGINS, "discussion 1 Old words", entry="1.1"),
     "correct-parts": change_text("text-agenda", MEETING_BEGINS, "note 1 draft", meeting="1", part="agenda"),
     "edit": change_text("text", "update training: - Old **words**", update="1"),
+    "edit group": change_text("name", group="training"),
     "edit links": Case(
         "links", f"A {LINK}1", f"B {LINK}2", {"group": "training"}, (f"links training {LINK}",)
     ),

@@ -106,7 +106,11 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             **{g: Row((g,), SEEING) for g in GROUPS},
             **{f"said in {g}": Row((g, own, "active", "because", "They told me."), leads[g]) for g in GROUPS},
         },
-        "propose": {"-": Row(("Cash",), frozenset({"delegate", "other-delegate", "child-delegate"}))},
+        "propose": {
+            "-": Row(("Cash",), frozenset({"delegate", "other-delegate", "child-delegate", "secretary"}))
+        },
+        "new group": {"-": Row(("Cash", "with", "me"), frozenset({"secretary"}))},
+        "edit group": {g: Row((g, "purpose", "Work"), frozenset({"secretary"})) for g in GROUPS},
         "mandate": {g: Row((g,), EVERYONE) for g in GROUPS},
         "amend": {g: Row((g, "until", "2028-12-31"), leads[g]) for g in GROUPS},
         "adopt": {g: Row((g, "under", "Decision 4"), frozenset({"secretary"})) for g in GROUPS},
