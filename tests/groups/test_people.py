@@ -8,12 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from bot.domain.groups.groups import GroupState
 from bot.facts.standing import list_groups_with_standing
 from bot.views import Card
 from tests.groups.steps import open_form, save_form
 from tests.rigs.club import Club
-from tests.rigs.office import add_person, find_group
+from tests.rigs.office import add_person
 from tests.rigs.reading import lines, reads
 
 UNWANTED = re.compile(
@@ -39,7 +38,7 @@ def test_groups_speak_only_of_people(club: Club, language: str) -> None:
     for line in (
         "join woodwork", "update woodwork: The lathe works.", "updates", "updates woodwork", "history 1",
         "edit 1: It works well.", "groups", "groups everything", "show woodwork", "show woodwork everything",
-        "no-news woodwork", "propose", "propose Garden",
+        "no-news woodwork",
     ):  # fmt: skip
         view = club.chats_form("Ana", line)
         assert not UNWANTED.findall(lines(view)), (line, lines(view))
@@ -68,12 +67,8 @@ def test_the_first_mandate_brings_mandates_and_endorsement(club: Club) -> None:
     assert "not endorsed" in reads(club, "Ana", "updates")
 
 
-def test_a_proposal_needs_neither_a_mandate_nor_a_decision(club: Club) -> None:
-    club.fills("Ben", "propose", {"name": "Garden", "purpose": "Grow beans"})
-    club.says("Sam", "group garden approve")
-
-    assert "Grow beans" in reads(club, "Ben", "join garden")
-    assert club.do(lambda tx: find_group(tx, "garden")).state is GroupState.ACTIVE
+def test_nobody_proposes_a_group(club: Club) -> None:
+    assert "does not use that" in reads(club, "Ben", "propose Garden")
 
 
 def test_a_secretary_plans_a_meeting_in_chat_without_a_calendar(club: Club) -> None:

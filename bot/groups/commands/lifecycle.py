@@ -72,11 +72,10 @@ def _name_step(ctx: Context, group: Group, move: GroupMove) -> tuple[str, str]:
 def _is_formal(ctx: Context, group: Group) -> bool:
     """Whether its steps need a decision, and its end a report or a reason.
 
-    They do if it has a mandate or asks for one. Otherwise a secretary's word is enough.
+    They do if it has a mandate or is only proposed. Otherwise a secretary's word is enough.
     """
-    if group.state is GroupState.PROPOSED:
-        return uses_mandates(ctx.tx) or ctx.tx.mandates.get_draft(group.id) is not None
-    return ctx.tx.mandates.get_current(group.id) is not None or not ctx.is_allowed(Action.ADMINISTER)
+    has_mandate = ctx.tx.mandates.get_current(group.id) is not None
+    return has_mandate or group.state is GroupState.PROPOSED or not ctx.is_allowed(Action.ADMINISTER)
 
 
 def _lacks_decision(ctx: Context, group: Group) -> bool:
@@ -165,7 +164,7 @@ def _refuse_unable(ctx: Context, group: Group, move: GroupMove) -> None:
 
 def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:
     draft = ctx.tx.mandates.get_draft(group.id)
-    if _lacks_decision(ctx, group):
+    if not ctx.text("decision"):
         return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
     if draft:

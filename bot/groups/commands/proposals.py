@@ -16,7 +16,7 @@ from bot.domain.groups.mandate_text import EMPTY, revise_charter
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action
-from bot.facts.groups import uses_mandates
+from bot.facts.organisations import has_organisations
 from bot.facts.prompts import list_secretary_ids
 from bot.groups.cards import mandates as cards
 from bot.groups.cards.overview import render_purpose
@@ -35,25 +35,13 @@ _KINDS = (GroupKind.WORKING, GroupKind.INFORMATION)
 KIND = Param("kind", Takes.WORD, "Kind", after="as", options=offer_names("group kind", _KINDS))
 
 
-_MANDATE = (OBJECTIVES, END, DELIVERABLES)
-
-
-def _needs_mandate(ctx: Context, kind: GroupKind, values: Mapping[str, str]) -> bool:
-    """A working group does if the community uses mandates, or if the proposal has a part of one."""
-    has_part = any(values.get(param.name) for param in _MANDATE)
-    return kind is GroupKind.WORKING and (has_part or uses_mandates(ctx.tx))
-
-
 def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """It has the name in each of the community's languages. A named working group needs its mandate."""
     kind = ctx.find_spelled("group kind", _KINDS, values.get("kind", "")) or GroupKind.WORKING
     needed = {"name"}
-    if values.get("name") and _needs_mandate(ctx, kind, values):
+    if values.get("name") and kind is GroupKind.WORKING:
         needed |= {OBJECTIVES.name, PURPOSE.name, END.name}
-    left_out = () if _needs_mandate(ctx, GroupKind.WORKING, values) else [param.name for param in _MANDATE]
-    params = tuple(
-        replace(p, optional=p.name not in needed) for p in ctx.command.params if p.name not in left_out
-    )
+    params = tuple(replace(param, optional=param.name not in needed) for param in ctx.command.params)
     form = build_form(ctx, replace(ctx.command, params=params), {**values, KIND.name: kind.value})
     translations = build_translations(ctx, "name", ctx.request.args.by_name)
     inputs = (form.inputs[0], *translations, *form.inputs[1:])
@@ -73,6 +61,7 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Propose a group",
     submit="Propose the group",
     form=_build_proposal_form,
+    is_offered=has_organisations,
 )
 def propose(ctx: Context) -> Reply:
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
@@ -80,7 +69,7 @@ def propose(ctx: Context) -> Reply:
     kind = _read_kind(ctx)
     given = {**ctx.request.args.by_name, "name": ctx.text("name"), "purpose": ctx.text("purpose")}
     names = check_names(ctx.tx, read_translated(ctx, "name", given))
-    has_mandate = _needs_mandate(ctx, kind, ctx.words)
+    has_mandate = kind is GroupKind.WORKING
     if has_mandate and not all(ctx.text(param.name) for param in (OBJECTIVES, PURPOSE, END)):
         return Reply(open_form(ctx, ctx.words))
     charter = _read_charter(ctx) if has_mandate else None
