@@ -23,6 +23,7 @@ from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
 from bot.home.commands.start import add_introduction
 from bot.people.identities import identify_sender
+from bot.people.picked import introduce_picked
 from bot.phrases import Speech, Speeches, fit_speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction, WouldWrite
 from bot.ports.people import KnownPerson, NotIntroduced
@@ -203,6 +204,8 @@ class Dispatcher:
             return await self._read_or_introduce(
                 lambda tx: answer_refusal(refusal, self._build_context(tx, request).speech)
             )
+        if request.picked:  # apart from the command, whose question may name them after it is rolled back
+            await self._write(lambda tx: introduce_picked(tx, request, self.speeches))
         try:
             if command and not (command.reads or command.writes_if):
                 return await self._answer_in_transaction(request, command)

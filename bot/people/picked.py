@@ -1,0 +1,25 @@
+"""Makes members of the people whom a secretary picks in a form, if they have never written to Plenary."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.domain.people.people import IdentityKey
+from bot.people.identities import identify_sender
+from bot.phrases import Speeches
+from bot.ports import Transaction
+from bot.requests import Request
+
+
+def introduce_picked(tx: Transaction, request: Request, speeches: Speeches) -> None:
+    """Treats each of them as if they had written here. Only a community of people needs no confirmation."""
+    if not tx.community.is_of_people:
+        return
+    sender = identify_sender(tx, request, speeches)
+    if not (sender.admitted and "secretary" in sender.member.community_roles):
+        return
+    here = replace(request.conversation, personal=False)  # it must not become their private conversation
+    for user, hints in request.picked.items():
+        key = IdentityKey(here.platform, here.tenant, user)
+        if not hints.may_be_guest and tx.accounts.get(key) is None:
+            identify_sender(tx, replace(request, identity=key, conversation=here, hints=hints), speeches)
