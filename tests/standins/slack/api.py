@@ -91,7 +91,9 @@ class Api:
         if is_json and not method.takes_json:
             raise Refused("invalid_arguments", messages=["[ERROR] this method takes no JSON body"])
         request = Request(world, world.workspaces[token.team], token, name, args)
-        done = Answer(200, {"ok": True, **method.run(request)})
+        done = Answer(
+            200, {"ok": True, **method.run(request)}, {"x-oauth-scopes": ",".join(sorted(token.scopes))}
+        )
         return self._record(name, token.team, args, _faulty(fault) if fault else done, took_effect=True)
 
     def _oauth(self, authorization: str, args: Json) -> Answer:
