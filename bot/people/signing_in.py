@@ -11,23 +11,24 @@ from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.people.claims import end_waiting
 from bot.people.delegates import start_mandates
+from bot.people.enrolment import enrol
 from bot.people.merging import join_members
 from bot.ports import Transaction
 from bot.requests import Hints
 
-_LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
+LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 """Characters that are not confused when somebody reads them aloud."""
 
 
-def make_code() -> str:
-    """A code of ten characters (50 bits), safe for single use and short enough to type."""
-    return "-".join("".join(secrets.choice(_LETTERS) for _ in range(5)) for _ in range(2))
+def make_code(groups: int = 2, length: int = 5) -> str:
+    """By default a code of ten characters (50 bits), safe for single use and short enough to type."""
+    return "-".join("".join(secrets.choice(LETTERS) for _ in range(length)) for _ in range(groups))
 
 
 def read_code(typed: str) -> str:
     """Returns a code as it was issued, also from “abcde fghjk”. Longer codes stay as they are."""
     characters = re.sub(r"[\W_]", "", typed).upper()
-    is_code = len(characters) == 10 and set(characters) <= set(_LETTERS)
+    is_code = len(characters) == 10 and set(characters) <= set(LETTERS)
     return f"{characters[:5]}-{characters[5:]}" if is_code else typed
 
 
@@ -36,7 +37,8 @@ def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any
 
     If the invitation is for somebody who was listed before, the account is added to that member.
     """
-    organisation = payload.get("organisation")
+    is_of_people = tx.community.is_of_people
+    organisation = None if is_of_people else payload.get("organisation")
     if organisation is not None and member.organisation_id not in (None, organisation):
         raise Refusal(
             "You already belong to another organisation here.",
@@ -55,6 +57,8 @@ def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any
         tx.people.correct(member.id, mail=payload["mail"])
     if payload.get("role"):
         tx.people.grant(member.id, payload["role"])
+    if is_of_people:
+        enrol(tx, tx.people.member(member.id))
     return end_waiting(tx, member.id)
 
 
