@@ -40,6 +40,14 @@ def ask_to_admit(tx: Transaction, connection: Connection, name: str) -> Tenant:
     return tenant
 
 
+def admit_workspace(tx: Transaction, connection: Connection, owner_id: int | None, by: int) -> None:
+    """Lets the people of a workspace or tenant take part. `owner_id` is its organisation."""
+    platform, key = connection
+    tx.tenants.admit(platform, key, owner_id)
+    tenant = expect(tx.tenants.get(platform, key))
+    tx.log.append("tenant-admitted", Key.TENANT.of(tenant.id), {"platform": platform.value, "key": key}, by)
+
+
 def record_removal(tx: Transaction, connection: Connection, at: datetime) -> None:
     """Messages wait until the app is back. Platforms may say this late and repeatedly."""
     installation = tx.installations.get(connection)

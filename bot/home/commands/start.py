@@ -1,4 +1,4 @@
-"""The start page, greetings, and the answers to “thanks” and “unsubscribe”."""
+"""The start page, the start code, greetings, and the answers to “thanks” and “unsubscribe”."""
 
 from __future__ import annotations
 
@@ -16,9 +16,12 @@ from bot.domain.groups.groups import LEADING
 from bot.domain.policy import Action
 from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
+from bot.facts.to_do import list_waiting_votes
 from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
+from bot.home.cards.first_steps import lacks_groups, render_first_steps
 from bot.home.commands.settings import LANGUAGE, set_language
+from bot.people.start_codes import use_start_code
 from bot.phrases import Speech
 from bot.prompts.commands.desk import build_desk
 from bot.prompts.kinds import ON_DESK, list_duties
@@ -74,7 +77,35 @@ def _show_start(ctx: Context) -> Reply:
         render_part(lambda: build_desk(ctx.tx, ctx.speech, mails=ctx.mails).lines, ()) if is_secretary else ()
     )
     own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=ON_DESK) if lines else duties
-    return Reply(to_do.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task")))
+    card = to_do.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task"))
+    if not _needs_first_steps(ctx):
+        return Reply(card)
+    more = Button(card.title, "home", style=Style.MUTED) if lines or own else None
+    return Reply(render_first_steps(ctx.tx, ctx.identity.key.platform, ctx.speech, more))
+
+
+def _needs_first_steps(ctx: Context) -> bool:
+    """Whether a secretary has no group yet. A press on the to-do list and an open vote come first."""
+    if ctx.request.args.pressed or ctx.number("task") or not ctx.is_allowed(Action.ADMINISTER):
+        return False
+    return lacks_groups(ctx.tx) and not list_waiting_votes(ctx.tx, ctx.member)
+
+
+@router.command(
+    "start-code",
+    Action.HELP,
+    hidden=True,
+    never_asks=True,
+    summary="Become the first secretary with the start code",
+    example="start-code 7CK5-4CZY-NHCP",
+    params=(Param("code", Takes.LINE, "Code"),),
+    title="Your code",
+    submit="Use the code",
+)
+def enter_start_code(ctx: Context) -> Reply:
+    """People type it as `start CODE`. The code is the permission, because no workspace is admitted yet."""
+    use_start_code(ctx.tx, ctx.text("code"), ctx.identity.key, ctx.member)
+    return Reply(render_first_steps(ctx.tx, ctx.identity.key.platform, ctx.speech))
 
 
 @router.command(
@@ -101,7 +132,7 @@ def welcome(ctx: Context) -> Reply:
 
 def _introduce(ctx: Context) -> Reply:
     reply = _show_start(ctx)
-    if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE):
+    if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE) or _needs_first_steps(ctx):
         return reply
     has_tasks = reply.view.title != ctx.speech.words("Nothing to do")
     return Reply(start_cards.introduce(ctx.tx, ctx.member, ctx.speech, reply.view if has_tasks else None))
@@ -213,6 +244,9 @@ def unsubscribe(ctx: Context) -> Reply:
 
 def explain_admission(ctx: Context, button: Button) -> Reply:
     ctx.authorise(Action.HELP)
+    if not ctx.tx.people.list_with_role("secretary"):
+        how = ctx.speech.text("If you have set Plenary up, type the line with the start code here.")
+        return ctx.done("There is no secretary yet", how, button)
     return ctx.done(
         "Not admitted yet",
         ctx.speech.text(

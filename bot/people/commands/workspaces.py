@@ -8,11 +8,11 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import ORGANISATION
 from bot.commands.registry import Router
-from bot.domain.keys import Key
 from bot.domain.people.people import IdentityKey
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.people.cards.workspaces import name_workspace
+from bot.people.workspaces import admit_workspace
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Strong, Style
@@ -86,8 +86,7 @@ def admit(ctx: Context) -> Reply:
         )
     owner = ctx.organisation()
     for tenant in tenants:
-        ctx.tx.tenants.admit(tenant.platform, tenant.key, owner.id if owner else None)
-        ctx.log("tenant-admitted", Key.TENANT.of(tenant.id), platform=tenant.platform.value, key=tenant.key)
+        admit_workspace(ctx.tx, (tenant.platform, tenant.key), owner.id if owner else None, ctx.member.id)
     return ctx.done(
         "Admitted",
         ctx.speech.text(

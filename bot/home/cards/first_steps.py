@@ -1,0 +1,40 @@
+"""What a new secretary reads first."""
+
+from __future__ import annotations
+
+from bot.domain.community import choose_name
+from bot.domain.people.people import Platform
+from bot.groups.cards.joining import list_open_groups
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Button, Card, Style, Text
+
+
+def lacks_groups(tx: Transaction) -> bool:
+    return not list_open_groups(tx, ())
+
+
+def render_first_steps(
+    tx: Transaction, platform: Platform, speech: Speech, more: Button | None = None
+) -> Card:
+    community = choose_name(tx.community.names, speech.language)
+    title = speech.words("You are the secretary of {community}", community=community)
+    plan = speech.button("Plan a meeting", "plan-meeting", form=True)
+    if not lacks_groups(tx):
+        desk = speech.button("Secretariat", "desk", style=Style.PRIMARY)
+        return speech.card(title, desk, speech.button("See groups", "groups"), plan)
+    create = speech.button("Create a group", "new group", style=Style.PRIMARY, form=True)
+    return speech.card(title, _explain_new_group(platform, speech), create, plan, more)
+
+
+def _explain_new_group(platform: Platform, speech: Speech) -> Text:
+    command = speech.write_command("new group")
+    match platform:
+        case Platform.WEB:
+            return speech.text("Begin with a group.")
+        case Platform.TEAMS:
+            return speech.text(
+                "Begin with a group. Mention me in its channel with {command}.", command=command
+            )
+        case _:
+            return speech.text("Begin with a group. Type {command} in its channel.", command=command)
