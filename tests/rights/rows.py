@@ -51,6 +51,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
     return {
         "home": {"-": Row((), EVERYONE)},
         "welcome": {"-": Row((), EVERYONE)},
+        "start-code": {"-": Row(("7CK5-4CZY-NHCP",), EVERYONE)},  # the code decides
         "help": {"-": Row((), EVERYONE), "one": Row(("vote",), EVERYONE)},
         "me": {"-": Row((), EVERYONE)},
         "speak": {"-": Row(("fr",), EVERYONE)},
