@@ -17,22 +17,26 @@ from bot.phrases import Speech, marked
 FILES = ("manifest.json", "color.png", "outline.png")
 TEXTS = {
     "name.full": marked("Plenary: working groups, updates and votes"),
-    "description.short": marked("Working groups, updates and votes of a community of organisations"),
+    "description.short": marked("Working groups, updates and votes of your community"),
     "description.full": marked(
         "Join the working groups of your community, post updates and vote, together with members who use "
         "Slack or only a browser. One list of voters, one deadline, one result. Write help to begin."
     ),
 }
 """The app's name and descriptions, by their keys in the manifest."""
-MENU = marked("Post as update"), marked("Share this message as news of your group")
-"""The texts of the message extension that no command has."""
-_SCHEMA = "https://developer.microsoft.com/json-schemas/teams/v1.25/MicrosoftTeams.Localization.schema.json"
+MENU = marked("Post as update"), marked("Share this message as news of your group"), marked("Join a group")
+"""The texts of the menus that are no command's summary."""
+_SCHEMA = "https://developer.microsoft.com/json-schemas/teams/v{version}/MicrosoftTeams.{kind}.json"
+WITH_SLASH_COMMANDS = "1.29"
+"""The first version of the manifest that has slash commands."""
 READING = ("ChannelMessage.Read.Group", "ChatMessage.Read.Chat")
 """The permissions to receive messages that do not mention us. Nobody can add the app and decline them."""
 LONGEST_NAME = 30
 
 
-def write_package(url: str, app_id: str, name: str = NAME, *, mentions_only: bool = False) -> bytes:
+def write_package(
+    url: str, app_id: str, name: str = NAME, *, mentions_only: bool = False, slash_commands: bool = False
+) -> bytes:
     """Builds the zip archive. The same arguments always give the same bytes.
 
     Raises ValueError if Teams would refuse one of them.
@@ -42,6 +46,8 @@ def write_package(url: str, app_id: str, name: str = NAME, *, mentions_only: boo
     if mentions_only:
         permissions = manifest["authorization"]["permissions"]["resourceSpecific"]
         permissions[:] = [permission for permission in permissions if permission["name"] not in READING]
+    if slash_commands:
+        _add_slash_commands(manifest)
     contents["manifest.json"] = _write_json(manifest)
     for language in manifest["localizationInfo"]["additionalLanguages"]:
         speech = load_speeches()(language["languageTag"])
@@ -80,9 +86,20 @@ def _fill_template(template: bytes, url: str, app_id: str, name: str) -> dict[st
     return manifest
 
 
+def _add_slash_commands(manifest: dict[str, Any]) -> None:
+    """Offers the menu after a slash too. Only Plenary then sees what is typed."""
+    manifest["$schema"] = _SCHEMA.format(version=WITH_SLASH_COMMANDS, kind="schema")
+    manifest["manifestVersion"] = WITH_SLASH_COMMANDS
+    (bot,) = manifest["bots"]
+    bot["supportsTargetedMessages"] = True
+    for menu in bot["commandLists"]:
+        menu["triggers"] = ["mention", "slash"]
+
+
 def _translate(manifest: dict[str, Any], speech: Speech) -> dict[str, str]:
     """Returns the manifest's texts in another language."""
-    texts = {"$schema": _SCHEMA, "name.short": manifest["name"]["short"]}
+    schema = _SCHEMA.format(version=manifest["manifestVersion"], kind="Localization.schema")
+    texts = {"$schema": schema, "name.short": manifest["name"]["short"]}
     texts |= {key: speech.words(TEXTS[key]) for key in TEXTS}
     texts["name.full"] = texts["name.full"].replace(NAME, texts["name.short"])
     for i, menu in enumerate(manifest["bots"][0]["commandLists"]):

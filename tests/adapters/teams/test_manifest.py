@@ -27,7 +27,7 @@ from tests.rigs.server import ROOT
 APP = "1b4e28ba-2fa1-4d2b-883f-0016d3cca427"
 URL = "https://plenary.example.org"
 KEY = re.compile(r"bots\[0\]\.commandLists\[(\d)\]\.commands\[(\d)\]\.(title|description)")
-LATEST = ("1.5.0", "cec5ef78a54df89d")
+LATEST = ("1.6.0", "1ade3a31a078820b")
 """The version of the package, and what it then holds."""
 OTHERS = languages()[1:]
 LIMITS = {"name.short": 30, "name.full": 100, "description.short": 80, "description.full": 4000}
@@ -127,7 +127,7 @@ def test_each_command_of_the_menu_is_one_of_ours_in_every_language(language: str
     for index, command in enumerate(manifest["bots"][0]["commandLists"][0]["commands"]):
         place = f"bots[0].commandLists[0].commands[{index}]"
         title, description = translated[f"{place}.title"], translated[f"{place}.description"]
-        summary = known[command["title"]].summary
+        summary = known[command["title"]].summary.removesuffix(" for your organisation")  # people have none
         assert command["description"] == summary
         assert (title, description) == (speech.name("verb", command["title"]), speech.words(summary))
 
@@ -174,6 +174,21 @@ def test_the_command_writes_a_package_with_the_configured_name_that_reads_only_m
     assert manifest["name"]["short"] == "Cluster"
     (permission,) = manifest["authorization"]["permissions"]["resourceSpecific"]
     assert permission["name"] == "ChannelMember.Read.Group"
+
+
+def test_slash_commands_are_an_option_that_needs_a_newer_manifest(tmp_path: Path) -> None:
+    bot = {"ID": APP, "PASSWORD": "p", "TENANT_ID": "t"}
+    settings = {"PLENARY_URL": URL, **{f"MICROSOFT_APP_{name}": value for name, value in bot.items()}}
+    arguments = ["manifest", "teams", "--slash-commands", "--file", str(tmp_path / "app.zip")]
+
+    CliRunner().invoke(cli.build(Mock()), arguments, env=settings, catch_exceptions=False)
+
+    parts = _open((tmp_path / "app.zip").read_bytes())
+    manifest = json.loads(parts["manifest.json"])
+    assert (manifest["manifestVersion"], manifest["bots"][0]["supportsTargetedMessages"]) == ("1.29", True)
+    assert [menu["triggers"] for menu in manifest["bots"][0]["commandLists"]] == [["mention", "slash"]]
+    assert all("/v1.29/" in json.loads(parts[name])["$schema"] for name in parts if name.endswith(".json"))
+    assert "supportsTargetedMessages" not in read_package()[1]["bots"][0]
 
 
 def test_the_configured_name_is_the_apps_name_in_every_language() -> None:
