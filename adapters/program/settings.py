@@ -33,6 +33,7 @@ from bot.domain.people.people import IdentityKey, Platform
 C = TypeVar("C")
 
 _CHATS = {chat.platform.value: chat for chat in PLATFORMS}
+USUAL_FILE = "plenary.toml"
 LAST_PORT = 65535
 _HOST = re.compile(r"([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[1-9][0-9]{0,4})?")
 _VARIABLE = re.compile(r"(?:export\s+)?([A-Z][A-Z0-9_]*)\s*=\s*(.*)")
@@ -192,11 +193,16 @@ _SECTIONS: dict[str, Any] = {name: (chat.connections, ()) for name, chat in _CHA
 _WHOLE = create_model("Settings", __base__=Settings, **_SECTIONS)
 
 
-def read_settings(environ: Mapping[str, str] = os.environ) -> Settings:
-    """Reads the settings; raises SettingsErrors with all errors. The environment overrides the file."""
+def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
+    """Reads the settings; raises SettingsErrors with all errors. The environment overrides the file.
+
+    By default it reads the program's environment, and `plenary.toml` in its folder unless that names a file.
+    """
+    usual = USUAL_FILE if environ is None and os.access(USUAL_FILE, os.F_OK) else ""
     # A byte order mark at the start of an environment file ends up in the first variable's name.
-    environ = {name.lstrip("\ufeff"): strip_quotes(value) for name, value in environ.items()}
-    path = environ.get("PLENARY_SETTINGS", "")
+    given = os.environ if environ is None else environ
+    environ = {name.lstrip("\ufeff"): strip_quotes(value) for name, value in given.items()}
+    path = environ.get("PLENARY_SETTINGS") or usual
     tree, variables = _read_file(path) if path else ({}, {})
     tree = _drop_empty(tree)
     environ = {**{name: strip_quotes(value) for name, value in variables.items()}, **environ}
