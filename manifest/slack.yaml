@@ -1,7 +1,7 @@
 # The Slack app, for "Create an app from a manifest". `plenary manifest slack` fills in the addresses.
 display_information:
   name: Plenary
-  description: Votes, working groups and meetings of a community of organisations
+  description: Working groups, updates, votes and meetings of your community
   background_color: "#1f3a5f"
 
 features:

@@ -1,143 +1,265 @@
-"""Carries out `plenary setup`: asks the questions, writes the settings file, and says what to do next."""
+"""The questions that `plenary setup` asks on a terminal, in their order."""
 
 from __future__ import annotations
 
-import os
-import shutil
-import sys
-from collections.abc import Mapping
+import re
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from itertools import count
 from pathlib import Path
-from urllib.parse import urlsplit
+from uuid import UUID
 
-import typer
-
-from adapters.community import CommunityErrors, find, read_community, require_spoken
-from adapters.program.settings import (
-    VARIABLES,
-    SettingsErrors,
-    hide_secrets,
-    nest_variables,
-    read_settings,
-    strip_quotes,
-    write_settings_file,
-)
-from adapters.program.setup_questions import QUESTIONS, Question, SetUp
-from bot.service.diagnosis import Diagnosis
+from adapters.clock import Clock
+from adapters.community import CommunityErrors, read_community
+from adapters.program import setup_checks as checks
+from adapters.program import setup_community
+from adapters.program.settings import SettingsErrors
+from adapters.program.setup_community import IRREGULAR, RHYTHMS, NewCommunity
+from adapters.program.setup_questions import QUESTIONS, SLACK, TEAMS, TRIAL, Answers, has_any
+from adapters.program.setup_terminal import WrongAnswer, ask, choose, may_write, say
+from adapters.slack import API_URL
+from adapters.slack.manifest import write_creation_link
+from adapters.teams import NAME
+from adapters.teams.manifest import write_package
+from bot.domain import zones
+from bot.domain.spelling import find_nearest
 from manifest import list_communities
 
-Answers = dict[str, str]
-"""Answers by the variable that they set."""
+PACKAGE = "plenary-teams.zip"
+_PATH = re.compile(r"[./~].*/.*|/.*|.*\.ya?ml", re.IGNORECASE)
+_ADDRESS = re.compile(r"https?://[A-Za-z0-9._:/\[\]-]+")
+_CHATS = {"slack": ("slack",), "teams": ("teams",), "both": ("slack", "teams"), "only mail": ()}
 
 
-def run(options: Mapping[str, str | None], file: Path, set_up: SetUp, *, yes: bool) -> None:
-    """Asks everything that options and environment do not answer, writes `file` and creates the database."""
-    given = {name: strip_quotes(os.environ[name]) for name in VARIABLES if os.environ.get(name)}
-    given.pop("PLENARY_SETTINGS", None)
-    given |= {name: answer for name, answer in options.items() if answer is not None}
-    asks = sys.stdin.isatty() and not yes
-    _confirm_overwriting(file, asks=asks, yes=yes)
-    answers = _collect_answers(given, asks=asks, yes=yes)
-    if answers["PLENARY_COMMUNITY"] not in list_communities():
-        answers["PLENARY_COMMUNITY"] = str(Path(answers["PLENARY_COMMUNITY"]).absolute())
-    answers.setdefault("PLENARY_DATA", str(file.parent / "data"))
-    read_settings(answers)
-    earlier = file.read_bytes() if file.exists() else None
-    _write(file, answers)
-    typer.echo("\nCreating the database and checking everything …")
+@dataclass
+class Dialogue:
+    """Asks for everything that `answers` lacks. It writes nothing, so the operator can stop at any time."""
+
+    folder: Path
+    answers: Answers
+    files: dict[Path, bytes] = field(default_factory=dict)
+    """what to write besides the settings"""
+    notes: list[str] = field(default_factory=list)
+    """what to say once everything is written"""
+
+    def __post_init__(self) -> None:
+        self._steps = count(1)
+
+    def hold(self) -> None:
+        if "PLENARY_COMMUNITY" not in self.answers:
+            self._ask_community()
+        chats = self._ask_chats()
+        self._ask_address(chats)
+        say("")
+        if "slack" in chats:
+            self._connect_slack()
+        if "teams" in chats:
+            self._connect_teams()
+        if not (chats or self.answers.get("PLENARY_SECRETARIES")):
+            self._ask_setting("PLENARY_SECRETARIES", "Mail address of the secretary", None)
+        if not chats or self.answers.get("PLENARY_SMTP_URL"):
+            self._connect_mail()
+
+    # The community
+
+    def _ask_community(self) -> None:
+        file = self.folder / setup_community.FILE
+        default = str(file if self.folder != Path.cwd() else file.name) if file.exists() else None
+        while True:
+            name = ask("Name of your community (or a community file)", self._read_community, default)
+            if _is_file(name):
+                self.answers["PLENARY_COMMUNITY"] = name
+                return
+            if may_write(file):
+                self._describe_community(name, file)
+                return
+
+    def _read_community(self, typed: str) -> str:
+        if _is_file(typed):
+            path = str(Path.home() / typed[2:]) if typed.startswith("~/") else typed
+            return self._read_setting("PLENARY_COMMUNITY", path)
+        if typed.islower() and (near := find_nearest(typed, list_communities())):
+            raise WrongAnswer(f"Did you mean the built-in “{near}”? Begin your own name with a capital.")
+        try:
+            read_community(NewCommunity(typed).write(Clock().now().date()), setup_community.FILE)
+        except CommunityErrors:
+            raise WrongAnswer("Write a name of at most 100 characters.") from None
+        return typed
+
+    def _describe_community(self, name: str, file: Path) -> None:
+        members = choose("Who votes, [people] or organisations?", ("people", "organisations"), "people")
+        rhythm = choose(
+            "How often do you all meet: monthly, [quarterly], twice a year, or not regularly?",
+            (*RHYTHMS, IRREGULAR),
+            "quarterly",
+        )
+        zone = ask("Time zone", _read_zone, setup_community.find_local_zone())
+        community = NewCommunity(name, members, rhythm, zone)
+        today = Clock().now().date()
+        self.files[file] = community.write(today).encode()
+        self.answers["PLENARY_COMMUNITY"] = str(file)
+        if first := community.find_first_meeting(today):
+            self.notes.append(f"Your first meeting is on {first:%A %-d %B %Y}. The secretary can move it.")
+
+    # Where people talk
+
+    def _ask_chats(self) -> tuple[str, ...]:
+        variables = {"slack": (*SLACK, "SLACK_BOT_TOKEN"), "teams": TEAMS}
+        if given := tuple(chat for chat in variables if has_any(self.answers, variables[chat])):
+            return given
+        return _CHATS[choose("Where do you talk: [slack], teams, both, or only mail?", (*_CHATS,), "slack")]
+
+    def _ask_address(self, chats: tuple[str, ...]) -> None:
+        def read(typed: str) -> str:
+            if "teams" in chats and not typed.startswith("https://"):
+                raise WrongAnswer("Teams needs a public https address, such as https://plenary.example.org")
+            if typed and not _ADDRESS.fullmatch(typed):
+                raise WrongAnswer(
+                    "Write it like https://plenary.example.org, or press Enter if you have none."
+                )
+            return self._read_setting("PLENARY_URL", typed).rstrip("/")
+
+        if "PLENARY_URL" not in self.answers:
+            self.answers["PLENARY_URL"] = ask("Public https address, if you have one", read, "")
+        elif "teams" in chats and not self.answers["PLENARY_URL"].startswith("https://"):
+            self.answers["PLENARY_URL"] = ask("Public https address, which Teams needs", read)
+        needs_pages = not chats or has_any(self.answers, ("PLENARY_SMTP_URL", "PLENARY_SECRETARIES"))
+        if needs_pages and not self.answers["PLENARY_URL"]:
+            self.answers["PLENARY_URL"] = TRIAL
+            self.notes.append("Without a public address, links to Plenary’s pages work only on this machine.")
+
+    def _connect_slack(self) -> None:
+        url = self.answers["PLENARY_URL"] or TRIAL
+        has_socket = bool(self.answers.get("SLACK_APP_TOKEN")) or not url.startswith("https://")
+        if not self.answers.get("SLACK_BOT_TOKEN"):
+            try:
+                link = write_creation_link(url, socket_mode=has_socket)
+            except ValueError as error:
+                raise SettingsErrors([f"--url: {error}"]) from None
+            self._say_step(f"Open this link, choose your workspace and press Create:\n   {link}")
+            self._say_step("Under Install App, install it and copy the token.")
+            self._ask_token("SLACK_BOT_TOKEN", "   Bot token (xoxb-…)", checks.try_bot_token)
+        if has_socket and not self.answers.get("SLACK_APP_TOKEN"):
+            self._say_step("Under Basic Information, create an app-level token with connections:write.")
+            self._ask_token("SLACK_APP_TOKEN", "   App token (xapp-…)", checks.try_app_token)
+        if not has_socket and not self.answers.get("SLACK_SIGNING_SECRET"):
+            self._say_step("Under Basic Information, copy the Signing Secret.")
+            self.answers["SLACK_SIGNING_SECRET"] = ask("   Signing secret", _read_signing_secret, hidden=True)
+            self.notes.append("When Plenary runs, press Retry under Event Subscriptions if Slack shows it.")
+
+    def _ask_token(self, name: str, question: str, try_token: Callable[[str, str], str]) -> None:
+        def read(token: str) -> str:
+            say(f"   ✓ {try_token(self.answers.get('SLACK_API_URL', API_URL), token)}")
+            return token
+
+        self.answers[name] = ask(question, read, hidden=True)
+
+    def _connect_teams(self) -> None:
+        questions = {"MICROSOFT_APP_ID": "   Microsoft App ID", "MICROSOFT_APP_TENANT_ID": "   App Tenant ID"}
+        ids = {name: question for name, question in questions.items() if not self.answers.get(name)}
+        needs_secret = not self.answers.get("MICROSOFT_APP_PASSWORD")
+        if not (ids or needs_secret):
+            return
+        self._say_step(
+            "At https://portal.azure.com create an Azure Bot (Single Tenant). Under Channels, add Teams."
+        )
+        self._say_step(
+            f"Under Configuration, set the messaging endpoint to {self.answers['PLENARY_URL'].rstrip('/')}"
+            "/api/messages\n   Copy both ids from there. Under Manage Password, create a client secret."
+        )
+        while True:
+            for name, question in ids.items():
+                self.answers[name] = ask(question, _read_id, self.answers.get(name) or None)
+            if needs_secret:
+                secret = ask("   Client secret (its Value)", _read_client_secret, hidden=True)
+                self.answers["MICROSOFT_APP_PASSWORD"] = secret
+            if self._try(("MICROSOFT_",), "   ", "Microsoft accepts the secret"):
+                break
+            needs_secret = True
+        self._pack_teams_app()
+
+    def _pack_teams_app(self) -> None:
+        name = self.answers.get("MICROSOFT_APP_NAME", NAME)
+        try:
+            package = write_package(self.answers["PLENARY_URL"], self.answers["MICROSOFT_APP_ID"], name)
+        except ValueError as error:
+            raise SettingsErrors([str(error)]) from None
+        if may_write(self.folder / PACKAGE):
+            self.files[self.folder / PACKAGE] = package
+        self._say_step(f"After this setup, upload {PACKAGE} in the Teams admin centre, under Manage apps.")
+
+    def _connect_mail(self) -> None:
+        asks_server = "PLENARY_SMTP_URL" not in self.answers
+        asks_sender = not self.answers.get("PLENARY_MAIL_FROM")
+        while asks_server or (asks_sender and self.answers["PLENARY_SMTP_URL"]):
+            if asks_server:
+                self._ask_setting("PLENARY_SMTP_URL", "Mail server (smtps://USER:PASSWORD@HOST), if any", "")
+            if not self.answers["PLENARY_SMTP_URL"]:
+                return
+            if asks_sender:
+                usual = checks.find_default(QUESTIONS["mail-from"], self.answers)
+                self._ask_setting(
+                    "PLENARY_MAIL_FROM", "Sender", self.answers.get("PLENARY_MAIL_FROM") or usual
+                )
+            if self._try(("PLENARY_SMTP_URL", "PLENARY_MAIL_FROM"), "", "connected"):
+                return
+            asks_server = True
+
+    # What the questions share
+
+    def _say_step(self, text: str) -> None:
+        say(f"{next(self._steps)}. {text}")
+
+    def _try(self, prefixes: tuple[str, ...], indent: str, success: str) -> bool:
+        problems = checks.try_connection(self.answers, prefixes)
+        say(f"{indent}✗ {' '.join(problems)}" if problems else f"{indent}✓ {success}")
+        return not problems
+
+    def _ask_setting(self, name: str, question: str, default: str | None) -> None:
+        def read(typed: str) -> str:
+            if not typed and default is None:
+                raise WrongAnswer("Plenary needs an answer here.")
+            return self._read_setting(name, typed)
+
+        self.answers[name] = ask(question, read, default)
+
+    def _read_setting(self, name: str, typed: str) -> str:
+        if problems := checks.check_answer(name, {**self.answers, name: typed}):
+            raise WrongAnswer("\n".join(problems))
+        return typed
+
+
+def _is_file(typed: str) -> bool:
+    """Whether the answer means a built-in community or a file, even one that is missing."""
     try:
-        link, diagnosis = set_up(file)
-    except Exception:
-        if earlier is not None:  # the bot may be running with these settings
-            file.write_bytes(earlier)
-        raise
-    _finish(file, _write_port_option(answers["PLENARY_URL"]), link, diagnosis)
+        return typed in list_communities() or bool(_PATH.fullmatch(typed)) or Path(typed).is_file()
+    except OSError:  # too long for the name of a file
+        return False
 
 
-def _confirm_overwriting(file: Path, *, asks: bool, yes: bool) -> None:
-    if yes or not file.exists():
-        return
-    if not asks:
-        raise SettingsErrors([f"--file: {file} already exists; --yes overwrites it"])
-    typer.echo(f"{file} already exists:\n\n{hide_secrets(file.read_text('utf-8', 'replace'))}")
-    typer.confirm("Overwrite it?", abort=True)
+def _read_zone(typed: str) -> str:
+    meant = zones.find_zones(typed, Clock().now())
+    if len(meant) != 1:
+        examples = ", ".join(meant[:5]) or "Europe/Rome or Nairobi"
+        raise WrongAnswer(f"Write a time zone or a large city in it, such as {examples}.")
+    return meant[0]
 
 
-def _collect_answers(given: Answers, *, asks: bool, yes: bool) -> Answers:
-    """Returns an answer for every question that applies; raises SettingsErrors with all errors."""
-    answers = dict(given)
-    problems: list[str] = []
-    for option, question in QUESTIONS.items():
-        name = question.variable
-        if question.after and not answers.get(question.after):
-            continue
-        default = question.default
-        if default:
-            default = default.format(host=urlsplit(answers.get("PLENARY_URL", "")).hostname)
-            if question.after and _check_answer(name, {**answers, name: default}):
-                default = None  # a sender needs a domain, and the address may have only a number
-        if name not in answers and asks:
-            answers[name] = _ask(question, default, answers)
-        elif name in answers or default == "" or (yes and default):
-            answers.setdefault(name, default or "")
-            problems += [f"--{option}: {problem}" for problem in _check_answer(name, answers)]
-        else:
-            instead = f", and --yes takes {default}" if default else ""
-            problems.append(f"--{option}: is missing{instead}. {question.why}")
-    if problems:
-        raise SettingsErrors(problems)
-    return answers
+def _read_signing_secret(typed: str) -> str:
+    """Only a request from Slack can show whether it is the right one."""
+    if not typed or typed.startswith(("xox", "xapp-")):
+        raise WrongAnswer("This is not the Signing Secret. It is under App Credentials, behind Show.")
+    return typed
 
 
-def _ask(question: Question, default: str | None, answers: Answers) -> str:
-    def accept(answer: str) -> str:
-        if problems := _check_answer(question.variable, {**answers, question.variable: answer.strip()}):
-            raise typer.BadParameter("\n".join(problems))
-        return answer.strip()
-
-    typer.echo(f"\n{question.why}{' Press Enter to skip it.' if default == '' else ''}")
-    reply: str = typer.prompt(
-        question.asks, default, question.hidden, value_proc=accept, show_default=bool(default)
-    )
-    return reply
-
-
-def _check_answer(name: str, answers: Mapping[str, str]) -> list[str]:
-    """Returns what is wrong with one answer. Other answers may still be missing."""
+def _read_id(typed: str) -> str:
     try:
-        if name == "PLENARY_COMMUNITY":
-            require_spoken(*find(answers[name]))
-            read_community(*find(answers[name]))
-        read_settings(answers)
-    except CommunityErrors as errors:
-        return [str(errors)]
-    except SettingsErrors as errors:
-        return [p.removeprefix(f"{name}: ") for p in errors.problems if p.startswith(f"{name}: ")]
-    return []
+        return str(UUID(typed))
+    except ValueError:
+        raise WrongAnswer("An id looks like 1b4e28ba-2fa1-4d2b-883f-0016d3cca427.") from None
 
 
-def _write(file: Path, answers: Answers) -> None:
-    try:
-        write_settings_file(file, nest_variables(answers))
-    except OSError as error:
-        raise SettingsErrors([f"--file: {file} cannot be written ({error.strerror})"]) from None
-
-
-def _write_port_option(url: str) -> str:
-    """The option for a trial on another port than the usual one. It has no proxy in front."""
-    parts = urlsplit(url)
-    is_trial = parts.hostname in {"127.0.0.1", "localhost"} and url != QUESTIONS["url"].default
-    return f" --port {parts.port}" if is_trial and parts.port else ""
-
-
-def _finish(file: Path, port: str, link: str, diagnosis: Diagnosis) -> None:
-    typer.echo(f"\nWrote {file}. Only you can read it.\n{diagnosis.as_text()}")
-    if diagnosis.problems:
-        typer.echo(f"\nCorrect this in {file}, and check it with “plenary doctor”. After that:")
-    called = Path(sys.argv[0])  # in a checkout the program is not on the PATH
-    program = called if called.name == "plenary" and not shutil.which("plenary") else "plenary"
-    typer.echo(f"\n  export PLENARY_SETTINGS={file}\n  {program} serve{port}\n")
-    if link:
-        typer.echo(f"When Plenary runs, the secretary signs in here, within 24 hours:\n{link}")
-    else:  # somebody is the secretary already, whatever the settings say
-        typer.echo(f"To invite another secretary, use “{program} invite-secretary NAME”.")
-    raise typer.Exit(1 if diagnosis.problems else 0)
+def _read_client_secret(typed: str) -> str:
+    if not typed or re.fullmatch(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", typed):
+        raise WrongAnswer("Copy the secret’s Value, not its Secret ID.")
+    return typed

@@ -1,4 +1,4 @@
-"""The options of `plenary setup`. `adapters.program.setup_dialogue` carries the command out."""
+"""The options of `plenary setup` and `plenary start-code`. `setup_command.py` carries them out."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 import typer
 
-from adapters.program.setup_questions import QUESTIONS, SetUp
+from adapters.program.setup_questions import QUESTIONS
 
 
 def _option(name: str) -> Any:  # noqa: ANN401 - as typer.Option is typed
@@ -22,7 +22,7 @@ YesOption = Annotated[
 ]
 
 
-def add_command(app: typer.Typer, set_up: SetUp) -> None:
+def add_commands(app: typer.Typer) -> None:
     @app.command()
     def setup(
         community: Annotated[str | None, _option("community")] = None,
@@ -31,6 +31,7 @@ def add_command(app: typer.Typer, set_up: SetUp) -> None:
         smtp_url: Annotated[str | None, _option("smtp-url")] = None,
         mail_from: Annotated[str | None, _option("mail-from")] = None,
         slack_signing_secret: Annotated[str | None, _option("slack-signing-secret")] = None,
+        slack_app_token: Annotated[str | None, _option("slack-app-token")] = None,
         slack_bot_token: Annotated[str | None, _option("slack-bot-token")] = None,
         teams_app_id: Annotated[str | None, _option("teams-app-id")] = None,
         teams_password: Annotated[str | None, _option("teams-password")] = None,
@@ -38,16 +39,24 @@ def add_command(app: typer.Typer, set_up: SetUp) -> None:
         file: FileOption = Path("plenary.toml"),
         yes: YesOption = False,
     ) -> None:
-        """Ask a few questions, write the settings file, create the database and check everything.
+        """Ask a few questions, write the community's file and the settings, and check everything.
 
         Questions that an option or an environment variable answers are left out.
         """
         given = (
-            community, url, secretary, smtp_url, mail_from, slack_signing_secret, slack_bot_token,
-            teams_app_id, teams_password, teams_tenant,
+            community, url, secretary, smtp_url, mail_from, slack_signing_secret, slack_app_token,
+            slack_bot_token, teams_app_id, teams_password, teams_tenant,
         )  # fmt: skip
-        from adapters.program import setup_dialogue  # noqa: PLC0415 - only this command needs it
+        from adapters.program import setup_command  # noqa: PLC0415 - it loads the bot
 
         variables = (question.variable for question in QUESTIONS.values())
         options = dict(zip(variables, given, strict=True))
-        setup_dialogue.run(options, file.absolute(), set_up, yes=yes)
+        is_healthy = setup_command.set_up(options, file.absolute(), yes=yes)
+        raise typer.Exit(0 if is_healthy else 1)
+
+    @app.command("start-code")
+    def start_code() -> None:
+        """Print a new start code for the secretary, while Plenary is stopped. The earlier one ends."""
+        from adapters.program import setup_command  # noqa: PLC0415 - it loads the bot
+
+        typer.echo(setup_command.renew_start_code())

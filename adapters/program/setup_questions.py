@@ -1,98 +1,83 @@
-"""The questions of `plenary setup`, which its options and its dialogue share."""
+"""The settings that `plenary setup` needs, by the options that answer them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass
-from pathlib import Path
-from typing import TYPE_CHECKING
 
 from manifest import list_communities
 
-if TYPE_CHECKING:
-    from bot.service.diagnosis import Diagnosis
+Answers = dict[str, str]
+"""Answers by the variable that they set."""
 
-SetUp = Callable[[Path], "tuple[str, Diagnosis]"]
-"""Creates the database for a settings file; returns the secretary's link and the diagnosis."""
+TRIAL = "http://127.0.0.1:3978"
+"""The address of `plenary serve` on this machine."""
+SLACK = ("SLACK_SIGNING_SECRET", "SLACK_APP_TOKEN")
+TEAMS = ("MICROSOFT_APP_ID",)
+"""Each of these variables says that the community uses the platform."""
 
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """A question that is asked unless an option or the environment answers it."""
+    """A setting, and what it is if nobody can be asked."""
 
     variable: str
-    asks: str
     why: str
     default: str | None = None
-    """value for an empty answer; "" makes the question optional, None requires an answer"""
-    after: str = ""
-    """the variable without which the question makes no sense"""
-    hidden: bool = False
+    """the value with `--yes`; "" makes it optional, None requires an answer"""
+    after: tuple[str, ...] = ()
+    """it is needed only with one of these variables"""
+    unless: tuple[str, ...] = ()
+    """each of these variables makes it optional"""
 
 
 QUESTIONS = {
     "community": Question(
         "PLENARY_COMMUNITY",
-        "Community",
         f"Your community file, or the name of a built-in one: {', '.join(list_communities())}.",
         "logistics",
     ),
     "url": Question(
-        "PLENARY_URL",
-        "Address",
-        "The address that members use. The default is for a trial on this machine.",
-        "http://127.0.0.1:3978",
+        "PLENARY_URL", "The address that members use. The default is for a trial on this machine.", TRIAL
     ),
     "secretary": Question(
         "PLENARY_SECRETARIES",
-        "Secretary",
-        "Mail address of the first secretary, who then invites everybody else.",
+        "Mail address of the first secretary. With Slack or Teams, a start code can name them instead.",
+        unless=(*SLACK, *TEAMS),
     ),
     "smtp-url": Question(
-        "PLENARY_SMTP_URL",
-        "Mail server",
-        "Sends invitations and links to sign in: smtps://USER:PASSWORD@HOST.",
-        "",
+        "PLENARY_SMTP_URL", "Sends invitations and links to sign in: smtps://USER:PASSWORD@HOST.", ""
     ),
     "mail-from": Question(
         "PLENARY_MAIL_FROM",
-        "Sender",
         "The sender that members see in their mails.",
         "Plenary <plenary@{host}>",
-        "PLENARY_SMTP_URL",
+        after=("PLENARY_SMTP_URL",),
     ),
     "slack-signing-secret": Question(
         "SLACK_SIGNING_SECRET",
-        "Slack signing secret",
         "From “Basic Information” in the settings of your Slack app. To create the app, use the output of "
         "“PLENARY_URL=ADDRESS plenary manifest slack”.",
         "",
-        hidden=True,
+    ),
+    "slack-app-token": Question(
+        "SLACK_APP_TOKEN", "xapp-…, from “Basic Information”, for Socket Mode without a public address.", ""
     ),
     "slack-bot-token": Question(
-        "SLACK_BOT_TOKEN",
-        "Slack bot token",
-        "xoxb-…, from “OAuth & Permissions” after you have installed the app.",
-        after="SLACK_SIGNING_SECRET",
-        hidden=True,
+        "SLACK_BOT_TOKEN", "xoxb-…, from “OAuth & Permissions” after you have installed the app.", after=SLACK
     ),
     "teams-app-id": Question(
         "MICROSOFT_APP_ID",
-        "Teams app id",
         "From the bot's registration in Azure. “plenary manifest teams” then writes the package to upload.",
         "",
     ),
     "teams-password": Question(
-        "MICROSOFT_APP_PASSWORD",
-        "Teams client secret",
-        "From “Certificates & secrets” of the bot's registration.",
-        after="MICROSOFT_APP_ID",
-        hidden=True,
+        "MICROSOFT_APP_PASSWORD", "From “Certificates & secrets” of the bot's registration.", after=TEAMS
     ),
     "teams-tenant": Question(
-        "MICROSOFT_APP_TENANT_ID",
-        "Teams tenant",
-        "The tenant in which the bot is registered.",
-        after="MICROSOFT_APP_ID",
+        "MICROSOFT_APP_TENANT_ID", "The tenant in which the bot is registered.", after=TEAMS
     ),
 }
+
+
+def has_any(answers: Answers, variables: tuple[str, ...]) -> bool:
+    return any(answers.get(variable) for variable in variables)

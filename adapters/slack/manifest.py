@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import re
 from functools import cache
 from importlib.resources import files
+from urllib.parse import quote
 
 import yaml
 
@@ -16,6 +18,7 @@ def list_scopes() -> tuple[str, ...]:
     return tuple(manifest["oauth_config"]["scopes"]["bot"])
 
 
+_NEW_APP = "https://api.slack.com/apps?new_app=1&manifest_json="
 _URL = re.compile(r"https?://[A-Za-z0-9._:/\[\]-]+")
 _ASKED_AT = re.compile(r"^ +(request_)?url: .*\n", re.MULTILINE)
 _BACK = re.compile(r"^ +redirect_urls:\n.*\n", re.MULTILINE)
@@ -36,3 +39,9 @@ def write_manifest(url: str, *, socket_mode: bool = False) -> str:
             "socket_mode_enabled: false", "socket_mode_enabled: true"
         )
     return manifest if public else _BACK.sub("", manifest)
+
+
+def write_creation_link(url: str, *, socket_mode: bool = False) -> str:
+    """The link that opens Slack's page for a new app, with the manifest filled in."""
+    manifest = yaml.safe_load(write_manifest(url, socket_mode=socket_mode))
+    return _NEW_APP + quote(json.dumps(manifest, separators=(",", ":")), safe="")

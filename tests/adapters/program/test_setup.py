@@ -2,89 +2,36 @@
 
 from __future__ import annotations
 
+import json
 import os
-import pty
 import signal
 import stat
-import subprocess
-import sys
 import time
 import tomllib
-from collections.abc import Iterator
-from contextlib import contextmanager
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+from urllib.parse import unquote
 
 import pytest
 
 from adapters.program.settings import read_settings
+from tests.rigs.finding import find_in
 from tests.rigs.forker import Forker
-from tests.rigs.server import INHERITED, ROOT
+from tests.rigs.terminal import environment, terminal
 from tests.rigs.waiting import PATIENCE
-from tests.scenarios.people import tidy
+from tests.scenarios.new_town import describe_club, locate_teams
+from tests.standins.mail import MailHost, MailServerHere
 from tests.standins.slack import FakeSlack
+from tests.standins.teams import FakeTeams
 
 COMMAND = ("-m", "bot", "setup")
 SECRETARY = "--secretary=sol@example.org"
-
-
-def environment(folder: Path) -> dict[str, str]:
-    return {**INHERITED, "HOME": str(folder), "PYTHONPATH": str(ROOT), "TERM": "dumb"}
 
 
 def run_setup(forker: Forker, folder: Path, *options: str, **variables: str) -> tuple[int, str]:
     """Runs the command without a terminal; returns its exit code and output."""
     given = environment(folder) | variables
     return forker.run([*COMMAND, *options], folder, given, folder.with_suffix(".log"))
-
-
-@dataclass
-class Terminal:
-    """A run that asks questions on a terminal."""
-
-    process: subprocess.Popen[bytes]
-    screen: int
-    read: str = ""
-
-    def answers(self, question: str, answer: str) -> None:
-        """Waits for the question and the space after it, and then types a line."""
-        self.sees(question)
-        while not self.read.endswith(" "):
-            self._look()
-        self.read = ""
-        os.write(self.screen, f"{answer}\n".encode())
-
-    def sees(self, words: str) -> str:
-        """Waits for the words; returns the output since the last answer."""
-        while words not in tidy(self.read):
-            self._look()
-        return tidy(self.read)
-
-    def _look(self) -> None:
-        try:
-            self.read += os.read(self.screen, 10_000).decode(errors="replace")
-        except OSError:  # the program has ended
-            raise AssertionError(self.read) from None
-
-
-@contextmanager
-def terminal(folder: Path, *options: str) -> Iterator[Terminal]:
-    signal.signal(
-        signal.SIGINT, signal.default_int_handler
-    )  # shells start background jobs without this handler
-    screen, end = pty.openpty()
-    command = [sys.executable, *COMMAND, *options]
-    with subprocess.Popen(
-        command, cwd=folder, env=environment(folder), stdin=end, stdout=end, stderr=end,
-        start_new_session=True,
-    ) as process:  # fmt: skip
-        os.close(end)
-        try:
-            yield Terminal(process, screen)
-        finally:
-            process.kill()
-            os.close(screen)
 
 
 def settings(folder: Path) -> dict[str, Any]:
@@ -99,7 +46,7 @@ def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
     assert code == 0, said
     # From 2027 on, a note about the built-in community's mandates follows.
     assert "All is well." in said or "Everything works.\nThese mandates had already ended" in said
-    assert f"export PLENARY_SETTINGS={tmp_path}/plenary.toml\n  plenary serve" in said
+    assert "I wrote plenary.toml. Start Plenary with: plenary serve\n" in said
     assert "https://plenary.example.org/sign-in?code=" in said
     file = tmp_path / "plenary.toml"
     assert stat.S_IMODE(file.stat().st_mode) == 0o600
@@ -109,6 +56,8 @@ def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
 
     _, again = run_setup(forker, tmp_path, SECRETARY, "--yes")
     assert "plenary invite-secretary NAME" in again  # the first link is shown only once
+    _, elsewhere = run_setup(forker, tmp_path, SECRETARY, "--yes", "--file=other.toml")
+    assert f"export PLENARY_SETTINGS={tmp_path}/other.toml; plenary serve" in elsewhere
 
 
 def test_without_a_terminal_it_names_the_options_that_are_missing_and_writes_nothing(
@@ -122,27 +71,31 @@ def test_without_a_terminal_it_names_the_options_that_are_missing_and_writes_not
     for line in (
         "--community: is missing, and --yes takes logistics.",
         "--url: write the whole address members use",
-        "--secretary: is missing.",
         "--slack-bot-token: is missing.",
         "--teams-password: is missing.",
     ):
         assert line in said
     assert "smtp" not in said
+    assert "--secretary" not in said  # a start code can name them
+    assert "--secretary: is missing." in run_setup(forker, tmp_path, "--yes")[1]
     assert not [*tmp_path.iterdir()]
 
 
 def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path: Path) -> None:
     with terminal(tmp_path) as operator:
-        operator.answers("Community [logistics]:", "logistic")
-        assert "did you mean" in operator.sees("Community [logistics]:")
-        operator.answers("Community [logistics]:", "steering")
-        operator.answers("Address [http://127.0.0.1:3978]:", "")
-        operator.answers("Secretary:", "Sol")
-        assert "'Sol' is not a mail address" in operator.sees("Secretary:")
-        operator.answers("Secretary:", "sol@example.org")
-        operator.answers("Mail server:", "")
-        operator.answers("Slack signing secret:", "")
-        operator.answers("Teams app id:", "")
+        operator.answers("Name of your community", "logistic")
+        assert "Did you mean the built-in “logistics”" in operator.sees("Name of your community")
+        operator.answers("Name of your community", "ours.yaml")
+        assert "cannot be read" in operator.sees("Name of your community")
+        operator.answers("Name of your community", "steering")
+        operator.answers("Where do you talk", "phone")
+        assert "Write one of these" in operator.sees("Where do you talk")
+        operator.answers("Where do you talk", "Mail")
+        operator.answers("Public https address", "")
+        operator.answers("of the secretary:", "Sol")
+        assert "'Sol' is not a mail address" in operator.sees("of the secretary:")
+        operator.answers("of the secretary:", "sol@example.org")
+        operator.answers("Mail server", "")
         operator.sees("sign-in?code=")
         assert operator.process.wait(PATIENCE) == 0
 
@@ -170,8 +123,8 @@ def test_for_a_trial_it_names_the_port_and_offers_no_sender_that_mail_refuses(
 
 def test_stopped_half_way_it_leaves_nothing(tmp_path: Path) -> None:
     with terminal(tmp_path) as operator:
-        operator.answers("Community [logistics]:", "")
-        operator.sees("Address")
+        describe_club(operator, "slack")
+        operator.sees("address")
         while (
             operator.process.poll() is None
         ):  # repeated, because the program misses a signal that comes before it reads
@@ -210,7 +163,7 @@ def test_without_a_database_it_keeps_the_earlier_settings(forker: Forker, tmp_pa
     )
 
     assert code == 2, said
-    assert "Wrote" not in said
+    assert "I wrote" not in said
     assert file.read_text() == 'url = "https://a.org"\n'
 
 
@@ -225,7 +178,93 @@ def test_it_says_what_is_wrong_with_credentials_and_what_to_do(
 
     assert ended == code, said
     assert ("Check SLACK_BOT_TOKEN." in said) == (code == 1)
+    assert ("if you are the secretary sol@example.org: /wg start " in said) == (code == 0)
+    assert ("“plenary start-code” prints" in said) == (code == 1)
     (workspace,) = settings(tmp_path)["slack"]
     assert workspace["bot_token"] == token
     with_both = read_settings({**given, "PLENARY_SETTINGS": str(tmp_path / "plenary.toml")})
     assert len(with_both.slack) == 1  # type: ignore[attr-defined]
+
+
+def test_it_tries_each_secret_as_it_is_pasted_and_asks_again(tmp_path: Path, closed_port: int) -> None:
+    url = f"https://127.0.0.1:{closed_port}"
+    with FakeSlack() as slack, FakeTeams() as teams:
+        slack.add_workspace("T1", "xoxb-1").name = "Makers"
+        slack.add_workspace("T2", "xoxb-few", ["commands"]).name = "Neighbours"
+        with terminal(
+            tmp_path, variables={"SLACK_API_URL": slack.api_url, **locate_teams(teams)}
+        ) as operator:
+            describe_club(operator, "both")
+            operator.answers("Public https address", "")
+            assert "Teams needs a public https address" in operator.sees("Public https address, if")
+            operator.answers("Public https address, if", url)
+            manifest = json.loads(unquote(find_in(operator.sees("Bot token"), r"manifest_json=(\S+)")))
+            for wrong, why in (
+                ("xapp-1", "begins with xoxb-"),
+                ("xoxb-2", "Slack does not take this token (invalid_auth)"),
+                ("xoxb-few", "Neighbours, but these permissions are missing: app_mentions:read, chat:write"),
+            ):
+                operator.answers("Bot token", wrong)
+                assert why in operator.sees("Bot token")
+            operator.answers("Bot token", " “xoxb-1” ")
+            assert "✓ Makers, all permissions" in operator.sees("Signing secret:")
+            operator.answers("Signing secret:", "abc123")
+            operator.answers("Microsoft App ID", "Plenary")
+            operator.answers("Microsoft App ID", teams.app.id)
+            operator.answers("App Tenant ID", teams.tenant.upper())
+            operator.answers("Client secret (", "wrong")
+            assert "✗ Microsoft gives the bot no token" in operator.sees("Microsoft App ID")
+            operator.answers("Microsoft App ID", "")
+            operator.answers("App Tenant ID", "")
+            operator.answers("Client secret (", teams.app.password)
+            assert operator.ends() == 0, operator.transcript
+
+    assert manifest["settings"]["interactivity"]["request_url"] == f"{url}/slack/events"
+    assert "I wrote community.yaml, plenary-teams.zip and plenary.toml." in operator.transcript
+    assert "Or type this in your chat with Plenary in Teams" in operator.transcript
+    written = settings(tmp_path)
+    assert (written["slack"][0]["bot_token"], written["teams"][0]["tenant"]) == ("xoxb-1", teams.tenant)
+
+
+def test_it_overwrites_a_community_file_only_if_told_to_and_tries_the_mail_server(
+    tmp_path: Path, closed_port: int
+) -> None:
+    file = tmp_path / "community.yaml"
+    file.write_text("mine")
+    with MailServerHere(MailHost()) as mail, terminal(tmp_path, SECRETARY) as operator:
+        operator.answers("[community.yaml]", "River Health")
+        operator.answers("community.yaml already exists. Overwrite it?", "")
+        operator.answers("[community.yaml]", "River Health")
+        operator.answers("community.yaml already exists. Overwrite it?", "y")
+        operator.answers("Who votes", "organizations")
+        operator.answers("How often", "not")
+        operator.answers("Time zone", "Atlantis")
+        operator.answers("Time zone", "nairobi")
+        operator.answers("Where do you talk", "only mail")
+        operator.answers("Public https address", "")
+        operator.answers("Mail server (", f"smtp://127.0.0.1:{closed_port}")
+        operator.answers("Sender", "bot@example.org")
+        assert "✗ The mail server cannot be used" in operator.sees("Mail server (")
+        operator.answers("Mail server (", f"smtp://127.0.0.1:{mail.port}")
+        assert file.read_text() == "mine"
+        operator.answers("Sender [bot@example.org]", "")
+        assert operator.ends() == 0, operator.transcript
+
+    assert "sign-in?code=" in operator.transcript
+    assert "\nmembers: organisations\n" in file.read_text("utf-8")
+    assert "\nzone: Africa/Nairobi\n" in file.read_text("utf-8")
+
+
+def test_a_script_needs_only_two_tokens_for_slack_and_can_get_a_new_code(
+    forker: Forker, tmp_path: Path
+) -> None:
+    def renew() -> tuple[int, str]:
+        return forker.run(["-m", "bot", "start-code"], tmp_path, environment(tmp_path), tmp_path / "log")
+
+    assert renew()[0] == 2
+    with FakeSlack() as slack:
+        slack.add_workspace("T1", "xoxb-1", app_token="xapp-1")
+        given = {"SLACK_API_URL": slack.api_url, "SLACK_APP_TOKEN": "xapp-1", "SLACK_BOT_TOKEN": "xoxb-1"}
+        ended, said = run_setup(forker, tmp_path, "--yes", **given, SLACK_COMMAND="/club")
+        assert ended == 0, said
+        assert find_in(said, r"secretary: /club start (\S+)") != find_in(renew()[1], r"/club start (\S+)")

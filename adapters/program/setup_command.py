@@ -1,0 +1,233 @@
+"""Carries out `plenary setup`: collects the answers, writes the files, and says what to do next."""
+
+from __future__ import annotations
+
+import os
+import secrets
+import shlex
+import shutil
+import sys
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from adapters.program import setup_founding
+from adapters.program.doctor import diagnose
+from adapters.program.server import run
+from adapters.program.settings import (
+    USUAL_FILE,
+    VARIABLES,
+    Settings,
+    SettingsErrors,
+    hide_secrets,
+    nest_variables,
+    read_settings,
+    strip_quotes,
+    write_settings_file,
+)
+from adapters.program.setup_checks import check_answer, find_default
+from adapters.program.setup_dialogue import Dialogue
+from adapters.program.setup_founding import StartCode
+from adapters.program.setup_questions import QUESTIONS, SLACK, TEAMS, TRIAL, Answers, has_any
+from adapters.program.setup_terminal import confirm_or_stop, say
+from bot.service.diagnosis import Diagnosis
+from manifest import list_communities
+
+_NO_PLACE = (
+    "A start code needs a Slack workspace or a Teams tenant that works. Run this in the folder of "
+    f"{USUAL_FILE}, and check with “plenary doctor”. Without a chat, use “plenary invite-secretary”."
+)
+
+
+def set_up(options: Mapping[str, str | None], file: Path, *, yes: bool) -> bool:
+    """Asks what options and environment do not answer, writes the files and creates the database.
+
+    Returns whether everything works.
+    """
+    asks = sys.stdin.isatty() and not yes
+    _confirm_overwriting(file, asks=asks, yes=yes)
+    dialogue = Dialogue(file.parent, _read_given(options))
+    if asks:
+        _check_given(dialogue.answers)
+        dialogue.hold()
+    else:
+        _fill_in_defaults(dialogue.answers, yes=yes)
+    answers = _complete(dialogue.answers, file)
+    with _write_files(dialogue.files, file, answers):
+        settings = read_settings({"PLENARY_SETTINGS": str(file)})
+        link = run(setup_founding.found_community(settings))
+    places = run(setup_founding.list_places(settings))
+    start = run(setup_founding.issue_start_code(settings, places)) if places else None
+    lacks_code = not places and has_any(answers, (*SLACK, *TEAMS))
+    diagnosis = _diagnose(settings, is_awaited=bool(start) or lacks_code)
+
+    if diagnosis.problems or diagnosis.notes or not asks:
+        say(f"\n{diagnosis.as_text()}")
+    if diagnosis.problems:
+        say(f"Correct this in {file}, and check it with “{_name_program()} doctor”.")
+    written = _join([_name_file(path) for path in (*dialogue.files, file)])
+    say(
+        "\n".join(
+            ["", *dialogue.notes, f"I wrote {written}. Start Plenary with: {_write_serve(file, settings)}"]
+        )
+    )
+    say("\n".join(_explain_ways_in(link, start, lacks_code=lacks_code)))
+    return not diagnosis.problems
+
+
+def renew_start_code() -> str:
+    """Returns what the secretary types; raises SettingsErrors if there is nobody or no place to type it."""
+    settings = read_settings()
+    places = run(setup_founding.list_places(settings))
+    if not places:
+        raise SettingsErrors([_NO_PLACE])
+    start = run(setup_founding.issue_start_code(settings, places))
+    if start is None:
+        raise SettingsErrors(
+            ["The secretary has started already. For another, use “plenary invite-secretary”."]
+        )
+    return "\n".join(_explain_start_code(start, "Type"))
+
+
+# The answers
+
+
+def _confirm_overwriting(file: Path, *, asks: bool, yes: bool) -> None:
+    if yes or not file.exists():
+        return
+    if not asks:
+        raise SettingsErrors([f"--file: {file} already exists; --yes overwrites it"])
+    say(f"{file} already exists:\n\n{hide_secrets(file.read_text('utf-8', 'replace'))}")
+    confirm_or_stop("Overwrite it?")
+
+
+def _read_given(options: Mapping[str, str | None]) -> Answers:
+    given = {name: strip_quotes(os.environ[name]) for name in VARIABLES if os.environ.get(name)}
+    given.pop("PLENARY_SETTINGS", None)
+    return given | {name: answer for name, answer in options.items() if answer is not None}
+
+
+def _check_given(given: Answers) -> None:
+    """Refuses wrong options before the operator has answered any question."""
+    problems = [
+        f"--{option}: {problem}"
+        for option, question in QUESTIONS.items()
+        if given.get(question.variable)
+        for problem in check_answer(question.variable, {"PLENARY_URL": TRIAL, **given})
+    ]
+    if problems:
+        raise SettingsErrors(problems)
+
+
+def _fill_in_defaults(answers: Answers, *, yes: bool) -> None:
+    """Answers every question that applies; raises SettingsErrors with all that are wrong or missing."""
+    problems: list[str] = []
+    for option, question in QUESTIONS.items():
+        name = question.variable
+        if question.after and not has_any(answers, question.after):
+            continue
+        default = "" if has_any(answers, question.unless) else find_default(question, answers)
+        if name in answers or default == "" or (yes and default):
+            answers.setdefault(name, default or "")
+            _add_signing_secret(answers)
+            problems += [f"--{option}: {problem}" for problem in check_answer(name, answers)]
+        else:
+            instead = f", and --yes takes {default}" if default else ""
+            problems.append(f"--{option}: is missing{instead}. {question.why}")
+    if problems:
+        raise SettingsErrors(problems)
+
+
+def _add_signing_secret(answers: Answers) -> None:
+    """Slack signs nothing in Socket Mode. With a secret that nobody knows, no request over HTTP is valid."""
+    if answers.get("SLACK_APP_TOKEN") and not answers.get("SLACK_SIGNING_SECRET"):
+        answers["SLACK_SIGNING_SECRET"] = f"unused-in-socket-mode-{secrets.token_hex(16)}"
+
+
+def _complete(given: Answers, file: Path) -> Answers:
+    """Adds what follows from the answers; raises SettingsErrors if they do not fit together."""
+    answers = {"PLENARY_DATA": str(file.parent / "data"), **given}
+    if answers["PLENARY_COMMUNITY"] not in list_communities():
+        answers["PLENARY_COMMUNITY"] = str(Path(answers["PLENARY_COMMUNITY"]).absolute())
+    _add_signing_secret(answers)
+    read_settings(answers)
+    return answers
+
+
+# The files
+
+
+@contextmanager
+def _write_files(files: Mapping[Path, bytes], file: Path, answers: Answers) -> Iterator[None]:
+    """Puts the earlier files back if the block fails, because the bot may be running with them."""
+    earlier: dict[Path, bytes] = {}
+    try:
+        try:
+            earlier = {path: path.read_bytes() for path in (*files, file) if path.exists()}
+            write_settings_file(file, nest_variables(answers))
+            for path, content in files.items():
+                path.write_bytes(content)
+        except OSError as error:
+            raise SettingsErrors([f"--file: {file.parent} cannot be written ({error.strerror})"]) from None
+        yield
+    except Exception:
+        for path, content in earlier.items():
+            if path.read_bytes() != content:
+                path.write_bytes(content)
+        raise
+
+
+def _diagnose(settings: Settings, *, is_awaited: bool) -> Diagnosis:
+    """A missing secretary is no problem while the start code is still to be typed."""
+    diagnosis = run(diagnose(settings))
+    problems = (problem for problem in diagnosis.problems if not (is_awaited and problem.code == "secretary"))
+    return replace(diagnosis, problems=tuple(problems))
+
+
+# What to do next
+
+
+def _name_program() -> str:
+    called = Path(sys.argv[0])  # in a checkout the program is not on the PATH
+    return str(called) if called.name == "plenary" and not shutil.which("plenary") else "plenary"
+
+
+def _name_file(path: Path) -> str:
+    return path.name if path.parent == Path.cwd() else str(path)
+
+
+def _join(names: list[str]) -> str:
+    *others, last = names
+    return f"{', '.join(others)} and {last}" if others else last
+
+
+def _write_serve(file: Path, settings: Settings) -> str:
+    """The command that starts Plenary. A trial on another port than the usual one has no proxy in front."""
+    address = urlsplit(settings.url)
+    is_trial = address.hostname in {"127.0.0.1", "localhost"} and settings.url != TRIAL
+    port = f" --port {address.port}" if is_trial and address.port else ""
+    is_found = file == Path(os.environ.get("PLENARY_SETTINGS") or USUAL_FILE).absolute()
+    export = "" if is_found else f"export PLENARY_SETTINGS={shlex.quote(str(file))}; "
+    return f"{export}{_name_program()} serve{port}"
+
+
+def _explain_ways_in(link: str, start: StartCode | None, *, lacks_code: bool) -> Iterator[str]:
+    if link:
+        yield f"When Plenary runs, the secretary signs in here, within 24 hours:\n{link}"
+    if start:
+        yield from _explain_start_code(start, "Then type")
+    elif lacks_code:
+        yield f"Once Slack takes the token, “{_name_program()} start-code” prints the secretary’s code."
+    elif not link:  # somebody is the secretary already, whatever the settings say
+        yield f"To invite another secretary, use “{_name_program()} invite-secretary NAME”."
+
+
+def _explain_start_code(start: StartCode, verb: str) -> Iterator[str]:
+    purpose = f"if you are the secretary {start.secretary}" if start.secretary else "to become the secretary"
+    prefixes = {place.connection[0].value.capitalize(): place.prefix for place in start.places}
+    for platform, prefix in prefixes.items():
+        where = platform if prefix else f"your chat with Plenary in {platform}"
+        yield f"{verb} this in {where}, {purpose}: {prefix}start {start.code}"
+        verb = "Or type"
