@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from adapters.program import setup_options
+from adapters.program.setup_questions import TRIAL
 from bot.domain.counting import lots
 from bot.domain.counting.methods import Method
 from manifest import verify
@@ -44,6 +45,9 @@ SocketModeOption = Annotated[
 MentionsOnlyOption = Annotated[
     bool, typer.Option("--mentions-only", help="Without the permission to read all messages of a channel.")
 ]
+SlashCommandsOption = Annotated[
+    bool, typer.Option("--slash-commands", help="Offer the commands after a slash too (manifest 1.29).")
+]
 WhatArgument = Annotated[
     What, typer.Argument(help="What to export: all votes, those of a meeting, or one vote.")
 ]
@@ -64,7 +68,7 @@ def build(program: Program) -> typer.Typer:
                       rich_markup_mode=None,  # loading Rich takes longer than everything else in --help
                       help="Working groups and formal votes across Slack, Teams and the web.")  # fmt: skip
     _add_about(app)
-    setup_options.add_command(app, lambda file: program.set_up(file))  # noqa: PLW0108 - loads the bot only when the command runs
+    setup_options.add_commands(app)
     _add_running(app, program)
     _add_data(app, program)
     _add_people(app, program)
@@ -254,10 +258,16 @@ def _add_platforms(app: typer.Typer) -> None:
         from adapters.program.settings import read_settings
         from adapters.slack.manifest import write_manifest
 
-        typer.echo(write_manifest(read_settings().address(), socket_mode=socket_mode), nl=False)
+        settings = read_settings()
+        url = (settings.url or TRIAL) if socket_mode else settings.address()
+        typer.echo(write_manifest(url, socket_mode=socket_mode), nl=False)
 
     @manifest.command("teams")
-    def teams(file: Path = Path("plenary-teams.zip"), mentions_only: MentionsOnlyOption = False) -> None:
+    def teams(
+        file: Path = Path("plenary-teams.zip"),
+        mentions_only: MentionsOnlyOption = False,
+        slash_commands: SlashCommandsOption = False,
+    ) -> None:
         """Write the app package for Teams, one for each bot in the settings."""
         from adapters.program.settings import SettingsErrors, read_settings
         from adapters.teams.manifest import write_package
@@ -270,7 +280,13 @@ def _add_platforms(app: typer.Typer) -> None:
         for bot in bots:
             target = file if len(bots) == 1 else file.with_stem(f"{file.stem}-{bot.app_id}")
             try:
-                package = write_package(settings.address(), bot.app_id, bot.name, mentions_only=mentions_only)
+                package = write_package(
+                    settings.address(),
+                    bot.app_id,
+                    bot.name,
+                    mentions_only=mentions_only,
+                    slash_commands=slash_commands,
+                )
             except ValueError as error:
                 raise SettingsErrors([str(error)]) from None
             target.write_bytes(package)
