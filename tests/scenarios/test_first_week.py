@@ -25,7 +25,7 @@ PAGE = (ROOT / "docs" / "first-week.md").read_text("utf-8")
 COMMUNITY = PAGE.partition("```yaml\n")[2].partition("```")[0]
 ENDORSING = (ROOT / "docs" / "leads.md").read_text("utf-8").partition("## Get your work endorsed")[2]
 STEPS = tidy(
-    PAGE.partition("\n## Day 1")[2].partition("\n## After that")[0] + ENDORSING.partition("\nUnder")[0]
+    PAGE.partition("\n### Day 1")[2].partition("\n## After that")[0] + ENDORSING.partition("\nUnder")[0]
 )
 PEOPLE = {"ana": "Ana Reyes", "marie": "Marie Faye", "tom": "Tom Weber"}
 LIST = """\
