@@ -87,13 +87,6 @@ class Maintenance:
         where = f"{settings.url}/sign-in"
         return f"{code}\nWithin 24 hours, once: send the bot “link {code}”, or enter it at {where}."
 
-    def set_up(self, file: Path) -> tuple[str, Diagnosis]:
-        """Creates the database for a settings file. Returns the secretary's sign-in link, and problems."""
-        settings = read_settings({"PLENARY_SETTINGS": str(file)})
-        KeyFolder(settings.keys_folder)  # creates the folder that keeps the database's highest numbers
-        code = run(run_in_store(settings, lambda tx: _found_community(tx, settings)))
-        return code and f"{settings.url}/sign-in?code={code}", run(diagnose(settings))
-
     def migrate(self) -> str:
         run(run_in_store(read_settings(), lambda tx: tx.now))
         return "The database has this version's schema."
@@ -154,18 +147,6 @@ def _require_community(tx: Transaction, settings: Settings) -> None:
 def _load_community(tx: Transaction, settings: Settings) -> None:
     source, label = community.find(settings.community)
     founding.load_community(tx, community.read_community(source, label), source)
-
-
-def _found_community(tx: Transaction, settings: Settings) -> str:
-    """Loads the community and names its first secretary. Returns their code, if there was none before."""
-    _load_community(tx, settings)
-    code = ""
-    for member in founding.name_secretaries(tx, settings.secretary_keys(), load_speeches()):
-        if member.mail:
-            code = make_code()
-            payload = {"member": member.id, "address": member.mail}  # from then on they get mail there
-            tx.codes.issue(code, "sign-in", payload, tx.now + SECRETARY_CODE)
-    return code
 
 
 def find_replaced_setting(settings: Settings, source: str) -> str:

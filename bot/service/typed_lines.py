@@ -20,6 +20,7 @@ from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.home.reading.guesses import Guess
 from bot.meetings.reading import read_new_date
 from bot.people.reading import read_invitation
+from bot.people.start_codes import START_LINE
 from bot.reading import commands, wishes
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, Understood
@@ -33,6 +34,7 @@ from bot.votes.reading.replies import read_comment, read_reply
 PROPOSE = "propose-line"
 """The command of a button that proposes a typed line as the command that it begins with."""
 _PASTED = {
+    "start-code": START_LINE,
     "link": re.compile(r"\W*([A-HJ-NP-Z2-9]{5}[-–—][A-HJ-NP-Z2-9]{5})\W*", re.IGNORECASE),
     "receipt": re.compile(r"\W*([A-Z0-9]{4}(?:[-–—][A-Z0-9]{4}){2})\W*", re.IGNORECASE),
 }
