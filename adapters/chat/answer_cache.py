@@ -8,14 +8,14 @@ from datetime import datetime, timedelta
 from typing import Generic, TypeVar
 
 from bot.ports import Undelivered
-from bot.requests import Hints
+from bot.requests import NO_PROFILE, Hints
 from bot.sending.bounded_dict import BoundedDict
 
 T = TypeVar("T")
 PAUSE = timedelta(minutes=1)  # after a failure, so that an outage of a platform does not slow every command
 LONGEST_LOOKUP = 1.5  # seconds; Slack wants our answer within three
 MOST = 10_000
-FIRST_PRESSES = frozenset({"join"})
+FIRST_PRESSES = frozenset({"attend", "join", "organisation"})
 """The commands of buttons with which newcomers begin. We look up their name, and whether they are guests."""
 
 
@@ -50,4 +50,4 @@ class Profiles(AnswerCache[Hints]):
     """Hints about people by user id, fetched again after a day."""
 
     def __init__(self, now: Callable[[], datetime]) -> None:
-        super().__init__(now, Hints(may_be_guest=True), timedelta(days=1))
+        super().__init__(now, NO_PROFILE, timedelta(days=1))

@@ -162,7 +162,7 @@ class Handlers:
     async def _complete_hints(self, arrival: Arrival) -> Hints:
         """Adds the mail address from the tenant's list of members. We do not trust it for guests."""
         if arrival.identity.tenant != arrival.thread.tenant:
-            return replace(arrival.hints, may_be_guest=True)
+            return arrival.hints
         profile = await self._get_profile(arrival, arrival.identity.user)
         name = arrival.hints.name or profile.name
         return replace(

@@ -226,4 +226,5 @@ def _read_hints(raw: Json, sender: Json, stored: Reference) -> Hints:
         locale=as_text(raw.get("locale")) or as_text(client.get("locale")),
         zone=as_text(client.get("timezone")) or as_text(raw.get("localTimezone")),
         reference=stored.dump(),
+        may_be_guest=True,  # only the list of members tells
     )

@@ -11,7 +11,7 @@ from bot.domain.community import GroupEntry, GroupKind
 from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.ports import Transaction
 from bot.views import Actions, Paragraph
-from tests.rigs.office import HOME, as_form, find_group
+from tests.rigs.office import HOME, Office, as_form, find_group
 from tests.rigs.timely import Timely
 
 
@@ -146,3 +146,12 @@ def test_joining_twice_changes_nothing_and_offers_the_group(joinable: Timely) ->
 
     assert _roles(joinable, "ana") == [Role.REPRESENTATIVE]
     assert joinable.presses("ana", again, "Show the group").title == "Training"
+
+
+def test_who_is_told_that_their_organisation_can_vote_is_able_to(office: Office) -> None:
+    office.member("ana")
+    assert "Nobody votes for it yet" in office.says("ana", "join training")
+
+    office.appoints("ana")
+
+    assert "can vote here" in office.says("ana", "join procurement")

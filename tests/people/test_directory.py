@@ -9,7 +9,7 @@ import pytest
 
 from bot.requests import Args, split_command
 from bot.views import Card, Form
-from tests.rigs.office import HOME, as_card
+from tests.rigs.office import HOME, add_person, as_card
 from tests.rigs.timely import Timely
 from tests.store.scene import branch
 
@@ -154,3 +154,15 @@ def test_an_action_whose_owner_has_left_goes_to_the_secretariat(directory: Timel
     directory.says("clerk", "reassign 1 bo")
     assert "Share the list" in directory.told("bo")
     assert "no owner" not in directory.reads("clerk", "desk")
+
+
+def test_the_person_for_whom_an_organisation_is_added_votes_for_it(staffed: Office) -> None:
+    staffed.do(lambda tx: add_person(tx, "nadia", None))
+    staffed.says("nadia", "join training")
+    staffed.says("nadia", "organisation unlisted “Sahel Bridge”")
+    assert "is its delegate" in staffed.does("clerk", "confirm nadia as ngo")
+    number = staffed.open_motion("clerk", "training “Buy a lathe?”")
+
+    staffed.says("nadia", f"vote {number} yes")
+
+    assert staffed.do(lambda tx: tx.ballots.turnout(number)).cast == 1

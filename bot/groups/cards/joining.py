@@ -8,9 +8,12 @@ from textwrap import shorten
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
-from bot.domain.people.organisations import Claim
+from bot.domain.people.delegations import find_voters, organisation_unit
+from bot.domain.people.organisations import Claim, Organisation
 from bot.domain.people.people import Member
+from bot.domain.profiles import Body
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
+from bot.domain.votes.rolls import find_top_organisation
 from bot.facts.groups import find_lead, list_held_roles
 from bot.facts.people import list_confirmers, mention
 from bot.groups.cards.overview import render_purpose
@@ -96,6 +99,10 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
         return speech.say("You represent {organisation}.", organisation=organisation.name)
     if not tx.community.has_group_vote(organisation):
         return speech.say("You represent {organisation}, which has no vote.", organisation=organisation.name)
+    if _lacks_voter(tx, group, organisation):
+        return speech.say(
+            "You represent {organisation}. Nobody votes for it yet.", organisation=organisation.name
+        )
     related = (m for other in unit for m in tx.memberships.list_representatives(group.id, other))
     begins = min(m.since if m.founder else m.since + wait for m in related)
     if begins <= tx.now:
@@ -107,6 +114,15 @@ def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech
         organisation=organisation.name,
         at=begins,
     )
+
+
+def _lacks_voter(tx: Transaction, group: Group, organisation: Organisation) -> bool:
+    """Whether the group votes by organisation, and this one has neither a delegate nor an alternate."""
+    top = find_top_organisation(organisation.id, tx.organisations.of_unit(organisation.id))
+    voters = find_voters(
+        organisation_unit(top.id), group.id, delegations=tx.delegations.of_organisation(top.id)
+    )
+    return not voters and any(profile.body is Body.GROUP for profile in tx.community.profiles)
 
 
 def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
