@@ -37,10 +37,13 @@ AT_ONCE = 3  # connections; Microsoft 365 refuses more
 SIGN_IN_FIRST = 530
 _OURS = re.compile(
     r"(to|not) relay\b|relay(ing)? (access )?(denied|not|prohibited)"
-    r"|^\d+ 5\.4\.5\b|\b(daily|sending|relay) (\w+ )*(quota|limit)\b|you have exceeded",
+    r"|^\d+ 5\.4\.5\b|\b(daily|sending|relay) (\w+ )*(quota|limit)\b|you have exceeded"
+    r"|\bsender (address rejected|verify failed)|not owned by|SendAsDenied",
     re.IGNORECASE,
 )
-"""Refusals that concern us and not the recipient, for example because of a quota."""
+"""Refusals that concern us and not the recipient, for example because of a quota or of our sender.
+
+Postfix refuses a sender only in its answer about the recipient."""
 _THEIRS = re.compile(r"\d+ 5\.(1\.([12346]|10)|2\.1)\b|55[013](?! 5\.\d)")
 """The address does not exist, or the mailbox is closed. Many servers leave out the second code."""
 LONGEST_REASON = 200
@@ -111,6 +114,21 @@ class MailMessenger:
                 await client.noop()
         except (Undelivered, SMTPException, OSError, TimeoutError) as error:
             return str(error.__cause__ or error) or type(error).__name__
+        return ""
+
+    async def check_sender(self) -> str:
+        """Begins a mail to our own address and sends none. Returns the refusal, or an empty text.
+
+        Our address need not have a mailbox, so a refusal that concerns only the recipient does not count.
+        """
+        try:
+            async with asyncio.timeout(LONGEST_CALL), self._connect() as client:
+                await self._set_recipient(client, self._server.address)
+        except SMTPResponseException as answer:
+            refusal = _explain_refusal(answer)
+            return str(refusal) if isinstance(refusal, Severed) else ""
+        except (Undelivered, SMTPException, OSError, TimeoutError) as error:
+            return str(error) or type(error).__name__
         return ""
 
     def message(self, address: Address, card: Card, mark: str, *, repeat: bool) -> EmailMessage:
