@@ -26,7 +26,7 @@ from bot.groups.commands import (
     standing,
     updates,
 )
-from bot.home.commands import catch_up, quiet_hours, settings, start, why
+from bot.home.commands import catch_up, quiet_hours, settings, start, trial, why
 from bot.home.commands import help as help_commands
 from bot.meetings.commands import (
     actions,
@@ -105,5 +105,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         backgrounds, calls, enquiries, new_update, reports, call_attendance, reviews,
         persons,
         groups,
+        trial,
     )  # fmt: skip
     return Registry((subject.router for subject in subjects), speeches)
