@@ -18,7 +18,7 @@ from adapters.microsoft import Login
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
 from bot.ports import Messenger
-from bot.service.diagnosis import Problem
+from bot.service.diagnosis import Finding
 from bot.service.dispatch import Dispatch
 
 C = TypeVar("C")
@@ -52,6 +52,18 @@ class ChatApp(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
+class Cause:
+    """Why a gate refuses a platform's requests, in words for the operator."""
+
+    why: str
+    """continues the sentence “3 requests came today, but they were …”"""
+    remedy: str
+
+
+WRONG_TIME = Cause("dated more than five minutes off", "Set this machine's clock by NTP.")
+
+
+@dataclass(frozen=True, slots=True)
 class ChatPlatform(Generic[C]):
     """A chat platform. `C` is the type of its connections, which hold our credentials for one tenant."""
 
@@ -65,8 +77,10 @@ class ChatPlatform(Generic[C]):
         AbstractAsyncContextManager[ChatApp],
     ]
     """serves the connections; the clock decides when people's profiles are read again"""
-    check: Callable[[C, ClientSession], Awaitable[Problem | None]]
-    """checks a connection without sending any message; returns what is wrong"""
+    check: Callable[[C, ClientSession, str], Awaitable[list[Finding]]]
+    """checks a connection without sending any message; the last argument is our public address, if any"""
+    causes: Mapping[str, Cause]
+    """the gate's reasons for a refusal that point to a wrong setting. `plenary doctor --try` counts them"""
     is_installable: Callable[[C], bool] = lambda _: False
     """whether tenants can install our app themselves"""
     without_credentials: App | None = None

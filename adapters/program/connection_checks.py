@@ -11,25 +11,26 @@ from aiohttp import ClientSession, TraceConfig, TraceRequestEndParams
 
 from adapters.chat.http_client import new_session
 from adapters.chat.platform import real_now
-from adapters.mail import MICROSOFT, OAUTH_URL
+from adapters.mail import MICROSOFT, OAUTH_URL, MailServer
 from adapters.mail.messenger import MailMessenger
 from adapters.program.chat_platforms import PLATFORMS
 from adapters.program.settings import Settings
 from adapters.text.catalogues import load_speeches
-from bot.service.diagnosis import Problem
+from bot.service.diagnosis import Finding, Problem, Success
 
 CLOCKS_APART = timedelta(seconds=30)
 """Largest difference between our clock and a platform's. An answer can be some seconds old."""
 
 
-async def check_connections(settings: Settings) -> list[Problem]:
+async def check_connections(settings: Settings) -> list[Finding]:
     ahead: dict[str, timedelta] = {}
+    findings: list[Finding] = []
     async with new_session(_trace_clocks(ahead)) as session:
-        troubles = [
-            await chat.check(ours, session) for chat in PLATFORMS for ours in settings.connections(chat)
-        ]
+        for chat in PLATFORMS:
+            for ours in settings.connections(chat):
+                findings += await chat.check(ours, session, settings.url)
     others = _check_clock(ahead), _check_sealing(settings), await _check_mail(settings)
-    return [problem for problem in (*troubles, *others) if problem]
+    return [*dict.fromkeys(findings), *(finding for finding in others if finding)]
 
 
 def _trace_clocks(ahead: dict[str, timedelta]) -> TraceConfig:
@@ -64,14 +65,26 @@ def _check_sealing(settings: Settings) -> Problem | None:
     return Problem("connection", "installing", what, "Set PLENARY_SECRET_KEY to a long random text.")
 
 
-async def _check_mail(settings: Settings) -> Problem | None:
+async def _check_mail(settings: Settings) -> Finding | None:
     server = settings.mail_server
     if server is None:
         return None
-    wrong = await MailMessenger(server, load_speeches(), settings.url, "", real_now).check()
-    what = f"The mail server cannot be used: {wrong}."
+    finding = await _ask_mail_server(server, settings.url)
     if server.host in MICROSOFT and not server.app:
         ending = "Microsoft 365 switches passwords for SMTP off by default at the end of 2026."
+        what = f"{finding.what} {ending}" if isinstance(finding, Problem) else ending
         remedy = f"Register an app (see “Mail” in docs/settings.md) and set PLENARY_SMTP_URL to {OAUTH_URL}"
-        return Problem("connection", "mail", f"{what} {ending}" if wrong else ending, remedy)
-    return Problem("connection", "mail", what, "Check PLENARY_SMTP_URL.") if wrong else None
+        return Problem("connection", "mail", what, remedy)
+    return finding
+
+
+async def _ask_mail_server(server: MailServer, url: str) -> Finding:
+    messenger = MailMessenger(server, load_speeches(), url, "", real_now)
+    if error := await messenger.check():
+        what = f"The mail server cannot be used: {error}."
+        return Problem("connection", "mail", what, "Check PLENARY_SMTP_URL.")
+    if refusal := await messenger.check_sender():
+        what = f'The mail server refuses the sender {server.address}: "{refusal}".'
+        remedy = "Set PLENARY_MAIL_FROM to an address that the account in PLENARY_SMTP_URL may use."
+        return Problem("connection", "mail", what, remedy)
+    return Success(f"The mail server accepts the sender {server.address}.")

@@ -17,7 +17,9 @@ from adapters.encryption.key_folder import KeyFolder
 from adapters.encryption.vault import Vault
 from adapters.mail.messenger import MailMessenger
 from adapters.microsoft import Login
+from adapters.program import public_address
 from adapters.program.chat_platforms import PLATFORMS
+from adapters.program.refused_requests import keep_counting
 from adapters.program.settings import Settings
 from adapters.web.messenger import WebMessenger
 from bot.domain.people.people import Platform
@@ -58,13 +60,14 @@ async def open_platforms(
     stack: AsyncExitStack,
     clock: Callable[[], datetime] = real_now,
 ) -> Platforms:
-    gates: dict[str, App] = {}
+    signer = KeyFolder(settings.keys_folder).signer
+    refused = await stack.enter_async_context(keep_counting(settings.keys_folder))
+    gates = {public_address.ROUTE: public_address.build_gate(signer)}
     messengers = Connections({(Platform.WEB, "web"): WebMessenger()})
     logins: dict[Connection, Login] = {}
     if server := settings.mail_server:
         founded = await store.read(lambda tx: tx.groups.all()[0].founded_at)
         origin = f"{settings.url} {founded.isoformat()}"
-        signer = KeyFolder(settings.keys_folder).signer
         messengers[BY_MAIL] = mail = MailMessenger(server, speeches, settings.url, origin, real_now, signer)
         if mail.login:
             logins[BY_MAIL] = mail.login
@@ -75,7 +78,7 @@ async def open_platforms(
             app = await stack.enter_async_context(
                 chat.serve(ours, dispatch, speeches, limits, clock, changes)
             )
-            gates[chat.route] = app.asgi
+            gates[chat.route] = refused.watch(chat, app.asgi)
             messengers.update({(chat.platform, tenant): app.messengers[tenant] for tenant in app.messengers})
             logins |= {(chat.platform, tenant): login for tenant, login in app.logins.items()}
             apps.append(app)

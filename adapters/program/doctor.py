@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 import unicodedata
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from pathlib import Path
 
@@ -17,7 +17,7 @@ from adapters.program.connection_checks import check_connections
 from adapters.program.settings import Settings
 from bot.domain.high_water import HighWater, is_older
 from bot.ports import Store, Transaction
-from bot.service.diagnosis import Diagnosis, Problem, find_problems
+from bot.service.diagnosis import Diagnosis, Finding, Problem, Success, find_problems
 from store import (
     DatabaseIsNewer,
     DatabaseIsOlder,
@@ -45,8 +45,8 @@ IMPORTANCE = (
     "database", "schema", "backup", "copy", "keys", "key-lost", "disk", "clock", "suspended", "secretary",
     "connection", "secret", "late", "numbers", "undeliverable", "timer-refused", "webhook", "token", "fonts",
 )  # fmt: skip
-"""The codes of all problems. Those that can cost votes come first."""
-NOTES = frozenset({"mandates", "community-file"})
+"""The codes of all problems, except those of a trial. Those that can cost votes come first."""
+NOTES = frozenset({"mandates", "community-file", "permissions"})
 """The codes of findings that hinder nobody."""
 CLOCK_BEHIND = timedelta(days=2)
 """More than a wrong time zone explains."""
@@ -66,14 +66,18 @@ async def diagnose(settings: Settings) -> Diagnosis:
     findings += find_expiring_secrets(settings, Clock().now())
     epoch, stored = await _check_database(settings, seals)
     findings += stored
-    findings += await check_connections(settings)
+    return _sort_findings(epoch, [*findings, *await check_connections(settings)])
+
+
+def _sort_findings(epoch: int | None, findings: Sequence[Finding]) -> Diagnosis:
+    troubles = [finding for finding in findings if isinstance(finding, Problem)]
     problems = sorted(
-        (finding for finding in findings if finding.code not in NOTES),
-        key=lambda finding: IMPORTANCE.index(finding.code),
+        (trouble for trouble in troubles if trouble.code not in NOTES),
+        key=lambda problem: IMPORTANCE.index(problem.code),
     )
-    return Diagnosis(
-        Clock().now(), epoch, tuple(problems), tuple(finding for finding in findings if finding.code in NOTES)
-    )
+    notes = tuple(trouble for trouble in troubles if trouble.code in NOTES)
+    successes = tuple(finding for finding in findings if isinstance(finding, Success))
+    return Diagnosis(Clock().now(), epoch, tuple(problems), notes, successes)
 
 
 def _find_missing(settings: Settings) -> Problem | None:

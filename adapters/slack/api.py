@@ -40,11 +40,6 @@ def make_client(session: ClientSession, api_url: str, token: str | None = None) 
     return AsyncWebClient(token, api_url, session=session, retry_handlers=[], logger=get_quiet_logger())
 
 
-async def find_team(session: ClientSession, api_url: str, token: str) -> str:
-    """Returns the workspace of a bot token; raises the same exceptions as a `Messenger`."""
-    return str((await call_slack(make_client(session, api_url, token).auth_test()))["team_id"])
-
-
 async def find_socket(session: ClientSession, api_url: str, app_token: str) -> str:
     """Returns the address for Socket Mode; raises the same exceptions as a `Messenger`."""
     slack = make_client(session, api_url)

@@ -14,7 +14,7 @@ from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
 from adapters.slack import SlackClient, SlackConnection
 from adapters.slack.api import make_client
-from adapters.slack.gate import Gate, Payload, SlackConnections
+from adapters.slack.gate import OTHER_WORKSPACE, Gate, Payload, SlackConnections
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
 from adapters.slack.messenger import SlackMessenger
@@ -96,4 +96,4 @@ class SlackApp:
             return await self._listeners.answer(self._workspaces[ours.team], payload)
         if payload.get("type") == "event_callback":
             return ACKNOWLEDGED  # Slack still sends events for a while after an app was removed
-        raise Refused(403, "workspace not connected")
+        raise Refused(403, OTHER_WORKSPACE)

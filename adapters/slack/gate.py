@@ -31,6 +31,9 @@ MOST_BYTES = 1024 * 1024
 MOST_FIELDS = 64
 MOST_CHALLENGE = 1024
 FRESH_SECONDS = 300
+BAD_SIGNATURE = "bad signature"
+STALE = "stale timestamp"
+OTHER_WORKSPACE = "workspace not connected"
 
 Payload = dict[str, Any]
 SlackConnections = Mapping[str, SlackConnection]
@@ -79,14 +82,14 @@ class Gate:
         if not stamp.isdigit() or len(stamp) > 12:
             raise Refused(401, "no timestamp")
         if abs(self._now().timestamp() - int(stamp)) > FRESH_SECONDS:
-            raise Refused(401, "stale timestamp")
+            raise Refused(401, STALE)
         given = headers.get(b"x-slack-signature", b"")
         signed = b"v0:%b:%b" % (stamp, body)
         for secret, teams in self._apps.items():
             expected = "v0=" + hmac.digest(secret, signed, "sha256").hex()
             if hmac.compare_digest(expected.encode(), given):
                 return teams
-        raise Refused(401, "bad signature")
+        raise Refused(401, BAD_SIGNATURE)
 
 
 async def answer_challenges(scope: Scope, receive: Receive, send: Send) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Callable, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from datetime import datetime
 from typing import Annotated
 
@@ -13,18 +13,23 @@ from pydantic_core import PydanticCustomError
 
 from adapters.chat.changes import Changes
 from adapters.chat.http_client import new_session
-from adapters.chat.platform import ChatPlatform, real_now
+from adapters.chat.platform import WRONG_TIME, Cause, ChatPlatform, real_now
 from adapters.chat.rate_limits import Limits
 from adapters.slack import API_URL, COMMAND, SlackClient, SlackConnection
-from adapters.slack.api import find_socket, find_team
+from adapters.slack.api import find_socket
 from adapters.slack.app import SlackApp
-from adapters.slack.gate import answer_challenges
+from adapters.slack.gate import BAD_SIGNATURE, OTHER_WORKSPACE, STALE, answer_challenges
 from adapters.slack.installation import SlackInstaller
+from adapters.slack.tokens import BotToken, inspect_token
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
-from bot.ports import Undelivered
-from bot.service.diagnosis import Problem
+from bot.ports import Deferred, Undelivered
+from bot.service.diagnosis import Finding, Problem, Success
 from bot.service.dispatch import Dispatch
+
+OPTIONAL_SCOPES = frozenset({"channels:history", "groups:history", "im:history"})
+"""A workspace may withhold these; `manifest/slack.yaml` says what is different then."""
+_ADD_SCOPES = "Paste the output of “plenary manifest slack” under App Manifest, and install the app again."
 
 
 class Credentials(BaseModel):
@@ -63,9 +68,9 @@ class Credentials(BaseModel):
             self.api_url, self.app_token.get_secret_value(), self.command,
         )  # fmt: skip
 
-    async def fetch_team(self, session: ClientSession) -> str:
-        """Asks Slack for the token's workspace; raises the exceptions of a `Messenger`."""
-        return await find_team(session, self.api_url, self.bot_token.get_secret_value())
+    async def inspect(self, session: ClientSession) -> BotToken:
+        """Asks Slack about the bot token; raises the exceptions of a `Messenger`."""
+        return await inspect_token(session, self.api_url, self.bot_token.get_secret_value())
 
     def connection(self, team: str) -> SlackConnection:
         return SlackConnection(
@@ -85,7 +90,7 @@ async def _serve(
 ) -> AsyncIterator[SlackApp]:
     async with new_session() as session:
         connections = [
-            credentials.connection(credentials.team or await credentials.fetch_team(session))
+            credentials.connection(credentials.team or (await credentials.inspect(session)).team)
             for credentials in workspaces
             if credentials.bot_token.get_secret_value()
         ]
@@ -99,26 +104,73 @@ async def _serve(
             await app.close()
 
 
-async def _check(workspace: Credentials, session: ClientSession) -> Problem | None:
+async def _check(workspace: Credentials, session: ClientSession, url: str) -> list[Finding]:
+    findings = (await _check_bot_token(workspace, session), await _check_socket(workspace, session, url))
+    return [finding for finding in findings if finding]
+
+
+async def _check_socket(workspace: Credentials, session: ClientSession, url: str) -> Finding | None:
     about = f"slack:{workspace.team}"
-    if app_token := workspace.app_token.get_secret_value():
-        try:
+    app_token = workspace.app_token.get_secret_value()
+    if not app_token and url.startswith("https://"):
+        return None
+    if not app_token:
+        return Problem(
+            "connection",
+            about,
+            "Slack cannot reach Plenary: there is no https address, and no app token for Socket Mode.",
+            "Create an app-level token with connections:write and set SLACK_APP_TOKEN, or set PLENARY_URL.",
+        )
+    try:
+        with suppress(
+            Deferred
+        ):  # Slack allows few such calls, and counts them only for a token that it knows
             await find_socket(session, workspace.api_url, app_token)
-        except Undelivered as error:
-            what = f"Slack does not take the app token: {error}."
-            return Problem("connection", about, what, "Check SLACK_APP_TOKEN, and Socket Mode in the app.")
+    except Undelivered as error:
+        what = f"Slack does not take the app token: {error}."
+        return Problem("connection", about, what, "Check SLACK_APP_TOKEN, and Socket Mode in the app.")
+    return Success("Slack knows the app token for Socket Mode.")
+
+
+async def _check_bot_token(workspace: Credentials, session: ClientSession) -> Finding | None:
+    about = f"slack:{workspace.team}"
     if not workspace.bot_token.get_secret_value():
         return None
     try:
-        team = await workspace.fetch_team(session)
+        token = await workspace.inspect(session)
     except Undelivered as error:
         what = f"Slack does not take the bot token: {error}."
         return Problem("connection", about, what, "Check SLACK_BOT_TOKEN.")
-    if workspace.team not in ("", team):
-        what = f"The bot token belongs to workspace {team}."
+    if workspace.team not in ("", token.team):
+        what = f"The bot token belongs to workspace {token.team}."
         return Problem("connection", about, what, "Check SLACK_TEAM_ID.")
-    return None
+    return _check_scopes(token)
 
+
+def _check_scopes(token: BotToken) -> Finding:
+    if token.missing is None:
+        return Success("Slack knows the token, but does not list its permissions.")
+    if not token.missing:
+        return Success("Slack knows the token, and it has all permissions.")
+    about = f"slack:{token.team}"
+    what = f"The Slack app lacks these permissions in {token.workspace}: {', '.join(token.missing)}."
+    if OPTIONAL_SCOPES.issuperset(token.missing):
+        effect = "Plenary works without them, but it may miss replies or repeat a message."
+        return Problem("permissions", about, f"{what} {effect}", _ADD_SCOPES)
+    return Problem("connection", about, what, _ADD_SCOPES)
+
+
+_CAUSES = {
+    BAD_SIGNATURE: Cause(
+        "signed with another secret",
+        "Compare SLACK_SIGNING_SECRET with the Signing Secret under Basic Information.",
+    ),
+    OTHER_WORKSPACE: Cause(
+        "meant for another workspace or app id",
+        "Check that the settings have a bot token of that workspace, and that “app_id” is your app's.",
+    ),
+    STALE: WRONG_TIME,
+}
 
 SLACK = ChatPlatform(
     Platform.SLACK,
@@ -136,6 +188,7 @@ SLACK = ChatPlatform(
     "/slack/events",
     _serve,
     _check,
+    _CAUSES,
     lambda workspace: workspace.client is not None,
     answer_challenges,
 )

@@ -10,15 +10,15 @@ from aiohttp import ClientSession
 
 from adapters.chat.changes import Changes
 from adapters.chat.http_client import new_session
-from adapters.chat.platform import ChatPlatform, real_now
+from adapters.chat.platform import WRONG_TIME, Cause, ChatPlatform, real_now
 from adapters.chat.rate_limits import Limits
 from adapters.microsoft import Login
-from adapters.teams import TeamsConnection
+from adapters.teams import TeamsConnection, tokens
 from adapters.teams.app import TeamsApp
 from bot.domain.people.people import Platform
 from bot.phrases import Speeches
 from bot.ports import Undelivered
-from bot.service.diagnosis import Problem
+from bot.service.diagnosis import Finding, Problem, Success
 from bot.service.dispatch import Dispatch
 
 
@@ -39,16 +39,30 @@ async def _serve(
             await app.close()
 
 
-async def _check(bot: TeamsConnection, session: ClientSession) -> Problem | None:
+async def _check(bot: TeamsConnection, session: ClientSession, _url: str) -> list[Finding]:
     try:
         await Login(bot.registration, real_now, session).token()
     except Undelivered as error:
+        what = f"Microsoft gives the bot no token: {error}."
         remedy = "Check MICROSOFT_APP_ID and MICROSOFT_APP_PASSWORD."
-        return Problem(
-            "connection", f"teams:{bot.app_id}", f"Microsoft gives the bot no token: {error}.", remedy
-        )
-    return None
+        return [Problem("connection", f"teams:{bot.app_id}", what, remedy)]
+    return [Success("Microsoft knows the bot's id and secret.")]
 
+
+_CAUSES = {
+    tokens.OTHER_BOT: Cause(
+        "meant for another app id", "Compare MICROSOFT_APP_ID with the id of your Azure Bot."
+    ),
+    tokens.UNKNOWN_KEY: Cause(
+        "signed with an unknown key",
+        "Check MICROSOFT_CLOUD, and look for “keys not fetched” in the log.",
+    ),
+    tokens.UNKNOWN_HOST: Cause(
+        "to be answered at an unknown host", "Check MICROSOFT_CLOUD and MICROSOFT_SERVICE_HOSTS."
+    ),
+    tokens.EXPIRED: WRONG_TIME,
+    tokens.EARLY: WRONG_TIME,
+}
 
 TEAMS = ChatPlatform(
     Platform.TEAMS,
@@ -68,4 +82,5 @@ TEAMS = ChatPlatform(
     "/api/messages",
     _serve,
     _check,
+    _CAUSES,
 )

@@ -29,6 +29,11 @@ LEEWAY = 300  # seconds by which the sender's clock may differ
 MOST_TOKENS = 4096  # verified tokens that we remember; each is valid for about an hour
 LONGEST_HEADER = 16_384
 END_OF_TIME = 1e11  # seconds since 1970; larger values are not times
+OTHER_BOT = "the token is for another bot"
+EXPIRED = "the token has expired"
+EARLY = "the token is not valid yet"
+UNKNOWN_KEY = "the key is not published"
+UNKNOWN_HOST = "the service URL is on no known host"
 
 FETCH_TIMEOUT = aiohttp.ClientTimeout(total=2)
 REFRESH_GAP = timedelta(minutes=1)
@@ -78,7 +83,7 @@ class Verified:
         if not isinstance(service_url, str) or service_url.removesuffix("/") != claimed:
             raise Unauthorised("the service URL is not the token's")
         if not self.connection.serves(service_url):
-            raise Unauthorised("the service URL is on no known host")
+            raise Unauthorised(UNKNOWN_HOST)
 
 
 class PublishedKeys:
@@ -210,7 +215,7 @@ class Tokens:
         kid, connection = self._find_addressee(token)
         key = await self._keys[connection.openid_url].find(kid)
         if key is None:
-            raise Unauthorised("the key is not published")
+            raise Unauthorised(UNKNOWN_KEY)
         try:
             claims = jwt.decode(
                 token,
@@ -242,16 +247,16 @@ class Tokens:
         for app_id, connection in self._connections.items():
             if app_id in audiences:
                 return kid, connection
-        raise Unauthorised("the token is for another bot")
+        raise Unauthorised(OTHER_BOT)
 
     def _require_in_time(self, claims: Mapping[str, Any]) -> float:
         """Returns the token's expiry in seconds since 1970; refuses tokens that are not valid now."""
         now = self._now().timestamp()
         expires, since = claims.get("exp"), claims.get("nbf", 0)
         if not _is_instant(expires) or not expires > now - LEEWAY:
-            raise Unauthorised("the token has expired")
+            raise Unauthorised(EXPIRED)
         if not _is_instant(since) or not since <= now + LEEWAY:
-            raise Unauthorised("the token is not valid yet")
+            raise Unauthorised(EARLY)
         return float(expires)
 
 

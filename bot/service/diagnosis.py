@@ -40,6 +40,16 @@ class Problem:
 
 
 @dataclass(frozen=True, slots=True)
+class Success:
+    """A check that has passed."""
+
+    what: str
+
+
+Finding = Problem | Success
+
+
+@dataclass(frozen=True, slots=True)
 class Diagnosis:
     checked_at: datetime
     epoch: int | None
@@ -47,6 +57,7 @@ class Diagnosis:
     problems: tuple[Problem, ...]
     notes: tuple[Problem, ...] = ()
     """worth knowing, but the installation is healthy with them"""
+    successes: tuple[Success, ...] = ()
 
     def as_json(self) -> str:
         """The result for programs. `version` grows when a field changes its meaning or disappears."""
@@ -58,6 +69,7 @@ class Diagnosis:
                 "epoch": self.epoch,
                 "problems": [asdict(problem) for problem in self.problems],
                 **({"notes": [asdict(note) for note in self.notes]} if self.notes else {}),
+                **({"passed": [success.what for success in self.successes]} if self.successes else {}),
             },
             ensure_ascii=False,
             indent=2,
@@ -68,6 +80,13 @@ class Diagnosis:
         lines = [f"{problem.what} {problem.remedy}" for problem in self.problems]
         notes = [f"{note.what} {note.remedy}" for note in self.notes]
         return "\n".join((*(lines or ["Everything works." if notes else "All is well."]), *notes))
+
+    def as_checklist(self) -> str:
+        """One line per check, with its remedy below it."""
+        lines = [f"✓ {success.what}" for success in self.successes]
+        for mark, problems in (("✗", self.problems), ("–", self.notes)):
+            lines += [f"{mark} {problem.what}\n  {problem.remedy}".rstrip() for problem in problems]
+        return "\n".join(lines) or self.as_text()
 
 
 def find_problems(tx: Transaction, seals: Seals | None) -> list[Problem]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -99,7 +99,8 @@ def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(
         assert "is paused" in copied.voters[platform].presses("No", "Is this one kept?")
     assert copied.turnout(after) == "0"
     assert "An older copy of the database was put in place" in copied.server.log_text()
-    code, said = copied.server.run("doctor", "--json")
+    public = {**copied.server.settings, "PLENARY_URL": "https://plenary.example.org"}  # as Slack needs
+    code, said = replace(copied.server, settings=public).run("doctor", "--json")
     found = {(p["code"], p["about"]) for p in json.loads(said[said.index("{") :])["problems"]}
     assert (code, found) == (1, {("copy", "database"), ("suspended", f"vote:{copied.kept}")})
 

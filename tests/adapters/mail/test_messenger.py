@@ -25,6 +25,7 @@ from adapters.text.catalogues import load_speeches
 from bot.domain.people.people import Platform
 from bot.ports import MAIL, Address, Barred, Deferred, Gone, Severed, Throttled, Uncertain
 from bot.requests import ConversationKey
+from bot.service.diagnosis import Problem
 from bot.views import (
     Actions,
     Button,
@@ -170,6 +171,9 @@ def test_letters_of_any_script_are_taken_in_an_address_where_the_server_takes_th
         ("554 5.7.1 Relay access denied", Severed),
         ("550 5.7.54 Unable to relay recipient", Severed),
         ("530 5.7.0 Authentication required", Severed),
+        ("553 5.7.1 <bot@x.test>: Sender address rejected: not owned by user", Severed),
+        ("550 Sender verify failed", Severed),
+        ("554 5.2.252 SendAsDenied; a@x.test not allowed to send as b@x.test", Severed),
     ],
 )
 @pytest.mark.parametrize("where", ["refuse_rcpt", "refuse_data"])
@@ -195,6 +199,26 @@ def test_a_server_that_does_not_want_us_parks_nobody(
 
     with pytest.raises(outcome):
         post(sender(mail_port))
+
+
+@pytest.mark.parametrize(
+    ("where", "answer", "is_refused"),
+    [
+        ("refuse_mail", "553 not owned by user", True),
+        ("refuse_rcpt", "553 5.7.1 Sender address rejected: not owned by user", True),
+        ("refuse_rcpt", "554 5.7.1 Relay access denied", True),
+        ("refuse_rcpt", "550 5.1.1 No such user", False),
+        ("refuse_rcpt", "450 4.2.0 Greylisted", False),
+        ("refuse_rcpt", "", False),
+    ],
+)
+def test_the_sender_is_checked_without_a_mail_and_needs_no_mailbox(
+    host: MailHost, mail_port: int, where: str, answer: str, is_refused: bool
+) -> None:
+    setattr(host, where, answer)
+
+    assert run(sender(mail_port).check_sender()) == (answer if is_refused else "")
+    assert host.received == []
 
 
 def test_a_connection_lost_after_the_message_leaves_open_whether_it_was_taken(
@@ -254,7 +278,8 @@ def test_microsoft_365_gets_a_token_and_the_doctor_warns_of_a_password(
 
     async def diagnose(url: str) -> str:
         given = {"PLENARY_SMTP_URL": url, "PLENARY_URL": "http://x.test", "PLENARY_MAIL_FROM": "b@x.test"}
-        return " ".join(f"{p.what} {p.remedy}" for p in await check_connections(read_settings(given)))
+        findings = await check_connections(read_settings(given))
+        return " ".join(f"{p.what} {p.remedy}" for p in findings if isinstance(p, Problem))
 
     async def send(password: str) -> None:
         oauth = f"{password}?tenant=ours&app=a1"

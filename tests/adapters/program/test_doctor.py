@@ -25,8 +25,11 @@ from adapters.teams import TeamsConnection
 from bot.service.diagnosis import Diagnosis, Problem
 from store import back_up
 from store.schema.groups import community
-from tests.standins.slack import FakeSlack
+from tests.standins.slack import USUAL_SCOPES, FakeSlack
 from tests.store.scene import Database, person
+
+PUBLIC = "https://plenary.example.org"
+"""Only `--try` would ask this address."""
 
 
 def codes(settings: Settings) -> list[str]:
@@ -130,7 +133,7 @@ def test_a_wrong_clock_is_told_by_the_answers_of_a_platform(
     with FakeSlack() as slack:
         slack.add_workspace("T1", "xoxb-right")
         ours = Credentials(bot_token="xoxb-right", signing_secret="s", api_url=slack.api_url)
-        connected = settings.model_copy(update={"slack": (ours,)})
+        connected = settings.model_copy(update={"slack": (ours,), "url": PUBLIC})
         assert codes(connected) == []
         monkeypatch.setattr(
             "adapters.program.connection_checks.real_now",
@@ -158,7 +161,7 @@ def test_connections_are_asked_and_nothing_is_sent(settings: Settings, closed_po
         nobody = f"https://127.0.0.1:{closed_port}/"
         teams = TeamsConnection(app_id="a", app_password="p", tenant="t", login_url=nobody, openid_url=nobody)
         problems = asyncio.run(
-            diagnose(settings.model_copy(update={"slack": connections, "teams": (teams,)}))
+            diagnose(settings.model_copy(update={"slack": connections, "teams": (teams,), "url": PUBLIC}))
         ).problems
         shown = slack.shown
 
@@ -169,6 +172,43 @@ def test_connections_are_asked_and_nothing_is_sent(settings: Settings, closed_po
         ("connection", "teams:a"),
     ]
     assert not shown
+
+
+@pytest.mark.usefixtures("open_database")
+@pytest.mark.parametrize(
+    ("url", "app_token", "is_problem"),
+    [("", "", True), ("http://127.0.0.1:3978", "", True), ("", "xapp-right", False), (PUBLIC, "", False)],
+)
+def test_slack_needs_an_https_address_or_an_app_token(
+    settings: Settings, url: str, app_token: str, is_problem: bool
+) -> None:
+    with FakeSlack() as slack:
+        slack.add_workspace("T1", "xoxb-right", app_token="xapp-right")
+        slack.limit("apps.connections.open", 1)  # the second check comes too soon for Slack
+        ours = Credentials(
+            bot_token="xoxb-right", app_token=app_token, signing_secret="s", api_url=slack.api_url
+        )
+        connected = settings.model_copy(update={"slack": (ours,), "url": url})
+        first, second = (asyncio.run(diagnose(connected)) for _ in range(2))
+
+    assert first.problems == second.problems
+    assert ["no app token for Socket Mode" in problem.what for problem in first.problems] == [
+        True
+    ] * is_problem
+
+
+@pytest.mark.usefixtures("open_database")
+@pytest.mark.parametrize(("missing", "is_needed"), [("im:write", True), ("groups:history", False)])
+def test_a_missing_scope_is_named_and_is_a_problem_if_plenary_needs_it(
+    settings: Settings, missing: str, is_needed: bool
+) -> None:
+    with FakeSlack() as slack:
+        slack.add_workspace("T1", "xoxb-right", USUAL_SCOPES - {missing})
+        ours = Credentials(bot_token="xoxb-right", signing_secret="s", api_url=slack.api_url)
+        diagnosis = asyncio.run(diagnose(settings.model_copy(update={"slack": (ours,), "url": PUBLIC})))
+
+    assert f"lacks these permissions in t1: {missing}." in diagnosis.as_text()
+    assert bool(diagnosis.problems) is is_needed
 
 
 class Root:
@@ -201,6 +241,7 @@ def test_programs_get_json_and_an_exit_code() -> None:
     }
     assert "20 minutes. Start the bot." in CliRunner().invoke(sick, ["doctor"]).stdout
     assert CliRunner().invoke(well, ["doctor"]).exit_code == 0
+    assert "need --try" in CliRunner().invoke(well, ["doctor", "--to", "Sol"]).stderr
 
 
 def test_a_file_in_the_settings_that_is_ignored_is_named(settings: Settings, open_database: Database) -> None:

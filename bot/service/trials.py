@@ -1,0 +1,59 @@
+"""Prepares the test messages of `plenary doctor --try`: one for each way to a secretary."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from bot.domain.community import choose_name
+from bot.domain.people.mail import is_address
+from bot.domain.people.people import Member, Platform
+from bot.facts.addresses import build_mail_address, find_private_address
+from bot.home.cards.trial import render_trial
+from bot.phrases import Speech, Speeches
+from bot.ports import Address, Transaction
+from bot.ports.messenger import Envelope
+from bot.views import Card
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    """One test message."""
+
+    address: Address
+    card: Card
+    code: str
+    """what its button sends"""
+
+    @property
+    def platform(self) -> Platform:
+        """The web stands for mail."""
+        return self.address.conversation.platform
+
+
+def prepare_trials(tx: Transaction, secretary: Member, speeches: Speeches, url: str) -> list[Trial]:
+    """A message for each of the secretary's chats, and a mail if they have an address."""
+    speech = speeches(secretary.language).fit(tx.community)
+    trials = []
+    for address in (*_list_chats(tx, secretary), *_list_mailboxes(tx, secretary, speech)):
+        code = secrets.token_hex(4)
+        trials.append(Trial(address, render_trial(code, speech, url), code))
+    return trials
+
+
+def _list_chats(tx: Transaction, member: Member) -> Iterator[Address]:
+    accounts = (account.key for account in tx.accounts.of_member(member.id))
+    connections = {(key.platform, key.tenant) for key in accounts if key.platform is not Platform.WEB}
+    for connection in sorted(connections):
+        address = find_private_address(tx, member, first=connection)
+        if address and address.connection == connection:
+            yield address
+
+
+def _list_mailboxes(tx: Transaction, member: Member, speech: Speech) -> Iterator[Address]:
+    to = tx.mailboxes.get(member.id).address or member.mail
+    if is_address(to):
+        why = speech.text("You run the secretariat, and somebody is testing Plenary.")
+        envelope = Envelope(choose_name(tx.community.names, speech.language), (why,), is_private=True)
+        yield replace(build_mail_address(to, member), envelope=envelope)
