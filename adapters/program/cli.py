@@ -35,6 +35,14 @@ FilesArgument = Annotated[list[Path], typer.Argument(help="Ballots: a BLT file o
 MethodOption = Annotated[Method, typer.Option(help="How to count.")]
 SeatsOption = Annotated[int | None, typer.Option(help="Seats to fill; by default those in the file.", min=1)]
 DiagnosisOption = Annotated[bool, typer.Option("--json", help="Print JSON, for programs.")]
+TryOption = Annotated[
+    bool, typer.Option("--try", help="Also try the public address, and send the secretary a test message.")
+]
+ToOption = Annotated[str, typer.Option(help="With --try: the secretary's name; by default the first one.")]
+WaitOption = Annotated[
+    int | None,
+    typer.Option(help="With --try: seconds to wait for the button; by default 180.", min=1, max=3600),
+]
 ReplaceOption = Annotated[bool, typer.Option("--replace", help="Replace an existing database.")]
 JsonOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per file.")]
 WeeksOption = Annotated[int, typer.Option(help="Weeks to look ahead.", min=1, max=104)]
@@ -120,10 +128,21 @@ def _add_running(app: typer.Typer, program: Program) -> None:
             typer.echo(forecasts.describe_erasures(program.forecast_erasures(weeks)))
 
     @app.command()
-    def doctor(json: DiagnosisOption = False) -> None:
+    def doctor(
+        json: DiagnosisOption = False, tries: TryOption = False, to: ToOption = "", wait: WaitOption = None
+    ) -> None:
         """List every problem and its remedy; changes nothing. Exit code 1 if there are any."""
-        diagnosis = program.doctor()
-        typer.echo(diagnosis.as_json() if json else diagnosis.as_text())
+        if tries:
+            from adapters.program.trial import run_trial
+
+            diagnosis = run_trial(to, wait or 180, lambda line: typer.echo(line, err=True))
+            text = diagnosis.as_checklist()
+        elif to or wait:
+            raise typer.BadParameter("--to and --wait need --try")
+        else:
+            diagnosis = program.doctor()
+            text = diagnosis.as_text()
+        typer.echo(diagnosis.as_json() if json else text)
         raise typer.Exit(1 if diagnosis.problems else 0)
 
 
