@@ -158,7 +158,8 @@ class Browser:
         if body is not None:
             given |= {"content-type": "application/x-www-form-urlencoded", "sec-fetch-site": "same-origin"}
         given |= {name.replace("_", "-"): value for name, value in headers.items()}
-        connection = http.client.HTTPConnection(urlsplit(self.url).netloc, timeout=PATIENCE)
+        connect = http.client.HTTPSConnection if self.url.startswith("https:") else http.client.HTTPConnection
+        connection = connect(urlsplit(self.url).netloc, timeout=PATIENCE)
         connection.request(method, path, body, {k: v for k, v in given.items() if v})
         answer = connection.getresponse()
         received = answer.read()
