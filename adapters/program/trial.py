@@ -76,7 +76,7 @@ async def try_everything(settings: Settings, to: str, seconds: int, say: Callabl
             sent = await _send_trials(settings, store, secretary, diagnosis, report)
             if sent:
                 ways = " and ".join(dict.fromkeys(_name_way(trial.platform) for trial in sent))
-                say(f"{secretary.name} has a test message {ways}. I wait {seconds} seconds for its button …")
+                say(f"{secretary.name} has a test message {ways}. I wait up to {seconds} s for its button …")
             _report_presses(sent, await _wait_for_presses(store, sent, seconds), secretary, report)
         elif not any(problem.code == "secretary" for problem in diagnosis.problems):
             what = "There is no secretary yet who could get a test message."

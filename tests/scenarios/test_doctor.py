@@ -118,7 +118,7 @@ def test_a_club_on_a_laptop_is_well_and_only_its_secretary_gets_a_message(
         assert (code, said.splitlines()) == (
             0,
             [
-                "Sol has a test message in Slack. I wait 60 seconds for its button …",
+                "Sol has a test message in Slack. I wait up to 60 s for its button …",
                 "✓ Slack knows the token, and it has all permissions.",
                 "✓ Slack knows the app token for Socket Mode.",
                 "✓ I sent Sol a message in Slack. The press of its button arrived.",
@@ -235,8 +235,8 @@ def test_a_poll_between_two_people_in_slack_is_no_problem(bot: ForkedServer, sla
     slack.add_channel("T1", "CWITHOUT", "without-us", ["UANA"], bot=False)
     with bot:
         ana = meet(slack, "UANA", "Ana")
-        ana.says("poll Lunch? Soup, Salad", channel="DTWO")
-        ana.says("poll Dinner? Soup, Salad", channel="CWITHOUT")
+        ana.client.command(ana.user, "/wg", "poll Lunch? Soup, Salad", channel="DTWO")
+        ana.client.command(ana.user, "/wg", "poll Dinner? Soup, Salad", channel="CWITHOUT")
         until(lambda: bot.log_text().count("a message was refused") == 2)
         bot.stop()  # it stores what has become of both
         said = bot.run("doctor")[1]
