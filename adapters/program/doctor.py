@@ -154,7 +154,9 @@ async def _check_stored_state(
     problems += _check_fonts(await store.read(_sample_scripts))
     if await store.read(_lacks_secretary):
         what = "There is no secretary, so nobody can invite people or settle anything."
-        problems.append(Problem("secretary", "community", what, "Run “plenary invite-secretary NAME”."))
+        remedy = "Type the start code in the chat. “plenary start-code” prints a new one, and for a browser "
+        remedy += "“plenary invite-secretary NAME”."
+        problems.append(Problem("secretary", "community", what, remedy))
     if await store.read(lambda tx: tx.find_replaced_setting()) == settings.community:
         what = f"Changes to {settings.community} are ignored, because another file was loaded in its place."
         remedy = f"Name that file in PLENARY_COMMUNITY, or run “plenary community load {settings.community}”."

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from urllib.parse import urlsplit
 
 from adapters.chat.http_client import new_session
@@ -13,8 +14,9 @@ from adapters.program.settings import SettingsErrors, read_settings
 from adapters.program.setup_questions import Question
 from adapters.program.setup_terminal import WrongAnswer
 from adapters.slack.api import find_socket
+from adapters.slack.platform import OPTIONAL_SCOPES
 from adapters.slack.tokens import BotToken, inspect_token
-from bot.ports import Severed, Undelivered
+from bot.ports import Deferred, Severed, Undelivered
 from bot.service.diagnosis import Problem
 
 
@@ -58,7 +60,7 @@ def try_bot_token(api_url: str, token: str) -> str:
     if not known.missing:
         return f"{known.workspace}, all permissions"
     missing = ", ".join(known.missing)
-    if all(scope.endswith(":history") for scope in known.missing):  # a workspace may withhold these
+    if OPTIONAL_SCOPES.issuperset(known.missing):
         return f"{known.workspace}, without {missing}"
     raise WrongAnswer(
         f"{known.workspace}, but these permissions are missing: {missing}. "
@@ -71,7 +73,8 @@ def try_app_token(api_url: str, token: str) -> str:
 
     async def ask_slack() -> None:
         async with new_session() as session:
-            await find_socket(session, api_url, token)
+            with suppress(Deferred):  # Slack limits these calls only for a token that it knows
+                await find_socket(session, api_url, token)
 
     _require_prefix(token, "xapp-", "the app-level token")
     try:

@@ -122,9 +122,7 @@ async def _check_socket(workspace: Credentials, session: ClientSession, url: str
             "Create an app-level token with connections:write and set SLACK_APP_TOKEN, or set PLENARY_URL.",
         )
     try:
-        with suppress(
-            Deferred
-        ):  # Slack allows few such calls, and counts them only for a token that it knows
+        with suppress(Deferred):  # Slack limits these calls only for a token that it knows
             await find_socket(session, workspace.api_url, app_token)
     except Undelivered as error:
         what = f"Slack does not take the app token: {error}."
