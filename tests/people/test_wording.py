@@ -1,0 +1,125 @@
+"""The sentences in `bot/locales/people/`, which a community of people reads instead of the usual ones."""
+
+from __future__ import annotations
+
+import re
+import shutil
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+
+import pytest
+from babel.messages.catalog import Message
+
+from adapters.text.catalogues import SOURCE, languages, load_speeches
+from bot.domain.expecting import expect
+from bot.phrases import Speech
+from tests import texts
+from tests.people.foreign_words import OF_ORGANISATIONS
+from tests.rigs.office import REGISTRY
+
+pytestmark = pytest.mark.slow
+
+PLACEHOLDER = re.compile(r"\{\w+\}")
+MANDATE = re.compile(r"\bmandat", re.IGNORECASE)
+
+FILES_OF_ORGANISATIONS = re.compile(
+    r"/demo/|teams/manifest|/delegates\.py|/standing\.py|organisation_(import|columns|lists)|/organisation\.html"
+)
+"""Only a community of organisations reaches the texts of these files."""
+TEXTS_OF_ORGANISATIONS = frozenset(
+    Path(__file__).with_name("texts_of_organisations.txt").read_text("utf-8").splitlines()
+)
+"""The same for single texts: the code asks first whether the members are organisations."""
+
+
+@cache
+def read_wording(language: str) -> dict[tuple[str | None, str], Message]:
+    return {(m.context, texts.list_forms(m.id)[0]): m for m in texts.read(language, texts.PEOPLE) if m.id}
+
+
+def speak(language: str) -> Speech:
+    return expect(load_speeches()(language).for_people)
+
+
+def list_shown(message: tuple[str, ...], language: str) -> Iterator[str]:
+    """The forms of a text as a community of people reads them, without their placeholders."""
+    catalogue = speak(language).catalogue
+    for count in (1, 2):
+        form = catalogue.ngettext(*message, count) if len(message) == 2 else catalogue.gettext(message[0])
+        yield PLACEHOLDER.sub("", form)
+
+
+def list_reached() -> Iterator[tuple[str, ...]]:
+    for message, files in texts.found().texts.items():
+        if not all(map(FILES_OF_ORGANISATIONS.search, files)) and message[0] not in TEXTS_OF_ORGANISATIONS:
+            yield message
+
+
+@pytest.mark.parametrize("language", languages())
+def test_every_language_words_the_same_sentences_and_the_product_has_them(language: str) -> None:
+    wording = read_wording(language)
+
+    assert wording.keys() == read_wording(SOURCE).keys()
+    assert [m.id for m in wording.values() if not texts.is_said(m)] == [], "Run `make texts`."
+    assert [m.id for m in wording.values() if m.fuzzy or not all(texts.list_forms(m.string))] == []
+
+
+@pytest.mark.parametrize("language", languages())
+def test_a_wording_has_no_placeholder_that_its_original_lacks(language: str) -> None:
+    def find_placeholders(text: object) -> set[str]:
+        return set(PLACEHOLDER.findall(" ".join(texts.list_forms(text))))
+
+    wording = read_wording(language).values()
+
+    assert [m.id for m in wording if not find_placeholders(m.string) <= find_placeholders(m.id)] == []
+
+
+@pytest.mark.parametrize("language", languages())
+def test_no_text_that_people_can_reach_speaks_of_organisations(language: str) -> None:
+    worded = (texts.list_forms(m.id) for m in read_wording(language).values() if not m.context)
+    names = [speak(language).name(context, key) for context, key in read_wording(language) if context]
+    messages = {*list_reached(), *worded}
+    wrong = sorted(m[0] for m in messages if any(map(OF_ORGANISATIONS.search, list_shown(m, language))))
+
+    assert not wrong, "Word these in bot/locales/people/, or list them:\n" + "\n".join(wrong)
+    assert [name for name in names if OF_ORGANISATIONS.search(name)] == []
+
+
+def test_every_listed_text_exists_and_has_no_wording() -> None:
+    said = {message[0] for message in texts.found().texts}
+
+    assert TEXTS_OF_ORGANISATIONS - said == set()
+    assert TEXTS_OF_ORGANISATIONS & {text for _, text in read_wording(SOURCE)} == set()
+
+
+@pytest.mark.parametrize("language", languages()[1:])
+def test_a_translation_speaks_of_a_mandate_only_where_english_does(language: str) -> None:
+    """French and Spanish usually have the same word for the term of a seat."""
+
+    def has_mandate(message: tuple[str, ...], code: str) -> bool:
+        return any(map(MANDATE.search, list_shown(message, code)))
+
+    others = {*list_reached()} - {(REGISTRY.commands["prolong"].example,)}  # it prolongs mandates
+
+    assert [m for m in others if has_mandate(m, language) and not has_mandate(m, SOURCE)] == []
+
+
+@pytest.mark.parametrize("language", languages())
+def test_people_can_type_the_commands_as_they_read_them(language: str) -> None:
+    speech = speak(language)
+    for command in REGISTRY.commands.values():
+        verbs = speech.names("verb", command.name)
+
+        assert set(verbs) <= set(load_speeches()(language).names("verb", command.name))
+        assert speech.catalogue.gettext(command.example).startswith(verbs[0])
+
+
+def test_making_the_texts_drops_a_wording_whose_sentence_is_gone(tmp_path: Path) -> None:
+    file = Path(shutil.copy(texts.PEOPLE / "fr.po", tmp_path))
+    before = file.read_text("utf-8")
+    file.write_text(f'{before}msgid "No text of ours"\nmsgstr "Aucun de nos textes"\n', "utf-8")
+
+    texts.update_people("fr", tmp_path)
+
+    assert file.read_text("utf-8") == before
