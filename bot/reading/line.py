@@ -13,6 +13,7 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
 from bot.domain.typed_words import Names, begins_a_word, cache_names, split_texts
 from bot.domain.zones import find_zones
+from bot.facts.people import name_organisation
 
 LONGEST_READ = 500
 """How many characters to read as plain words. Longer lines end with a text for other people."""
@@ -174,12 +175,12 @@ class Line:
     @cached_property
     def own(self) -> Sequence[range]:
         """Where it names the writer's own organisation."""
-        names = [self.ctx.own_organisation().name] if self.ctx.member.organisation_id else []
-        return [named.places for named in self._find_complete(names)]
+        name = name_organisation(self.ctx.tx, self.ctx.member.organisation_id)
+        return [named.places for named in self._find_complete([name] if name else [])]
 
     @cached_property
     def organisations(self) -> Sequence[Named]:
-        return self._find_complete(organisation.name for organisation in self.ctx.tx.organisations.all())
+        return self._find_complete(o.name for o in self.ctx.tx.organisations.all() if not o.is_person)
 
     @cached_property
     def meetings(self) -> Sequence[Named]:
