@@ -53,6 +53,9 @@ class Visit:
     runs: bool = False
     """whether they may run the community, as the secretariat does"""
     organisation: str = ""
+    """the name to show next to the member's own"""
+    endorses: bool = False
+    """whether the community tells endorsed work from shared work"""
     now: datetime | None = None
     back: str = ""
     """the address to which the page's buttons lead back"""

@@ -16,6 +16,7 @@ from bot.domain.people.delegations import Seat
 from bot.domain.profiles import Body
 from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Vote
+from bot.facts.people import name_with_organisation
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -136,8 +137,7 @@ def find_next_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | N
 
 def name_candidate(tx: Transaction, candidate: candidates.Candidate) -> str:
     """A candidate's name and organisation."""
-    person, organisation = tx.people.member(candidate.member_id), candidate.organisation_id
-    return f"{person.name} ({tx.organisations.get(organisation).name})"
+    return name_with_organisation(tx, candidate.member_id, candidate.organisation_id)
 
 
 def name_seat(tx: Transaction, slug: str, speech: Speech) -> str:

@@ -6,8 +6,10 @@ from collections.abc import Iterable
 
 from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
+from bot.domain.profiles import Profile
 from bot.domain.votes.endorsements import Endorsement, Subject, determine_endorsement
 from bot.domain.votes.votes import Vote
+from bot.facts.groups import uses_mandates
 from bot.ports import Transaction
 
 
@@ -49,3 +51,8 @@ def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int
     """The versions of the mandates in force, by group id."""
     in_force = tx.mandates.all_current()
     return {g.id: Subject.of_mandate(g, in_force[g.id].version) for g in groups if g.id in in_force}
+
+
+def select_offered(tx: Transaction, profiles: Iterable[Profile]) -> list[Profile]:
+    """The profiles that forms and buttons offer. People can type the name of any other."""
+    return [profile for profile in profiles if not profile.endorses or uses_mandates(tx)]

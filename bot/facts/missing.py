@@ -44,7 +44,7 @@ def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
         registrations=list_unregistered(tx, meeting),
         organisations=len(organisations),
         updates=list_groups_without_report(tx, meeting),
-        delegates=[unit for unit in units if unit.id not in represented],
+        delegates=[unit for unit in units if unit.id not in represented and not unit.is_person],
         units=len(units),
         roles={group: vacant for group in groups if (vacant := list_vacant_roles(tx, group))},
         items=[item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED],

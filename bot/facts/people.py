@@ -37,7 +37,7 @@ def list_confirmers(tx: Transaction, organisation_id: int) -> list[Member]:
 def find_voted_for(tx: Transaction, member: Member) -> Organisation | None:
     """The organisation whose delegate or alternate somebody is, if it has a vote anywhere."""
     mandated = (tx.organisations.get(d.organisation_id) for d in tx.delegations.of_member(member.id))
-    return next(filter(tx.community.has_group_vote, mandated), None)
+    return next((o for o in mandated if tx.community.has_group_vote(o) and not o.is_person), None)
 
 
 def describe_affiliation(tx: Transaction, member: Member, speech: Speech) -> Spans:
@@ -71,6 +71,8 @@ def list_mandate_partners(tx: Transaction, member_id: int) -> list[Member]:
 
 
 def _list_delegations_around(tx: Transaction, member_id: int) -> list[Delegation]:
+    if tx.community.is_of_people:  # nobody stands in for a person
+        return []
     organisations = sorted({d.organisation_id for d in tx.delegations.of_member(member_id)})
     return [d for o in organisations for d in tx.delegations.of_organisation(o)]
 
@@ -108,10 +110,24 @@ def name_own_organisation(tx: Transaction, member: Member, speech: Speech) -> st
     return tx.organisations.get(member.organisation_id).name
 
 
+def name_organisation(tx: Transaction, organisation_id: int | None) -> str:
+    """The organisation to show next to a person; empty if they have none, or are a member themselves."""
+    organisation = tx.organisations.get(organisation_id) if organisation_id is not None else None
+    return "" if organisation is None or organisation.is_person else organisation.name
+
+
+def name_with_organisation(tx: Transaction, member_id: int, organisation_id: int | None) -> str:
+    """“Ana Reyes (Cordillera Relief)”, or the name alone."""
+    return _add_organisation(tx, tx.people.member(member_id).name, organisation_id)
+
+
 def describe_member(tx: Transaction, member: Member) -> str:
-    if member.organisation_id is None:
-        return member.name
-    return f"{member.name} ({tx.organisations.get(member.organisation_id).name})"
+    return _add_organisation(tx, member.name, member.organisation_id)
+
+
+def _add_organisation(tx: Transaction, name: str, organisation_id: int | None) -> str:
+    organisation = name_organisation(tx, organisation_id)
+    return f"{name} ({organisation})" if organisation else name
 
 
 def mention(tx: Transaction, member_id: int) -> Person:

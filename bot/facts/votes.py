@@ -12,7 +12,7 @@ from bot.domain.groups.groups import LEADING, Role
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.delegations import Rank, organisation_unit
+from bot.domain.people.delegations import Rank, organisation_unit, read_unit_id
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.policy import Target
@@ -32,6 +32,7 @@ from bot.facts.hall import list_voters_in_hall
 from bot.facts.meetings import read_meeting
 from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED
+from bot.views import Person, Span, Strong
 
 
 def read_vote(tx: Transaction, vote_id: int) -> Vote:
@@ -268,3 +269,13 @@ def count_gathering(tx: Transaction, meeting: Meeting, marks: Iterable[Mark]) ->
     quorums = (p.quorum for p in tx.community.profiles if p.body is Body.PLENARY)
     needed = count_needed(next(quorums, Quorum(QuorumOf.NONE)), len(roll))
     return Gathering(len(_find_units(list_present(marks), organisations) & roll), len(roll), needed)
+
+
+def name_unit(tx: Transaction, vote: Vote, unit_id: str) -> Span:
+    """A unit of the roll. A person carries their id, so that texts for visitors can leave the name out."""
+    name = expect(tx.rolls.get_unit(vote.id, unit_id)).name
+    if not vote.rule.people:
+        return Strong(name)
+    number = read_unit_id(unit_id)
+    member_id = number if vote.rule.body == Body.PERSONS else tx.organisations.get(number).person_id
+    return Person(name, member_id=member_id)

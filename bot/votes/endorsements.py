@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from difflib import get_close_matches
 
-from bot.commands.command import Param, Takes
+from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.parsing import write_tokens
 from bot.domain.community import choose_name
@@ -22,7 +22,13 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.endorsements import Subject, SubjectKind, is_under_way
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.endorsements import find_endorsement, find_mandates_in_force, list_endorsed_versions
+from bot.facts.endorsements import (
+    find_endorsement,
+    find_mandates_in_force,
+    list_endorsed_versions,
+    select_offered,
+)
+from bot.facts.groups import uses_mandates
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -151,6 +157,14 @@ PARAMS = (
 )
 
 
+def drop_endorsement(tx: Transaction, command: Command) -> Command:
+    """The command without the parameters for an endorsement, in a community that endorses nothing."""
+    if uses_mandates(tx):
+        return command
+    labels = {param.label for param in PARAMS}
+    return replace(command, params=tuple(param for param in command.params if param.label not in labels))
+
+
 def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datetime) -> Rule:
     """Adds the requested endorsement to a draft's rule. Refuses a missing or pointless one."""
     if not profile.endorses:
@@ -266,7 +280,7 @@ def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
 
 def build_endorsement_buttons(ctx: Context, *subject: Subject) -> tuple[Button, ...]:
     """A button that starts a motion to endorse, for members who may draft one."""
-    profile = next((p for p in ctx.tx.community.profiles if p.endorses), None)
+    profile = next((p for p in select_offered(ctx.tx, ctx.tx.community.profiles) if p.endorses), None)
     if profile is None or not ctx.is_allowed(Action.DRAFT_PLENARY_MOTION):
         return ()
     on = ("on", str(subject[0])) if subject else ()

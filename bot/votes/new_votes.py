@@ -13,6 +13,7 @@ from bot.domain.profiles import Body, Profile
 from bot.domain.votes import rights
 from bot.domain.votes.drafts import Door, find_door, find_usual_profile, has_chosen_close
 from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.endorsements import select_offered
 from bot.facts.groups import list_groups_of
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -40,7 +41,7 @@ def list_offers(tx: Transaction, actor: Actor, door: Door) -> list[Offer]:
     for group in tx.groups.all():
         fit = tuple(
             profile
-            for profile in tx.community.profiles
+            for profile in select_offered(tx, tx.community.profiles)
             if group.kind.value in profile.group_kinds
             and find_usual_profile((profile,), door)
             and (meets or profile.body is not Body.PLENARY)
@@ -92,11 +93,8 @@ def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
 def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], speech: Speech) -> Form:
     """The form to change a draft. The group cannot be changed."""
     group, door = tx.groups.get(vote.group_id), find_door(vote.rule)
-    profiles = tuple(
-        p
-        for p in tx.community.profiles
-        if group.kind.value in p.group_kinds and find_usual_profile((p,), door)
-    )
+    known = tx.community.profiles if vote.rule.endorses else select_offered(tx, tx.community.profiles)
+    profiles = tuple(p for p in known if group.kind.value in p.group_kinds and find_usual_profile((p,), door))
     inputs = tuple(_build_inputs(tx, door, [Offer(group, profiles)], values, speech))
     form = draft_forms.build_vote_form(door, "redraft", inputs, {"vote": str(vote.id)}, speech)
     title = speech.words("Change draft {number}", number=vote.id)

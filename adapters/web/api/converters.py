@@ -23,6 +23,7 @@ from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import endorsements
 from bot.facts import votes as facts
+from bot.facts.people import name_organisation
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Transaction
 
@@ -146,12 +147,11 @@ def describe_call(reader: Reader, call: Call) -> schemas.Call:
 
 
 def describe_update(reader: Reader, update: Update) -> schemas.Update:
-    home = update.author_organisation_id
     return schemas.Update(
         id=update.id,
         kind="report" if update.is_report else "update",
         group=reader.tx.groups.get(update.group_id).slug,
-        organisation=reader.tx.organisations.get(home).name if home else None,
+        organisation=name_organisation(reader.tx, update.author_organisation_id) or None,
         meeting=update.meeting_id,
         posted_at=update.posted_at,
         version=update.version,

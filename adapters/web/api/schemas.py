@@ -56,7 +56,9 @@ class Group(Shape):
     kind: str
     state: str
     name: Texts
-    organisations: int = Field(description="How many organisations are represented.")
+    organisations: int = Field(
+        description="How many organisations are represented, or how many people if they are the members."
+    )
     mandate: Mandate | None
     url: str = Field(description="Its page, or the list of groups if it has none.")
 
@@ -104,7 +106,9 @@ class Update(Weighed):
     id: int
     kind: str = Field(description="`update` or `report`.")
     group: str = Field(description="The `id` of a group.")
-    organisation: str | None = Field(description="Null for a report that the secretariat has entered.")
+    organisation: str | None = Field(
+        description="Null for a report that the secretariat has entered, and if the members are people."
+    )
     meeting: int | None = Field(description="The `id` of the meeting that it is for.")
     posted_at: Instant
     version: int = Field(description="Greater than 1 after an edit.")

@@ -82,6 +82,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     taking_part = render_participation(tx, visit.member, meeting, speech) if hall and visit.member else []
     buttons = [button for part in taking_part if isinstance(part, Actions) for button in part.buttons]
     is_next = sees and is_next_meeting(tx, meeting.starts_at)
+    takes_part = visit.member is not None and visit.member.organisation_id is not None
     papers_at = find_phases(tx, meeting)[Phase.PAPERS]
     days = format_days(meeting.starts_at, meeting.ends_at, visit.zone, speech.language, has_year=True)
     return {
@@ -98,7 +99,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "preparation": build_preparation(tx, meeting, visit) if visit.runs and is_held else None,
         "summary": render_part(lambda: list(summarise(tx, meeting, speech)), []) if sees and is_held else (),
         "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees else (),
-        "may_propose": is_next and is_held and (visit.runs or bool(visit.organisation and not is_closed)),
+        "may_propose": is_next and is_held and (visit.runs or (takes_part and not is_closed)),
         "papers_due": speech.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
         "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
         "minutes": _name_minutes(tx, meeting, visit),

@@ -1,4 +1,4 @@
-"""The page of an organisation with its people. Only the secretariat sees mail addresses."""
+"""The page of an organisation with its people."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 
 from starlette.routing import Route
 
-from adapters.web.pages.people import PER_PAGE
+from adapters.web.pages.people import PER_PAGE, describe_person
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.spelling import read_number
@@ -21,7 +21,7 @@ def routes(site: Site) -> list[Route]:
 
 def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     organisation = tx.organisations.find_listed(number)
-    if organisation is None:
+    if organisation is None or organisation.is_person:
         return None
     start = read_number(visit.query.get("after", ""))
     (entry,), speech, end = list_entries(tx, organisation), visit.speech, start + PER_PAGE
@@ -29,15 +29,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "number": number,
         "name": organisation.name,
         "about": " · ".join(directory.list_facts(tx, organisation, speech)),
-        "people": [
-            {
-                "number": member.id,
-                "name": member.name,
-                "about": directory.describe_person(tx, member, speech, with_address=visit.runs),
-                "is_awaited": not tx.accounts.of_member(member.id),
-            }
-            for member in entry.people[start:end]
-        ],
+        "people": [describe_person(tx, member, visit) for member in entry.people[start:end]],
         "next": urlencode({"after": end}) if len(entry.people) > end else "",
         "groups": directory.name_groups(entry.groups, speech),
         "buttons": directory.build_upkeep_buttons(organisation, speech) if visit.runs else (),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -15,6 +16,7 @@ from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.facts.own_data import collect_own_data
+from bot.facts.people import name_organisation
 from bot.people.cards import own_data as cards
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
@@ -25,7 +27,9 @@ def routes(site: Site) -> list[Route]:
     async def file(request: HttpRequest, visit: Visit) -> Response:
         match request.path_params["ending"]:
             case "html":
-                page = await site.show(visit, "own_data_file.html", lambda tx: _build_page(tx, visit))
+                page = await site.show(
+                    visit, "own_data_file.html", lambda tx: _build_page(tx, visit, is_file=True)
+                )
                 page.headers["content-disposition"] = 'attachment; filename="my-data.html"'
                 return page
             case "json":
@@ -40,15 +44,16 @@ def routes(site: Site) -> list[Route]:
     ]
 
 
-def _build_page(tx: Transaction, visit: Visit) -> Content:
+def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Content:
     member, speech = expect(visit.member), visit.speech
+    is_simple = tx.community.is_of_people and not is_file
     return {
         "sections": [
             {
                 "title": cards.name_kind(kept, speech),
                 "why": cards.explain_kind(kept, speech),
                 "until": plain(cards.describe_period(tx, kept, speech)),
-                "table": _render_table(tx, rows, visit),
+                "table": _render_table(tx, [*map(_simplify_row, rows)] if is_simple else rows, visit),
             }
             for kept, rows in collect_own_data(tx, member).items()
         ],
@@ -81,11 +86,17 @@ def _name_place(tx: Transaction, row: StoredRow, visit: Visit) -> Spans:
         places.append(speech.words("vote {number}", number=values["vote_id"]))
     if "group_id" in values:
         places.append(tx.groups.get(values["group_id"]).name_in(speech.language))
-    if "organisation_id" in values:
-        places.append(tx.organisations.get(values["organisation_id"]).name)
+    if organisation := name_organisation(tx, values.get("organisation_id")):
+        places.append(organisation)
     if meeting := tx.meetings.get(values["meeting_id"]) if "meeting_id" in values else None:
         places.append(speech.title(meeting))
     return (", ".join(places) or "–",)
+
+
+def _simplify_row(row: StoredRow) -> StoredRow:
+    """A person's entry without the codes that only tell organisations apart. The downloads have them."""
+    values = {name: value for name, value in row.values.items() if name not in ("payload", "rank", "rule")}
+    return replace(row, table="membership" if row.table == "delegations" else row.table, values=values)
 
 
 def _describe_row(row: StoredRow) -> str:

@@ -1,4 +1,4 @@
-"""The page “People”: all organisations with a search, and the people who wait to be confirmed."""
+"""The page “People”: the members with a search, and the people who wait to be confirmed."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.domain.spelling import read_number
 from bot.facts.directory import Entry, list_entries, search_entries
-from bot.facts.organisations import name_voting_rights
+from bot.facts.organisations import has_organisations, name_voting_rights
 from bot.people.cards import claims, directory
 from bot.people.delegates import find_delegate
 from bot.ports import Transaction
@@ -40,7 +40,14 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
         "words": words,
         "claims": [_describe_claim(tx, claim, visit) for claim in waiting[:MOST_CLAIMS]],
         "has_more_claims": len(waiting) > MOST_CLAIMS,
-        "rows": [_describe_entry(tx, entry, people, visit) for entry, people in hits[start:end]],
+        "has_organisations": has_organisations(tx),
+        "rows": [_describe_entry(tx, *hit, visit) for hit in hits[start:end] if has_organisations(tx)],
+        "people": [
+            describe_person(tx, member, visit)
+            for entry, _ in hits[start:end]
+            if entry.organisation.is_person
+            for member in entry.people
+        ],
         "next": urlencode({"q": words, "after": end}) if len(hits) > end else "",
     }
 
@@ -58,6 +65,16 @@ def _describe_claim(tx: Transaction, claim: Claim, visit: Visit) -> Content:
         "about": claims.describe_claim(tx, claim, visit.speech),
         "notes": " · ".join(plain(note.spans) for note in claims.render_notes(tx, claim, visit.speech)),
         "buttons": claims.build_answers(tx, claim, visit.speech),
+    }
+
+
+def describe_person(tx: Transaction, member: Member, visit: Visit) -> Content:
+    """A line in a list of people. Only the secretariat sees mail addresses."""
+    return {
+        "number": member.id,
+        "name": member.name,
+        "about": directory.describe_person(tx, member, visit.speech, with_address=visit.runs),
+        "is_awaited": not tx.accounts.of_member(member.id),
     }
 
 

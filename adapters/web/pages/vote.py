@@ -19,6 +19,7 @@ from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.agenda import was_discarded_unseen
+from bot.meetings.cards.minutes_persons import hide_persons, keep_voters
 from bot.ports import Transaction
 from bot.views import Card, Element, Style, Text, plain
 from bot.votes.cards import (
@@ -74,7 +75,8 @@ def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | 
     if vote is None or vote.state is not VoteState.CERTIFIED or not is_for_all(tx, vote):
         return None
     result = channel_message.render_result(tx, vote, visit.speech, HERE)
-    counted = replace(result, body=(*result.body, *result_sheet.render_arithmetic(tx, vote, visit.speech)))
+    nameless = hide_persons(keep_voters(result.body, visit.speech))
+    counted = replace(result, body=(*nameless, *result_sheet.render_arithmetic(tx, vote, visit.speech)))
     return _build_closed_page(tx, vote, counted, visit)
 
 

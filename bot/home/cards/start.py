@@ -11,7 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.elections.cards import elections
 from bot.facts.page_parts import render_part
-from bot.facts.people import describe_affiliation, find_claim, has_a_vote
+from bot.facts.people import describe_affiliation, find_claim, has_a_vote, name_organisation
 from bot.facts.to_do import list_waiting_votes
 from bot.groups.cards import joining
 from bot.groups.cards.updates import shorten_update
@@ -89,7 +89,7 @@ def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Elemen
     return [
         Divider(),
         speech.text("Latest updates", Style.HEADING),
-        *([*lines, endorsements.render_not_endorsed(speech)] if lines else [speech.text("No updates yet.")]),
+        *([*lines, *endorsements.render_shared(tx, speech)] if lines else [speech.text("No updates yet.")]),
         Actions((speech.button("Write an update", "update"), *read)),
     ]
 
@@ -166,7 +166,7 @@ def _render_waiting(
 def render_profile(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
     pairs: list[tuple[str, Cell]] = [
         (speech.words("You"), Strong(member.name)),
-        (speech.words("Organisation"), _name_organisation(tx, member, speech)),
+        *_list_organisation(tx, member, speech),
         (speech.words("Language"), speech.name("language", member.language)),
         (speech.words("Time zone"), member.zone),
         *absences.render_absence(tx, member, speech),
@@ -196,14 +196,16 @@ def _render_vacancy(tx: Transaction, member: Member, speech: Speech) -> list[Ele
     return render_vacancy(tx, organisation, member, speech) if has_a_vote(tx, member, organisation) else []
 
 
-def _name_organisation(tx: Transaction, member: Member, speech: Speech) -> str:
+def _list_organisation(tx: Transaction, member: Member, speech: Speech) -> list[tuple[str, Cell]]:
+    """The field with the member's organisation. A confirmed person who is a member themselves has none."""
     if member.organisation_id is not None:
-        return tx.organisations.get(member.organisation_id).name
-    claim = find_claim(tx, member)
-    if claim is None:
-        return speech.words("not given yet")
-    name = tx.organisations.get(claim.organisation_id).name
-    return speech.words("{organisation} (to be confirmed)", organisation=name)
+        name = name_organisation(tx, member.organisation_id)
+    elif claim := find_claim(tx, member):
+        claimed = tx.organisations.get(claim.organisation_id)
+        name = speech.words("{organisation} (to be confirmed)", organisation=claimed.name)
+    else:
+        name = speech.words("not given yet")
+    return [(speech.words("Organisation"), name)] if name else []
 
 
 def _render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Element]:

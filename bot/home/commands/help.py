@@ -18,9 +18,11 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
 from bot.facts.meetings import list_coming_meetings
+from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim, find_voted_for
 from bot.facts.to_do import list_waiting_votes
 from bot.home.commands.start import explain_admission
+from bot.home.listed_commands import is_in_use, is_listed, list_params
 from bot.phrases import Speech, marked
 from bot.requests import Reply
 from bot.views import Actions, Fields, Form, Spans, Text, Typed
@@ -37,6 +39,7 @@ def _list_topics(ctx: Context) -> list[tuple[str, str]]:
     named = [
         (command.name, word)
         for command in ctx.commands.values()
+        if is_in_use(ctx.tx, command)
         for word in ctx.list_spellings("verb", command.name)
     ]
     return [*named, *(("all", word) for word in ctx.list_spellings("choice", "all"))]
@@ -141,15 +144,17 @@ def _advise_voter(ctx: Context) -> Iterator[Text]:
 
 def _advise_lead(ctx: Context, group: str) -> list[Text]:
     speech = ctx.speech
-    return [
+    advice = [
         speech.text("Write the report: {command}", command=to_type("report", group))
         if list_coming_meetings(ctx.tx)
         else speech.text("Read updates: {command}", command=to_type("updates", group)),
         speech.text("Prepare a vote: {command}", command=to_type("motion", group)),
         speech.text("Share a link: {command}", command=to_type("output", group)),
         speech.text("Propose an agenda item: {command}", command=to_type("item")),
-        speech.text("See who takes part: {command}", command=to_type("standing", group)),
     ]
+    if has_organisations(ctx.tx):
+        advice.append(speech.text("See who takes part: {command}", command=to_type("standing", group)))
+    return advice
 
 
 def _advise_secretariat(speech: Speech) -> list[Text]:
@@ -196,7 +201,7 @@ def _show_subject(ctx: Context, subject: str) -> Reply:
 
 
 def _list_commands(ctx: Context, subject: str = "") -> list[Command]:
-    visible = (command for command in ctx.commands.values() if not command.hidden)
+    visible = (command for command in ctx.commands.values() if is_listed(ctx.tx, command))
     return [command for command in visible if subject in ("", command.handler.__module__.split(".")[1])]
 
 
@@ -208,7 +213,7 @@ def _explain(ctx: Context, commands: Iterable[Command]) -> Fields:
 
 def _show_command(ctx: Context, about: str) -> Reply:
     command = next((c for c in ctx.commands.values() if ctx.means("verb", c.name, about)), None)
-    if command is None:
+    if command is None or not command.is_offered(ctx.tx):
         return _search(ctx, about)
     example = Typed(write_example(ctx.speech, command, ctx.tx.community))
     fields: list[tuple[str, Spans]] = [(ctx.speech.words("Example"), (example,))]
@@ -218,7 +223,7 @@ def _show_command(ctx: Context, about: str) -> Reply:
         ctx.muted("{parameter}: optional", parameter=ctx.speech.words(param.label))
         if param.optional
         else ctx.muted("{parameter}: needed", parameter=ctx.speech.words(param.label))
-        for param in command.params
+        for param in list_params(ctx.tx, command)
     ]
     return ctx.done(
         "Help",

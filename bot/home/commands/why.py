@@ -21,6 +21,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.prompts import REWRITTEN
 from bot.facts.votes import find_voting_unit
+from bot.home.listed_commands import is_listed
 from bot.phrases import Speech, marked
 from bot.ports.outgoing import PlannedPrompt, PromptState
 from bot.prompts.arrivals import find_arrival
@@ -70,7 +71,7 @@ def explain_why(ctx: Context) -> Reply:
         return _explain_vote(ctx)
     titles: dict[str, list[str]] = {}
     for command in ctx.commands.values():
-        if not command.hidden and not _can_use(ctx, command):
+        if is_listed(ctx.tx, command) and not _can_use(ctx, command):
             reason = build_refusal(command.actions[0], ANYTHING, ctx.actor, ctx.tx, ctx.language).phrase
             titles.setdefault(plain(ctx.speech.phrase(reason)), []).append(name_form(command, ctx.speech))
     if not titles:

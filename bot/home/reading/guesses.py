@@ -20,6 +20,7 @@ from bot.home.cards.guesses import (
     list_offers,
     offer_secretariat,
 )
+from bot.home.listed_commands import is_in_use
 from bot.home.reading.particulars import Particulars
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, read_as_press
@@ -255,5 +256,9 @@ class Guess:
         return fitting[:1] + [offer for offer in fitting[1:] if offer.accompanies]
 
     def _is_allowed(self, offer: Offer) -> bool:
-        actions = (offer.action,) if offer.action else self._ctx.commands[offer.command].actions
+        command = self._ctx.commands[offer.command]
+        meant = self._ctx.commands.get(offer.args, command) if offer.command == "help" else command
+        if not is_in_use(self._ctx.tx, meant):
+            return False
+        actions = (offer.action,) if offer.action else command.actions
         return any(can_be_allowed(self._ctx.actor, action) for action in actions)

@@ -224,7 +224,7 @@ def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech
         *summarise(tx, meeting, speech),
         *_render_topics(speech.words("To decide"), briefing.votes, speech),
         *_render_topics(speech.words("Reports of the groups"), briefing.reports, speech),
-        *([endorsements.render_not_endorsed(speech)] if briefing.reports else ()),
+        *(endorsements.render_shared(tx, speech) if briefing.reports else ()),
         *_render_topics(speech.words("Background and papers"), briefing.items, speech),
     ]
     for at, lines in briefing.list_days(zone):

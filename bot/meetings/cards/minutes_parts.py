@@ -26,10 +26,10 @@ from bot.facts.hall import find_minuted_presences
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.groups.cards.reports import name_state, render_text_and_links
 from bot.meetings.cards import agenda, decisions
-from bot.meetings.cards.minutes_persons import keep_person, mark_persons
+from bot.meetings.cards.minutes_persons import keep_for_members, keep_person, keep_voters, mark_persons
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
-from bot.views import Card, Element, Person, Strong, Style, Table, Text
+from bot.views import Card, Element, Person, Strong, Style, Table, Text, join_facts
 from bot.votes.cards import endorsements, questions, result_sheet, votes
 from bot.votes.cards.questions import name_vote
 
@@ -71,7 +71,11 @@ def _render_vote(tx: Transaction, vote: Vote, speech: Speech, style: Style = Sty
         question = speech.paragraph(*questions.say_question(vote.rule, speech))
         return [title, question, speech.text("It is open until {at}.", at=vote.closes_at)]
     count = result_sheet.render_arithmetic(tx, vote, speech) if vote.state in COUNTED_STATES else []
-    return [title, *votes.render_vote(tx, vote, speech, "").body, *map(_flatten_heading, count)]
+    return [
+        title,
+        *keep_voters(votes.render_vote(tx, vote, speech, "").body, speech),
+        *map(_flatten_heading, count),
+    ]
 
 
 def _flatten_heading(element: Element) -> Element:
@@ -158,10 +162,20 @@ def _render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> lis
     ]
     if people := attendance.list_people_present(marks):
         counts.append((speech.words("People who checked in"), str(len(people))))
-    body: list[Element] = [speech.fields(counts), _render_organisations(tx, presences, speech)]
+    render_list = _render_people if tx.community.is_of_people else _render_organisations
+    body: list[Element] = [speech.fields(counts), render_list(tx, presences, speech)]
     if not marks:
         body.insert(0, speech.text("Nobody was marked as present. This is how organisations had signed up."))
     return body
+
+
+def _render_people(tx: Transaction, presences: Mapping[int, Presence | None], speech: Speech) -> Table:
+    names = {how: speech.words(_PRESENT[how]) for how in _PRESENT}
+    members = sorted(map(tx.organisations.get, presences), key=lambda o: (o.name.casefold(), o.id))
+    rows = (
+        (keep_for_members(o.person_id) if o.person_id else o.name, names[presences[o.id]]) for o in members
+    )
+    return speech.table((speech.words("Person"), speech.words("Attendance")), rows)
 
 
 def _render_organisations(tx: Transaction, presences: Mapping[int, Presence | None], speech: Speech) -> Table:
@@ -246,9 +260,7 @@ def _render_reports(
         yield from render_text_and_links(report, speech)
         who = keep_person(tx, report.member_id, report.author_organisation_id, speech)
         signed = speech.say("{who}, {at}", who=who, at=report.posted_at)
-        yield speech.paragraph(
-            *signed, " · ", *endorsements.render_not_endorsed(speech).spans, style=Style.MUTED
-        )
+        yield speech.paragraph(*join_facts(signed, endorsements.say_shared(tx, speech)), style=Style.MUTED)
 
 
 def _render_decisions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:

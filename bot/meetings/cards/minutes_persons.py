@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import assert_never
 
 from bot.domain.meetings.minutes import Edition
+from bot.facts.people import name_organisation
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import (
@@ -29,19 +31,40 @@ Change = Callable[[Span], Spans]
 
 
 def keep_person(tx: Transaction, member_id: int, organisation_id: int | None, speech: Speech) -> Person:
-    """A person in a stored text. Readers who may not see names read the organisation or “the secretariat”."""
+    """A person in a stored text, with what readers see who may not see names: usually the organisation."""
     if organisation_id is None:
         return Person(speech.words("the secretariat"), member_id=member_id)
-    return Person(tx.organisations.get(organisation_id).name, member_id=member_id)
+    return Person(name_organisation(tx, organisation_id) or speech.words("a member"), member_id=member_id)
+
+
+def keep_for_members(member_id: int) -> Person:
+    """A person in a stored list of names. Readers who may not see names do not get that list."""
+    return Person("", member_id=member_id)
+
+
+def keep_voters(elements: Iterable[Element], speech: Speech) -> tuple[Element, ...]:
+    """The elements of a vote without the names of people who have objected or vetoed."""
+
+    def keep(span: Span) -> Spans:
+        if isinstance(span, Person) and span.member_id is not None:
+            return (replace(span, name=speech.words("a member")),)
+        return (span,)
+
+    return tuple(_change_spans(element, keep) for element in elements)
 
 
 def hide_persons(elements: Iterable[Element]) -> tuple[Element, ...]:
-    """The elements with organisations instead of people."""
+    """The elements with organisations instead of people, and without lists of people."""
 
     def show(span: Span) -> Spans:
         return (span.name,) if isinstance(span, Person) else (span,)
 
-    return tuple(_change_spans(element, show) for element in elements)
+    return tuple(_change_spans(element, show) for element in elements if not _is_for_members(element))
+
+
+def _is_for_members(element: Element) -> bool:
+    rows = element.rows if isinstance(element, Table) else ()
+    return any(isinstance(span, Person) and not span.name for row in rows for cell in row for span in cell)
 
 
 def name_persons(tx: Transaction, elements: Iterable[Element]) -> tuple[Element, ...]:
@@ -54,7 +77,9 @@ def name_persons(tx: Transaction, elements: Iterable[Element]) -> tuple[Element,
             name = tx.people.member(span.member_id).name
         except LookupError:  # merged with another member since
             name = ""
-        return (Person(name), f" ({span.name})") if name else (span.name,)
+        if not name:
+            return (span.name or "—",)
+        return (Person(name),) if tx.community.is_of_people else (Person(name), f" ({span.name})")
 
     return tuple(_change_spans(element, show) for element in elements)
 
@@ -75,16 +100,15 @@ def mark_persons(elements: Iterable[Element], labels: Mapping[str, Person]) -> t
 
 
 def _split_at_labels(text: str, labels: Mapping[str, Person]) -> Iterator[str | Person]:
-    """Splits a text at the labels, the longest first."""
-    longest = max((label for label in labels if label in text), key=len, default="")
-    if not longest:
-        if text:
-            yield text
-        return
-    before, _, after = text.partition(longest)
-    yield from _split_at_labels(before, labels)
-    yield labels[longest]
-    yield from _split_at_labels(after, labels)
+    """Splits a text at the labels, the longest first. A short name inside another word is none."""
+    for label in sorted((label for label in labels if label in text), key=len, reverse=True):
+        if found := re.search(rf"(?<!\w){re.escape(label)}(?!\w)", text):
+            yield from _split_at_labels(text[: found.start()], labels)
+            yield labels[label]
+            yield from _split_at_labels(text[found.end() :], labels)
+            return
+    if text:
+        yield text
 
 
 def _as_table(element: Element) -> Element:

@@ -136,7 +136,7 @@ def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     )
     return (
         *outcome,
-        *(span for text in endorsements.render_worth(vote, speech) for span in (" ", *text.spans)),
+        *(span for text in endorsements.render_worth(tx, vote, speech) for span in (" ", *text.spans)),
     )
 
 
@@ -173,7 +173,7 @@ def _describe_update(
     if update.is_report:
         name = speech.words("Report {number}", number=update.id)
     excerpt = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", terms, EXCERPT)
-    return Hit(piece, name, group, update.posted_at, excerpt, endorsements.render_not_endorsed(speech).spans)
+    return Hit(piece, name, group, update.posted_at, excerpt, endorsements.say_shared(tx, speech))
 
 
 def _describe_call(tx: Transaction, piece: Piece, call: Call, speech: Speech, terms: Collection[Term]) -> Hit:

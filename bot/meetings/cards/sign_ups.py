@@ -69,11 +69,13 @@ def render_registration(
         return []
     own = find_own_answer(tx, meeting, member)
     lines = [describe_own_answer(own, speech) if own else speech.text("Are you coming?")]
-    if registration := tx.sign_ups.registration(meeting.id, member.organisation_id):
+    organisation = tx.organisations.get(member.organisation_id)
+    registration = tx.sign_ups.registration(meeting.id, organisation.id)
+    if registration and not organisation.is_person:
         how = speech.name("attendance", registration.attendance.value)
         said = speech.text("Your organisation said: {how}.", Style.MUTED, how=how)
         lines.append(_describe_unattended(tx, registration, speech) or said)
-    elif tx.organisations.get(member.organisation_id).votes:
+    elif registration is None and organisation.votes:
         lines.append(speech.text("Only organisations that sign up can vote.", Style.MUTED))
     not_coming = "" if is_subject else name_not_coming(tx, speech)
     return [*lines, build_registration_buttons(meeting, speech, not_coming)]
@@ -154,6 +156,8 @@ def render_answers(tx: Transaction, member: Member, meeting: Meeting, speech: Sp
     """What the reader and their organisation have answered, as far as they have."""
     own = find_own_answer(tx, meeting, member)
     answers = [describe_own_answer(own, speech)] if own else []
+    if own and tx.community.is_of_people:
+        return answers
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id or 0):
         organisation = tx.organisations.get(registration.organisation_id)
         how = Strong(speech.name("attendance", registration.attendance.value))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Command, Param, Saved, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.params import list_organisations, offer_names
@@ -26,7 +26,7 @@ from bot.facts.meetings import (
     list_attendees,
     list_delegates,
 )
-from bot.facts.organisations import list_related
+from bot.facts.organisations import has_organisations, list_related
 from bot.facts.prompts import renew_requests, tell
 from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
@@ -38,6 +38,7 @@ from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.phrases import marked
+from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Button, Element, Form, Strong, Style, Text, join_facts, plain
 
@@ -57,6 +58,24 @@ def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
         name = ctx.speech.words("{name} (votes for you now)", name=member.name)
         offered.append((f"#{member.id}", name if member.id in voting else member.name))
     return offered
+
+
+_DELEGATE = Param(
+    "person",
+    Takes.PERSON,
+    "Who votes for you?",
+    optional=True,
+    after="delegate",
+    hint="If you leave it out, it stays as it is. Your delegate or the secretariat can name another.",
+    options=_list_own_people,
+)
+
+
+def drop_delegate(tx: Transaction, command: Command) -> Command:
+    """The command without the question who votes, in a community whose people vote for themselves."""
+    if has_organisations(tx):
+        return command
+    return replace(command, params=tuple(param for param in command.params if param is not _DELEGATE))
 
 
 def _find_meeting(ctx: Context) -> Meeting:
@@ -79,7 +98,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     meeting = _find_meeting(ctx)
     intro = (meetings.render_line(meeting, ctx.speech),)
     how = ctx.find_spelled("attendance", Attendance, ctx.text("meeting")) or values["how"]
-    form = build_form(ctx, ctx.command, {**values, "meeting": str(meeting.id), "how": how}, intro)
+    command = drop_delegate(ctx.tx, ctx.command)
+    form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": how}, intro)
     others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MOST_OTHERS]
     buttons = (Button(ctx.speech.title(other), "attend", (str(other.id),), form=True) for other in others)
     return replace(form, others=tuple(buttons))
@@ -94,15 +114,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(
         replace(MEETING, optional=True, key=True),
         Param("how", Takes.LINE, "How", options=offer_names("attendance", Attendance)),
-        Param(
-            "person",
-            Takes.PERSON,
-            "Who votes for you?",
-            optional=True,
-            after="delegate",
-            hint="If you leave it out, it stays as it is. Your delegate or the secretariat can name another.",
-            options=_list_own_people,
-        ),
+        _DELEGATE,
         replace(SESSION, typed_only=True),
     ),
     title="Sign up",
@@ -162,7 +174,7 @@ def _store_answer(ctx: Context, meeting: Meeting, organisation: Organisation, ho
     store.answer(meeting.id, organisation.id, how, ctx.member.id)
     answers[ctx.member.id] = how
     together = min(answers.values(), key=list(Attendance).index)
-    if together is not Attendance.NO:
+    if together is not Attendance.NO or organisation.is_person:
         is_changed = registration is None or registration.attendance is not together
     else:
         is_changed = registration is None and _has_everybody_declined(ctx, organisation, set(answers))
@@ -257,7 +269,7 @@ def _confirm_signing_off(
             meeting=meeting,
         )
     ]
-    if attendees:
+    if attendees and not organisation.is_person:
         intro.append(speech.text("Signed up now: {names}.", names=speech.join_some(names, len(attendees))))
     title = speech.words("Take back the sign-up of {organisation}?", organisation=organisation.name)
     ctx.confirm(title, *intro, yes=speech.words("Take back sign-up"), erases=True)
@@ -295,8 +307,9 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
             meeting=meeting,
             how=ctx.speech.name("presence", presence.value),
         ),
-        ctx.muted("Your organisation counts once, however many of you are there."),
     ]
+    if not organisation.is_person:
+        lines.append(ctx.muted("Your organisation counts once, however many of you are there."))
     if is_new:
         lines.append(
             ctx.speech.text(
@@ -322,11 +335,15 @@ def _list_voters(ctx: Context, organisation: Organisation) -> list[int]:
 def _name_delegate(ctx: Context, organisation: Organisation) -> None:
     """Names the delegate given with the registration. Keeping the current one needs no permission."""
     person = ctx.person()
+    if organisation.is_person and person.id != ctx.member.id:
+        raise Refusal("Everybody votes for themselves here.").offer("Answer for myself", "attend")
     if person.id not in _list_voters(ctx, organisation):
         name_delegate(ctx, organisation, Rank.DELEGATE)
 
 
 def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
+    if organisation.is_person:
+        return []
     if not any(related.votes for related in list_related(ctx.tx, organisation)):
         return [render_limited_vote(ctx.tx, organisation, ctx.speech)]
     names = [ctx.tx.people.member(member).name for member in _list_voters(ctx, organisation)]

@@ -22,7 +22,7 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, plain
 from bot.votes.cards import questions, votes
-from bot.votes.cards.endorsements import render_not_endorsed
+from bot.votes.cards.endorsements import render_shared
 from bot.votes.cards.results import name_outcome
 
 T = TypeVar("T")
@@ -88,7 +88,7 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, 
         *_render_lines(tx, updates, _describe_posted, speech),
         *_render_lines(tx, closed, _describe_closed, speech),
         have_joined if names else None,
-        render_not_endorsed(speech) if updates or closed else None,
+        *(render_shared(tx, speech) if updates or closed else ()),
         speech.button("Show the group", "show", week.group.slug),
         speech.button("Fewer messages", "fewer"),
     )

@@ -20,6 +20,7 @@ from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.tools.tokens import LONGEST_LIFE, LONGEST_NAME, USUAL, TokenScope
 from bot.domain.tools.webhooks import SECRET, SECRET_BYTES, TRIED, News, Trouble, find_objection
+from bot.facts.groups import uses_mandates
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.tools.cards import tools as cards
@@ -199,6 +200,11 @@ def _read_end(ctx: Context) -> datetime:
     return ends_at
 
 
+def _list_news(ctx: Context) -> list[tuple[str, str]]:
+    offered = (news for news in News if news is not News.ENDORSED or uses_mandates(ctx.tx))
+    return [(news.value, ctx.speech.name("news", news.value).capitalize()) for news in offered]
+
+
 @router.command(
     "webhook",
     Action.ADMINISTER,
@@ -212,7 +218,7 @@ def _read_end(ctx: Context) -> datetime:
             "When something is…",
             optional=True,
             hint="If you choose nothing, it gets all news.",
-            options=lambda ctx: [(n.value, ctx.speech.name("news", n.value).capitalize()) for n in News],
+            options=_list_news,
             several=True,
         ),
     ),

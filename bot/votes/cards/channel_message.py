@@ -58,7 +58,7 @@ def _render_counted(tx: Transaction, vote: Vote, speech: Speech, url: str) -> It
     yield from offer_call_after_vote(tx, vote, speech)
     yield from endorsements.render_subject(tx, vote, speech, url)
     yield Actions((questions.build_details_button(vote, speech),))
-    worth = [text.spans for text in endorsements.render_worth(vote, speech)]
+    worth = [text.spans for text in endorsements.render_worth(tx, vote, speech)]
     yield speech.paragraph(
         *join_facts((tx.groups.get(vote.group_id).title_in(speech.language),), *worth), style=Style.MUTED
     )

@@ -11,10 +11,10 @@ from bot.domain.counting.motion import NO
 from bot.domain.expecting import expect
 from bot.domain.votes import history
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.votes import calculate_figures, find_counted_ballots
+from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Code, Element, Moment, Spans, Strong, Style, Text, join_facts
+from bot.views import Code, Element, Moment, Spans, Style, Text, join_facts
 from bot.votes.cards.ballots import name_option
 
 _STEPS = {
@@ -118,7 +118,9 @@ def render_steps(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
 def _render_step(
     tx: Transaction, vote: Vote, step: history.Step, names: dict[str, str], speech: Speech
 ) -> Text:
-    who = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
+    who: Spans = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
+    if vote.rule.personal and who == (names.get(step.unit),):
+        who = ()  # the step itself names them
     what = speech.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
     if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
         what = speech.words("counted, after an outage")
@@ -147,8 +149,9 @@ def render_vetoes(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
     if not vote.rule.threshold.veto:
         return []
     against = {b.unit: b.member_id for b in find_counted_ballots(tx, vote).values() if b.choice == NO}
-    names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
     return [
-        speech.text("Veto of {organisation}: “{reason}”", organisation=Strong(names[unit]), reason=reason)
+        speech.text(
+            "Veto of {organisation}: “{reason}”", organisation=name_unit(tx, vote, unit), reason=reason
+        )
         for unit, reason in history.list_vetoes(tx.vote_history.steps(vote.id), against).items()
     ]

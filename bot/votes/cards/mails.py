@@ -67,7 +67,7 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
         *render_winners(tx, vote, speech),
         # The person who cancels a vote sees this message first, while the ballots are still hidden.
         *(own_ballots.render_own_vote(tx, vote, member, speech) if is_counted else ()),
-        *endorsements.render_worth(vote, speech),
+        *endorsements.render_worth(tx, vote, speech),
         speech.button("See the result", "web", f"votes/{vote.id}"),
     )
 

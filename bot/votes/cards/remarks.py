@@ -10,6 +10,7 @@ from bot.domain.votes.remarks import Remark, RemarkKind, is_discussed, select_co
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Ballot, Vote
 from bot.facts import votes as facts
+from bot.facts.people import name_organisation
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Spans, Strong, Style, Text
@@ -22,8 +23,10 @@ def name_author(tx: Transaction, remark: Remark) -> str:
     """The author with their organisation. An alternate gives the organisation's reason."""
     name = tx.people.member(remark.member_id).name
     if remark.given is None:
-        organisation_id = remark.organisation_id
-        return name if organisation_id is None else f"{name}, {tx.organisations.get(organisation_id).name}"
+        organisation = name_organisation(tx, remark.organisation_id)
+        return f"{name}, {organisation}" if organisation else name
+    if facts.read_vote(tx, remark.vote_id).rule.personal:
+        return name
     unit = tx.rolls.get_unit(remark.vote_id, remark.given.unit)
     unit_name = unit.name if unit else name
     return unit_name if unit_name == name or remark.given.rank is Rank.ALTERNATE else f"{name}, {unit_name}"

@@ -1,0 +1,25 @@
+"""The commands that the help lists, and that a guess may offer."""
+
+from __future__ import annotations
+
+from bot.commands.command import Command, Param
+from bot.facts.groups import uses_mandates
+from bot.meetings.commands.sign_ups import drop_delegate
+from bot.ports import Transaction
+from bot.votes.endorsements import drop_endorsement
+
+_ABOUT_MANDATES = frozenset({"adopt", "amend", "deliverable", "mandate", "prolong", "review"})
+"""They work in every community, so that a group can write its first mandate."""
+
+
+def is_in_use(tx: Transaction, command: Command) -> bool:
+    return command.is_offered(tx) and (command.name not in _ABOUT_MANDATES or uses_mandates(tx))
+
+
+def is_listed(tx: Transaction, command: Command) -> bool:
+    return not command.hidden and is_in_use(tx, command)
+
+
+def list_params(tx: Transaction, command: Command) -> tuple[Param, ...]:
+    """The parameters of a command that this community has a use for."""
+    return drop_delegate(tx, drop_endorsement(tx, command)).params

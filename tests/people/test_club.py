@@ -1,0 +1,138 @@
+"""In a community of people, nobody speaks for anybody else."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import closing
+from dataclasses import replace
+from datetime import date, timedelta
+from pathlib import Path
+
+import pytest
+
+from adapters.web import session
+from bot.domain.community import Charter
+from bot.domain.expecting import expect
+from bot.domain.people.people import IdentityKey, Platform
+from bot.facts.meetings import is_signed_up
+from bot.facts.missing import find_missing
+from bot.facts.organisations import has_organisations
+from bot.home.listed_commands import is_listed
+from bot.meetings.cards.minutes_persons import mark_persons
+from bot.requests import Args, split_command
+from bot.views import Person, Text
+from tests.people.club_life import list_lines, list_page_lines
+from tests.rights.web_client import Request, WebClient
+from tests.rights.web_world import Credentials
+from tests.rigs.club import Club
+from tests.rigs.office import REGISTRY, as_form, find_group
+
+
+@pytest.fixture
+def club(tmp_path: Path) -> Iterator[Club]:
+    """Sol is the secretary, Ana is in Woodwork, and a meeting is planned."""
+    with Club(tmp_path) as club:
+        club.member("Sol", "secretary")
+        club.member("Ana")
+        club.does("Ana", "join woodwork")
+        club.does("Sol", "meeting new “Autumn meeting” date 2026-09-16 14:00")
+        yield club
+
+
+def read(club: Club, name: str, text: str) -> list[str]:
+    return list(list_lines(club.asks(name, *split_command(text)).view))
+
+
+def is_coming(club: Club, name: str) -> bool:
+    return club.do(
+        lambda tx: is_signed_up(
+            tx, expect(tx.meetings.get(1)), expect(tx.organisations.find_by_name(name)).id
+        )
+    )
+
+
+def adopt_mandate(club: Club) -> None:
+    charter = Charter((("en", "Saw"),), (), date(2026, 1, 1), date(2028, 1, 1), timedelta(days=365))
+    club.do(lambda tx: tx.mandates.adopt(find_group(tx, "woodwork").id, charter, "1.1"))
+
+
+def test_not_coming_takes_the_sign_up_back(club: Club) -> None:
+    club.does("Ana", "attend 1 in")
+    assert is_coming(club, "Ana")
+
+    answer = read(club, "Ana", "attend 1 no")
+
+    assert not is_coming(club, "Ana")
+    assert answer[0] == "You are not coming."
+    assert [line for line in answer if "Ana" in line] == []
+
+
+def test_nobody_is_asked_who_votes_for_them_or_can_name_somebody(club: Club) -> None:
+    form = as_form(club.asks("Ana", "attend", Args.from_button("1")).view)
+
+    assert [field.name for field in form.inputs] == ["how"]
+    assert "Everybody votes for themselves" in club.says("Sol", "attend 1 in delegate Ana")
+    assert not is_coming(club, "Sol")
+
+
+def test_somebody_who_is_away_hears_of_no_stand_in(club: Club) -> None:
+    answer = club.does("Ana", "away until 2026-09-10")
+
+    assert club.do(lambda tx: tx.people.find_by_name("Ana")[0].find_absence_end(tx.now))
+    assert "nobody else can vote" not in answer
+
+
+def test_somebody_who_has_left_leaves_no_vacancy(club: Club) -> None:
+    club.does("Ana", "left me")
+
+    assert club.do(lambda tx: tx.people.find_by_name("Ana")[0].organisation_id) is None
+    assert club.do(lambda tx: find_missing(tx, expect(tx.meetings.get(1))).delegates) == []
+
+
+def test_mandates_and_endorsement_appear_with_the_first_mandate(club: Club) -> None:
+    club.does("Ana", "update woodwork “The lathe is repaired.”")
+    texts = ("help version", "show me the mandate of woodwork", "motion", "home everything")
+
+    def find_mentions() -> list[bool]:
+        answers = (" ".join(read(club, "Ana" if "home" in text else "Sol", text)).lower() for text in texts)
+        return ["mandate" in answer or "endors" in answer for answer in answers]
+
+    assert find_mentions() == [False] * len(texts)
+    adopt_mandate(club)
+    assert find_mentions() == [True] * len(texts)
+
+
+def test_a_command_that_is_not_offered_is_not_listed(club: Club) -> None:
+    poll = REGISTRY.commands["poll"]
+
+    assert club.do(lambda tx: is_listed(tx, poll))
+    assert not club.do(lambda tx: is_listed(tx, replace(poll, is_offered=has_organisations)))
+
+
+def test_a_name_in_a_sentence_is_a_person(club: Club) -> None:
+    assert club.asks("Sol", *split_command("please make Ana the lead of woodwork")).is_question
+
+
+@pytest.mark.slow
+def test_the_page_of_people_lists_each_once_and_finds_them(club: Club) -> None:
+    key = IdentityKey(Platform.WEB, "web", "Sol")
+    reader = Credentials(club.do(lambda tx: session.begin(tx, session.Session.web(key))))
+    with closing(WebClient(club)) as client:
+        everybody, found, nobody, own = (
+            client.send(Request("GET", address), reader, "members")
+            for address in ("/people", "/people?q=ana", "/people?q=zed", "/organisations/2")
+        )
+
+    assert len([line for line in list_page_lines(everybody.text) if line.startswith("Ana ")]) == 1
+    assert "2 people" in list_page_lines(everybody.text)
+    assert found.text.count(">Correct<") == 1
+    assert "I find nobody called “zed”." in nobody.text
+    assert own.statuses == (404,)
+
+
+def test_the_minutes_find_a_short_name_only_as_a_whole_word() -> None:
+    person = Person("a member", member_id=1)
+
+    assert mark_persons([Text(("All votes go to Al.",), "en")], {"Al": person}) == (
+        Text(("All votes go to ", person, "."), "en"),
+    )
