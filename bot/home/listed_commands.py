@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from bot.commands.command import Command, Param
+from bot.commands.command import Command, Param, Takes
+from bot.commands.params import CLASS
 from bot.facts.groups import uses_mandates
+from bot.facts.organisations import has_organisations
 from bot.meetings.commands.sign_ups import drop_delegate
 from bot.ports import Transaction
 from bot.votes.endorsements import drop_endorsement
@@ -22,4 +24,9 @@ def is_listed(tx: Transaction, command: Command) -> bool:
 
 def list_params(tx: Transaction, command: Command) -> tuple[Param, ...]:
     """The parameters of a command that this community has a use for."""
-    return drop_delegate(tx, drop_endorsement(tx, command)).params
+    params = drop_delegate(tx, drop_endorsement(tx, command)).params
+    return params if has_organisations(tx) else tuple(p for p in params if not _is_for_organisations(p))
+
+
+def _is_for_organisations(param: Param) -> bool:
+    return param.optional and (param.takes is Takes.ORGANISATION or param.name == CLASS.name)

@@ -22,6 +22,7 @@ from bot.meetings.cards.minutes_persons import mark_persons
 from bot.requests import Args, split_command
 from bot.views import Person, Text
 from tests.people.club_life import list_lines, list_page_lines
+from tests.people.foreign_words import OF_MANDATES
 from tests.rights.web_client import Request, WebClient
 from tests.rights.web_world import Credentials
 from tests.rigs.club import Club
@@ -91,15 +92,16 @@ def test_somebody_who_has_left_leaves_no_vacancy(club: Club) -> None:
 
 def test_mandates_and_endorsement_appear_with_the_first_mandate(club: Club) -> None:
     club.does("Ana", "update woodwork “The lathe is repaired.”")
-    texts = ("help version", "show me the mandate of woodwork", "motion", "home everything")
+    texts = ("show me the mandate of woodwork", "motion", "home everything")
 
     def find_mentions() -> list[bool]:
-        answers = (" ".join(read(club, "Ana" if "home" in text else "Sol", text)).lower() for text in texts)
-        return ["mandate" in answer or "endors" in answer for answer in answers]
+        answers = [read(club, "Ana" if "home" in text else "Sol", text) for text in texts]
+        answers.append(list(list_lines(club.asks("Sol", "help", Args.from_button("all", "groups")).view)))
+        return [bool(OF_MANDATES.search(" ".join(lines))) for lines in answers]
 
-    assert find_mentions() == [False] * len(texts)
+    assert find_mentions() == [False] * 4
     adopt_mandate(club)
-    assert find_mentions() == [True] * len(texts)
+    assert find_mentions() == [True] * 4
 
 
 def test_a_command_that_is_not_offered_is_not_listed(club: Club) -> None:
