@@ -112,7 +112,11 @@ def test_a_command_that_is_not_offered_is_not_listed(club: Club) -> None:
 
 
 def test_a_name_in_a_sentence_is_a_person(club: Club) -> None:
-    assert club.asks("Sol", *split_command("please make Ana the lead of woodwork")).is_question
+    club.member("Kim Novak")
+
+    answer = read(club, "Sol", "I think Kim Novak should lead woodwork")
+
+    assert answer[0] == "Make Kim Novak lead in Woodwork?"
 
 
 @pytest.mark.slow
